@@ -20,6 +20,7 @@ enum class DifferenceKind : std::uint8_t {
   kCommitsOldTerm,  // index: a leader's, by counting; other_term: the entry's
   kCommitsWithoutMajority,  // index: a leader's; members: who has it
   kLeadsWithoutMajority,    // members: who voted for it
+  kStartsInRole,            // role: what it answers to `start`
 };
 
 struct Difference {
@@ -33,6 +34,7 @@ struct Difference {
   // What the reference core decided, with its reason; of kinds that compare no decision the kind is
   // kDurable, which it never tells here.
   raft::Event reference{.kind = raft::EventKind::kDurable};
+  raft::Role role = raft::Role::kFollower;
 };
 
 }  // namespace kv

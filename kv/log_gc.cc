@@ -69,7 +69,21 @@ void Server::collect_log() {
     if (id != node_->id() && progress.recently_active) slowest = std::min(slowest, progress.match);
   }
   const raft::Index least{applied_.value - (count + 1) / 2};
-  (void)compact(std::max(slowest, least));
+  const raft::Index through = std::max(slowest, least);
+  // Each compaction is an entry itself. To compact only those would go on for ever.
+  if (node_->rules() >= 7 && only_compactions(start, through)) return;
+  (void)compact(through);
+}
+
+bool Server::only_compactions(raft::Index after, raft::Index through) const {
+  const raft::Index first = std::max(raft::next_index(after), node_->first_index());
+  for (raft::Index index = first; index <= through; index = raft::next_index(index)) {
+    const raft::EntryPtr entry = node_->entry(index);
+    if (entry->type != raft::EntryType::kNormal || entry->data.empty()) return false;
+    const Result<Command> command = decode(entry->data);
+    if (!command || command->op != Op::kCompact) return false;
+  }
+  return true;
 }
 
 void Server::log_compacted(raft::Index through, raft::Term term) {

@@ -54,6 +54,7 @@ struct Note {
   std::uint64_t bytes = 0;
   std::string why{};  // of a disk, a database or a program, in its own words
   std::shared_ptr<const Difference> difference{};
+  bool repeated = false;  // kRefuses: this process has answered the same error before
   bool operator==(const Note&) const = default;
 };
 

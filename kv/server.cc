@@ -47,6 +47,7 @@ void Server::halt(std::string reason) {
 }
 
 void Server::tick() {
+  if (node_->rules() >= 7) watch_disk();
   node_->tick();
   maintenance_due_ = true;
   collect_log();
@@ -282,11 +283,33 @@ void Server::note_room() {
   const bool full = unwritten_log_.has_value() || unwritten_apply_.has_value();
   if (full == disk_is_full_) return;
   disk_is_full_ = full;
-  node_->set_may_lead(!full, raft::Reason::kDiskFull);
+  update_may_lead();
+}
+
+// A leader answers no client before its own disk has the entry, and its heartbeats prevent an
+// election. So it steps down when its disk hangs, provided that the others can do without it
+// (docs/storage.md).
+void Server::watch_disk() {
+  const bool waiting = !outstanding_.empty() && !disk_is_full_;
+  ticks_waiting_for_disk_ = waiting ? ticks_waiting_for_disk_ + 1 : 0;
+  if (ticks_waiting_for_disk_ <= election_tick_ || node_->role() != raft::Role::kLeader) return;
+  // A program of the user's own decides for itself.
+  if (node_->built_in() == nullptr) return;
+  const bool others_have_stored_more = node_->commit() > node_->status().durable;
+  if (!others_have_stored_more) return;
+  disk_is_stalled_ = true;
+  update_may_lead();
+}
+
+void Server::update_may_lead() {
+  node_->set_may_lead(!disk_is_full_ && !disk_is_stalled_,
+                      disk_is_stalled_ ? raft::Reason::kDiskStalled : raft::Reason::kDiskFull);
 }
 
 void Server::log_durable(std::uint64_t number) {
   durable_round_ = number;
+  ticks_waiting_for_disk_ = 0;
+  if (std::exchange(disk_is_stalled_, false)) update_may_lead();
   finish_rounds();
 }
 

@@ -174,6 +174,8 @@ class ServerState {
   std::uint64_t durable_round_ = 0;
   std::string halted_;  // why; empty: it runs
   bool disk_is_full_ = false;
+  std::uint64_t ticks_waiting_for_disk_ = 0;  // since the disk last finished a write of the log
+  bool disk_is_stalled_ = false;
   // Of the Readies that found no room, together; nullopt: nothing waits.
   std::optional<LogWrite> unwritten_log_;
   raft::SnapshotPtr unwritten_install_;  // the snapshot in it
@@ -278,6 +280,8 @@ class Server : private ServerState {
   // acknowledges, and what the disk holds (term, vote, log) stays as it is. Each persist_ready()
   // and apply_committed() tries again.
   bool disk_is_full() const { return disk_is_full_; }
+  // True from the moment it steps down because its disk hangs until that disk finishes a write.
+  bool disk_is_stalled() const { return disk_is_stalled_; }
   // Why the server does not go on; null: it runs.
   const char* halted() const;
 
@@ -318,6 +322,8 @@ class Server : private ServerState {
   Status take_over_installed(const SnapshotWrite& write);
   // Log GC (kv/log_gc.cc).
   void collect_log();
+  // True if every entry in (after, through] only asks for a compaction.
+  bool only_compactions(raft::Index after, raft::Index through) const;
   raft::Index compactable(raft::Index wanted, raft::Index applied) const;
   void count_log_bytes();
   // The store has dropped its log up to this entry, of this term.
@@ -325,6 +331,8 @@ class Server : private ServerState {
   // Writes what waits for the log. Without room it goes on waiting, and `round` wrote nothing.
   Status write_waiting(Round& round);
   void note_room();
+  void watch_disk();
+  void update_may_lead();
   // Writes `unwritten_apply_` and answers whoever waits for it; without room both wait.
   Result<std::optional<Applied>> write_apply();
 

@@ -16,7 +16,7 @@ inline constexpr std::uint64_t kNoLimit = UINT64_MAX;
 // comparison `rules < N`. Of versions below kOldestRules nothing is left but what they share with
 // it.
 inline constexpr std::uint64_t kOldestRules = 5;
-inline constexpr std::uint64_t kNewestRules = 6;
+inline constexpr std::uint64_t kNewestRules = 7;
 
 // How a ReadIndex request is answered (thesis section 6.4). Safe: after a majority has answered a
 // heartbeat that was sent behind the request. Lease: at once, from the commit index, which is right
@@ -88,6 +88,9 @@ struct Config {
   std::uint64_t rules = kNewestRules;  // lower ones than kOldestRules are taken for these
   MistakeSet mistakes;                 // wrong rules that are switched on
   Rng rng;                             // draws the election limits
+  // Paper figure 2: reject every request of an older term, so that its sender learns the new term.
+  // Off: ignore it, as etcd does.
+  bool answer_old_terms = false;
 };
 
 }  // namespace raft

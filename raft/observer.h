@@ -77,6 +77,7 @@ enum class Reason : std::uint8_t {
   kFormerLease,   // commit held, transfer refused: the leader before may still answer lease reads
   kStillJoint,    // change refused: the joint configuration has to be left first
   kNotJoint,      // change refused: there is no joint configuration to leave
+  kDiskStalled,   // stepped down: its disk finished no write for an election timeout
 };
 
 // Of an election, as the candidate counts them.
@@ -103,6 +104,7 @@ struct Event {
   Index other_index{};
   std::vector<NodeId> members{};
   const char* text = "";  // kHalted only: one clause for people
+  bool request = false;   // kTermOlder: the message is one that the paper's figure 2 answers
 };
 
 // A place at which etcd's core writes a line into its log. Unlike events these are not decisions

@@ -144,6 +144,7 @@ bool Raft::promotable() const {
 
 void Raft::set_may_lead(bool may_lead, Reason reason) {
   may_lead_ = may_lead;
+  may_not_lead_because_ = reason;
   if (halted_ != nullptr || may_lead || role_ == Role::kFollower) return;
   become_follower(term_, kNoNode, reason, kNoNode);
 }
@@ -261,29 +262,42 @@ void Raft::handle_older_term(const Message& message) {
   }
   const bool from_leader =
       message.type == MessageType::kAppend || message.type == MessageType::kHeartbeat;
-  if (from_leader && (config_.check_quorum || config_.pre_vote)) {
-    // A leader that was left behind learns the term from this answer; with these switches it would
-    // not hear of it from a vote request, and the member would be stuck at its term (etcd).
-    send({.type = MessageType::kAppendReply, .to = message.from});
-    return;
-  }
-  if (message.type == MessageType::kPreVote) {
-    note({.kind = StepKind::kRejectedVote, .message = &message});
-    tell({.kind = EventKind::kVoteRefused,
-          .reason = Reason::kTermOlder,
-          .peer = message.from,
-          .pre_vote = true,
-          .term = message.term,
-          .other_term = term_});
-    send({.type = MessageType::kPreVoteReply, .to = message.from, .reject = true});
-    return;
+  const bool request =
+      from_leader || message.type == MessageType::kVote || message.type == MessageType::kSnapshot;
+  // With these two switches no vote request tells a deposed leader the new term. Without an answer
+  // this member would be stuck in its term (etcd).
+  const bool must_answer = from_leader && (config_.check_quorum || config_.pre_vote);
+  if (must_answer || message.type == MessageType::kPreVote ||
+      (request && config_.answer_old_terms)) {
+    return reject_older_term(message);
   }
   note({.kind = StepKind::kLowerTermIgnored, .message = &message});
   tell({.kind = EventKind::kMessageIgnored,
         .reason = Reason::kTermOlder,
         .peer = message.from,
         .term = message.term,
-        .other_term = term_});
+        .other_term = term_,
+        .request = request});
+}
+
+// The answer carries this member's term and nothing else. Its receiver may lead that term by the
+// time it arrives, and must not learn anything about this log from it.
+void Raft::reject_older_term(const Message& request) {
+  const bool pre_vote = request.type == MessageType::kPreVote;
+  const bool vote = pre_vote || request.type == MessageType::kVote;
+  if (vote) note({.kind = StepKind::kRejectedVote, .message = &request});
+  tell({.kind = vote ? EventKind::kVoteRefused : EventKind::kAppendRefused,
+        .reason = Reason::kTermOlder,
+        .peer = request.from,
+        .pre_vote = pre_vote,
+        .term = request.term,
+        .other_term = term_,
+        .request = true});
+  const MessageType reply = pre_vote ? MessageType::kPreVoteReply
+                            : vote   ? MessageType::kVoteReply
+                                     : MessageType::kAppendReply;
+  // etcd does not mark its answer to a leader as a rejection.
+  send({.type = reply, .to = request.from, .reject = vote || config_.answer_old_terms});
 }
 
 void Raft::step_own(const Message& message) {

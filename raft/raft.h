@@ -94,6 +94,7 @@ class Raft {
   struct Outstanding {
     ReadyId id;
     std::size_t to_self = 0;  // so many of to_self_ wait for it
+    bool stores_vote = false;
   };
 
   // A wrong rule is switched on.
@@ -118,6 +119,7 @@ class Raft {
   // Applies the rule of terms (paper section 5.1). True if the message is still to be handled.
   bool check_term(const Message& message);
   void handle_older_term(const Message& message);
+  void reject_older_term(const Message& request);
   bool leader_lease_holds() const;
   Status step_in_role(const Message& message);
 
@@ -236,6 +238,7 @@ class Raft {
   std::vector<ReadState> read_states_;
   const char* halted_ = nullptr;
   bool may_lead_ = true;
+  Reason may_not_lead_because_ = Reason::kNone;
 
   std::vector<Message> messages_;             // may leave at once
   std::vector<Message> messages_after_sync_;  // must wait for the next Ready's write

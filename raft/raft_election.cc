@@ -123,8 +123,10 @@ Status Raft::hup(Reason reason, Campaign kind) {
   if (!promotable()) {
     note({.kind = StepKind::kUnpromotable});
     tell({.kind = EventKind::kMessageIgnored, .reason = Reason::kNotPromotable, .term = term_});
+    const bool stalled = !may_lead_ && may_not_lead_because_ == Reason::kDiskStalled;
     return Error{Code::kUnavailable,
                  log_.damaged() ? "this node may not lead: its log is damaged"
+                 : stalled      ? "this node may not lead: its disk is stalled"
                  : !may_lead_   ? "this node may not lead: its disk is full"
                                 : "this node may not lead: it is no voter, or installs a snapshot"};
   }

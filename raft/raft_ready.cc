@@ -44,9 +44,11 @@ void Raft::ready(Ready& out) {
     out.soft_state = soft;
     told_soft_state_ = soft;
   }
+  bool stores_vote = false;
   if (const HardState hard{term_, vote_, log_.committed()}; hard != told_hard_state_) {
     out.hard_state = hard;
     out.must_sync = hard.term != told_hard_state_.term || hard.vote != told_hard_state_.vote;
+    stores_vote = out.must_sync && hard.vote != kNoNode;
     told_hard_state_ = hard;
   }
   out.read_states.swap(read_states_);
@@ -68,7 +70,7 @@ void Raft::ready(Ready& out) {
   }
   if (out.snapshot != nullptr) out.id.snapshot_index = out.snapshot->index;
   if (!config_.hand_out_own_messages) {
-    outstanding_.push_back({out.id, to_self_.size() - to_self_taken_});
+    outstanding_.push_back({out.id, to_self_.size() - to_self_taken_, stores_vote});
     to_self_taken_ = to_self_.size();
   }
 }
@@ -115,6 +117,11 @@ void Raft::persisted(const ReadyId& id) {
     outstanding_.erase(outstanding_.begin());
     durable_term_ = std::max(durable_term_, done.id.term);
     stable(done.id);
+    // The vote, or a candidate's requests, leave only now. The time spent waiting for the disk must
+    // not be taken from the election that they belong to.
+    if (done.stores_vote && done.id.term == term_ && role_ != Role::kLeader && config_.rules >= 7) {
+      timer_.elapsed = 0;
+    }
     // Own votes and acknowledgements are messages like others: those of an older term are ignored.
     for (std::size_t i = 0; i < done.to_self; ++i) {
       // Not in its place: to handle it may add to the list.

@@ -40,6 +40,13 @@ void OwnCore::compare_with(const std::optional<Expected>& expected, const Standi
                            const raft::Message* message, const OwnReady& ready) {
   const Standing after = standing();
   DifferencePtr found;
+  if (at_->before == nullptr && after.role != raft::Role::kFollower) {
+    kv::Difference odd_role;
+    odd_role.kind = kv::DifferenceKind::kStartsInRole;
+    odd_role.term = after.term;
+    odd_role.role = after.role;
+    found = std::make_shared<const kv::Difference>(std::move(odd_role));
+  }
   if (expected) found = compare(*expected, *message, after, ready.messages);
   if (!found) found = check_leader(before, after, {votes_.granted, acknowledged_});
   for (const raft::Message& sent : ready.messages) {

@@ -74,6 +74,14 @@ void OwnCore::halt(std::string why) {
   if (halted_.empty()) halted_ = std::move(why);
 }
 
+void OwnCore::note_refusal(const std::string& error) {
+  // Errors that quote a counter never repeat, and each checkpoint copies the set.
+  constexpr std::size_t kMostRemembered = 64;
+  const bool repeated = refusals_.contains(error);
+  if (refusals_.size() < kMostRemembered) refusals_.insert(error);
+  notes_.push_back({.kind = kv::NoteKind::kRefuses, .why = error, .repeated = repeated});
+}
+
 std::string OwnCore::last_call() const { return at_ == nullptr ? "" : call_name(*at_); }
 
 // ---------------------------------------------------------------- calls
@@ -115,7 +123,7 @@ std::shared_ptr<const OwnReady> OwnCore::ask(const Call& what) {
       halt("its program cannot start: " + answer->error);
       return nullptr;
     }
-    notes_.push_back({.kind = kv::NoteKind::kRefuses, .why = answer->error});
+    note_refusal(answer->error);
   }
   const Standing before = standing();
   const std::optional<Expected> expected = expected_of(what.message.get());

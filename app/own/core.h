@@ -62,6 +62,7 @@ class OwnState {
   std::set<raft::NodeId> snapshots_sent_;
   raft::SnapshotPtr offered_;  // the snapshot that it was handed with the last message
   std::vector<kv::Note> notes_;
+  std::set<std::string> refusals_;  // the errors that this process has answered, up to a limit
   std::string halted_;
   std::string restart_due_;
   raft::MistakeSet mistakes_;
@@ -135,6 +136,7 @@ class OwnCore final : public kv::Core, private OwnState {
   // Asks, and takes over what is answered. Null: nothing was, and the node does not go on.
   std::shared_ptr<const OwnReady> ask(const Call& what);
   void halt(std::string why);
+  void note_refusal(const std::string& error);
   void advance();
   std::vector<raft::EntryPtr> to_apply() const;  // of the open Ready
 

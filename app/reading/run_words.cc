@@ -18,6 +18,7 @@ int weight(const sim::Fact& fact) {
     case FactKind::kResume:
       return 9;
     case FactKind::kRole:
+      if (fact.core.reason == raft::Reason::kDiskStalled) return 8;
       return fact.core.role == raft::Role::kLeader     ? 8
              : fact.core.role == raft::Role::kFollower ? 3
                                                        : 7;
@@ -42,7 +43,7 @@ int weight(const sim::Fact& fact) {
       return 1;
     case FactKind::kNote:
       // What somebody asked for and did not get.
-      if (words::is_refusal(fact)) return 8;
+      if (words::is_refusal(fact)) return words::is_repeated(fact) ? 0 : 8;
       if (const auto* note = std::get_if<kv::Note>(&fact.detail)) return note->difference ? 9 : 0;
       if (!fact.has_core) return 0;
       switch (fact.core.kind) {

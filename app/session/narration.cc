@@ -31,7 +31,8 @@ bool is_told(const sim::Fact& fact) {
     case sim::FactKind::kRole:
       return fact.role != raft::Role::kFollower ||
              fact.core.reason == raft::Reason::kHigherTermSeen ||
-             fact.core.reason == raft::Reason::kQuorumLost;
+             fact.core.reason == raft::Reason::kQuorumLost ||
+             fact.core.reason == raft::Reason::kDiskStalled;
     case sim::FactKind::kCommit:
       return fact.role == raft::Role::kLeader;
     case sim::FactKind::kStart:
@@ -48,7 +49,7 @@ bool is_told(const sim::Fact& fact) {
     case sim::FactKind::kCommand:
       return fact.node.value != 0;  // of a disk
     case sim::FactKind::kNote:
-      return words::is_refusal(fact) || is_told_of_program(fact);
+      return (words::is_refusal(fact) && !words::is_repeated(fact)) || is_told_of_program(fact);
   }
   return false;
 }

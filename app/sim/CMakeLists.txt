@@ -10,6 +10,7 @@ raftarium_library(sim
   cluster_view.cc
   cluster_workload.cc
   command.cc
+  committed_terms.cc
   config.cc
   digest.cc
   fact.cc

@@ -14,7 +14,7 @@ Error impossible(std::string message) { return {Code::kNotFound, std::move(messa
 
 // Switches that the protocol of the user's own program does not know.
 bool is_of_built_in_core(std::string_view key) {
-  constexpr std::array<std::string_view, 12> kKeys{"pre-vote",
+  constexpr std::array<std::string_view, 13> kKeys{"pre-vote",
                                                    "check-quorum",
                                                    "read-mode",
                                                    "max-size-per-msg",
@@ -25,7 +25,8 @@ bool is_of_built_in_core(std::string_view key) {
                                                    "fast-backtracking",
                                                    "proposal-forwarding",
                                                    "step-down-on-removal",
-                                                   "conf-change-validation"};
+                                                   "conf-change-validation",
+                                                   "answer-old-terms"};
   return std::find(kKeys.begin(), kKeys.end(), key) != kKeys.end();
 }
 

@@ -7,6 +7,17 @@
 #include "raft/wire.h"
 
 namespace sim {
+namespace {
+
+// The core counts only until it has won. The picture goes on counting the votes that arrive.
+void count_vote(const raft::Message& message, NodeData::Votes& votes) {
+  if (message.type != raft::MessageType::kVoteReply || message.reject) return;
+  if (message.term > votes.term) votes = {message.term, 0};
+  if (message.term != votes.term || message.from == raft::kNoNode) return;
+  votes.voters = static_cast<std::uint16_t>(votes.voters | 1u << (message.from.value - 1));
+}
+
+}  // namespace
 
 Link& Cluster::State::link(Endpoint from, Endpoint to) {
   return links.try_emplace({from, to}, Link{base_quality, false, false}).first->second;
@@ -261,6 +272,7 @@ void Cluster::State::hand_over_late(NodeSlot& slot) {
 
 void Cluster::State::receive(NodeSlot& slot, const InFlight& message) {
   if (raft::is_reply(message.message->type)) slot.last_answers[message.from.node] = now;
+  count_vote(*message.message, slot.votes_arrived);
   // A refusal of the core is a fact that it has told; a contradiction halts it (see drain).
   if (!message.wire) return (void)slot.server->raft().step(*message.message);
   const Result<raft::Message> read = raft::decode_message(*message.wire);

@@ -85,6 +85,7 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   core.disable_proposal_forwarding = !options.proposal_forwarding;
   core.step_down_on_removal = options.step_down_on_removal;
   core.conf_change_validation = options.conf_change_validation;
+  core.answer_old_terms = options.answer_old_terms;
   core.mistakes = slot.mistakes;
   const std::uint64_t stream = static_cast<std::uint64_t>(Stream::kCore) << 32 | slot.id.value;
   core.rng = raft::Rng(config.seed, stream, slot.boots);
@@ -109,6 +110,7 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   slot.content.reset();
   slot.paused = false;
   slot.halted.clear();
+  slot.events_of_start.clear();
   const std::uint64_t epochs_before = slot.disk.pending_epochs();
   auto store = open_store(slot);
   if (!store) {
@@ -142,13 +144,23 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   }
   slot.role_since = now;
   slot.last_role = slot.server->raft().role();
+  slot.votes_arrived = {};
+  remember_commit(slot);
   tell_node(fresh ? FactKind::kStart : FactKind::kRestart, slot);
+  for (const raft::Event& event : std::exchange(slot.events_of_start, {})) {
+    tell_core(slot.id, event);
+  }
   // Formatting is durable at once, so boot writes are over before tick 0. What a recovery wrote is
   // not durable before its own epochs are.
   schedule_syncs(slot, epochs_before, {});
   start_ticking(slot);
   drain(slot);
   return ok();
+}
+
+void Cluster::State::remember_commit(const NodeSlot& slot) {
+  const kv::Core& core = slot.server->raft();
+  committed.learn(slot, core.first_index(), std::min(core.commit(), core.last_index()));
 }
 
 Status Cluster::State::check_members(const NodeSlot& slot) const {

@@ -197,6 +197,11 @@ struct NodeData {
   std::set<std::pair<std::uint64_t, std::uint64_t>> over;
   Instant role_since;
   raft::Role last_role = raft::Role::kFollower;
+  struct Votes {
+    raft::Term term;
+    std::uint16_t voters = 0;  // bit i - 1 for n(i)
+  };
+  Votes votes_arrived;                        // granted by others, in the newest term that had any
   std::map<NodeId, Instant> last_answers;     // replies, while leading
   std::uint64_t last_fact = 0;                // newest fact of the core in this event
   kv::Core::Votes told_votes;                 // of the user's own program, before it last ended
@@ -214,6 +219,9 @@ struct NodeData {
 struct NodeSlot : NodeData, LogView {
   std::optional<kv::Server> server;  // while up or paused; works on `disk`
   std::unique_ptr<NodeObserver> observer;
+  // What a program of the user's own did in its answer to `start`. It becomes facts once the node
+  // has a server, since each fact carries the node's state.
+  std::vector<raft::Event> events_of_start;
 
   raft::EntryPtr entry(raft::Index index) const override;
 };
@@ -272,6 +280,7 @@ struct ClusterData {
   std::map<std::uint64_t, std::uint64_t> stored_sequences;
   WorkloadOptions workload;
   raft::MistakeSet mistakes;  // of nodes to come
+  CommittedTerms committed;
   Requests requests;
   DigestSum finished;  // of the requests that have an outcome
   // Of plain databases that were there at the boot: nodes without one begin as they say.
@@ -337,6 +346,7 @@ struct Cluster::State : ClusterData {
   raft::Config core_config(const NodeSlot& node) const;
   kv::Server::Options server_options(const NodeSlot& node) const;
   Status start(NodeSlot& node, bool fresh);
+  void remember_commit(const NodeSlot& node);
   // Of a node that has just booted: everybody whom its configuration names exists.
   Status check_members(const NodeSlot& node) const;
   Result<std::unique_ptr<storage::NodeStore>> open_store(NodeSlot& node);

@@ -1,5 +1,6 @@
 // The cluster as one looks at it.
 #include <algorithm>
+#include <bit>
 
 #include "app/sim/cluster_state.h"
 #include "raft/quorum.h"
@@ -52,6 +53,12 @@ void view_running(const NodeSlot& slot, NodeView& view) {
     view.votes.granted.clear();
     view.votes.rejected.clear();
   }
+  view.votes_arrived = 0;
+  if (view.role == RoleName::kLeader) {
+    const NodeData::Votes& votes = slot.votes_arrived;
+    const int others = votes.term == view.term ? std::popcount(votes.voters) : 0;
+    view.votes_arrived = 1 + static_cast<std::uint64_t>(others);
+  }
   view.transferee = status.transferee;
   view.rows = &server.rows();
   view.sessions = server.sessions().size();
@@ -100,6 +107,7 @@ void view_disk_only(const NodeSlot& slot, NodeView& view) {
 void view_ailment(const NodeSlot& slot, NodeView& view) {
   const auto& store = static_cast<const storage::NodeStore&>(slot.server->store());
   view.disk_is_full = slot.server->disk_is_full();
+  view.disk_is_stalled = slot.server->disk_is_stalled();
   if (const auto& damage = store.damage()) {
     view.damage = NodeView::LogDamage{damage->first, damage->end.index, damage->text};
     view.reason = "its log is damaged from entry " + std::to_string(damage->first.value) +
@@ -107,6 +115,8 @@ void view_ailment(const NodeSlot& slot, NodeView& view) {
                   std::to_string(damage->end.index.value) + " (" + damage->text + ")";
   } else if (view.disk_is_full) {
     view.reason = "its disk is full: new entries wait until there is room";
+  } else if (view.disk_is_stalled) {
+    view.reason = "its disk is stalled: it does not lead until a write is finished";
   }
 }
 
@@ -125,6 +135,7 @@ void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node)
   node.reason = slot.halted;
   node.damage.reset();
   node.disk_is_full = false;
+  node.disk_is_stalled = false;
   if (node.state == NodeState::kDown && slot.content) node.reason = slot.content->problem;
   node.clock = slot.clock;
   node.durable = slot.durable;
@@ -133,6 +144,7 @@ void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node)
   node.disk_bytes =
       slot.file.empty() ? slot.disk.bytes_used() : storage::NodeStore::file_size(slot.file);
   node.pending_epochs = slot.disk.pending_epochs();
+  node.disk_busy_until = slot.syncs.empty() ? Instant{} : slot.last_sync_due;
   node.transactions = slot.disk.transactions();
   const storage::CrashedChunks& crashed = slot.disk.crashed();
   node.crashed = {crashed.stored, crashed.lost, crashed.torn};
@@ -298,6 +310,7 @@ const ClusterView& Cluster::nodes_view() const {
     if (node.id != slot.id || (outdated & 1u << (slot.id.value - 1)) != 0) {
       view_node(slot, state.config.options[slot.id.value - 1], node);
     }
+    node.committed = &state.committed;
     node.trap_expired = slot.trap && state.now > slot.trap->deadline;
     view.term = std::max(view.term, node.term);
     if (node.state == NodeState::kUp) view.commit = std::max(view.commit, node.commit);

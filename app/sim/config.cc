@@ -128,6 +128,8 @@ constexpr std::array kOptions = {
            print_switch<&O::step_down_on_removal>},
     Option{"conf-change-validation", "on or off", set_switch<&O::conf_change_validation>,
            print_switch<&O::conf_change_validation>},
+    Option{"answer-old-terms", "on or off", set_switch<&O::answer_old_terms>,
+           print_switch<&O::answer_old_terms>},
     Option{"log-gc-count", "a number of entries, 0 for none",
            set_number<&O::log_gc_count, 0, kMany>, print_number<&O::log_gc_count>},
     Option{"log-gc-bytes", "a number of bytes, 0 for none", set_number<&O::log_gc_bytes, 0, kMany>,

@@ -38,6 +38,7 @@ struct NodeOptions {
   bool proposal_forwarding = true;
   bool step_down_on_removal = true;
   bool conf_change_validation = true;
+  bool answer_old_terms = false;
   std::uint64_t log_gc_count = 0;  // applied entries a leader lets lie; 0: no limit
   std::uint64_t log_gc_bytes = 0;  // and their bytes
   std::uint64_t session_limit = 1000;

@@ -136,6 +136,8 @@ void Cluster::State::tell_core(NodeId id, const raft::Event& event) {
   NodeSlot& slot = node(id);
   // The end of a write is told by the disk's side, with its own cause (log_durable).
   if (event.kind == raft::EventKind::kDurable) return;
+  if (!slot.server && config.program) return slot.events_of_start.push_back(event);
+  if (event.kind == raft::EventKind::kCommitAdvanced) remember_commit(slot);
   if (event.kind == raft::EventKind::kRoleChanged && event.role != slot.last_role) {
     slot.last_role = event.role;
     slot.role_since = now;

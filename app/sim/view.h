@@ -1,5 +1,6 @@
 // The cluster as one looks at it: what `--state`, the window, predicates and checkers read. A plain
-// value, except that `log` points into the cluster: it is valid until the cluster's next event.
+// value, except that `log` and `committed` point into the cluster: they are valid until the
+// cluster's next event.
 #pragma once
 
 #include <cstdint>
@@ -39,6 +40,28 @@ class LogView {
  public:
   virtual ~LogView() = default;
   virtual raft::EntryPtr entry(raft::Index index) const = 0;  // REQUIRES: first <= index <= last
+};
+
+// The term of each entry that any node has committed so far. Nodes forget their commit index in a
+// crash, but a committed entry stays committed.
+class CommittedTerms {
+ public:
+  // A node whose log begins at `first` has committed up to `commit`. If that contradicts an earlier
+  // commit, as it can after a violation, the later one counts.
+  void learn(const LogView& log, raft::Index first, raft::Index commit);
+  // 0: nothing is known to be committed there.
+  raft::Term at(raft::Index index) const;
+
+ private:
+  struct Span {
+    raft::Index last;
+    raft::Term term;
+  };
+  raft::Index last() const { return spans_.empty() ? raft::Index{} : spans_.back().last; }
+  void forget_after(raft::Index index);
+  void extend(raft::Index last, raft::Term term);
+
+  std::vector<Span> spans_;  // each begins after the one before it
 };
 
 inline constexpr Duration kHealthyDelay = ticks(2);
@@ -88,7 +111,8 @@ struct NodeView {
     bool operator==(const LogDamage&) const = default;
   };
   std::optional<LogDamage> damage;
-  bool disk_is_full = false;  // while it runs: new entries wait
+  bool disk_is_full = false;     // while it runs: new entries wait
+  bool disk_is_stalled = false;  // it stepped down, and its disk has finished nothing since
   RoleName role = RoleName::kFollower;
   raft::Term term;
   NodeId vote;
@@ -101,11 +125,13 @@ struct NodeView {
   raft::Term snapshot_term;
   std::optional<raft::Timer> timer;  // nullopt: down
   raft::VoteTally votes;             // candidates only
+  std::uint64_t votes_arrived = 0;   // leaders only: votes of its term that have reached it
   NodeId transferee;
   Ratio clock{1, 1};
   const LogView* log = nullptr;
-  bool foretells = true;           // what will become of its entries may be seen
-  const kv::Rows* rows = nullptr;  // never null
+  const CommittedTerms* committed = nullptr;  // of the whole cluster; null: nobody keeps them
+  bool foretells = true;                      // what will become of its entries may be seen
+  const kv::Rows* rows = nullptr;             // never null
   std::uint64_t sessions = 0;
   std::vector<ProgressView> progress;         // a leader's, without itself, ascending
   std::vector<kv::TransferStatus> transfers;  // of snapshots, under way from here, by receiver
@@ -117,6 +143,7 @@ struct NodeView {
   // Disk.
   std::uint64_t disk_bytes = 0;      // used
   std::uint64_t pending_epochs = 0;  // closed, not yet durable
+  Instant disk_busy_until;           // when the last of them will be durable
   // Chunks of its files that were being written when it last lost power: what became of them.
   struct Crashed {
     std::uint64_t stored = 0, lost = 0, torn = 0;

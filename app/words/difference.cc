@@ -74,6 +74,11 @@ Phrase yours(NodeId node, const kv::Difference& difference) {
                        "your {1} leads term {2} with the votes of {3} alone; the reference core "
                        "waits for a majority",
                        node, difference.term, names(difference.members));
+    case DifferenceKind::kStartsInRole:
+      return difference.role == raft::Role::kLeader
+                 ? phrase("your {1} starts as leader; the reference core starts as follower", node)
+                 : phrase("your {1} starts as candidate; the reference core starts as follower",
+                          node);
   }
   return {};
 }
@@ -93,6 +98,7 @@ Narration difference_words(NodeId node, const kv::Difference& difference) {
       break;
     case DifferenceKind::kVotesForItself:
     case DifferenceKind::kLeadsWithoutMajority:
+    case DifferenceKind::kStartsInRole:
       out.rule = "§5.2";
       break;
     case DifferenceKind::kCommitsOldTerm:

@@ -74,6 +74,7 @@ Phrase changed_role(const Fact& fact) {
     case raft::Role::kPreCandidate:
       return phrase("asks whether it would be elected in term {1}", fact.term.value + 1);
     case raft::Role::kFollower:
+      if (fact.core.reason == raft::Reason::kDiskStalled) return phrase("steps down");
       return fact.core.leader == raft::kNoNode ? phrase("follows nobody yet")
                                                : phrase("follows {1}", fact.core.leader);
   }
@@ -86,7 +87,9 @@ Phrase decided(const raft::Event& event) {
     case EventKind::kVoteCounted:
       return counted(event);
     case EventKind::kAppendRefused:
-      return phrase("refuses {1}'s entries", event.peer);
+      return event.reason == raft::Reason::kTermOlder
+                 ? phrase("rejects a message of {1}", event.peer)
+                 : phrase("refuses {1}'s entries", event.peer);
     case EventKind::kCommitHeld:
       return phrase("does not commit {1} yet", event.index);
     case EventKind::kProgressChanged:
@@ -264,6 +267,11 @@ Narration narrate(const Fact& fact) {
     out.reason = Phrase::of_key(fact.text);
   }
   return out;
+}
+
+bool is_repeated(const Fact& fact) {
+  const auto* note = std::get_if<kv::Note>(&fact.detail);
+  return note != nullptr && note->repeated;
 }
 
 bool is_refusal(const Fact& fact) {

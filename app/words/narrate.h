@@ -24,6 +24,8 @@ Narration subject_and_deed(const Phrase& who, Phrase did);
 
 // Whether it says no to a person: what was asked for was not done.
 bool is_refusal(const sim::Fact& fact);
+// A refusal that the same process of the user's program has given before.
+bool is_repeated(const sim::Fact& fact);
 
 // What a trace keeps beside the figures of a fact: "forgets nobody: …", "put x=1", "lie".
 std::string trace_text(const sim::Fact& fact);

@@ -31,7 +31,7 @@ Phrase not_promotable(const Event& event) {
   }
   return phrase(
       "I cannot lead: I am no voter of my configuration, wait for a snapshot, or my disk is "
-      "damaged or full");
+      "damaged, full or stalled");
 }
 
 Phrase log_up_to_date(const Event& event) {
@@ -110,6 +110,31 @@ Phrase without_reason(const Event& event) {
   return {};
 }
 
+Phrase won_election(const Event& event) {
+  if (event.role != Role::kLeader) return phrase("a majority granted its pre-vote");
+  if (event.votes.needed == 1) return phrase("it is the only voter");
+  return phrase("it has {1} votes, {2} are a majority", event.votes.granted, event.votes.needed);
+}
+
+// A message that the paper rejects and this core, like etcd's, ignores.
+bool differs_from_paper(const Event& event) {
+  return event.kind == EventKind::kMessageIgnored && event.request;
+}
+
+Phrase term_older(const Event& event) {
+  if (differs_from_paper(event)) {
+    return phrase(
+        "it is of term {1}, mine is {2}; I stay silent as in etcd, while the paper rejects it with "
+        "the new term",
+        event.term, event.other_term);
+  }
+  if (event.request) {
+    return phrase("it is of term {1}, mine is {2}; my answer carries the new term", event.term,
+                  event.other_term);
+  }
+  return phrase("it is of term {1}, mine is {2}", event.term, event.other_term);
+}
+
 Phrase conflict(const Event& event) {
   // Only a mistake cuts what no message contradicts.
   if (event.other_term.value == 0)
@@ -131,10 +156,7 @@ Phrase describe(const Event& event) {
     case Reason::kHigherTermSeen:
       return phrase("a message of {1} has the higher term {2}", event.peer, event.term);
     case Reason::kWonElection:
-      if (event.role != Role::kLeader) return phrase("a majority granted its pre-vote");
-      if (event.votes.needed == 1) return phrase("it is the only voter");
-      return phrase("it has {1} votes, {2} are a majority", event.votes.granted,
-                    event.votes.needed);
+      return won_election(event);
     case Reason::kLostElection:
       return phrase("so many refused that no majority is left");
     case Reason::kLeaderHeard:
@@ -153,7 +175,7 @@ Phrase describe(const Event& event) {
     case Reason::kAlreadyVoted:
       return phrase("I already voted for {1} in this term", event.voted_for);
     case Reason::kTermOlder:
-      return phrase("it is of term {1}, mine is {2}", event.term, event.other_term);
+      return term_older(event);
     case Reason::kLeaseNotExpired:
       return phrase("I have heard from the leader within the election timeout");
     case Reason::kNotPromotable:
@@ -206,6 +228,8 @@ Phrase describe(const Event& event) {
       return phrase("the entries that {1} lacks were compacted away", event.peer);
     case Reason::kDiskFull:
       return phrase("its disk is full, so that it cannot store new entries");
+    case Reason::kDiskStalled:
+      return phrase("its disk has finished no write for an election timeout");
     case Reason::kEntriesLost:
       return phrase("rot took entries that {1} had stored, so it gets them again", event.peer);
     case Reason::kStaleReply:
@@ -264,8 +288,9 @@ std::string_view rule(const Event& event) {
     case Reason::kAlreadyVoted:
       return event.pre_vote ? "thesis §9.6" : "§5.2";
     case Reason::kHigherTermSeen:
-    case Reason::kTermOlder:
       return "§5.1";
+    case Reason::kTermOlder:
+      return differs_from_paper(event) ? "" : "§5.1";
     case Reason::kQuorumLost:
       return "thesis §6.2";
     case Reason::kFormerLease:
@@ -302,6 +327,7 @@ std::string_view rule(const Event& event) {
       return "§7";
     case Reason::kTooMuchUncommitted:
     case Reason::kDiskFull:
+    case Reason::kDiskStalled:
     case Reason::kEntriesLost:
     case Reason::kInconsistent:
       return "";

@@ -72,7 +72,7 @@ INSTANTIATE_TEST_SUITE_P(
                     Known{Mistake::kMatchMayFall, Profile::kNetwork, Property::kMonotonic},
                     Known{Mistake::kTermLostOnRestart, Profile::kNetwork, Property::kMonotonic},
                     Known{Mistake::kNoDedupe, Profile::kNetwork, Property::kLinearizability},
-                    Known{Mistake::kLocalRead, Profile::kReads, Property::kLinearizability, 25},
+                    Known{Mistake::kLocalRead, Profile::kReads, Property::kLinearizability, 81},
                     Known{Mistake::kPreVoteCounts, Profile::kNetwork, Property::kElectionSafety},
                     Known{Mistake::kPageLimitSkips, Profile::kNetwork, Property::kAppliedEqualsLog},
                     Known{Mistake::kAnyMessageResetsTimer, Profile::kNetwork, Property::kLiveness},

@@ -10,7 +10,7 @@ namespace {
 // A run with a mistake that fails early.
 const session::Recording& failing() {
   static const session::Recording recording = [] {
-    const Played run = play({28, 300, Profile::kNetwork, raft::Mistake::kVoteTwice});
+    const Played run = play({44, 300, Profile::kNetwork, raft::Mistake::kVoteTwice});
     EXPECT_EQ(run.outcome.property, check::Property::kVoteOnce);
     return run.session.recording();
   }();

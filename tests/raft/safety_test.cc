@@ -208,5 +208,26 @@ TEST(SafetyTest, HaltsIfTheLeaderKnowsEntriesHereThatAreGone) {
   expect_halted(core);
 }
 
+TEST(SafetyTest, RequestsOfAnOlderTermAreRejectedOnlyOnRequest) {
+  for (const M type : {M::kAppend, M::kHeartbeat, M::kVote}) {
+    Core silent(1, {.voters = ids(3), .hard_state = {{5}, {}, {}}});
+    EXPECT_TRUE(silent.step({.type = type, .from = {2}, .term = {4}}));
+    EXPECT_TRUE(silent.take_messages().empty());
+
+    Core paper(1, {.voters = ids(3), .hard_state = {{5}, {}, {}}, .more = [](Config& config) {
+                     config.answer_old_terms = true;
+                   }});
+    EXPECT_TRUE(paper.step({.type = type, .from = {2}, .term = {4}}));
+    const std::vector<Message> replies = paper.take_messages();
+    ASSERT_EQ(replies.size(), 1u);
+    EXPECT_EQ(replies[0].type, type == M::kVote ? M::kVoteReply : M::kAppendReply);
+    EXPECT_EQ(replies[0].term, Term{5});
+    EXPECT_TRUE(replies[0].reject);
+    // A reply is never answered, or two members would go on for ever.
+    EXPECT_TRUE(paper.step({.type = replies[0].type, .from = {2}, .term = {4}, .reject = true}));
+    EXPECT_TRUE(paper.take_messages().empty());
+  }
+}
+
 }  // namespace
 }  // namespace raft::test

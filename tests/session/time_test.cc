@@ -44,6 +44,7 @@ TEST(Time, WhatIsKeptOfTheNodesIsWhatAFreshLookShows) {
     for (sim::ClusterView* view : {&kept, &fresh}) {
       for (sim::NodeView& node : view->nodes) {
         node.log = nullptr;
+        node.committed = nullptr;
         ASSERT_NE(node.rows, nullptr);
       }
     }
