@@ -36,9 +36,16 @@ std::string names_of(std::uint16_t nodes) { return words::names(list_of(nodes));
 sim::Duration times(sim::Duration timeout, std::uint64_t n) { return {timeout.millis * n}; }
 
 // Elections succeed for sure only where a question and its answer take far less time than an
-// election timeout (paper section 5.6), and both wait for a disk.
-bool disk_is_quick(const sim::NodeView& node) {
-  return times(node.options.sync_latency, 10) <= sim::ticks(node.options.election_tick);
+// election timeout (paper section 5.6), and both wait for a disk. A disk that was slow stays so
+// until it has finished what it began.
+bool disk_is_quick(const sim::NodeView& node, sim::Instant now) {
+  const sim::Duration most{sim::ticks(node.options.election_tick).millis / 10};
+  return node.options.sync_latency <= most && node.disk_busy_until <= now + most;
+}
+
+bool is_answered(const sim::Fact& request) {
+  const auto* ending = std::get_if<sim::Ending>(&request.detail);
+  return ending != nullptr && ending->outcome != sim::Outcome::kUnknown;
 }
 
 }  // namespace
@@ -56,10 +63,19 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
     case FactKind::kSend:
       if (fact.to.client != 0) open_.erase({fact.from.node, fact.to.client});
       return;
-    case FactKind::kRequest:  // a new one, or the outcome of the one before
+    case FactKind::kRequest:
+      // A client that gives up, and then asks for something else, is still not served.
+      if (!is_answered(fact)) return;
       for (std::uint64_t node = 1; node <= sim::kMaxNodes; ++node)
         open_.erase({{node}, fact.client});
       return;
+    case FactKind::kDrop: {
+      const auto* loss = std::get_if<sim::Loss>(&fact.detail);
+      if (loss == nullptr || *loss != sim::Loss::kCopyOfEnded) return;
+      const auto open = open_.find({fact.to.node, fact.from.client});
+      if (open != open_.end() && open->second == fact.at) open_.erase(open);  // it asks for nothing
+      return;
+    }
     case FactKind::kRole:
     case FactKind::kCrash:
     case FactKind::kHalt:
@@ -78,7 +94,6 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
     case FactKind::kCommit:
     case FactKind::kDurable:
     case FactKind::kSnapshot:
-    case FactKind::kDrop:
     case FactKind::kDuplicate:
     case FactKind::kConfig:
     case FactKind::kCommand:
@@ -89,7 +104,13 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
 
 void LivenessChecks::after_event(const sim::ClusterView& view, Findings& findings) {
   const bool changed = update_situation(view);
-  if (changed) look_again(view.position.at);
+  if (changed) {
+    look_again(view.position.at);
+    // A receiver that was down may have lost its chunks.
+    for (auto& [leader, nearness] : nearness_) {
+      for (Nearness::Peer& peer : nearness.peers) peer.snapshot = {};
+    }
+  }
   if (find_outside_leader(view) || changed) overdue_from_ = {};
   find_leaderless(view.position, findings);
   if (open_.empty()) return nearness_.clear();
@@ -114,21 +135,64 @@ void LivenessChecks::see_who_comes_nearer(const sim::ClusterView& view) {
     if (leader == nullptr) continue;
     const auto [place, first_look] = nearness_.try_emplace(owes);
     Nearness& nearness = place->second;
-    if (first_look) nearness.goal = leader->last;
+    if (first_look) {
+      nearness.goal = leader->last;
+      nearness.goal_set = view.position.at;
+    }
     nearness.peers.resize(view.nodes.back().id.value);
-    for (const sim::ProgressView& peer : leader->progress) {
-      const raft::Progress& now = peer.progress;
-      if (peer.node.value > nearness.peers.size()) continue;
-      Nearness::Peer& known = nearness.peers[peer.node.value - 1];
-      const bool anew = !known.known || now.match < known.match;  // it was removed, and is back
-      const bool probed = now.state == raft::ProgressState::kProbe && now.next < known.next;
-      const bool filled = now.match > known.match && known.match < nearness.goal;
-      if (anew) known = {true, now.next, now.match, known.changed};
-      if (!anew && (probed || filled)) known.changed = view.position.at;
-      if (probed) known.next = now.next;
-      known.match = now.match;
+    see_logs_grow(*leader, view.position.at, nearness);
+    see_chunks_arrive(*leader, view.position.at, nearness);
+  }
+}
+
+void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now,
+                                   Nearness& nearness) const {
+  for (const sim::ProgressView& peer : leader.progress) {
+    const raft::Progress& progress = peer.progress;
+    if (peer.node.value > nearness.peers.size()) continue;
+    Nearness::Peer& known = nearness.peers[peer.node.value - 1];
+    if (!known.known || progress.match < known.match) {  // or it was removed, and is back
+      known.known = true;
+      known.next = progress.next;
+      known.match = progress.match;
+      continue;
+    }
+    const bool grows = progress.match > known.match;
+    // The requests for which the goal was set are answered: now the later ones count.
+    if (grows && known.match >= nearness.goal && !owes_since(leader.id, nearness.goal_set)) {
+      nearness.goal = leader.last;
+      nearness.goal_set = now;
+    }
+    const bool probed = progress.state == raft::ProgressState::kProbe && progress.next < known.next;
+    if (probed || (grows && known.match < nearness.goal)) known.changed = now;
+    if (probed) known.next = progress.next;
+    known.match = progress.match;
+  }
+}
+
+// Each chunk counts once, so a transfer that begins again and again is no progress.
+void LivenessChecks::see_chunks_arrive(const sim::NodeView& leader, sim::Instant now,
+                                       Nearness& nearness) {
+  for (const kv::TransferStatus& transfer : leader.transfers) {
+    if (transfer.to.value > nearness.peers.size()) continue;
+    Nearness::Peer& known = nearness.peers[transfer.to.value - 1];
+    if (std::exchange(known.snapshot, transfer.index) != transfer.index) known.chunks = 0;
+    if (transfer.acked <= known.chunks) continue;
+    known.chunks = transfer.acked;
+    known.changed = now;
+    // Transfers that wait for a free stream come nearer to their turn.
+    for (const kv::TransferStatus& other : leader.transfers) {
+      if (other.waiting && other.to.value <= nearness.peers.size()) {
+        nearness.peers[other.to.value - 1].changed = now;
+      }
     }
   }
+}
+
+// Returns true if the leader has a request open that it got at that instant or before.
+bool LivenessChecks::owes_since(sim::NodeId leader, sim::Instant at) const {
+  return std::any_of(open_.lower_bound({leader, 0}), open_.lower_bound({{leader.value + 1}, 0}),
+                     [at](const auto& open) { return open.second <= at; });
 }
 
 // In place: after nearly every event it is what it was.
@@ -148,7 +212,7 @@ bool LivenessChecks::update_situation(const sim::ClusterView& view) {
     for (; next < node.id.value; ++next) put(next, {});
     next = node.id.value + 1;
     const bool up = node.state == sim::NodeState::kUp;
-    const bool healthy = up && node.disk_faults.empty() && disk_is_quick(node);
+    const bool healthy = up && node.disk_faults.empty() && disk_is_quick(node, view.position.at);
     put(node.id.value, {healthy, up && node.role == sim::RoleName::kLeader, node.term.value,
                         node.hears, node.options.election_tick});
     if (newest == nullptr || node.applied > newest->applied) newest = &node;
@@ -229,19 +293,20 @@ void LivenessChecks::look_for_outside_leader(const sim::ClusterView& view) {
   if (leader == nullptr || leader->state != sim::NodeState::kUp) return;
   const sim::Duration timeout = sim::ticks(leader->options.election_tick);
   Nodes answer = bit(leader->id);
-  Nodes near = answer;
+  Nodes near = disk_is_quick(*leader, view.position.at) ? answer : Nodes{0};
   for (const sim::ProgressView& peer : leader->progress) {
     if (!peer.last_answer || *peer.last_answer + timeout <= view.position.at) continue;
     answer = static_cast<Nodes>(answer | bit(peer.node));
     const sim::NodeView* other = view.node(peer.node);
-    const bool both_ways = other != nullptr && disk_is_quick(*other) &&
+    const bool both_ways = other != nullptr && disk_is_quick(*other, view.position.at) &&
                            (other->hears & bit(leader->id)) != 0 &&
                            (leader->hears & bit(peer.node)) != 0;
     if (both_ways) near = static_cast<Nodes>(near | bit(peer.node));
   }
   if (!is_majority(leader->config, answer)) return;
   outside_leader_ = leader->id;
-  outside_leader_owes_ = disk_is_quick(*leader) && is_majority(leader->config, near);
+  outside_leader_owes_ = is_majority(leader->config, near);
+  outside_timeout_ = timeout;
   leaderless_since_ = view.position.at;
 }
 
@@ -300,7 +365,10 @@ void LivenessChecks::find_unanswered(const sim::Position& now, Findings& finding
       const bool owes =
           outside_leader_ == leader ? outside_leader_owes_ : majority.leader == leader;
       if (!owes) continue;
-      const sim::Duration limit = times(majority.timeout, kTimeoutsWithoutOutcome);
+      const sim::Duration timeout = outside_leader_ == leader
+                                        ? std::max(majority.timeout, outside_timeout_)
+                                        : majority.timeout;
+      const sim::Duration limit = times(timeout, kTimeoutsWithoutOutcome);
       const sim::Instant due = waits_since(majority, leader, since) + limit;
       if (due > now.at) {
         overdue_from_ = std::min(overdue_from_, due);

@@ -7,8 +7,8 @@
 // leader's log (a long way, where each step takes a round trip). Where several majorities are
 // healthy, a leader of any is one for all: it can serve clients. So is a leader that is in none,
 // for its slow links or disk or a disk fault that has not struck, while a majority of the members
-// answers it; where links or disks are slow it owes no outcome in time. Plain Raft breaks it in
-// some topologies (Howard 2020): that is what pre-vote and check-quorum are for.
+// answers it. It owes outcomes in time if a majority is quick, with or without itself. Plain Raft
+// breaks it in some topologies (Howard 2020): that is what pre-vote and check-quorum are for.
 #pragma once
 
 #include <cstdint>
@@ -58,11 +58,14 @@ class LivenessChecks {
   struct Nearness {
     struct Peer {
       bool known = false;
-      raft::Index next;      // the lowest that was probed
-      raft::Index match;     // the highest
-      sim::Instant changed;  // when one of them last was
+      raft::Index next;          // the lowest that was probed
+      raft::Index match;         // the highest
+      sim::Instant changed;      // when one of them last was
+      raft::Index snapshot;      // the last one that was sent to it
+      std::uint64_t chunks = 0;  // the most of them that it has acknowledged
     };
-    raft::Index goal;         // the end of the leader's log when it began to owe: no move of it
+    raft::Index goal;  // the end of the leader's log at `goal_set`: entries after it do not count
+    sim::Instant goal_set;
     std::vector<Peer> peers;  // [i] is n(i+1)
   };
 
@@ -72,7 +75,10 @@ class LivenessChecks {
   static bool is_majority(const raft::ConfState& config, Nodes nodes);
   void look_again(sim::Instant now);
   void see_who_comes_nearer(const sim::ClusterView& view);
-  // True if who owes an outcome is no longer who did.
+  void see_logs_grow(const sim::NodeView& leader, sim::Instant now, Nearness& nearness) const;
+  static void see_chunks_arrive(const sim::NodeView& leader, sim::Instant now, Nearness& nearness);
+  bool owes_since(sim::NodeId leader, sim::Instant at) const;
+  // Returns true if another leader is now responsible for the open requests.
   bool find_outside_leader(const sim::ClusterView& view);
   void look_for_outside_leader(const sim::ClusterView& view);
   sim::Instant waits_since(const Majority& majority, sim::NodeId leader, sim::Instant since) const;
@@ -85,6 +91,7 @@ class LivenessChecks {
   bool led_ = false;                  // a healthy majority has a leader
   sim::NodeId outside_leader_;        // if none has: one that leads all the same; 0: none
   bool outside_leader_owes_ = false;  // its requests get their outcome in time
+  sim::Duration outside_timeout_;     // its election timeout
   sim::Instant leaderless_since_;     // meaningful while there is neither
   // Since when a leader has had a client's request without an answer: (leader, client).
   std::map<std::pair<sim::NodeId, std::uint64_t>, sim::Instant> open_;

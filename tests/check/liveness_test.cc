@@ -257,5 +257,22 @@ TEST(Liveness, NobodyOwesAnythingWithoutAMajority) {
   EXPECT_TRUE(watch.found().empty());
 }
 
+TEST(Liveness, EachChunkOfASnapshotIsProgressOnce) {
+  const auto violations = [](std::uint64_t begins_again_after) {
+    Watch watch;
+    watch.lead(1, 1);
+    watch.node(3).state = sim::NodeState::kDown;
+    watch.answered_at(0);
+    watch.client_message(sim::FactKind::kReceive, 1, 0);
+    for (std::uint64_t tick = 1; tick <= 300; ++tick) {
+      watch.node(1).transfers = {{.to = {2}, .index = {5}, .acked = tick % begins_again_after}};
+      watch.answered_at(tick);
+    }
+    return watch.found().size();
+  };
+  EXPECT_EQ(violations(1000), 0u);
+  EXPECT_EQ(violations(10), 2u);
+}
+
 }  // namespace
 }  // namespace check_test
