@@ -1,8 +1,20 @@
 find_package(nlohmann_json REQUIRED)
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
+# The shared library has another name in each release of Debian, and the package must install on later ones.
+# RE2 can be linked in by itself as long as it does not need Abseil.
+set(re2 PkgConfig::RE2)
+if(NOT EMSCRIPTEN AND NOT RE2_LIBRARIES MATCHES "absl")
+  find_library(RE2_ARCHIVE libre2.a HINTS ${RE2_LIBRARY_DIRS})
+  if(RE2_ARCHIVE)
+    set(re2 ${RE2_ARCHIVE})
+  endif()
+endif()
 
 raftarium_library(check
   answers_in_turn.cc
   checker_set.cc
+  clock_time.cc
   durability.cc
   edn.cc
   elections.cc
@@ -23,19 +35,24 @@ raftarium_library(check
   order_search.cc
   outcomes.cc
   pattern.cc
-  pattern_compile.cc
   print_rules.cc
+  printed_trace.cc
   progress.cc
   ready_rules.cc
   register_zones.cc
+  rule_fields.cc
+  server_names.cc
   smallest.cc
   state_machine.cc
   told_logs.cc
   trace_causes.cc
   trace_check.cc
+  trace_clock.cc
   trace_holders.cc
   trace_lines.cc
   trace_messages.cc
+  trace_numbering.cc
+  trace_old_leaders.cc
   trace_record.cc
   trace_runs.cc
   trace_seen.cc
@@ -43,4 +60,5 @@ raftarium_library(check
   trace_write.cc
   violation.cc
 )
-target_link_libraries(check PUBLIC words sim kv raft PRIVATE characters nlohmann_json::nlohmann_json)
+target_link_libraries(check PUBLIC words sim kv raft PRIVATE characters nlohmann_json::nlohmann_json ${re2})
+target_include_directories(check SYSTEM PRIVATE ${RE2_INCLUDE_DIRS})

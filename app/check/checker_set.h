@@ -36,6 +36,7 @@ class CheckerSet {
   void count_vote(const sim::Fact& fact) {
     elections_.voted(fact, fact.term, fact.core.peer, findings_);
   }
+  void forget_vote(NodeId node, Term term) { elections_.forget_vote(node, term); }
   // `expect violation NAME`; nullopt: of every property.
   void expect(std::optional<Property> property) { findings_.expect(property); }
   // Takes all of that back.

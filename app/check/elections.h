@@ -14,6 +14,8 @@ class ElectionChecks {
   void on_fact(const sim::Fact& fact, const Model& model, Findings& findings);
   // A vote that counts.
   void voted(const sim::Fact& now, Term term, NodeId candidate, Findings& findings);
+  // A vote was counted that a crash has taken back before anybody could rely on it.
+  void forget_vote(NodeId node, Term term) { ballots_.erase({node, term}); }
 
  private:
   struct Ballot {

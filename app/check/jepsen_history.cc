@@ -56,7 +56,8 @@ class Reader {
     now_ = std::max(now_ + 1, line);
     if (event.type == ":invoke") return call(event);
     if (event.type != ":ok" && event.type != ":fail" && event.type != ":info") {
-      return wrong("':type' must be :invoke, :ok, :fail or :info");
+      return wrong("':type' must be :invoke, :ok, :fail or :info, found " +
+                   std::string(characters::beginning(event.type, 40)));
     }
     const auto open = open_.find(event.process);
     if (open == open_.end()) {
@@ -70,6 +71,7 @@ class Reader {
 
   History finish() {
     if (keys_) history_.absent = "";
+    history_.of_processes = true;
     return std::move(history_);
   }
 
@@ -91,7 +93,10 @@ class Reader {
     operation.op = *op;
     // Whoever calls again has given up the call before: it may still take effect.
     open_[event.process] = history_.operations.size();
-    operation.client = client_of(event.process);
+    const auto process = scaled_number(event.process, 0, true);
+    if (!process)
+      return wrong("a process must be a whole number from 0 on, found " + event.process);
+    operation.client = *process;
     operation.call = now_;
     const JsonValue* value = event.value;
     if (event.key != nullptr) {
@@ -140,13 +145,8 @@ class Reader {
     return ok();
   }
 
-  std::uint64_t client_of(const std::string& process) {
-    return clients_.try_emplace(process, clients_.size() + 1).first->second;
-  }
-
   History history_;
   std::map<std::string, std::uint64_t> open_;  // of each process the operation that it waits for
-  std::map<std::string, std::uint64_t> clients_;
   std::uint64_t now_ = 0;
   bool keys_ = false;
 };
@@ -164,7 +164,7 @@ Status take_map(const JsonValue& map, std::uint64_t line, Reader& reader) {
                      line);
 }
 
-enum class Form : std::uint8_t { kOther, kEdn, kPrinted };
+enum class Form : std::uint8_t { kOther, kEdn, kPrinted, kColumns };
 
 // What stands behind brackets and comments; a comment of ours has a space behind its '#'.
 std::string_view first_words(std::string_view file) {
@@ -184,9 +184,20 @@ bool is_edn(std::string_view file) {
   return name != std::string_view::npos && file[name] == ':';
 }
 
+// history.txt: "0<tab>:invoke<tab>:read<tab>nil". The first line may be that of the nemesis.
+bool is_columns(std::string_view file) {
+  const std::size_t gap = file.find_first_of(" \t\n");
+  const std::size_t second = file.find_first_not_of(" \t", gap);
+  if (second == std::string_view::npos) return false;
+  const std::string type = characters::in_small_letters(file.substr(second, 7));
+  const bool process = file[0] == ':' || (file[0] >= '0' && file[0] <= '9');
+  return process && (type == ":invoke" || type.starts_with(":info"));
+}
+
 Form form_of(std::string_view file) {
   const std::string_view words = first_words(file);
   if (is_edn(words)) return Form::kEdn;
+  if (is_columns(words)) return Form::kColumns;
   const bool json = words.starts_with('{') || words.starts_with('#');
   const bool printed = file.substr(0, 65536).find(kPrinter) != std::string_view::npos;
   return printed && !json ? Form::kPrinted : Form::kOther;
@@ -222,6 +233,28 @@ Result<History> read_printed(std::string_view file) {
   return reader.finish();
 }
 
+// Process, type, function, value, and perhaps an error. The file is written beside history.edn,
+// and means the same.
+Result<History> read_columns(std::string_view file) {
+  Reader reader;
+  RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view line) -> Status {
+    EdnReader words(line);
+    if (!words.more() || words.take(':')) return ok();  // a comment, or :nemesis
+    JsonValue found[4];
+    for (JsonValue& value : found) {
+      if (!words.more()) {
+        return wrong("expected process, type, function and value, found '" +
+                     std::string(characters::beginning(line, 40)) + "'");
+      }
+      RAFT_TRY_ASSIGN(value, words.value());
+    }
+    return reader.take({found[0].text, characters::in_small_letters(found[1].text),
+                        characters::in_small_letters(found[2].text), nullptr, &found[3], false},
+                       number);
+  }));
+  return reader.finish();
+}
+
 Result<History> read_edn(std::string_view file) {
   Reader reader;
   EdnReader edn(file);
@@ -245,7 +278,9 @@ Result<History> read_jepsen_history(std::string_view file) {
     return Error{Code::kInvalidArgument,
                  "the file has more than " + std::to_string(kMaxFileBytes) + " bytes"};
   }
-  return form_of(file) == Form::kPrinted ? read_printed(file) : read_edn(file);
+  const Form form = form_of(file);
+  if (form == Form::kColumns) return read_columns(file);
+  return form == Form::kPrinted ? read_printed(file) : read_edn(file);
 }
 
 }  // namespace check

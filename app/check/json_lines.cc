@@ -169,6 +169,8 @@ Error wrong_number(const JsonValue& value, std::string_view what, std::string_vi
   Error error = wrong(what, right);
   if (value.is(JsonValue::Kind::kText) && scaled_number(value.text, 0))
     error.message += "; leave out the quotes around " + value.text.substr(0, 40);
+  else
+    error.message += ", found " + shown_value(value);
   return error;
 }
 
@@ -197,6 +199,32 @@ Result<std::uint64_t> whole(std::string_view digits, std::uint64_t limit, const 
 }
 
 }  // namespace
+
+std::string shown_value(const JsonValue& value) {
+  using Kind = JsonValue::Kind;
+  constexpr std::size_t kMostBytes = 40;
+  std::string text(characters::beginning(value.text, kMostBytes));
+  if (text.size() < value.text.size()) text += "…";
+  switch (value.kind) {
+    case Kind::kAbsent:
+      return "nothing";
+    case Kind::kNull:
+      return "null";
+    case Kind::kFalse:
+      return "false";
+    case Kind::kTrue:
+      return "true";
+    case Kind::kNumber:
+      return text;
+    case Kind::kText:
+      return '"' + text + '"';
+    case Kind::kList:
+      return "a list";
+    case Kind::kObject:
+      return "an object";
+  }
+  return {};
+}
 
 const JsonValue& JsonValue::operator[](std::string_view name) const {
   static const JsonValue kNone;

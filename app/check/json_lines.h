@@ -37,6 +37,9 @@ struct JsonValue {
   Result<std::string> bytes(std::string_view what) const;  // a text, unescaped
 };
 
+// For error messages: the beginning of the value as it stands in the file, "a list", "nothing".
+std::string shown_value(const JsonValue& value);
+
 // What stands before the point of a number such as "1.5e3" times ten to the `power`; nullopt if it
 // is no number, below 0 or beyond half of 64 bits. `whole_only`: also if something stands behind
 // the point then.

@@ -68,22 +68,24 @@ std::string shown(const std::string& text) {
 
 }  // namespace
 
-Phrase unexplained_text(const Operation& op) {
+Phrase unexplained_text(const Operation& op, bool of_process) {
+  const Phrase who =
+      of_process ? phrase("process {1}", op.client) : phrase("client {1}", op.client);
   const std::string what(history_op_name(op.op));
   if (!op.has_output) {
     return phrase(
-        "{1} of {2} by client {3} (called {4}, returned {5}); no order of the operations on this "
+        "{1} of {2} by {3} (called {4}, returned {5}); no order of the operations on this "
         "key up to then explains it",
-        what, shown(op.key), op.client, op.call, op.returned);
+        what, shown(op.key), who, op.call, op.returned);
   }
   const bool yes_or_no = op.op == HistoryOp::kCas || op.op == HistoryOp::kDelete;
   const Phrase output = yes_or_no   ? Phrase::as_is(op.truth ? "true" : "false")
                         : op.output ? Phrase::as_is(shown(*op.output))
                                     : phrase("nothing");
   return phrase(
-      "{1} of {2} by client {3} (called {4}, returned {5}) gave {6}; no order of the operations on "
+      "{1} of {2} by {3} (called {4}, returned {5}) gave {6}; no order of the operations on "
       "this key up to then explains it",
-      what, shown(op.key), op.client, op.call, op.returned, output);
+      what, shown(op.key), who, op.call, op.returned, output);
 }
 
 namespace {
@@ -169,7 +171,7 @@ LinearizabilityReport check_linearizability(const History& history, std::uint64_
     tried = max_steps / part;
   }
   if (report.verdict == Verdict::kNotLinearizable) {
-    report.text = unexplained_text(history.operations[report.operation]);
+    report.text = unexplained_text(history.operations[report.operation], history.of_processes);
   } else if (!open.empty()) {
     report.steps = std::min(report.steps, max_steps);
     report.verdict = Verdict::kUnknown;

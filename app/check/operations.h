@@ -11,6 +11,6 @@ Effect effect_of(const sim::RequestView& request);
 // A request as one operation; a scan as a get of its first key, without an output.
 Operation operation_of(const sim::RequestView& request);
 // "get of "x" by client 1 (called 5, returned 9) gave "a"; no order …"
-words::Phrase unexplained_text(const Operation& operation);
+words::Phrase unexplained_text(const Operation& operation, bool of_process = false);
 
 }  // namespace check

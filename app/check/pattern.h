@@ -1,15 +1,12 @@
-// Regular expressions that take no longer than the length of the text times their own, whatever
-// stands in either: no way is tried twice (Thompson's simulation, as Pike added groups to it).
-// Bytes are compared, so that a letter outside ASCII is several.
+// A regular expression in RE2's syntax (github.com/google/re2/wiki/Syntax) with named groups. A
+// search takes time in proportion to the text, whatever the pattern is.
 //
-//   .  [a-z]  [^a-z]  \d \w \s \D \W \S  \t  \.   one byte
-//   ^  $  \b                                      a place
-//   a|b  (a)  (?:a)  (?<name>a)  (?P<name>a)      only groups with a name are kept
-//   a*  a+  a?  a{2}  a{2,}  a{2,5}               as much as possible; with ? behind as little
+// Beyond RE2: a group may be named as (?<name>…), a name may stand more than once, a backslash may
+// stand before any character outside ASCII, and a byte that is not UTF-8 counts as one character.
 #pragma once
 
-#include <bitset>
-#include <cstdint>
+#include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -17,37 +14,30 @@
 
 #include "raft/result.h"
 
+namespace re2 {
+class RE2;
+}
+
 namespace check {
 
 class Pattern {
  public:
-  // Errors: kInvalidArgument, with the place of the character at fault.
+  // What each of names() has caught; nullopt: its group took no part in the match.
+  using Caught = std::vector<std::optional<std::string_view>>;
+
+  // Errors: kInvalidArgument.
   static Result<Pattern> compile(std::string_view text);
 
-  // A name may stand more than once, in parts of which only one can match.
   const std::vector<std::string>& names() const { return names_; }
-  // The first place that matches; of each name what it caught there. nullopt: there is none.
-  std::optional<std::vector<std::optional<std::string_view>>> find(std::string_view text) const;
-  // Something that stands in every text that matches; may be empty.
-  const std::string& literal() const { return literal_; }
+  // The first match; nullopt: there is none. REQUIRES: made by compile().
+  std::optional<Caught> find(std::string_view text) const;
 
  private:
-  friend class PatternCompiler;
-  using Bytes = std::bitset<256>;
-  enum class Op : std::uint8_t { kByte, kSplit, kJump, kSave, kBegin, kEnd, kBoundary, kMatch };
-  struct Step {
-    Op op = Op::kMatch;
-    std::uint32_t to = 0;     // kSplit: tried first; kSave: the place; kByte: which set
-    std::uint32_t other = 0;  // kSplit
-  };
-  class Run;
+  std::optional<Caught> find_in_utf8(std::string_view text) const;
 
-  std::vector<Step> steps_;
-  std::vector<Bytes> sets_;
+  std::shared_ptr<const re2::RE2> engine_;
   std::vector<std::string> names_;
-  std::string literal_;
-  Bytes begins_;        // with which bytes a match can begin
-  bool empty_ = false;  // it may have none
+  std::vector<std::size_t> name_of_group_;  // places in names_
 };
 
 }  // namespace check

@@ -8,7 +8,9 @@ namespace {
 constexpr std::string_view kDslogs =
     R"RULES(# dslogs: what Debug(topic, "S%d …") of the MIT course's labs prints: time, topic, server, words.
 # The words are everybody's own. What no rule knows is shown and not checked: write a rule for it.
-line unit=100us : ^(?<tick>\d+) +(?:[A-Z][A-Z0-9]{3} +)?S(?<node>\d+)\b
+# Go's own log prefix may stand in front: date, time, and the place in the source.
+line unit=100us : ^(?:(?:\d{4}/\d\d/\d\d )?\d\d:\d\d:\d\d(?:\.\d+)? )?(?:\S+\.go:\d+: )?(?<tick>\d+) +(?:[A-Z][A-Z0-9]{3} +)?S(?<node>\d+)\b
+line : ^(?<tick>(?:\d{4}/\d\d/\d\d )?\d\d:\d\d:\d\d(?:\.\d+)?) +(?:\S+\.go:\d+: )?(?:[A-Z][A-Z0-9]{3} +)?S(?<node>\d+)\b
 
 # What go test prints, for each test.
 run : ^=== RUN +(?<reason>\w+)
@@ -21,11 +23,11 @@ start : \bS\d+ (?:Follower, )?(?:[Cc]reated|[Ii]nitiali[sz]ed|(?:[Rr]e)?[Ss]tart
 
 # Of itself, not of another server: no S stands between.
 role role=leader : \b[Ee]lected as leader, (?<term>\d+)th term
-role role=leader : ^\d+ +(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)\b[^S]*\b(?:[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a |new )*[Ll]eader\b
-role role=leader : ^\d+ +(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*\b(?:[Ee]lected as|[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a |new )*[Ll]eader\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)
+role role=leader : ^[\d/:. ]+(?:\S+\.go:[\d: ]+)?(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)\b[^S]*\b(?:[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a |new )*[Ll]eader\b
+role role=leader : ^[\d/:. ]+(?:\S+\.go:[\d: ]+)?(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*\b(?:[Ee]lected as|[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a |new )*[Ll]eader\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)
 role role=candidate : \b[Ss]tart\w* (?:an? |the |new )*election, (?<term>\d+)th term
-role role=candidate : ^\d+ +(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*\b(?:[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a )*[Cc]andidate\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)
-role role=follower : ^\d+ +(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*\b(?:[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a )*[Ff]ollower\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)
+role role=candidate : ^[\d/:. ]+(?:\S+\.go:[\d: ]+)?(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*\b(?:[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a )*[Cc]andidate\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)
+role role=follower : ^[\d/:. ]+(?:\S+\.go:[\d: ]+)?(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*\b(?:[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a )*[Ff]ollower\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)
 role role=candidate : \b(?:[Ss]tart|[Cc]all)\w* (?:an? |the |new )*election\b(?: (?:at|for|in|with))?[ ,:.(]*(?:T:?|[Tt]erm[:= ]*)(?<term>\d+)
 
 vote granted=true : \b[Vv]oting for S(?<candidate>\d+), (?<term>\d+)th term

@@ -59,12 +59,18 @@ struct TraceRecord {
   std::optional<raft::ConfState> config;  // start, restart, config: the node's members from now on
   std::vector<raft::NodeId> holders;      // a leader's commit: who holds the entry
   std::optional<raft::NodeId> counted;    // note: whose granted vote a candidate has counted
+  std::string group;                      // of several clusters in one trace: which one
   std::string json;                       // the line as it stands
+  bool term_guessed = false;              // rules have filled it in: it may be an older one
+  bool indexes_shifted = false;           // they are one higher than in `json`
   bool plain_names = false;               // read as with_plain_names() has it
 };
 
 // "line 7"; of several files "n2.jsonl line 7".
 std::string place_of(const TraceRecord& record);
+
+// The node says that it is a candidate or the leader, so it has voted for itself in that term.
+bool implies_own_vote(const TraceRecord& record);
 
 // One line, without the line's end.
 std::string write_trace(const sim::Fact& fact);
@@ -79,9 +85,11 @@ struct NotChecked {
 
 struct TraceReport {
   std::vector<Violation> violations;
-  std::vector<Property> checked;  // as far as the trace tells
+  std::vector<Property> checked;  // as far as the trace tells; empty: no line says anything
   std::vector<NotChecked> not_checked;
   std::vector<std::string> remarks;  // lines that contradict those before, "line N: …", and others
+  // The first of the remarks that is about a line which could not be understood; empty: none.
+  std::string unread;
 };
 
 // Runs the properties over the trace, in the order of its lines. What an implementation does not

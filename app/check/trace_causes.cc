@@ -24,7 +24,9 @@ bool is_append_reply(const TraceRecord& record) {
 }  // namespace
 
 TraceCauses::TraceCauses(const std::vector<TraceRecord>& trace, CheckerSet& checkers)
-    : checkers_(checkers), holders_(trace, model_, logs_, checkers) {
+    : checkers_(checkers),
+      holders_(trace, model_, logs_, checkers),
+      old_leaders_(trace, model_, checkers) {
   for (const TraceRecord& record : trace) {
     const bool sends = record.known == FactKind::kSend;
     answers_arrive_ =
@@ -39,12 +41,15 @@ void TraceCauses::look(const TraceRecord& record, const sim::Fact& fact) {
   settle_vote(fact);
   logs_.look(record, fact, model_);
   holders_.look(record, fact);
+  old_leaders_.look(record, fact);
   if (record.role == "leader") leads_[fact.node] = fact.term;
   switch (fact.kind) {
     case FactKind::kStart:
     case FactKind::kRestart:
+      forget_unstored_votes(fact);
       return see_restart(record, fact);
     case FactKind::kRole:
+      see_own_vote(record, fact);
       return see_candidacy(record, fact);
     case FactKind::kVote:
       return see_vote(record, fact);
@@ -64,6 +69,7 @@ void TraceCauses::look(const TraceRecord& record, const sim::Fact& fact) {
 }
 
 void TraceCauses::finish() {
+  holders_.finish();
   for (auto& [node, commit] : old_commits_) checkers_.add(std::move(commit.violation));
   old_commits_.clear();
   for (const auto& [node, vote] : votes_) checkers_.count_vote(vote);
@@ -81,6 +87,28 @@ void TraceCauses::see_candidacy(const TraceRecord& record, const sim::Fact& fact
   if (known != candidates_.end() && known->second.term == fact.term) return;
   if (fact.role != Role::kCandidate) return;
   if (const auto end = logs_.end_of(fact.node, model_)) candidates_[fact.node] = {fact.term, *end};
+}
+
+void TraceCauses::see_own_vote(const TraceRecord& record, const sim::Fact& fact) {
+  if (!implies_own_vote(record)) return;
+  sim::Fact vote = fact;
+  vote.core.peer = fact.node;
+  checkers_.count_vote(vote);
+  if (fact.role == Role::kCandidate) {
+    candidacies_[fact.node].insert(fact.term);
+  } else {
+    candidacies_[fact.node].erase(fact.term);
+  }
+}
+
+// A candidate that crashes before its disk has the term may vote for another one in it.
+void TraceCauses::forget_unstored_votes(const sim::Fact& restart) {
+  const NodeModel& node = model_.node(restart.node);
+  for (const Term term : std::exchange(candidacies_[restart.node], {})) {
+    const bool unstored = term > node.durable_term ||
+                          (term == node.durable_term && node.durable_vote == raft::kNoNode);
+    if (unstored) checkers_.forget_vote(restart.node, term);
+  }
 }
 
 void TraceCauses::see_vote(const TraceRecord& record, const sim::Fact& fact) {

@@ -15,6 +15,7 @@
 #include "app/check/told_logs.h"
 #include "app/check/trace.h"
 #include "app/check/trace_holders.h"
+#include "app/check/trace_old_leaders.h"
 
 namespace check {
 
@@ -53,6 +54,8 @@ class TraceCauses {
   };
 
   void see_candidacy(const TraceRecord& record, const sim::Fact& fact);
+  void see_own_vote(const TraceRecord& record, const sim::Fact& fact);
+  void forget_unstored_votes(const sim::Fact& restart);
   void see_vote(const TraceRecord& record, const sim::Fact& fact);
   void settle_vote(const sim::Fact& fact);
   void see_restart(const TraceRecord& record, const sim::Fact& fact);
@@ -72,6 +75,9 @@ class TraceCauses {
   bool vote_replies_ = false;    // are told
   ToldLogs logs_;
   TraceHolders holders_;
+  TraceOldLeaders old_leaders_;
+  // The terms of each node's candidacies since it started, in which it did not come to lead.
+  std::map<NodeId, std::set<Term>> candidacies_;
   std::map<NodeId, Candidacy> candidates_;
   std::map<NodeId, sim::Fact> votes_;  // that no reply tells: they count if their node lives on
   std::map<NodeId, Term> leads_;       // the term in which a node was told to lead

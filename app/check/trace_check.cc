@@ -53,14 +53,14 @@ class Adapter {
         if (!check_gap(record, fact)) return;
         break;
       case FactKind::kTruncate:
-        if (!record.from_index) return remark(record, "a truncate line without 'from'");
+        if (!record.from_index) return remark_unread(record, "a truncate line without 'from'");
         fact.core.index = *record.from_index;
         if (fact.core.index.value > 0) {
           logs_[record.node] = std::min(logs_[record.node], raft::previous_index(fact.core.index));
         }
         break;
       case FactKind::kSnapshot:
-        if (!record.index) return remark(record, "a snapshot line without 'index'");
+        if (!record.index) return remark_unread(record, "a snapshot line without 'index'");
         fact.core.index = *record.index;
         fact.core.term = record.entry_term.value_or(Term{});
         // Who says where it stands is believed: log and state machine may take it in one after the
@@ -120,6 +120,11 @@ class Adapter {
     if (report_.remarks.size() < 100) report_.remarks.push_back(place_of(record) + ": " + text);
   }
 
+  void remark_unread(const TraceRecord& record, const std::string& text) {
+    remark(record, text);
+    if (report_.unread.empty()) report_.unread = place_of(record) + ": " + text;
+  }
+
   // Once a crash: a killed server that runs on prints many lines.
   void see_whether_it_runs(const TraceRecord& record) {
     std::string& fell = nodes_[record.node].fell;
@@ -164,11 +169,12 @@ class Adapter {
         record.pre_vote != true) {
       node.vote = *record.candidate;
     }
+    if (implies_own_vote(record)) node.vote = record.node;
     if (record.role) {
       if (const auto role = role_of(*record.role)) {
         node.role = *role;
       } else {
-        remark(record, "'" + record.role->substr(0, 40) + "' is no role");
+        remark_unread(record, "'" + record.role->substr(0, 40) + "' is no role");
       }
     }
     // Not everybody tells that a leader has stepped down; in a later term it leads only anew.
@@ -342,7 +348,7 @@ TraceReport check_trace(const std::vector<TraceRecord>& trace) {
   for (const TraceRecord& record : trace) adapter.take(record);
   report.violations = adapter.finish();
   say_what_was_checked(seen, report);
-  if (seen.commit) return report;
+  if (seen.commit || !seen.server) return report;
   report.remarks.push_back("no line has 'commit': of monotonic, terms alone were checked");
   return report;
 }

@@ -29,17 +29,20 @@ void TraceHolders::look(const TraceRecord& record, const sim::Fact& fact) {
     case FactKind::kSnapshot:
       return;  // it may hold what was removed
     case FactKind::kCrash:
-    case FactKind::kHalt:
     case FactKind::kStart:
     case FactKind::kRestart:
-      removals_.erase(fact.node);
+      settle_removal_at_crash(fact.node);
       promises_.erase(fact.node);
       return;
     default:
-      settle_removal(record, fact);
+      settle_removal(fact.node, record.last);
   }
   if (fact.kind == FactKind::kSend) see_answer(record, fact);
   if (fact.kind == FactKind::kCommit && fact.role == Role::kLeader) see_commit(fact);
+}
+
+void TraceHolders::finish() {
+  while (!removals_.empty()) settle_removal(removals_.begin()->first, std::nullopt);
 }
 
 void TraceHolders::see_answer(const TraceRecord& record, const sim::Fact& fact) {
@@ -54,12 +57,18 @@ void TraceHolders::see_answer(const TraceRecord& record, const sim::Fact& fact) 
 // In one term there is one leader, which removes nothing: neither does who follows it.
 void TraceHolders::see_removal(const sim::Fact& fact) {
   const NodeModel& node = model_.node(fact.node);
-  if (!node.log.has(fact.core.index) || removals_.count(fact.node) > 0) return;
+  // A log may be cut off further down than the lines have told of it.
+  const Index first = fact.kind == FactKind::kTruncate
+                          ? std::max(fact.core.index, raft::next_index(node.log.base()))
+                          : fact.core.index;
+  if (!node.log.has(first) || removals_.count(fact.node) > 0) return;
   const auto given = promises_.find(fact.node);
-  const bool acknowledged = given != promises_.end() && given->second.term == fact.term &&
-                            given->second.index >= fact.core.index;
-  const Index index = acknowledged ? given->second.index : node.commit;
-  if (index < fact.core.index || !node.log.has(index)) return;
+  const bool acknowledged =
+      given != promises_.end() && given->second.term == fact.term && given->second.index >= first;
+  // What is applied is committed, also where no line says `commit`.
+  const Index committed = std::min(std::max(node.commit, node.applied), node.log.last());
+  const Index index = acknowledged ? given->second.index : committed;
+  if (index < first || !node.log.has(index)) return;
   const Term term = node.log.term_at(index);
   Violation violation;
   violation.property = Property::kLeaderCompleteness;
@@ -72,25 +81,40 @@ void TraceHolders::see_removal(const sim::Fact& fact) {
                 fact.node, entry_name(index, term), fact.term)
           : phrase("{1} removes {2}, which is committed", fact.node, entry_name(index, term));
   violation.earlier =
-      acknowledged
-          ? note_of(given->second.source,
-                    phrase("{1} acknowledges entries up to {2}", fact.node, index))
-          : note_of(node.commit_source, phrase("{1} has committed up to {2}", fact.node, index));
+      acknowledged ? note_of(given->second.source,
+                             phrase("{1} acknowledges entries up to {2}", fact.node, index))
+                   : note_of(node.applied > node.commit ? node.applied_source : node.commit_source,
+                             phrase("{1} has committed up to {2}", fact.node, index));
   violation.later = note_of(fact);
   violation.nodes = {fact.node};
-  removals_.try_emplace(fact.node, Removal{index, term, std::move(violation)});
+  const Index lost = committed >= first ? committed : Index{};
+  removals_.try_emplace(fact.node,
+                        Removal{index, term, std::move(violation), lost, node.log.term_at(lost)});
+}
+
+// A node that is killed from outside may have been about to put its entries back. But programs
+// panic exactly where they lose a committed one, whatever their disk still holds.
+void TraceHolders::settle_removal_at_crash(NodeId node) {
+  const auto waiting = removals_.find(node);
+  if (waiting == removals_.end()) return;
+  Removal& removal = waiting->second;
+  if (removal.committed.value > 0 &&
+      !model_.node(node).log.holds(removal.committed, removal.committed_term)) {
+    checkers_.add(std::move(removal.violation));
+  }
+  removals_.erase(waiting);
 }
 
 // Some cut their log and put the same entries back before they do anything else.
-void TraceHolders::settle_removal(const TraceRecord& record, const sim::Fact& fact) {
-  const auto waiting = removals_.find(fact.node);
+void TraceHolders::settle_removal(NodeId node, std::optional<Index> last) {
+  const auto waiting = removals_.find(node);
   if (waiting == removals_.end()) return;
   Removal& removal = waiting->second;
-  const bool is_there = model_.node(fact.node).log.holds(removal.index, removal.term) ||
-                        (record.last && *record.last >= removal.index);
+  const bool is_there =
+      model_.node(node).log.holds(removal.index, removal.term) || (last && *last >= removal.index);
   if (!is_there) checkers_.add(std::move(removal.violation));
   removals_.erase(waiting);
-  if (!is_there) promises_.erase(fact.node);
+  if (!is_there) promises_.erase(node);
 }
 
 void TraceHolders::see_commit(const sim::Fact& fact) {

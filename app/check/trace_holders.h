@@ -4,6 +4,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <set>
 #include <vector>
 
@@ -19,6 +20,8 @@ class TraceHolders {
 
   // A line, before the model has taken it in.
   void look(const TraceRecord& record, const sim::Fact& fact);
+  // After the last line.
+  void finish();
 
  private:
   struct Promise {
@@ -30,11 +33,15 @@ class TraceHolders {
     Index index;
     Term term;  // of the entry
     Violation violation;
+    Index committed;  // the last committed entry among those removed; 0: none
+    Term committed_term;
   };
 
   void see_answer(const TraceRecord& record, const sim::Fact& fact);
   void see_removal(const sim::Fact& fact);
-  void settle_removal(const TraceRecord& record, const sim::Fact& fact);
+  // `last`: where the log ends by the line at hand, if it says so.
+  void settle_removal(NodeId node, std::optional<Index> last);
+  void settle_removal_at_crash(NodeId node);
   void see_commit(const sim::Fact& fact);
 
   const Model& model_;

@@ -12,8 +12,6 @@ namespace {
 using Kind = JsonValue::Kind;
 using sim::FactKind;
 
-constexpr std::uint64_t kMaxNode = 1000;
-
 constexpr FactKind kKinds[] = {
     FactKind::kStart,   FactKind::kCrash,   FactKind::kRestart,   FactKind::kPause,
     FactKind::kResume,  FactKind::kHalt,    FactKind::kTerm,      FactKind::kRole,
@@ -47,10 +45,45 @@ bool is_below_0(const JsonValue& value) {
   return value.is(Kind::kNumber) && value.text.starts_with('-');
 }
 
+// "c7": 7. nullopt: it is no such word.
+std::optional<std::uint64_t> client_number(const JsonValue& value) {
+  const bool fits = value.is(Kind::kText) && value.text.starts_with('c') &&
+                    value.text.find_first_not_of("0123456789", 1) == std::string::npos;
+  return fits ? scaled_number(std::string_view(value.text).substr(1), 0) : std::nullopt;
+}
+
+// A number, or a name.
+Result<raft::NodeId> read_server(const JsonValue& value, std::string_view key, ServerNames& names) {
+  if (!value.is(Kind::kText)) {
+    RAFT_TRY_ASSIGN(const std::uint64_t number, value.number(key));
+    return raft::NodeId{number};
+  }
+  if (value.text.find_first_not_of("0123456789") == std::string::npos) {
+    const auto number = scaled_number(value.text, 0);
+    if (number && *number <= kMaxTraceNode) return raft::NodeId{*number};
+  }
+  if (is_server_name(value.text)) return names.id_of(value.text);
+  return Error{Code::kCorruption, "'" + std::string(key) +
+                                      "' must be a server's number or one word, found " +
+                                      shown_value(value)};
+}
+
+bool is_too_high(raft::NodeId id) {
+  return id.value > kMaxTraceNode && !ServerNames::is_provisional(id);
+}
+
+// Many logs begin with an entry 0 that is none, so that they are never empty. It may hold anything.
+TraceEntry entry_0(const JsonValue& item) {
+  TraceEntry entry;
+  if (const auto term = item.items[1].number("term")) entry.term.value = *term;
+  if (item.items.size() == 3) entry.text = item.items[2].text;
+  return entry;
+}
+
 // Reads fields of one line; remembers the first that is wrong.
 class Fields {
  public:
-  explicit Fields(const JsonValue& object) : object_(object) {}
+  Fields(const JsonValue& object, ServerNames& names) : object_(object), names_(names) {}
 
   template <class T>
   void number(std::string_view key, std::optional<T>& out) {
@@ -61,30 +94,43 @@ class Fields {
     out = T{*read};
   }
 
-  // A place in a log, or the term there. Before the first entry many say -1.
-  template <class T>
-  void place(std::string_view key, std::optional<T>& out) {
+  // A place in a log. Before the first entry many say -1.
+  void place(std::string_view key, std::optional<raft::Index>& out) {
     if (is_below_0(object_[key])) {
-      out = T{0};
+      out = kBeforeLog;
     } else {
       number(key, out);
     }
   }
 
-  // A node, or a number below 0 for nobody.
-  void choice(std::string_view key, std::optional<raft::NodeId>& out) {
+  // The term at such a place.
+  void term_of_place(std::string_view key, std::optional<raft::Term>& out) {
     if (is_below_0(object_[key])) {
-      out = kNobody;
+      out = raft::Term{};
     } else {
       number(key, out);
     }
+  }
+
+  // A server, or nobody.
+  void choice(std::string_view key, std::optional<raft::NodeId>& out) {
+    const JsonValue& value = object_[key];
+    if (value.is(Kind::kAbsent) || value.is(Kind::kNull)) return;
+    if (is_below_0(value) || (value.is(Kind::kText) && means_nobody(value.text))) {
+      out = kNobody;
+      return;
+    }
+    const auto read = read_server(value, key, names_);
+    if (!read) return fail(read.error());
+    out = *read;
   }
 
   void flag(std::string_view key, std::optional<bool>& out) {
     const JsonValue& value = object_[key];
     if (value.is(Kind::kAbsent) || value.is(Kind::kNull)) return;
     if (!value.is(Kind::kTrue) && !value.is(Kind::kFalse)) {
-      return fail({Code::kCorruption, "'" + std::string(key) + "' must be true or false"});
+      return fail({Code::kCorruption, "'" + std::string(key) + "' must be true or false, found " +
+                                          shown_value(value)});
     }
     out = value.is(Kind::kTrue);
   }
@@ -100,16 +146,15 @@ class Fields {
   void endpoint(std::string_view key, std::optional<sim::Endpoint>& out) {
     const JsonValue& value = object_[key];
     if (value.is(Kind::kAbsent) || value.is(Kind::kNull)) return;
-    JsonValue digits = value;
-    const bool client = value.is(Kind::kText) && !value.text.empty() && value.text[0] == 'c' &&
-                        value.text.find_first_not_of("0123456789", 1) == std::string::npos;
-    if (client) digits = {Kind::kNumber, value.text.substr(1), {}, {}};
-    const auto read = digits.number(key);
-    if (!read) {
-      return fail({Code::kCorruption, "'" + std::string(key) +
-                                          "' must be a node's number, or a client such as \"c1\""});
+    // "c7" may yet turn out to be the name of a server.
+    const auto client = client_number(value);
+    if (client && !names_.find(value.text)) {
+      out = sim::Endpoint{{}, *client};
+      return;
     }
-    out = client ? sim::Endpoint{{}, *read} : sim::Endpoint{{*read}, 0};
+    const auto server = read_server(value, key, names_);
+    if (!server) return fail(no_endpoint(key, shown_value(value)));
+    out = sim::Endpoint{*server, 0};
   }
 
   void entries(std::vector<TraceEntry>& out) {
@@ -121,18 +166,24 @@ class Fields {
       if (!item.is(Kind::kList) || item.items.size() < 2 || item.items.size() > 3) {
         return fail(error);
       }
-      // Many logs begin with an entry that is none, so that they are never empty.
       if (is_below_0(item.items[0])) continue;
       const auto index = item.items[0].number("index");
-      if (index && *index == 0) continue;
+      if (index && *index == 0) {
+        if (out.empty()) out.push_back(entry_0(item));
+        continue;
+      }
       const auto term = item.items[1].number("term");
-      if (!index || !term) return fail(error);
+      if (!index || !term) {
+        return fail(
+            {error.code, error.message + ", found " + shown_value(item.items[index ? 1 : 0])});
+      }
       TraceEntry entry{{*index}, {*term}, {}};
       if (item.items.size() == 3) {
         const JsonValue& content = item.items[2];
         if (!content.is(Kind::kText) && !content.is(Kind::kNumber)) return fail(error);
         entry.text = content.text;
       }
+      if (out.size() == 1 && out.front().index.value == 0 && entry.index.value != 1) out.clear();
       if (!out.empty() && entry.index.value != out.back().index.value + 1) {
         return fail({Code::kCorruption, "the indexes in 'entries' must follow each other"});
       }
@@ -146,9 +197,11 @@ class Fields {
     const Error error{Code::kCorruption, "'" + std::string(key) + "' must be a list of nodes"};
     if (!list.is(Kind::kList)) return fail(error);
     for (const JsonValue& item : list.items) {
-      const auto id = item.number(key);
-      if (!id || *id > kMaxNode) return fail(error);
-      out.push_back({*id});
+      const auto id = read_server(item, key, names_);
+      if (!id || is_too_high(*id)) {
+        return fail({error.code, error.message + ", found " + shown_value(item)});
+      }
+      out.push_back(*id);
     }
     std::sort(out.begin(), out.end());
     out.erase(std::unique(out.begin(), out.end()), out.end());
@@ -171,52 +224,13 @@ class Fields {
 
  private:
   const JsonValue& object_;
+  ServerNames& names_;
   Status status_ = ok();
 };
 
-// Wall clocks are known by their size, that of the years from 2008 to 2103: what counts ticks, or
-// anything else from the start of a program, stays below. The first time that is not 0 decides for
-// the whole file.
-class Clock {
- public:
-  Result<sim::Instant> read(const JsonValue& value) {
-    if (!known_ && value.is(Kind::kNumber)) look_at(value);
-    return value.instant("tick", power_);
-  }
-  std::string_view unit() const { return unit_; }
-
- private:
-  struct Unit {
-    std::uint64_t from, below;
-    int power;  // a tick has 10 ms, and an instant thousandths of ticks
-    std::string_view name;
-  };
-  static constexpr Unit kUnits[] = {
-      {1200000000, 4200000000, 5, "seconds"},
-      {1200000000000, 4200000000000, 2, "milliseconds"},
-      {1200000000000000, 4200000000000000, -1, "microseconds"},
-      {1200000000000000000, 4200000000000000000, -4, "nanoseconds"},
-  };
-
-  void look_at(const JsonValue& value) {
-    const auto whole = scaled_number(value.text, 0);
-    if (!whole || *whole == 0) return;
-    known_ = true;
-    for (const Unit& unit : kUnits) {
-      if (*whole < unit.from || *whole >= unit.below) continue;
-      power_ = unit.power;
-      unit_ = unit.name;
-    }
-  }
-
-  bool known_ = false;
-  int power_ = 3;
-  std::string_view unit_;
-};
-
 // What a line of a known kind tells beyond that.
-Status read_fields(const JsonValue& object, TraceRecord& record) {
-  Fields fields(object);
+Status read_fields(const JsonValue& object, ServerNames& names, TraceRecord& record) {
+  Fields fields(object, names);
   fields.number("id", record.id);
   fields.number("cause", record.cause);
   fields.number("event", record.event);
@@ -230,9 +244,9 @@ Status read_fields(const JsonValue& object, TraceRecord& record) {
   fields.flag("granted", record.granted);
   fields.flag("pre_vote", record.pre_vote);
   fields.entries(record.entries);
-  if (record.known == FactKind::kTruncate) fields.number("from", record.from_index);
+  if (record.known == FactKind::kTruncate) fields.place("from", record.from_index);
   fields.place("index", record.index);
-  fields.place("entry_term", record.entry_term);
+  fields.term_of_place("entry_term", record.entry_term);
   fields.place("leader_commit", record.leader_commit);
   fields.number("message", record.message);
   record.type = one_of(kTypes, fields.text("type"));
@@ -244,36 +258,40 @@ Status read_fields(const JsonValue& object, TraceRecord& record) {
   fields.choice("stored_vote", record.stored_vote);
   fields.config(record.config);
   fields.nodes("holders", record.holders);
-  fields.number("counted", record.counted);
+  fields.choice("counted", record.counted);
+  record.term_guessed = object["term_guessed"].is(Kind::kTrue);
   return fields.status();
 }
 
 // A kind in other letters counts if its fields are those of that kind; else it is somebody's own.
-Status read_known(const JsonValue& object, TraceRecord& record) {
+Status read_known(const JsonValue& object, ServerNames& names, TraceRecord& record) {
   record.known = kind_of(record.kind);
-  if (record.known) return read_fields(object, record);
+  if (record.known) return read_fields(object, names, record);
   const std::string meant = meant_word(record.kind);
   TraceRecord other = record;
   other.known = kind_of(meant);
-  if (!other.known || !read_fields(object, other)) return ok();
+  if (!other.known || !read_fields(object, names, other)) return ok();
   record = std::move(other);
   record.kind = meant;
   return ok();
 }
 
-Result<TraceRecord> read_record(const JsonValue& object, Clock& clock) {
+Result<TraceRecord> read_record(const JsonValue& object, TraceClock& clock, ServerNames& names) {
   TraceRecord record;
   RAFT_TRY_ASSIGN(record.at, clock.read(object["tick"]));
-  RAFT_TRY_ASSIGN(record.node.value, object["node"].number("node"));
-  if (record.node.value > kMaxNode) {
-    return Error{Code::kCorruption, "'node' is above " + std::to_string(kMaxNode)};
+  RAFT_TRY_ASSIGN(record.node, read_server(object["node"], "node", names));
+  if (is_too_high(record.node)) {
+    return Error{Code::kCorruption, "'node' is above " + std::to_string(kMaxTraceNode) +
+                                        "; in quotes, " + shown_value(object["node"]) +
+                                        " is a name"};
   }
   RAFT_TRY_ASSIGN(record.kind, object["kind"].bytes("kind"));
   RAFT_TRY_ASSIGN(record.term.value, object["term"].number("term"));
   if (record.kind == kRunKind && object["reason"].is(Kind::kText)) {
     RAFT_TRY_ASSIGN(record.reason, object["reason"].bytes("reason"));
   }
-  RAFT_TRY(read_known(object, record));
+  record.group = object["group"].text;
+  RAFT_TRY(read_known(object, names, record));
   return record;
 }
 
@@ -288,12 +306,25 @@ std::size_t most_records(std::string_view file) {
   return std::min(lines, file.size() / kShortest);
 }
 
+// Lines before the first one with a time, such as the title of a test, have tick 0.
+void give_time_to_first_lines(std::vector<TraceRecord>& records) {
+  const auto timed = std::find_if(records.begin(), records.end(),
+                                  [](const TraceRecord& record) { return record.at.millis > 0; });
+  if (timed == records.end()) return;
+  for (auto record = records.begin(); record != timed; ++record) record->at = timed->at;
+}
+
 }  // namespace
 
-Result<TraceLines> read_trace_lines(std::string_view file) {
+Error no_endpoint(std::string_view key, const std::string& found) {
+  return {Code::kCorruption, "'" + std::string(key) +
+                                 "' must be a node's number, or a client such as \"c1\", found " +
+                                 found};
+}
+
+Result<TraceLines> read_trace_lines(std::string_view file, ServerNames& names) {
   TraceLines out;
   out.records.reserve(most_records(file));
-  Clock clock;
   RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view text) -> Status {
     const auto object = parse_json_object(text);
     if (!object) {
@@ -307,9 +338,9 @@ Result<TraceLines> read_trace_lines(std::string_view file) {
     }
     RAFT_TRY_ASSIGN(TraceRecord record,
                     read_with_any_names(*object, [&](const JsonValue& one) -> Result<TraceRecord> {
-                      Clock trial = clock;
-                      RAFT_TRY_ASSIGN(TraceRecord read, read_record(one, trial));
-                      clock = trial;
+                      TraceClock trial = out.clock;
+                      RAFT_TRY_ASSIGN(TraceRecord read, read_record(one, trial, names));
+                      out.clock = trial;
                       read.plain_names = &one != &*object;
                       return read;
                     }));
@@ -318,7 +349,7 @@ Result<TraceLines> read_trace_lines(std::string_view file) {
     out.records.push_back(std::move(record));
     return ok();
   }));
-  out.wall_clock = clock.unit();
+  if (!out.clock.wall_clock().empty()) give_time_to_first_lines(out.records);
   return out;
 }
 

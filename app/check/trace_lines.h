@@ -1,5 +1,5 @@
 // The lines of one file of a trace as they stand: times as its clock told them, nodes under their
-// own numbers.
+// own numbers or provisional ids, indexes as it counts them.
 #pragma once
 
 #include <cstdint>
@@ -7,22 +7,28 @@
 #include <string_view>
 #include <vector>
 
+#include "app/check/server_names.h"
 #include "app/check/trace.h"
+#include "app/check/trace_clock.h"
 
 namespace check {
 
-// A vote for -1: for nobody, also where a node has the number 0.
-inline constexpr raft::NodeId kNobody{UINT64_MAX};
+// An index below 0: the place before the first entry, also where that has the index 0.
+inline constexpr raft::Index kBeforeLog{UINT64_MAX};
 // A line of this kind says that another run begins; its reason is the name of it.
 inline constexpr std::string_view kRunKind = "run";
 
 struct TraceLines {
   std::vector<TraceRecord> records;
   std::vector<std::string> remarks;  // "line N: …"
-  std::string_view wall_clock;       // what it counts since 1970; empty: it is none
+  TraceClock clock;
 };
 
-// Errors: kCorruption or kInvalidArgument, "line N: …".
-Result<TraceLines> read_trace_lines(std::string_view file);
+// For a `from` or `to` that is neither.
+Error no_endpoint(std::string_view key, const std::string& found);
+
+// `names`: those of the files before, which it adds to. Errors: kCorruption or kInvalidArgument,
+// "line N: …".
+Result<TraceLines> read_trace_lines(std::string_view file, ServerNames& names);
 
 }  // namespace check

@@ -98,6 +98,17 @@ class Rewriter {
     set(name, std::move(list));
   }
 
+  void set(std::string_view name, const std::vector<TraceEntry>& entries) {
+    if (entries.empty()) return;
+    JsonValue list{Kind::kList, {}, {}, {}};
+    for (const TraceEntry& entry : entries) {
+      const JsonValue content{Kind::kText, entry.text, {}, {}};
+      list.items.push_back(
+          {Kind::kList, {}, {number(entry.index.value), number(entry.term.value), content}, {}});
+    }
+    set(name, std::move(list));
+  }
+
   void forget(std::string_view name) {
     const auto& names = object_.names;
     const auto place = std::find(names.begin(), names.end(), name) - names.begin();
@@ -129,6 +140,15 @@ std::string write_record(const TraceRecord& record) {
   line.set("from", record.from);
   line.set("to", record.to);
   line.set("holders", record.holders);
+  if (record.indexes_shifted) {
+    line.set("commit", record.commit);
+    line.set("applied", record.applied);
+    line.set("last", record.last);
+    line.set("from", record.from_index);
+    line.set("index", record.index);
+    line.set("leader_commit", record.leader_commit);
+    line.set("entries", record.entries);
+  }
   if (record.config) {
     line.set("voters", record.config->voters);
     line.set("outgoing", record.config->outgoing);

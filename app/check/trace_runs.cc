@@ -9,6 +9,7 @@
 #include "app/check/json_lines.h"
 #include "app/check/trace_lines.h"
 #include "app/check/trace_messages.h"
+#include "app/check/trace_numbering.h"
 #include "app/check/trace_split.h"
 
 namespace check {
@@ -16,81 +17,6 @@ namespace {
 
 using sim::FactKind;
 using Records = std::vector<TraceRecord>;
-
-struct File {
-  std::string name;
-  TraceLines lines;
-};
-
-// What only a server does: a client or the network, which have no number, never do.
-bool deed_of_server(const TraceRecord& record) {
-  if (!record.known) return false;
-  switch (*record.known) {
-    case FactKind::kSend:
-    case FactKind::kReceive:
-    case FactKind::kDrop:
-    case FactKind::kDuplicate:
-    case FactKind::kNote:
-      return false;
-    default:
-      return true;
-  }
-}
-
-bool has_server_0(const std::vector<File>& files) {
-  return std::any_of(files.begin(), files.end(), [](const File& file) {
-    return std::any_of(
-        file.lines.records.begin(), file.lines.records.end(),
-        [](const TraceRecord& record) { return record.node.value == 0 && deed_of_server(record); });
-  });
-}
-
-template <class Each>
-void each_server(TraceRecord& record, const Each& each) {
-  each(record.node);
-  if (record.vote) each(*record.vote);
-  if (record.candidate) each(*record.candidate);
-  if (record.counted) each(*record.counted);
-  if (record.stored_vote) each(*record.stored_vote);
-  if (record.from && record.from->client == 0) each(record.from->node);
-  if (record.to && record.to->client == 0) each(record.to->node);
-  for (raft::NodeId& id : record.holders) each(id);
-  if (!record.config) return;
-  for (auto* list : {&record.config->voters, &record.config->outgoing, &record.config->learners,
-                     &record.config->learners_next}) {
-    for (raft::NodeId& id : *list) each(id);
-  }
-}
-
-bool lists_node_0(const TraceRecord& record) {
-  const auto has = [](const std::vector<raft::NodeId>& list) {
-    return !list.empty() && list.front().value == 0;
-  };
-  const auto& config = record.config;
-  return has(record.holders) || (config && (has(config->voters) || has(config->outgoing) ||
-                                            has(config->learners) || has(config->learners_next)));
-}
-
-// Raft has no node 0: whoever counts from 0 is taken one further.
-Status number_servers(std::vector<File>& files, bool from_0) {
-  for (File& file : files) {
-    for (TraceRecord& record : file.lines.records) {
-      if (!from_0 && lists_node_0(record)) {
-        return Error{Code::kCorruption, file.name + ": line " + std::to_string(record.line) +
-                                            ": a list of nodes has node 0, and no other line does"};
-      }
-      if (record.kind == kRunKind) continue;  // nobody's
-      each_server(record, [&](raft::NodeId& id) {
-        if (id == kNobody) {
-          id.value = 0;
-        } else if (from_0 && id.value < INT64_MAX) {  // beyond, it could not be read again
-          ++id.value;
-        }
-      });
-    }
-  }
-  return ok();
-}
 
 // The parts of a file between which its clock began again.
 std::vector<Records> parts_by_clock(Records records) {
@@ -144,18 +70,32 @@ void forget_ids_told_twice(Records& records) {
   }
 }
 
-Result<Records> one_order(std::vector<File> files) {
+// Clock times without a date: a file that begins after midnight is later than one that began
+// before.
+void bring_to_one_day(std::vector<TraceFile>& files) {
+  sim::Instant latest;
+  for (const TraceFile& file : files) latest = std::max(latest, file.lines.records.front().at);
+  for (TraceFile& file : files) {
+    const sim::Instant first = file.lines.records.front().at;
+    const std::uint64_t later =
+        unwrapped(first, latest, file.lines.clock.period()).millis - first.millis;
+    for (TraceRecord& record : file.lines.records) record.at.millis += later;
+  }
+}
+
+Result<Records> one_order(std::vector<TraceFile> files) {
+  bring_to_one_day(files);
   std::vector<std::vector<Records>> parts;  // of each file
   std::size_t most = 0;
-  for (File& file : files) {
-    if (file.lines.wall_clock.empty() != files.front().lines.wall_clock.empty()) {
+  for (TraceFile& file : files) {
+    if (!file.lines.clock.compares_with(files.front().lines.clock)) {
       return Error{Code::kInvalidArgument,
                    file.name + ": its ticks and those of " + files.front().name +
                        " are of different clocks, and lines are put in order by them"};
     }
     const auto name = std::make_shared<const std::string>(file.name);
     for (TraceRecord& record : file.lines.records) record.file = name;
-    if (file.lines.wall_clock.empty()) {
+    if (file.lines.clock.wall_clock().empty()) {
       parts.push_back(parts_by_clock(std::move(file.lines.records)));
     } else {
       parts.push_back({std::move(file.lines.records)});
@@ -179,6 +119,16 @@ Result<Records> one_order(std::vector<File> files) {
   return all;
 }
 
+std::string name_of(const Records& run) {
+  std::string name;
+  for (const TraceRecord& record : run) {
+    if (record.kind == kRunKind) name = record.reason;
+  }
+  const std::string& group = run.back().group;
+  if (group.empty()) return name;
+  return name + (name.empty() ? "group " : ", group ") + group;
+}
+
 void begin_at_first_line(Records& records) {
   sim::Instant first = records.front().at;
   for (const TraceRecord& record : records) first = std::min(first, record.at);
@@ -187,13 +137,20 @@ void begin_at_first_line(Records& records) {
 
 }  // namespace
 
+bool implies_own_vote(const TraceRecord& record) {
+  // A line of another kind may come between the new term and the new role.
+  return record.known == FactKind::kRole && !record.term_guessed && record.term.value > 0 &&
+         (record.role == "candidate" || record.role == "leader");
+}
+
 std::string place_of(const TraceRecord& record) {
   const std::string line = "line " + std::to_string(record.file_line);
   return record.file ? *record.file + " " + line : line;
 }
 
 Result<std::vector<ToldRun>> read_traces(const std::vector<TraceText>& texts) {
-  std::vector<File> files;
+  std::vector<TraceFile> files;
+  ServerNames names;
   std::vector<std::string> of_files;
   std::string_view wall_clock;
   std::uint64_t bytes = 0;
@@ -203,18 +160,24 @@ Result<std::vector<ToldRun>> read_traces(const std::vector<TraceText>& texts) {
       return Error{Code::kInvalidArgument, text.name + ": with the files before it has more than " +
                                                std::to_string(kMaxFileBytes) + " bytes"};
     }
-    auto lines = read_trace_lines(text.text);
+    auto lines = read_trace_lines(text.text, names);
     if (!lines) return Error{lines.error().code, text.name + ": " + lines.error().message};
     for (const std::string& remark : lines->remarks) {
       of_files.push_back(texts.size() > 1 ? text.name + " " + remark : remark);
     }
-    if (lines->records.empty()) continue;
-    wall_clock = lines->wall_clock;
+    if (lines->records.empty()) {
+      of_files.push_back(text.name + " has no line of a server");
+      continue;
+    }
+    wall_clock = lines->clock.wall_clock();
     files.push_back({text.name, *std::move(lines)});
   }
   if (files.empty()) return std::vector<ToldRun>();
-  const bool from_0 = has_server_0(files);
-  RAFT_TRY(number_servers(files, from_0));
+  RAFT_TRY_ASSIGN(std::vector<std::string> remarks, number_from_1(files, names));
+  if (!wall_clock.empty()) {
+    remarks.push_back("the ticks are " + std::string(wall_clock) +
+                      ": shown are those since the first line, of 10 ms each");
+  }
   Records all;
   if (files.size() == 1) {
     all = std::move(files.front().lines.records);
@@ -226,16 +189,8 @@ Result<std::vector<ToldRun>> read_traces(const std::vector<TraceText>& texts) {
     ToldRun run;
     if (!wall_clock.empty() || !runs.empty()) begin_at_first_line(records);
     number_messages(records);
-    if (from_0) {
-      run.remarks.emplace_back("servers count from 0: server 0 is shown as n1, server 1 as n2, …");
-    }
-    if (!wall_clock.empty()) {
-      run.remarks.push_back("the ticks are " + std::string(wall_clock) +
-                            " since 1970: shown are those since the first line, of 10 ms each");
-    }
-    for (const TraceRecord& record : records) {
-      if (record.kind == kRunKind) run.name = record.reason;
-    }
+    run.remarks = remarks;
+    run.name = name_of(records);
     run.records = std::move(records);
     runs.push_back(std::move(run));
   }

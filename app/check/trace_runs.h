@@ -1,6 +1,6 @@
 // Traces as people bring them: a file for each server, several runs behind each other, servers that
-// count from 0, clocks that count from 1970. What comes out is one run after the other, each in one
-// order, with nodes from 1 on and ticks from its beginning.
+// have names or count from 0, logs that do, wall clocks. What comes out is one run after the other,
+// each in one order, with nodes from 1 on and ticks from its beginning.
 #pragma once
 
 #include <string>
@@ -17,7 +17,7 @@ struct TraceText {
 };
 
 struct ToldRun {
-  std::string name;  // what its line of kind `run` says; empty without one
+  std::string name;  // what its line of kind `run` says, and its group; empty without both
   std::vector<TraceRecord> records;
   std::vector<std::string> remarks;  // what was understood, and what was left out
 };

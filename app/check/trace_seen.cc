@@ -27,6 +27,8 @@ Seen what_is_told(const std::vector<TraceRecord>& trace) {
     seen.durable = seen.durable || record.known == FactKind::kDurable;
     seen.vote_reply = seen.vote_reply || sends(record, "vote-reply");
     seen.append_reply = seen.append_reply || (sends(record, "append-reply") && record.index);
+    const bool words_only = record.known == FactKind::kNote && record.term.value == 0;
+    seen.server = seen.server || (record.known && record.node != raft::kNoNode && !words_only);
     seen.config = seen.config || record.config.has_value();
     seen.leader_commit =
         seen.leader_commit || (record.known == FactKind::kCommit && record.commit.has_value());
@@ -67,7 +69,7 @@ void say_what_was_checked(const Seen& seen, TraceReport& report) {
   add(Property::kLeaderCompleteness, seen.leader && seen.append && seen.leader_commit,
       phrase("it needs role lines, append lines with entries, and commit lines with 'commit'"));
   add(Property::kStateMachineSafety, seen.apply, phrase("it needs apply lines with entries"));
-  add(Property::kMonotonic, true, {});
+  add(Property::kMonotonic, seen.server, phrase("it needs a line of a server, of a known kind"));
   add(Property::kVoteOnce, seen.vote,
       phrase("it needs vote lines with 'candidate' and 'granted', or the field 'vote'"));
   add(Property::kDurableBeforeAck, seen.durable && (seen.append_reply || seen.vote_reply),

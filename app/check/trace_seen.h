@@ -13,6 +13,7 @@ struct Seen {
   bool leader = false, append = false, commit = false, leader_commit = false, apply = false;
   bool vote = false, durable = false, vote_reply = false, append_reply = false;
   bool config = false;
+  bool server = false;  // any line of a server that is more than words to show
 };
 
 // A message of that type to somebody who is named.

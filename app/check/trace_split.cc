@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
+#include <string>
 #include <utility>
 
 #include "app/check/trace_lines.h"
@@ -116,10 +118,41 @@ class Splitter {
   std::map<raft::NodeId, std::size_t> late_;
 };
 
+// A line of kind `run` without a group holds for all groups: each gets a copy before its next line.
+std::map<std::string, std::vector<TraceRecord>> by_group(std::vector<TraceRecord> records) {
+  std::map<std::string, std::vector<TraceRecord>> groups;
+  std::optional<TraceRecord> title;
+  for (TraceRecord& record : records) {
+    if (record.kind == kRunKind && record.group.empty()) {
+      title = std::move(record);
+      continue;
+    }
+    std::vector<TraceRecord>& lines = groups[record.group];
+    if (title && (lines.empty() || lines.back().line < title->line)) {
+      lines.push_back(*title);
+      lines.back().group = record.group;
+    }
+    lines.push_back(std::move(record));
+  }
+  return groups;
+}
+
 }  // namespace
 
 std::vector<std::vector<TraceRecord>> split_runs(std::vector<TraceRecord> records) {
-  return Splitter(std::move(records)).split();
+  const bool grouped = std::any_of(records.begin(), records.end(),
+                                   [](const TraceRecord& record) { return !record.group.empty(); });
+  if (!grouped) return Splitter(std::move(records)).split();
+  std::vector<std::vector<TraceRecord>> runs;
+  for (auto& [group, lines] : by_group(std::move(records))) {
+    for (auto& run : Splitter(std::move(lines)).split()) runs.push_back(std::move(run));
+  }
+  const auto begins = [](const std::vector<TraceRecord>& run) {
+    return run[run.size() > 1 && run.front().kind == kRunKind ? 1 : 0].line;
+  };
+  std::stable_sort(runs.begin(), runs.end(),
+                   [&](const auto& a, const auto& b) { return begins(a) < begins(b); });
+  return runs;
 }
 
 }  // namespace check

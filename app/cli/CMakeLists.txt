@@ -23,7 +23,9 @@ raftarium_library(raftarium_cli
   opened.cc
   options.cc
   output.cc
-  run_report.cc)
+  printed_files.cc
+  run_report.cc
+  trace_report.cc)
 find_package(nlohmann_json REQUIRED)
 target_link_libraries(raftarium_cli
   PUBLIC session

@@ -54,6 +54,9 @@ Exit check_command(const Arguments& arguments) {
                 file + ": " + history.error().message +
                     "; a history has an operation a line, as docs/trace-your-own.md says");
   }
+  if (history->operations.empty()) {
+    return fail(Exit::kFile, file + ": nothing was checked: there is no operation in this history");
+  }
   if (absent) history->absent = *absent;
   const check::LinearizabilityReport report = check::check_linearizability(*history);
   const bool linearizable = report.verdict == check::Verdict::kLinearizable;

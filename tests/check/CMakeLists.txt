@@ -1,4 +1,5 @@
 raftarium_test(check_tests
+  clock_time_test.cc
   cluster_check_test.cc
   fingerprint_test.cc
   history_test.cc
@@ -12,6 +13,9 @@ raftarium_test(check_tests
   smallest_test.cc
   trace_causes_test.cc
   trace_holders_test.cc
+  trace_numbering_test.cc
+  trace_old_leaders_test.cc
+  trace_own_vote_test.cc
   trace_runs_test.cc
   trace_test.cc
   LIBS check sim)

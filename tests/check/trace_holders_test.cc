@@ -112,5 +112,24 @@ TEST(TraceHolders, ALeaderCommitsWhatAMajorityHolds) {
   EXPECT_EQ(broken_in(check::check_trace(runs[0].records)), Names{});
 }
 
+TEST(TraceHolders, ARemovalCountsWhateverFollowsIt) {
+  const std::string holds = told(1, 1, 1, R"("kind":"append","entries":[[1,1,"a"]])");
+  const std::string commits = told(2, 1, 1, R"("kind":"commit","commit":1)");
+  const std::string cuts = told(3, 1, 2, R"("kind":"truncate","from":1)");
+  const Names removed = {"leader-completeness"};
+  for (const std::string rest :
+       {R"("kind":"crash")", R"("kind":"halt")", R"("kind":"restart","last":1)"}) {
+    EXPECT_EQ(broken_in(holds + commits + cuts + told(4, 1, 2, rest)), removed) << rest;
+  }
+  EXPECT_EQ(broken_in(holds + commits + told(3, 1, 2, R"("kind":"append","entries":[[1,2,"b"]])")),
+            removed);
+  EXPECT_EQ(broken_in(holds + commits + told(3, 1, 2, R"("kind":"truncate","from":0)")), removed);
+  EXPECT_EQ(broken_in(holds + told(2, 1, 1, R"("kind":"apply","applied":1)") + cuts), removed);
+  EXPECT_EQ(broken_in(holds + cuts), Names{});
+  EXPECT_EQ(
+      broken_in(holds + commits + cuts + told(3, 1, 2, R"("kind":"append","entries":[[1,1,"a"]])")),
+      Names{});
+}
+
 }  // namespace
 }  // namespace check_test

@@ -1,5 +1,5 @@
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
-foreach(name class cli core disk explore files fuzz hostile lesson package printed texts view)
+foreach(name class cli core disk explore faults files fuzz hostile lesson package printed texts view)
   add_test(NAME cli.${name}
     COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py
             $<TARGET_FILE:raftarium> ${PROJECT_SOURCE_DIR}/tests/scenarios

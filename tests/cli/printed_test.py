@@ -102,7 +102,7 @@ class PrintedTest(CliCase):
     def test_texts_of_traces_and_histories(self) -> None:
         line = json.dumps({"tick": 1, "node": 1, "kind": "k" + TEXT, "term": 1, "reason": TEXT}, ensure_ascii=False)
         trace = self.write("t.jsonl", line + "\n" + line + "\n")
-        self.look("view", "--check", trace)
+        self.look("view", "--check", trace, exits=(2,))  # no line has a known kind
         self.look("view", trace, "--out", self.path("out.jsonl"))
         self.look_into("out.jsonl")
         self.look("view", "--check", self.write("bad.jsonl", '{"tick":\x9b\u202e}'), exits=(2,))

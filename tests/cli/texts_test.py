@@ -361,8 +361,8 @@ class Texts(CliCase):
             done = self.run_cli("run", self.write("a.scenario", text))
             self.assertEqual(done.exit, 0)
             self.assertIn("there is no command in it", done.err)
-        self.assertIn("0 operations", self.run_cli("check", self.write("a.jsonl", "")).out)
-        self.assertIn("0 lines", self.run_cli("view", "--check", self.write("a.jsonl", "")).out)
+        self.check(2, "nothing was checked", "check", self.write("a.jsonl", ""))
+        self.check(2, "nothing was checked", "view", "--check", self.write("a.jsonl", ""))
 
     def test_standard_input_is_read_once(self):
         done = subprocess.run([PROGRAM, "run", LEADER_CRASH, "--state"], capture_output=True, check=False)
