@@ -68,26 +68,44 @@ ensure_packages() {
     fi
   fi
   say "Installing ${#missing[@]} packages: ${missing[*]}"
+  local -a install=(install -y --no-install-recommends "${missing[@]}")
   # With package lists that are older than the mirror the first try fails; the second has fresh ones.
-  if ! compgen -G '/var/lib/apt/lists/*_Packages*' >/dev/null || ! apt_install "${missing[@]}"; then
-    "${as_root[@]}" apt-get update -q >&2 || die 2 "apt-get update failed; is there a network?"
-    apt_install "${missing[@]}" ||
-      die 2 "apt-get could not install: ${missing[*]} (Debian 12 has them all)"
+  if ! compgen -G '/var/lib/apt/lists/*_Packages*' >/dev/null || ! apt_get "${install[@]}"; then
+    apt_get update || die 2 "apt-get update failed; is there a network?"
+    apt_get "${install[@]}" || die 2 "apt-get could not install: ${missing[*]} (Debian 12 has them all)"
   fi
 }
 
-# Uses as_root of ensure_packages.
-apt_install() {
-  "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive \
-    apt-get install -q -y --no-install-recommends "$@" >&2
+# apt-get, but it waits while another program holds one of apt's locks, as a fresh Debian's own updates do in its
+# first minutes. Ends with 2 if that takes too long. Uses as_root of ensure_packages.
+apt_get() {
+  local patience=${RAFTARIUM_APT_WAIT:-900} began=$SECONDS timeout=1 said='' log status
+  log=$(mktemp)
+  while true; do
+    status=0
+    "${as_root[@]}" env LC_ALL=C DEBIAN_FRONTEND=noninteractive \
+      apt-get -q -o "DPkg::Lock::Timeout=$timeout" "$@" 2>&1 | tee "$log" >&2 || status=$?
+    if ((status == 0)) || ! grep -q '^E: Could not get lock' "$log"; then break; fi
+    if ((SECONDS - began >= patience)); then
+      rm -f "$log"
+      die 2 "Another program still holds apt's lock after $patience seconds. Start this again when it has finished."
+    fi
+    [[ $said ]] || say "Another program holds apt's lock. Waiting for it, at most $patience seconds; Ctrl+C cancels."
+    said=yes timeout=$((patience - (SECONDS - began)))
+    # The option covers dpkg's lock, but not those of the package lists and of the downloads.
+    sleep 3
+  done
+  rm -f "$log"
+  return "$status"
 }
 
 # The sources of the libraries that a browser does not have, from Debian's source packages, in
 # build/web/sources. Ends with 2 where they cannot be had.
 ensure_sources() {
   local sources=$root/build/web/sources
-  [[ -f $sources/whole ]] && return 0
-  say "Fetching the sources of five libraries"
+  local libraries="imgui md4c protobuf re2 sqlite3 zlib"
+  [[ -f $sources/whole && $(<"$sources/whole") == "$libraries" ]] && return 0
+  say "Fetching the sources of these libraries: $libraries"
   rm -rf "$sources"
   mkdir -p "$sources/apt/lists/partial" "$sources/apt/cache/archives/partial" "$sources/headers"
   # An apt of its own, so that the machine's lists need no line for sources; with its mirror.
@@ -107,7 +125,7 @@ EOF
   (
     cd "$sources"
     export APT_CONFIG=$sources/apt/apt.conf
-    apt-get update -q && for package in imgui md4c protobuf sqlite3 zlib; do
+    apt-get update -q && for package in $libraries; do
       # Of some packages the mirrors have the original alone: it does.
       apt-get source -q --download-only "$package" || ls "$package"_*.orig.tar.* >/dev/null || exit
       mkdir "$package"
@@ -119,7 +137,7 @@ EOF
   ) >&2 || die 2 "The sources of the libraries could not be had; is there a network?"
   ln -s /usr/include/{xxhash.h,nlohmann,stb} "$sources/headers/"
   rm -rf "$sources"/apt "$sources"/*.tar.* "$sources"/*.dsc
-  touch "$sources/whole"
+  printf '%s\n' "$libraries" >"$sources/whole"
 }
 
 # How many compilers at once: one a core, and about 1 GB of memory each.

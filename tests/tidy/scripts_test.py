@@ -122,6 +122,33 @@ class Packages(unittest.TestCase):
         self.assertTrue(set(run) < set(test) < set(everything))
 
 
+class AptLock(unittest.TestCase):
+    """Set-up against an apt-get of our own, whose first calls find a lock taken."""
+
+    def set_up(self, locked_calls, patience):
+        with tempfile.TemporaryDirectory() as name:
+            folder = Path(name)
+            (folder / "apt-get").write_text(
+                f'#!/bin/sh\necho "$@" >>{folder}/calls\n[ "$(wc -l <{folder}/calls)" -gt {locked_calls} ] && exit 0\n'
+                'echo "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)" >&2\nexit 100\n')
+            (folder / "apt-get").chmod(0o755)
+            command = f"set -euo pipefail; source '{SCRIPTS}/lib.sh'; sleep() {{ :; }}; as_root=(); apt_get update"
+            environment = {"PATH": f"{folder}:/usr/bin:/bin", "RAFTARIUM_APT_WAIT": str(patience)}
+            done = subprocess.run(["bash", "-c", command], env=environment, capture_output=True, text=True, check=False)
+            return done, (folder / "calls").read_text().splitlines()
+
+    def test_it_waits_and_says_so_once(self):
+        done, calls = self.set_up(locked_calls=2, patience=600)
+        self.assertEqual((done.returncode, len(calls)), (0, 3), done.stderr)
+        self.assertEqual(done.stderr.count("Waiting for it"), 1)
+        self.assertRegex(calls[1], r"DPkg::Lock::Timeout=\d{3} update")
+
+    def test_it_gives_up_in_the_end(self):
+        done, _ = self.set_up(locked_calls=99, patience=0)
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("still holds apt's lock", done.stderr)
+
+
 class Mutants(unittest.TestCase):
     def test_every_bug_fits_the_sources(self):
         mutants = load("mutants.py")
