@@ -30,6 +30,7 @@ raftarium_library(exporter
   page_sprites.cc
   picture.cc
   run_json.cc
+  summary.cc
   vector_clocks.cc
   walk.cc
   ${by_platform}

@@ -5,6 +5,7 @@
 
 #include "app/export/page_sprites.h"
 #include "app/export/picture.h"
+#include "app/export/summary.h"
 #include "app/export/walk.h"
 #include "app/reading/run_words.h"
 #include "app/scenario/text.h"
@@ -220,10 +221,7 @@ void PageData::take_table(const sim::ClusterView& view) {
   if (!change.empty())
     table_changes_ +=
         (table_changes_.empty() ? "[" : ",[") + std::to_string(moments_) + change + "]";
-  const std::string summary =
-      "term " + std::to_string(view.led_term().value) + " · " +
-      (view.leader.value == 0 ? std::string("no leader") : "leader " + node_word(view.leader)) +
-      " · commit " + std::to_string(view.commit.value);
+  const std::string summary = summary_of(view);
   if (summary == summary_) return;
   summary_ = summary;
   summaries_.add(moments_);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/export/summary.h"
 #include "app/reading/plain_words.h"
 #include "app/reading/run_words.h"
 #include "app/scene/logs.h"
@@ -181,10 +182,7 @@ void Picture::draw_head(session::Session& session, const scene::Box& box) {
   const sim::ClusterView& view = session.view();
   list_.rect(box, 0, {.fill = t.panel});
   list_.line({box.x, box.bottom()}, {box.right(), box.bottom()}, {.stroke = t.divider});
-  std::string state =
-      "term " + std::to_string(view.led_term().value) + " · " +
-      (view.leader.value == 0 ? "no leader" : "leader " + scene::node_name(view.leader)) +
-      " · commit " + std::to_string(view.commit.value);
+  const std::string state = summary_of(view);
   const scene::Style muted{.size = 14, .color = t.ink2, .anchor = scene::Anchor::kEnd};
   list_.text(box.right() - kMargin, box.y + 28, state, muted);
   const float room = box.w - 2 * kMargin - list_.width(state, muted) - 24;

@@ -172,6 +172,13 @@ sim::ClusterView Covers::seen(const sim::ClusterView& view) const {
     out.term = std::max(out.term, node.term);
     if (node.state != sim::NodeState::kDown) out.commit = std::max(out.commit, node.commit);
   }
+  // What is committed would give away a covered commit index or log.
+  const bool gives_away = std::any_of(out.nodes.begin(), out.nodes.end(), [](const auto& node) {
+    return node.unknown.commit.is_covered() || node.unknown.last.is_covered();
+  });
+  for (sim::NodeView& node : out.nodes) {
+    if (gives_away) node.committed = nullptr;
+  }
   for (sim::MessageView& message : out.messages) cover(message);
   if (hides(Coverable::kClients)) out.requests = {};
   return out;

@@ -185,6 +185,7 @@ std::optional<Forecast> step(const sim::ClusterView& told, const sim::NodeView& 
   Decisions decisions(node.id);
   raft::Config config;
   config.id = node.id;
+  config.answer_old_terms = true;  // somebody else's Raft is held to the paper
   auto core = raft::RawNode::create(config, storage, &decisions);
   if (!core) return std::nullopt;
   if (rest.leader != raft::kNoNode) {

@@ -52,10 +52,11 @@ std::string row_note(const sim::ClusterView& view, const sim::NodeView& node,
   const std::uint64_t from =
       std::max(node.first.value, node.last.value > kLooked ? node.last.value - kLooked + 1 : 1);
   for (std::uint64_t i = std::max(from, node.commit.value + 1); i <= node.last.value; ++i) {
-    const scene::CellState state = scene::cell_view(node, i, leader).state;
+    const scene::CellView cell = scene::cell_view(node, i, leader);
+    const scene::CellState state = cell.state;
     if (state == scene::CellState::kConflict) {
       wrong.push_back(node.log->entry({i}));
-      for_sure = for_sure && leader->commit.value >= i;
+      for_sure = for_sure && cell.doomed;
     }
     if (state == scene::CellState::kUnsynced) waiting.push_back(node.log->entry({i}));
   }

@@ -95,7 +95,12 @@ void TraceNode::take(const check::TraceRecord& record) {
   if (kind == FactKind::kHalt) state = NodeState::kHalted;
   // A vote belongs to its term.
   if (record.term != term && !record.vote) vote.reset();
+  if (record.term != term) answered.clear();
   term = record.term;
+  if (kind == FactKind::kReceive && record.type == "vote-reply" && record.from &&
+      record.reject != true && record.message_term.value_or(term) == term) {
+    answered.insert(record.from->node);
+  }
   if (record.role) {
     const auto told = role_of(*record.role);
     if (told != role) role_since = record.at;

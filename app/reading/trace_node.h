@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "app/check/trace.h"
@@ -40,6 +41,7 @@ struct TraceNode {
   std::uint64_t snapshot_index = 0;
   raft::Term snapshot_term;
   TraceLog log;
+  std::set<raft::NodeId> answered;  // whose reply to its request for a vote has arrived, this term
 
   void take(const check::TraceRecord& record);
   // Points into this node: valid until it takes another line.

@@ -1,6 +1,7 @@
 #include "app/reading/trace_run.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "app/check/trace_runs.h"
 #include "app/reading/trace_node.h"
@@ -75,12 +76,14 @@ struct TraceRun::State {
   std::vector<session::Milestone> milestones, passed;  // all, and those up to here
   check::TraceReport report;
   std::size_t every = 1;  // lines between checkpoints
-  std::vector<Nodes> checkpoints;
+  std::vector<std::pair<Nodes, sim::CommittedTerms>> checkpoints;
+  bool vote_replies_arrive = false;               // some line tells the receipt of one
   std::map<std::uint64_t, std::size_t> arrivals;  // message to the record that ends its way
 
   std::size_t done = 0;
   sim::Instant now;
   Nodes nodes;
+  sim::CommittedTerms committed;
   std::map<std::uint64_t, std::size_t> flying;  // message to the record of its send
   std::deque<sim::Fact> facts;
   std::optional<sim::ClusterView> view;
@@ -93,6 +96,7 @@ struct TraceRun::State {
   void name_facts();
   void apply(std::size_t place);
   void keep_facts();
+  std::uint64_t votes_arrived(raft::NodeId leader) const;
   void build_view();
 };
 
@@ -147,6 +151,9 @@ void TraceRun::State::find_links() {
   for (std::size_t i = 0; i < records.size(); ++i) {
     const TraceRecord& record = records[i];
     types.insert(record.type);
+    if (record.known == FactKind::kReceive && record.type == "vote-reply") {
+      vote_replies_arrive = true;
+    }
     if (record.id) told.try_emplace(*record.id, i);
     std::uint64_t cause = 0;
     if (record.cause) {
@@ -209,7 +216,13 @@ void TraceRun::State::name_facts() {
 void TraceRun::State::apply(std::size_t place) {
   const TraceRecord& record = records[place];
   now = std::max(now, record.at);
-  if (record.node.value != 0) nodes[record.node].take(record);
+  if (record.node.value != 0) {
+    TraceNode& node = nodes[record.node];
+    node.take(record);
+    if (node.commit && !node.log.empty()) {
+      committed.learn(node.log, {node.log.first()}, {std::min(*node.commit, node.log.last())});
+    }
+  }
   if (!record.message || !record.known) return;
   if (record.known == FactKind::kSend && arrivals.count(*record.message) > 0 &&
       arrivals.at(*record.message) > place)
@@ -233,6 +246,17 @@ void TraceRun::State::keep_facts() {
     facts.push_back(fact_of(i));
 }
 
+// A trace without receipts does not say which votes are still on their way: all count.
+std::uint64_t TraceRun::State::votes_arrived(raft::NodeId leader) const {
+  const TraceNode& elected = nodes.at(leader);
+  std::uint64_t votes = 1;  // its own
+  for (const auto& [id, voter] : nodes) {
+    const bool arrived = !vote_replies_arrive || elected.answered.contains(id);
+    if (id != leader && arrived && voter.term == elected.term && voter.vote == leader) ++votes;
+  }
+  return votes;
+}
+
 void TraceRun::State::build_view() {
   contents.clear();
   forecasts.clear();
@@ -240,7 +264,9 @@ void TraceRun::State::build_view() {
   out.position = {now, done};
   for (auto& [id, node] : nodes) {
     out.nodes.push_back(node.view(id));
-    const sim::NodeView& made = out.nodes.back();
+    sim::NodeView& made = out.nodes.back();
+    made.committed = &committed;
+    if (made.role == sim::RoleName::kLeader) made.votes_arrived = votes_arrived(id);
     const bool runs = made.state == sim::NodeState::kUp || made.state == sim::NodeState::kPaused;
     out.term = std::max(out.term, made.term);
     if (runs) out.commit = std::max(out.commit, made.commit);
@@ -304,7 +330,7 @@ Result<TraceRun> TraceRun::read(std::string_view text, const std::string& name) 
   const std::size_t lines = state->records.size();
   state->every = std::max<std::size_t>(1000, lines / kCheckpoints + 1);
   for (std::size_t i = 0; i < lines; ++i) {
-    if (i % state->every == 0) state->checkpoints.push_back(state->nodes);
+    if (i % state->every == 0) state->checkpoints.emplace_back(state->nodes, state->committed);
     state->apply(i);
     ++state->done;
   }
@@ -333,7 +359,7 @@ void TraceRun::seek(std::size_t lines) {
   s.view.reset();
   if (lines < s.done || lines / s.every > s.done / s.every) {
     const std::size_t place = std::min(lines / s.every, s.checkpoints.size() - 1);
-    s.nodes = s.checkpoints[place];
+    std::tie(s.nodes, s.committed) = s.checkpoints[place];
     s.done = place * s.every;
     s.flying.clear();
     s.now = {};

@@ -9,6 +9,7 @@ raftarium_library(scene
   glyphs.cc
   history.cc
   islands.cc
+  leadership.cc
   log_cells.cc
   logs.cc
   node_glyph.cc
@@ -24,6 +25,7 @@ raftarium_library(scene
   story_columns.cc
   story_logs.cc
   tape.cc
+  term_mark.cc
   theme.cc
 )
 target_link_libraries(scene PUBLIC words sim raft PRIVATE characters)

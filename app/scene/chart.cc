@@ -4,6 +4,7 @@
 #include <cmath>
 #include <cstdio>
 
+#include "app/scene/term_mark.h"
 #include "app/words/tr.h"
 
 namespace scene {
@@ -197,6 +198,7 @@ class Plot {
                   b = std::min(plot_.right(), x_of(band.to));
       if (b - a < 1) continue;
       list_.rect({a, bands_y_, b - a, kBand}, 3, pen_.filled(color(band.term)));
+      hatch_term(pen_, {a, bands_y_, b - a, kBand}, band.term, TermGround::kFilled);
       const Style style{
           .size = 13, .color = t_.on_term(band.term), .weight = 600, .anchor = Anchor::kMiddle};
       if (list_.width(band.label, style) + 8 < b - a)

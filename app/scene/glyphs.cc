@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <vector>
 
+#include "app/scene/term_mark.h"
+
 namespace scene {
 namespace {
 
@@ -14,6 +16,25 @@ void sign(const Pen& pen, float x, float y, float f, float width, Answer answer)
   const Paint paint{.stroke = pen.t.ink, .width = width};
   pen.list.line({x - f, y}, {x + f, y}, paint);
   if (answer == Answer::kYes) pen.list.line({x, y - f}, {x, y + f}, paint);
+}
+
+// A cross over a message that is lost; a plus or a minus in a reply.
+void draw_outcome(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
+  DisplayList& list = pen.list;
+  const Theme& t = pen.t;
+  const float r = glyph.r;
+  if (glyph.lost) {
+    const float f = std::max(r * 0.62f, 7.0f);
+    for (const float d : {-1.0f, 1.0f}) {
+      list.line({x - f, y - f * d}, {x + f, y + f * d},
+                {.stroke = t.canvas, .width = r * 0.5f * t.line, .round = true});
+      list.line({x - f, y - f * d}, {x + f, y + f * d},
+                {.stroke = t.danger, .width = r * 0.22f * t.line, .round = true});
+    }
+  } else if (glyph.answer != Answer::kRequest && glyph.answer != Answer::kUnknown &&
+             (!glyph.type.starts_with("heartbeat") || glyph.answer == Answer::kNo)) {
+    sign(pen, x, y, r * 0.42f, r * 0.2f * std::min(t.line, 1.3f), glyph.answer);
+  }
 }
 
 }  // namespace
@@ -37,10 +58,13 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
   }
   const float more = 0.2f * r + 2;  // second outline of a copy
   const Paint copy = pen.stroked(color, 1.5f);
+  const TermGround ground = solid ? TermGround::kFilled : TermGround::kOutlined;
+  const auto hatch = [&](float inner) { hatch_term(pen, {x, y}, inner, glyph.term, ground); };
 
   if (glyph.type.starts_with("vote")) {
     const float q = r * 1.12f;
     list.path(diamond(x, y, q), true, body);
+    hatch(q * 0.72f);
     if (glyph.duplicate) list.path(diamond(x, y, q + more * 1.3f), true, copy);
     if (solid) {
       const float f = r * 0.4f;
@@ -52,12 +76,14 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
     Paint dots = pen.dotted(color, 2.5f, 4.4f);
     dots.fill = t.canvas;
     list.path(diamond(x, y, q), true, dots);
+    hatch_term(pen, {x, y}, q * 0.72f, glyph.term, TermGround::kOutlined);
     if (glyph.duplicate) list.path(diamond(x, y, q + more * 1.3f), true, copy);
     if (solid) list.path(diamond(x, y, q * 0.52f), true, pen.filled(t.term(glyph.sender_term)));
   } else if (glyph.type.starts_with("append")) {
     const float a = r * 0.92f;
     // A small one has sharp corners: round ones would not be seen.
     list.rect({x - a, y - a, 2 * a, 2 * a}, r < 8 ? 0 : r * 0.3f, body);
+    hatch(a);
     if (glyph.duplicate)
       list.rect({x - a - more, y - a - more, 2 * (a + more), 2 * (a + more)}, r * 0.42f, copy);
     if (solid && !glyph.label.empty()) {
@@ -73,10 +99,12 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
     }
   } else if (glyph.type.starts_with("heartbeat")) {
     list.circle(x, y, r * 0.62f, body);
+    hatch(r * 0.62f);
     if (glyph.duplicate) list.circle(x, y, r * 0.62f + more, copy);
   } else if (glyph.type.starts_with("snapshot")) {
     const float a = r * 0.95f;
     list.rect({x - a, y - a, 2 * a, 2 * a}, r * 0.18f, body);
+    hatch(a);
     if (solid) {
       for (const float f : {-0.45f, 0.0f, 0.45f}) {
         list.line({x - a * 0.62f, y + a * f}, {x + a * 0.62f, y + a * f},
@@ -88,6 +116,7 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
     for (int d = 30; d < 390; d += 60)
       points.push_back(polar(x, y, r * 1.1f, static_cast<float>(d)));
     list.path(points, true, body);
+    hatch(r * 0.95f);
     if (solid) {
       list.text(x, y + r * 0.46f, "?",
                 {.size = r * 1.3f, .color = on, .weight = 600, .anchor = Anchor::kMiddle});
@@ -96,6 +125,7 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
     list.path({polar(x - r * 0.12f, y, r * 1.15f, 90), polar(x - r * 0.12f, y, r * 1.15f, 210),
                polar(x - r * 0.12f, y, r * 1.15f, 330)},
               true, body);
+    hatch(r * 0.5f);
   } else {  // client traffic
     const Style style{.size = 13, .color = on, .face = Face::kMono, .anchor = Anchor::kMiddle};
     const std::string label = shortened(list.measure(), glyph.label, 110, style);
@@ -105,18 +135,7 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
     list.rect({x - w / 2, y - 12 * k, w, 24 * k}, 12 * k, body);
     if (solid) list.text(x, y + 4.6f, label, style);
   }
-  if (glyph.lost) {
-    const float f = std::max(r * 0.62f, 7.0f);
-    for (const float d : {-1.0f, 1.0f}) {
-      list.line({x - f, y - f * d}, {x + f, y + f * d},
-                {.stroke = t.canvas, .width = r * 0.5f * t.line, .round = true});
-      list.line({x - f, y - f * d}, {x + f, y + f * d},
-                {.stroke = t.danger, .width = r * 0.22f * t.line, .round = true});
-    }
-  } else if (glyph.answer != Answer::kRequest && glyph.answer != Answer::kUnknown &&
-             (!glyph.type.starts_with("heartbeat") || glyph.answer == Answer::kNo)) {
-    sign(pen, x, y, r * 0.42f, r * 0.2f * std::min(t.line, 1.3f), glyph.answer);
-  }
+  draw_outcome(pen, x, y, glyph);
 }
 
 void draw_hollow_crown(const Pen& pen, float x, float y, float w, Color color) {

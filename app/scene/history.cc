@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/scene/term_mark.h"
 #include "app/words/tr.h"
 
 namespace scene {
@@ -38,7 +39,7 @@ void draw_bands(const HistoryInput& input, const HistoryLayout& g, const Pen& pe
   for (const TapeBand& band : input.bands) {
     const float a = clamped(g, band.from), b = clamped(g, band.to);
     if (b - a < 1) continue;
-    pen.list.rect({a, g.band_y, b - a, 18}, 3, pen.filled(t.term(band.term)));
+    draw_term_rect(pen, {a, g.band_y, b - a, 18}, 3, band.term);
     const std::string label =
         tr("term {1} · {2}", std::to_string(band.term.value), node_name(band.leader));
     const Style style{.size = 13, .color = t.on_term(band.term), .weight = 600};
@@ -62,6 +63,7 @@ void draw_effect(const Pen& pen, float x, float y, const HistoryBar& bar) {
   Paint paint = pen.filled(color);
   if (!bar.read) {
     pen.list.rect({x - 5.5f, y - 5.5f, 11, 11}, 2, paint);
+    hatch_term(pen, {x - 5.5f, y - 5.5f, 11, 11}, bar.term, TermGround::kFilled);
     return;
   }
   std::vector<Point> hexagon;

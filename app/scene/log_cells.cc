@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "app/scene/term_mark.h"
 #include "app/words/tr.h"
 
 namespace scene {
@@ -45,6 +46,30 @@ void draw_hatching(const Pen& pen, Box box, Color color) {
   pen.list.pop_clip();
 }
 
+void find_conflict(const sim::NodeView& node, raft::Index index, const sim::NodeView* leader,
+                   CellView& cell) {
+  const raft::Term committed = node.committed == nullptr ? raft::Term{} : node.committed->at(index);
+  if (committed.value != 0) {
+    cell.doomed = committed != cell.term;
+    if (cell.doomed) cell.state = CellState::kConflict;
+    return;
+  }
+  if (leader == nullptr || leader->id == node.id || leader->log == nullptr) return;
+  // A deposed leader replaces no newer entry. A term that is covered must not decide that.
+  if (leader->term < std::min(cell.term, node.term) && !leader->unknown.term) return;
+  // Past the end of the leader's log the entry is not wrong yet: the leader may only be younger.
+  if (index < leader->first || index > leader->last) return;
+  const raft::EntryPtr theirs = leader->log->entry(index);
+  if (theirs == nullptr || theirs->term == cell.term) return;
+  cell.state = CellState::kConflict;
+  cell.doomed = leader->commit >= index;
+}
+
+void hatch_cell(const Pen& pen, Box box, CellView cell) {
+  const bool filled = cell.state == CellState::kCommitted || cell.state == CellState::kApplied;
+  hatch_term(pen, box, cell.term, filled ? TermGround::kFilled : TermGround::kOutlined);
+}
+
 }  // namespace
 
 CellView cell_view(const sim::NodeView& node, std::uint64_t index, const sim::NodeView* leader) {
@@ -55,13 +80,7 @@ CellView cell_view(const sim::NodeView& node, std::uint64_t index, const sim::No
   const raft::EntryPtr entry = node.log->entry({index});
   if (entry == nullptr) return {node.unknown.disk ? CellState::kHeld : CellState::kMissing, {}};
   CellView cell{CellState::kDurable, entry->term};
-  if (leader != nullptr && node.foretells && leader->id != node.id && leader->log != nullptr &&
-      index >= leader->first.value && index > node.commit.value) {
-    // Past the end of the leader's log the entry is not wrong yet: the leader may only be younger.
-    const raft::EntryPtr theirs =
-        index <= leader->last.value ? leader->log->entry({index}) : nullptr;
-    if (theirs != nullptr && theirs->term != entry->term) cell.state = CellState::kConflict;
-  }
+  if (node.foretells && index > node.commit.value) find_conflict(node, {index}, leader, cell);
   if (cell.state == CellState::kConflict) return cell;
   if (node.unknown.durable || node.unknown.commit.is_covered()) {
     cell.state = CellState::kHeld;
@@ -104,17 +123,20 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
       return;
     case CellState::kUnsynced:
       draw_unsynced(list, inner, r, outline);
+      hatch_cell(pen, inner, cell);
       list.text(mid_x, base, number, style);
       return;
     case CellState::kDurable:
       outline.fill = tinge(c, pen.t.panel);
       list.rect(inner, r, outline);
+      hatch_cell(pen, inner, cell);
       list.text(mid_x, base, number, style);
       return;
     case CellState::kHeld:
       outline.width *= 0.6f;
       outline.fill = pen.t.panel;
       list.rect(inner, r, outline);
+      hatch_cell(pen, inner, cell);
       list.text(mid_x, base, cell.term.value == 0 ? "?" : number, style);
       return;
     case CellState::kConflict: {
@@ -132,6 +154,7 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
     case CellState::kCommitted:
     case CellState::kApplied: {
       list.rect({box.x + 0.5f, box.y + 0.5f, box.w - 1, box.h - 1}, r, pen.filled(c));
+      hatch_cell(pen, inner, cell);
       style.color = pen.t.on_term(cell.term);
       const bool applied = cell.state == CellState::kApplied;
       list.text(mid_x, base - (applied ? box.h * 0.06f : 0), number, style);
@@ -154,6 +177,8 @@ void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term 
   paint.fill = c.faded(0.10f);
   list.rect({box.x + 1, box.y + 1, box.w - 2, box.h - 2}, std::max(3.0f, std::round(box.h * 0.14f)),
             paint);
+  hatch_term(pen, {box.x + 1, box.y + 1, std::min(29.0f, box.w - 2), box.h - 2}, term,
+             TermGround::kOutlined);
   const float strata = std::min(16.0f, box.w - 12);
   if (strata < 4) return;
   for (const float f : {0.22f, 0.5f, 0.78f}) {
@@ -253,6 +278,7 @@ void draw_strip(const Pen& pen, float x, float y, const sim::NodeView& node,
         }
         break;
     }
+    if (cell.state != CellState::kCompacted) hatch_cell(pen, {cx + 1, y + 1, w - 2, h - 2}, cell);
   }
 }
 

@@ -16,12 +16,13 @@ enum class CellState : std::uint8_t {
   kCommitted,  // as this node knows it
   kApplied,
   kHeld,      // a trace tells that it is there, not whether the disk has it
-  kConflict,  // differs from what the leader of the highest term holds there
+  kConflict,  // differs from what is committed there, or from what a newer leader holds there
 };
 
 struct CellView {
   CellState state = CellState::kMissing;
   raft::Term term;
+  bool doomed = false;  // kConflict: the other entry is committed, so this one never will be
 };
 // `leader` may be null: nobody to compare with.
 CellView cell_view(const sim::NodeView& node, std::uint64_t index, const sim::NodeView* leader);

@@ -4,6 +4,7 @@
 
 #include "app/scene/log_cells.h"
 #include "app/scene/node_glyph.h"
+#include "app/scene/term_mark.h"
 #include "app/words/tr.h"
 
 namespace scene {
@@ -83,9 +84,9 @@ void draw_bar(const Pen& pen, const sim::ClusterView& view, const LogsLayout& g,
   pen.list.rect(g.bar, 2, {.fill = pen.t.sunken});
   for (const TermSpan& span : term_spans(*longest, last, static_cast<int>(g.bar.w / 2))) {
     if (span.term.value == 0) continue;
-    pen.list.rect(
-        {g.bar.x + g.bar.w * span.from, g.bar.y, g.bar.w * (span.to - span.from), g.bar.h}, 1,
-        {.fill = pen.t.term(span.term).faded(0.7f)});
+    const Box box{g.bar.x + g.bar.w * span.from, g.bar.y, g.bar.w * (span.to - span.from), g.bar.h};
+    pen.list.rect(box, 1, {.fill = pen.t.term(span.term).faded(0.7f)});
+    hatch_term(pen, box, span.term, TermGround::kFilled);
   }
   const float x = g.bar.x + g.bar.w * static_cast<float>(first - 1) / static_cast<float>(last);
   const float w =

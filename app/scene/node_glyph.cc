@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/scene/log_cells.h"
+#include "app/scene/term_mark.h"
 #include "app/words/tr.h"
 
 namespace scene {
@@ -112,6 +113,7 @@ void draw_term_disc(const Pen& pen, float x, float y, float r, raft::Term term,
     return;
   }
   pen.list.circle(x, y, r, pen.filled(pen.t.term(term)));
+  hatch_term(pen, {x, y}, r, term, TermGround::kFilled);
 }
 
 void draw_term_badge(const Pen& pen, float x, float y, float r, raft::Term term,

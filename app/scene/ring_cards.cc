@@ -95,15 +95,6 @@ void draw_island_card(const RingContext& c, const sim::NodeView& node) {
               {.size = 13, .color = c.t.ink2, .anchor = Anchor::kMiddle});
 }
 
-// Who voted for a leader: its term's votes stay where they were given.
-std::vector<const sim::NodeView*> voters_of(const RingContext& c, const sim::NodeView& leader) {
-  std::vector<const sim::NodeView*> out;
-  for (const sim::NodeView& node : c.view.nodes) {
-    if (node.term == leader.term && node.vote == leader.id) out.push_back(&node);
-  }
-  return out;
-}
-
 // The role, and one line that says how it came to that.
 void draw_story_card(const RingContext& c, const sim::NodeView& node) {
   const Point p = c.layout.places.at(node.id);
@@ -122,7 +113,7 @@ void draw_story_card(const RingContext& c, const sim::NodeView& node) {
     const raft::ConfState* members = c.view.members();
     const bool told = members != nullptr && !members->voters.empty();
     const std::size_t of = told ? members->voters.size() : c.view.nodes.size();
-    const std::size_t votes = voters_of(c, node).size();
+    const std::uint64_t votes = node.votes_arrived;
     // Fewer elect nobody: a vote was given twice, or a trace does not tell it. Behind a change of
     // members nobody knows how many there were.
     // Who is in a later term has a newer vote, and the old one is forgotten.

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "app/scene/ring_parts.h"
+#include "app/scene/term_mark.h"
 
 namespace scene {
 namespace {
@@ -61,6 +62,7 @@ void draw_multitude(const RingContext& c) {
     const Paint paint = runs ? Paint{.fill = c.t.term(node.term)}
                              : Paint{.stroke = c.t.ink3, .width = std::min(1.5f, c.layout.r)};
     c.list.circle(p.x, p.y, c.layout.r, paint);
+    if (runs) hatch_term(c.pen(), p, c.layout.r, node.term, TermGround::kFilled);
     Target target;
     target.kind = Target::Kind::kNode;
     target.node = node.id;

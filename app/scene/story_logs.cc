@@ -13,6 +13,7 @@
 #include "app/scene/node_glyph.h"
 #include "app/scene/ring.h"
 #include "app/scene/story_columns.h"
+#include "app/scene/term_mark.h"
 #include "app/words/tr.h"
 
 namespace scene {
@@ -176,6 +177,7 @@ Color Drawing::ground(Box box, raft::Term term, Safety safety) {
     }
     list.rect(inner, r, outline);
   }
+  hatch_term(pen, inner, term, filled ? TermGround::kFilled : TermGround::kOutlined);
   return filled ? t.on_term(term) : t.ink;
 }
 
@@ -247,7 +249,7 @@ void Drawing::block(const sim::NodeView& node, const StoryColumn& column, Box bo
   box.w = std::max(12.0f, box.w * share);
   seen.insert(Safety::kCommitted);
   const Box inner{box.x + 1, box.y + 1, box.w - 2, box.h - 2};
-  list.rect(inner, 4, pen.filled(t.term(column.term)));
+  draw_term_rect(pen, inner, 4, column.term);
   const Color ink = t.on_term(column.term);
   const std::string number = column.term.value == 0 ? "…" : std::to_string(column.term.value);
   list.text(
@@ -357,9 +359,7 @@ void Drawing::row(const StoryRow& row) {
     Label& label = labels[static_cast<std::size_t>(&column - layout.columns.data())];
     if (label.entry != entry) label = {entry};
     card(box, cell.term, label, safety_of(cell.state));
-    // The newer leader has another one there, and that stays.
-    if (input.foretells && cell.state == CellState::kConflict &&
-        leader->commit.value >= column.first) {
+    if (input.foretells && cell.doomed) {
       contradicted = true;
       list.line({box.x + 22, box.y + box.h / 2}, {box.right() - 8, box.y + box.h / 2},
                 pen.stroked(t.danger, 2));

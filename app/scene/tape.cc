@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/scene/term_mark.h"
 #include "app/words/tr.h"
 
 namespace scene {
@@ -179,6 +180,7 @@ void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, 
     const float w = std::max(1.0f, to - from);
     if (w < 3) paint.stroke = {};
     pen.list.rect({from, y, w, kLaneHeight}, std::min(4.0f, w / 2), paint);
+    hatch_term(pen, {from, y, w, kLaneHeight}, band.term, TermGround::kFilled);
     float room = w - 16;
     for (const TapeEvent& event : input.events) {
       if (event.mark != TapeMark::kWrite && event.at >= band.from && event.at < band.to) {

@@ -24,7 +24,8 @@ struct Theme {
   std::array<Color, 8> terms;
   std::array<Color, 8> on_terms;
 
-  // Terms go round a cycle of eight; term 0 is `control`, drawn hollow.
+  // Terms go round a cycle of eight (term_mark.h tells the rounds apart); term 0 is `control`,
+  // drawn hollow.
   Color term(raft::Term t) const { return t.value == 0 ? control : terms[(t.value - 1) % 8]; }
   Color on_term(raft::Term t) const { return t.value == 0 ? ink : on_terms[(t.value - 1) % 8]; }
 };

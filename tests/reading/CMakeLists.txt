@@ -4,5 +4,6 @@ raftarium_test(reading_tests
   pace_test.cc
   printed_log_test.cc
   story_test.cc
+  truth_test.cc
   wire_fields_test.cc
   LIBS reading raft_wire protobuf::libprotobuf)

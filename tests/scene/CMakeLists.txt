@@ -7,5 +7,6 @@ raftarium_test(scene_test
   sequence_test.cc
   story_columns_test.cc
   tape_test.cc
+  term_mark_test.cc
   theme_test.cc
   LIBS scene)

@@ -3,13 +3,34 @@
 #include <algorithm>
 
 #include "app/reading/run_words.h"
+#include "app/scene/leadership.h"
 #include "app/scene/ring.h"
+#include "app/scene/term_mark.h"
 #include "app/ui/lecture.h"
 #include "app/ui/lesson_run.h"
 #include "app/ui/panels/panels.h"
 
 namespace ui {
 namespace {
+
+// The headline ends with the highest term.
+std::string words_before_term(const sim::ClusterView& view) {
+  const std::string leader = scene::node_name(view.leader);
+  switch (scene::leadership_of(view)) {
+    case scene::Leadership::kUnknown:
+      return tr("term");
+    case scene::Leadership::kSeveral:
+      return tr("leaders {1}, term", scene::leader_names(view));
+    case scene::Leadership::kNobody:
+    case scene::Leadership::kOlderTerm:
+      return tr("no leader, term");
+    case scene::Leadership::kNoMajority:
+      return tr("{1} has no majority, term", leader);
+    case scene::Leadership::kLeads:
+      break;
+  }
+  return tr("{1} leads term", leader);
+}
 
 // The last bookmark or the lesson at the left, who leads at the right.
 void draw_head(PanelContext& c) {
@@ -43,20 +64,18 @@ void draw_head(PanelContext& c) {
   const float wide = std::max(80.0f, c.layout.w / 2 - 150);
   Pane s(c.gui, "###demo_state", {c.layout.w - wide, 0, wide, c.layout.header.h}, {});
   float x = wide - 24;
-  const raft::Term led = c.view.led_term();
-  const std::string term = std::to_string(led.value);
+  const raft::Term highest = c.view.term;
+  const std::string term = std::to_string(highest.value);
   const scene::Style figure{
-      .size = 18, .color = t.on_term(led), .face = scene::Face::kMono, .weight = 700};
+      .size = 18, .color = t.on_term(highest), .face = scene::Face::kMono, .weight = 700};
   const float w = s.list().width(term, figure) + 18;
   s.list().rect({x - w, 10, w, 26}, 5,
-                led.value == 0 ? scene::Paint{.stroke = t.control, .width = 1.6f}
-                               : s.pen().filled(t.term(led)));
+                highest.value == 0 ? scene::Paint{.stroke = t.control, .width = 1.6f}
+                                   : s.pen().filled(t.term(highest)));
+  scene::hatch_term(s.pen(), {x - w, 10, w, 26}, highest, scene::TermGround::kFilled);
   s.list().text(x - w + 9, 29.5f, term, figure);
   x -= w + 8;
-  const std::string who = c.view.leader == raft::kNoNode
-                              ? tr("no leader, term")
-                              : tr("{1} leads term", scene::node_name(c.view.leader));
-  s.list().text(x, 29, who,
+  s.list().text(x, 29, words_before_term(c.view),
                 {.size = 16, .color = t.ink, .weight = 600, .anchor = scene::Anchor::kEnd});
 }
 

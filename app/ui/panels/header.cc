@@ -1,7 +1,9 @@
 #include <algorithm>
 
+#include "app/scene/leadership.h"
 #include "app/scene/log_cells.h"
 #include "app/scene/ring.h"
+#include "app/scene/term_mark.h"
 #include "app/ui/panels/panels.h"
 
 namespace ui {
@@ -17,41 +19,19 @@ constexpr std::pair<Menu, const char*> kMenus[] = {{Menu::kFile, tr_later("File"
                                                    {Menu::kLesson, tr_later("Lesson")},
                                                    {Menu::kHelp, tr_later("Help")}};
 
-// Who leads, `but` one node.
-std::string leaders(const sim::ClusterView& view, sim::NodeId but) {
-  std::string names;
-  for (const sim::NodeView& node : view.nodes) {
-    const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
-    if (!runs || node.role != sim::RoleName::kLeader || node.id == but) continue;
-    names += (names.empty() ? "" : " ") + scene::node_name(node.id);
-  }
-  return names;
-}
-
 // What stands in the middle: term, leader, commit.
 struct Status {
   std::string label, value;
   bool term = false;
 };
 std::vector<Status> status_of(const PanelContext& c) {
-  std::string leader = scene::node_name(c.view.leader);
-  const bool role_told = std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
-                                     [](const sim::NodeView& node) { return !node.unknown.role; });
-  if (!role_told) leader = "–";
-  // Who leads an older term leads it still; the newest has no leader then.
-  const sim::NodeView* leads = c.view.node(c.view.leader);
-  if (leads != nullptr && leads->term < c.view.term)
-    leader = tr("{1} of term {2}", leader, leads->term.value);
-  std::vector<Status> facts = {{tr("term"), std::to_string(c.view.term.value), true},
-                               {tr("leader"), leader}};
+  const bool several = scene::leadership_of(c.view) == scene::Leadership::kSeveral;
+  std::vector<Status> facts = {
+      {tr("term"), std::to_string(c.view.term.value), true},
+      {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text()}};
   // They lead a term below the leader's, and have not heard yet.
-  const std::string also = leaders(c.view, c.view.leader);
-  if (!also.empty() && c.run.covers().hides(lesson::Coverable::kMajority)) {
-    // Which of them is the leader that counts is what is asked.
-    facts.back() = {tr("leaders"), leaders(c.view, {})};
-  } else if (!also.empty()) {
-    facts.push_back({tr("also claims"), also});
-  }
+  const std::string also = scene::leader_names(c.view, c.view.leader);
+  if (!several && !also.empty()) facts.push_back({tr("also claims"), also});
   const bool commit_told =
       std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
                   [](const sim::NodeView& node) { return !node.unknown.commit; });
@@ -201,6 +181,7 @@ void draw_header(PanelContext& c) {
       const float w = s.list().width(fact.value, value);
       s.list().rect({at - 3, 10, w + 14, 24}, 5,
                     s.pen().filled(c.view.term.value == 0 ? t.raised : t.term(c.view.term)));
+      scene::hatch_term(s.pen(), {at - 3, 10, w + 14, 24}, c.view.term, scene::TermGround::kFilled);
       Style on = value;
       on.color = t.on_term(c.view.term);
       s.list().text(at + 4, 28.4f, fact.value, on);

@@ -43,8 +43,8 @@ void explain_heads(Surface& s, const scene::LogsLayout& g) {
 }
 
 // How safe an entry is, as far as this node knows.
-std::string safety_of(scene::CellState state) {
-  switch (state) {
+std::string safety_of(const scene::CellView& cell) {
+  switch (cell.state) {
     case scene::CellState::kUnsynced:
       return tr("Appended; a crash would lose it until the disk has synced");
     case scene::CellState::kHeld:
@@ -56,7 +56,8 @@ std::string safety_of(scene::CellState state) {
     case scene::CellState::kApplied:
       return tr("Committed and applied to its key-value store");
     case scene::CellState::kConflict:
-      return tr("The leader holds another entry here: this one will be overwritten");
+      return cell.doomed ? tr("Another entry is committed here: this one will be overwritten")
+                         : tr("The leader holds another entry here: this one may be overwritten");
     case scene::CellState::kMissing:
     case scene::CellState::kCompacted:
       break;
@@ -81,7 +82,7 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
   const bool foretells = cell.state == scene::CellState::kConflict &&
                          c.run.covers().hides(lesson::Coverable::kForecast);
   tip.more = foretells || node->unknown.commit.is_covered() ? tr("Covered until the next answer")
-                                                            : safety_of(cell.state);
+                                                            : safety_of(cell);
   if (cell.state == scene::CellState::kCompacted) {
     tip = {tr("Up to {1} the log of {2} is a snapshot", node->snapshot_index.value,
               scene::node_name(node->id)),

@@ -5,6 +5,7 @@
 
 #include "app/reading/checks.h"
 #include "app/scene/node_glyph.h"
+#include "app/scene/term_mark.h"
 #include "app/ui/panels/panels.h"
 
 namespace ui {
@@ -29,9 +30,9 @@ void draw_sign(Surface& s, const session::Milestone& moment, float x, float y) {
       return scene::draw_icon(s.pen(), scene::Icon::kRestart, x, y, t.ink, 0.9f);
     case MilestoneKind::kOverwrite:
       s.list().rect({x - 6, y - 1, 16, 10}, 3, s.pen().stroked(t.ink2, 1.4f));
-      return s.list().rect({x - 10, y - 8, 17, 11}, 3, s.pen().filled(t.term(moment.term)));
+      return scene::draw_term_rect(s.pen(), {x - 10, y - 8, 17, 11}, 3, moment.term);
     case MilestoneKind::kFirstCommit:
-      return s.list().rect({x - 9, y - 7, 18, 14}, 3, s.pen().filled(t.term(moment.term)));
+      return scene::draw_term_rect(s.pen(), {x - 9, y - 7, 18, 14}, 3, moment.term);
     case MilestoneKind::kViolation:
       return scene::draw_warning(s.pen(), x, y, 0.9f, t.danger, true);
     case MilestoneKind::kDifference:

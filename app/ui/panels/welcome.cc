@@ -3,6 +3,7 @@
 #include <array>
 #include <cmath>
 
+#include "app/scene/leadership.h"
 #include "app/scene/ring.h"
 #include "app/ui/lesson_run.h"
 #include "app/ui/panels/panels.h"
@@ -127,7 +128,7 @@ void draw_welcome(PanelContext& c) {
     Surface s(c.gui);
     draw_floating(s.pen(), {kMargin, kMargin, box.w, box.h}, 10);
     std::string title = tr("Five nodes choose a leader");
-    if (c.view.leader.value != 0)
+    if (scene::leadership_of(c.view) == scene::Leadership::kLeads)
       title = tr("{1} leads term {2}", scene::node_name(c.view.leader), c.view.led_term().value);
     const std::string text = tr(
         "A whole Raft cluster runs here, with its logs, disks, messages and clients. Do to it what "
