@@ -5,34 +5,47 @@
 //	RAFT_TRACE=trace.jsonl go test -run 3A
 //	raftarium view --check trace.jsonl
 //
+// It fits the labs of 2024, 2025 and 2026. Lines are appended, since in 2026 each server is a process of
+// its own: remove the file when you no longer need the earlier runs.
+//
 // Without RAFT_TRACE nothing is written. All methods but Crash are called with rf.mu held: then the
 // lines of a server have the order of its changes. The first argument is rf.currentTerm as it is by
 // then. A term that rises alone needs no line, since every line tells it.
 package raft
 
 import (
+	"bufio"
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"os"
 	"runtime"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
 )
 
-// One file for all servers of the process, since a test runs them all.
+// A server's number is unique only within its group.
+type traceServer struct {
+	group string
+	me    int
+}
+
+// What the servers of one process share. Before 2026 a test runs them all in one.
 var traceFile struct {
 	sync.Mutex
-	once  sync.Once
-	file  *os.File // nil: nobody asked for a trace
-	begin time.Time
-	test  string        // that runs
-	logs  map[int][]int // of each server: the terms of the entries that were told, by their indexes
+	once   sync.Once
+	file   *os.File                // nil: nobody asked for a trace
+	test   string                  // that runs
+	logs   map[traceServer][]int   // the terms of the entries in the trace, by their indexes
+	lives  map[traceServer]*Tracer // the newest of each server
+	groups map[string]string       // from TraceGroup, by goroutine
 }
 
 // A Tracer belongs to one life of a server: a field of Raft that Make() fills.
 type Tracer struct {
-	me     int
+	traceServer
 	killed func() bool
 	term   int
 	silent bool
@@ -41,36 +54,100 @@ type Tracer struct {
 // TraceFields are further fields of a line, as docs/trace-your-own.md lists them.
 type TraceFields map[string]interface{}
 
-// NewTracer goes into Make(), before the first goroutine starts:
-//
-//	rf.trace = NewTracer(me, rf.killed)
-func NewTracer(me int, killed func() bool) *Tracer {
+// tracing opens the file at its first call.
+func tracing() bool {
 	traceFile.once.Do(func() {
-		traceFile.begin = time.Now()
 		name := os.Getenv("RAFT_TRACE")
 		if name == "" {
 			return
 		}
-		file, err := os.Create(name)
+		file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644)
 		if err != nil {
 			fmt.Fprintln(os.Stderr, "trace:", err)
 			return
 		}
 		traceFile.file = file
-		traceFile.logs = map[int][]int{}
+		traceFile.logs = map[traceServer][]int{}
+		traceFile.lives = map[traceServer]*Tracer{}
+		traceFile.groups = map[string]string{}
 	})
-	t := &Tracer{me: me, killed: killed}
-	if t.open() {
-		defer traceFile.Unlock()
-		if test := testName(); test != "" && test != traceFile.test {
-			traceFile.test = test
-			t.write("run", 0, TraceFields{"node": 0, "reason": test})
-		}
+	return traceFile.file != nil
+}
+
+// NewTracer goes into Make(), before the first goroutine starts:
+//
+//	rf.trace = NewTracer(me, rf.killed) // 2024, 2025
+//	rf.trace = NewTracer(me)            // 2026, which has no killed()
+func NewTracer(me int, killed ...func() bool) *Tracer {
+	t := &Tracer{traceServer: traceServer{me: me}, killed: func() bool { return false }}
+	if len(killed) > 0 && killed[0] != nil {
+		t.killed = killed[0]
 	}
+	if !tracing() {
+		return t
+	}
+	traceFile.Lock()
+	defer traceFile.Unlock()
+	if test := traceTestName(); test != "" && test != traceFile.test {
+		traceFile.test = test
+		for _, life := range traceFile.lives {
+			life.silent = true
+		}
+		t.write("run", 0, TraceFields{"node": 0, "reason": test})
+	}
+	t.group = traceGroupOfProcess()
+	if group, named := traceFile.groups[traceGoroutine()]; named && t.group == "" {
+		t.group = group
+	}
+	delete(traceFile.groups, traceGoroutine())
+	if before := traceFile.lives[t.traceServer]; before != nil {
+		before.silent = true
+	}
+	traceFile.lives[t.traceServer] = t
 	return t
 }
 
-// open locks the file, unless this life is over. The labs never stop the goroutines of a killed server,
+// TraceGroup names the group of the Raft that this goroutine makes next, so that the groups of a sharded
+// store do not look like one cluster with several leaders. It goes into the function that starts a
+// server, before Make() or MakeRSM():
+//
+//	raft.TraceGroup(gid)
+//
+// The labs of 2026 do not need it.
+func TraceGroup(group interface{}) {
+	if tracing() {
+		traceFile.Lock()
+		defer traceFile.Unlock()
+		traceFile.groups[traceGoroutine()] = fmt.Sprint(group)
+	}
+}
+
+// traceGoroutine is the number of the calling goroutine: its stack begins with "goroutine 7 [running]:".
+func traceGoroutine() string {
+	stack := make([]byte, 64)
+	return strings.Fields(string(stack[:runtime.Stack(stack, false)]))[1]
+}
+
+// traceGroupOfProcess reads the arguments with which the tester of 2026 starts a server: options, the
+// group, the server's number, the number of servers, and the tester's address. That address is new in
+// each test, so it also keeps the tests apart. In any other process the result is "".
+func traceGroupOfProcess() string {
+	args := os.Args[1:]
+	for len(args) > 0 && strings.HasPrefix(args[0], "-") {
+		args = args[1:]
+	}
+	if len(args) < 4 {
+		return ""
+	}
+	for _, number := range args[:3] {
+		if _, err := strconv.Atoi(number); err != nil {
+			return ""
+		}
+	}
+	return args[0] + " of test " + args[3]
+}
+
+// open locks the file, unless this life is over. Before 2026 the labs never stop the goroutines of a killed server,
 // and the next life has the same number: what the old one still does is no part of the run.
 func (t *Tracer) open() bool {
 	if t == nil || traceFile.file == nil {
@@ -95,6 +172,9 @@ func (t *Tracer) line(kind string, term int, more TraceFields) {
 func (t *Tracer) write(kind string, term int, more TraceFields) {
 	t.term = term
 	fields := TraceFields{"node": t.me, "kind": kind, "term": term}
+	if t.group != "" {
+		fields["group"] = t.group
+	}
 	for name, value := range more {
 		fields[name] = value
 	}
@@ -103,29 +183,82 @@ func (t *Tracer) write(kind string, term int, more TraceFields) {
 		fmt.Fprintln(os.Stderr, "trace:", err)
 		return
 	}
-	// A tick is a hundredth of a second. One write a line: a test that panics cuts the last one at most.
-	tick := float64(time.Since(traceFile.begin).Microseconds()) / 10000
-	fmt.Fprintf(traceFile.file, "{\"tick\":%.3f,%s\n", tick, text[1:])
+	// Unix time is the same in all processes. One write a line, so that their lines do not mix.
+	fmt.Fprintf(traceFile.file, "{\"tick\":%d,%s\n", time.Now().UnixNano()/1000, text[1:])
 }
 
 // has: whether the log that was told has this entry. REQUIRES the lock.
 func (t *Tracer) has(index, term int) bool {
-	terms := traceFile.logs[t.me]
+	terms := traceFile.logs[t.traceServer]
 	return index < len(terms) && terms[index] == term
 }
 
 // resize makes the log that was told end at `last`. REQUIRES the lock.
 func (t *Tracer) resize(last int) {
-	terms := traceFile.logs[t.me]
+	terms := traceFile.logs[t.traceServer]
 	for len(terms) <= last {
 		terms = append(terms, 0)
 	}
-	traceFile.logs[t.me] = terms[:last+1]
+	traceFile.logs[t.traceServer] = terms[:last+1]
+}
+
+// put makes the entry the last one of the log that was told. REQUIRES the lock.
+func (t *Tracer) put(index, term int) {
+	t.resize(index)
+	traceFile.logs[t.traceServer][index] = term
+}
+
+// install follows a snapshot, which takes the place of a log that lacks its last entry. REQUIRES the lock.
+func (t *Tracer) install(index, term int) {
+	if !t.has(index, term) {
+		traceFile.logs[t.traceServer] = nil
+		t.put(index, term)
+	}
+}
+
+// recall reads what earlier processes of this server have written of its log. REQUIRES the lock.
+func (t *Tracer) recall() {
+	file, err := os.Open(traceFile.file.Name())
+	if err != nil {
+		return
+	}
+	defer file.Close()
+	node := []byte(fmt.Sprintf(`"node":%d,`, t.me))
+	for lines := bufio.NewScanner(file); lines.Scan(); {
+		text := lines.Bytes()
+		// Most lines are of others, or messages: they are not worth decoding.
+		if !bytes.Contains(text, node) || !bytes.Contains(text, []byte(t.group)) || bytes.Contains(text, []byte(`"type":`)) {
+			continue
+		}
+		var line struct {
+			Group, Kind       string
+			Last, From, Index int
+			EntryTerm         int `json:"entry_term"`
+			Entries           [][]interface{}
+		}
+		if json.Unmarshal(text, &line) != nil || line.Group != t.group {
+			continue
+		}
+		switch line.Kind {
+		case "start":
+			traceFile.logs[t.traceServer] = nil
+		case "restart":
+			t.resize(line.Last)
+		case "truncate":
+			t.resize(line.From - 1)
+		case "snapshot":
+			t.install(line.Index, line.EntryTerm)
+		case "append":
+			for _, entry := range line.Entries {
+				t.put(int(entry[0].(float64)), int(entry[1].(float64)))
+			}
+		}
+	}
 }
 
 // cut tells that entries are gone, if there were any. REQUIRES the lock.
 func (t *Tracer) cut(term, from int) {
-	if from < len(traceFile.logs[t.me]) {
+	if from < len(traceFile.logs[t.traceServer]) {
 		t.resize(from - 1)
 		t.write("truncate", term, TraceFields{"from": from})
 	}
@@ -142,20 +275,22 @@ func (t *Tracer) Start(saved bool, term, votedFor, last, snapshot int) {
 	kind := "restart"
 	if !saved {
 		kind = "start"
-		traceFile.logs[t.me] = nil
+		traceFile.logs[t.traceServer] = nil
+	} else if _, known := traceFile.logs[t.traceServer]; !known {
+		t.recall()
 	}
 	t.resize(last)
 	t.write(kind, term, TraceFields{"vote": votedFor, "last": last, "commit": snapshot, "applied": snapshot})
 }
 
-// testName is that of the test that calls Make(), if one does.
-func testName() string {
+// traceTestName is that of the test that calls Make(), if one does.
+func traceTestName() string {
 	callers := make([]uintptr, 100)
 	frames := runtime.CallersFrames(callers[:runtime.Callers(1, callers)])
 	for {
 		frame, more := frames.Next()
 		name := frame.Function[strings.LastIndex(frame.Function, "/")+1:] // raft.TestBackup2B, or with .func1
-		if parts := strings.Split(name, "."); len(parts) > 1 && strings.HasPrefix(parts[1], "Test") {
+		if parts := strings.Split(name, "."); len(parts) > 1 && strings.HasPrefix(parts[1], "Test") && parts[1] != "TestMain" {
 			return parts[1]
 		}
 		if !more {
@@ -164,7 +299,8 @@ func testName() string {
 	}
 }
 
-// Crash goes into Kill(), behind the line that sets rf.dead. It needs no lock.
+// Crash goes into Kill(), after the line that sets rf.dead. It needs no lock. The labs of 2026 have no
+// Kill(): there the trace shows a restart alone.
 func (t *Tracer) Crash() {
 	if t == nil || traceFile.file == nil {
 		return
@@ -194,8 +330,7 @@ func (t *Tracer) Append(term, index, entryTerm int, command interface{}) {
 	if t.has(index, entryTerm) {
 		return
 	}
-	t.resize(index)
-	traceFile.logs[t.me][index] = entryTerm
+	t.put(index, entryTerm)
 	t.write("append", term, TraceFields{"entries": entryText(index, entryTerm, command)})
 }
 
@@ -241,11 +376,7 @@ func (t *Tracer) Installed(term, lastIncludedIndex, lastIncludedTerm int) {
 		return
 	}
 	defer traceFile.Unlock()
-	if !t.has(lastIncludedIndex, lastIncludedTerm) {
-		traceFile.logs[t.me] = nil
-		t.resize(lastIncludedIndex)
-		traceFile.logs[t.me][lastIncludedIndex] = lastIncludedTerm
-	}
+	t.install(lastIncludedIndex, lastIncludedTerm)
 	t.write("snapshot", term, TraceFields{"index": lastIncludedIndex, "entry_term": lastIncludedTerm})
 }
 

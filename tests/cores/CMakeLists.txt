@@ -5,3 +5,6 @@ add_test(NAME cores.raft
 add_test(NAME cores.etcd
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/etcd_test.py $<TARGET_FILE:raftarium>)
 set_tests_properties(cores.etcd PROPERTIES SKIP_RETURN_CODE 77)
+add_test(NAME cores.trace
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/trace_test.py $<TARGET_FILE:raftarium>)
+set_tests_properties(cores.trace PROPERTIES SKIP_RETURN_CODE 77)
