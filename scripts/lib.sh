@@ -68,6 +68,7 @@ ensure_packages() {
     fi
   fi
   say "Installing ${#missing[@]} packages: ${missing[*]}"
+  say "If another program holds apt's lock, this waits for it."
   local -a install=(install -y --no-install-recommends "${missing[@]}")
   # With package lists that are older than the mirror the first try fails; the second has fresh ones.
   if ! compgen -G '/var/lib/apt/lists/*_Packages*' >/dev/null || ! apt_get "${install[@]}"; then
@@ -79,21 +80,22 @@ ensure_packages() {
 # apt-get, but it waits while another program holds one of apt's locks, as a fresh Debian's own updates do in its
 # first minutes. Ends with 2 if that takes too long. Uses as_root of ensure_packages.
 apt_get() {
-  local patience=${RAFTARIUM_APT_WAIT:-900} began=$SECONDS timeout=1 said='' log status
+  local patience=${RAFTARIUM_APT_WAIT:-900} began=$SECONDS log status
+  local left=$patience
   log=$(mktemp)
   while true; do
     status=0
     "${as_root[@]}" env LC_ALL=C DEBIAN_FRONTEND=noninteractive \
-      apt-get -q -o "DPkg::Lock::Timeout=$timeout" "$@" 2>&1 | tee "$log" >&2 || status=$?
-    if ((status == 0)) || ! grep -q '^E: Could not get lock' "$log"; then break; fi
-    if ((SECONDS - began >= patience)); then
+      apt-get -q -o "DPkg::Lock::Timeout=$left" "$@" 2>&1 | tee "$log" >&2 || status=$?
+    if ((status == 0)) || ! grep -qE '^E: (Could not get lock|.*is another process using it)' "$log"; then break; fi
+    left=$((patience - (SECONDS - began)))
+    if ((left <= 0)); then
       rm -f "$log"
       die 2 "Another program still holds apt's lock after $patience seconds. Start this again when it has finished."
     fi
-    [[ $said ]] || say "Another program holds apt's lock. Waiting for it, at most $patience seconds; Ctrl+C cancels."
-    said=yes timeout=$((patience - (SECONDS - began)))
-    # The option covers dpkg's lock, but not those of the package lists and of the downloads.
-    sleep 3
+    # The option waits for dpkg's lock, but not for those of the package lists and of the downloads.
+    say "Another program holds apt's lock. Waiting for it, at most $left seconds more; Ctrl+C cancels."
+    sleep 5
   done
   rm -f "$log"
   return "$status"

@@ -137,11 +137,11 @@ class AptLock(unittest.TestCase):
             done = subprocess.run(["bash", "-c", command], env=environment, capture_output=True, text=True, check=False)
             return done, (folder / "calls").read_text().splitlines()
 
-    def test_it_waits_and_says_so_once(self):
+    def test_it_waits_and_says_so(self):
         done, calls = self.set_up(locked_calls=2, patience=600)
         self.assertEqual((done.returncode, len(calls)), (0, 3), done.stderr)
-        self.assertEqual(done.stderr.count("Waiting for it"), 1)
-        self.assertRegex(calls[1], r"DPkg::Lock::Timeout=\d{3} update")
+        self.assertEqual(done.stderr.count("Waiting for it"), 2)
+        self.assertIn("DPkg::Lock::Timeout=600 update", calls[0])
 
     def test_it_gives_up_in_the_end(self):
         done, _ = self.set_up(locked_calls=99, patience=0)
