@@ -284,7 +284,9 @@ bool LivenessChecks::find_outside_leader(const sim::ClusterView& view) {
   const auto before = std::exchange(outside_leader_, raft::kNoNode);
   const bool owed = outside_leader_owes_;
   look_for_outside_leader(view);
-  return outside_leader_ != before || outside_leader_owes_ != owed;
+  const bool changed = outside_leader_ != before || outside_leader_owes_ != owed;
+  if (changed) outside_since_ = view.position.at;
+  return changed;
 }
 
 void LivenessChecks::look_for_outside_leader(const sim::ClusterView& view) {
@@ -347,6 +349,7 @@ sim::Duration LivenessChecks::shortest_limit() const {
 sim::Instant LivenessChecks::waits_since(const Majority& majority, sim::NodeId leader,
                                          sim::Instant since) const {
   sim::Instant from = std::max(since, majority.healthy_since);
+  if (leader == outside_leader_) from = std::max(from, outside_since_);
   const auto nearness = nearness_.find(leader);
   if (nearness == nearness_.end()) return from;
   for (const sim::NodeId id : list_of(majority.nodes)) {

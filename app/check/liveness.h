@@ -91,6 +91,7 @@ class LivenessChecks {
   bool led_ = false;                  // a healthy majority has a leader
   sim::NodeId outside_leader_;        // if none has: one that leads all the same; 0: none
   bool outside_leader_owes_ = false;  // its requests get their outcome in time
+  sim::Instant outside_since_;        // when one of these two last changed
   sim::Duration outside_timeout_;     // its election timeout
   sim::Instant leaderless_since_;     // meaningful while there is neither
   // Since when a leader has had a client's request without an answer: (leader, client).

@@ -1,6 +1,8 @@
 // liveness, by hand-made views: which majorities are healthy, since when, and who leads them.
 #include <gtest/gtest.h>
 
+#include <utility>
+
 #include "app/check/checker_set.h"
 #include "app/check/liveness.h"
 
@@ -272,6 +274,22 @@ TEST(Liveness, EachChunkOfASnapshotIsProgressOnce) {
   };
   EXPECT_EQ(violations(1000), 0u);
   EXPECT_EQ(violations(10), 2u);
+}
+
+TEST(Liveness, ALeaderWithASlowDiskOwesFromWhenItsLinksAreQuick) {
+  Watch watch;
+  watch.lead(1, 1);
+  watch.node(1).options.sync_latency = sim::ticks(1000);
+  const std::uint16_t hears = std::exchange(watch.node(1).hears, 0);
+  watch.answered_at(0);
+  watch.client_message(sim::FactKind::kReceive, 1, 0);
+  watch.answered_at(200);
+  watch.node(1).hears = hears;
+  watch.answered_at(201);
+  watch.answered_at(320);
+  EXPECT_TRUE(watch.found().empty());
+  watch.answered_at(321);
+  EXPECT_EQ(watch.found().size(), 1u);
 }
 
 }  // namespace
