@@ -134,6 +134,12 @@ EOF
       original=("$package"_*.orig.tar.[bgx]z*)
       tar -xf "${original[0]}" -C "$package" --strip-components 1 || exit
     done
+    # Debian leaves out the tables that RE2 generates, and makes them from its own copy of Unicode's data.
+    (
+      cd re2/re2 && sed -i 's|^_UNICODE_DIR = .*|_UNICODE_DIR = "/usr/share/unicode"|' unicode.py &&
+        perl make_perl_groups.pl >perl_groups.cc && python3 -B make_unicode_casefold.py >unicode_casefold.cc &&
+        python3 -B make_unicode_groups.py >unicode_groups.cc
+    ) || exit
     # One file of its own making is what everybody compiles of SQLite.
     cd sqlite3 && ./configure --disable-tcl --disable-shared && make sqlite3.c
   ) >&2 || die 2 "The sources of the libraries could not be had; is there a network?"

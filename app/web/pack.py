@@ -27,7 +27,8 @@ FACES = [
 CHINESE = "truetype/wqy/wqy-microhei.ttc"
 # Debian's packages with parts that are in the page.
 INSIDE = ["emscripten", "libimgui-dev", "libmd4c-dev", "libprotobuf-dev", "libre2-dev", "libsqlite3-dev", "libstb-dev",
-          "libxxhash-dev", "nlohmann-json3-dev", "zlib1g-dev", "fonts-inter", "fonts-jetbrains-mono", "fonts-wqy-microhei"]
+          "libxxhash-dev", "nlohmann-json3-dev", "unicode-data", "zlib1g-dev", "fonts-inter", "fonts-jetbrains-mono",
+          "fonts-wqy-microhei"]
 SCRIPTS = ["program", "frames", "keeping", "page", "input", "embedding", "start"]
 # What app/ui/fonts.cc asks the faces for.
 LATIN = "U+0020-00FF,U+2010-2026,U+2192,U+2212,U+25A1"
