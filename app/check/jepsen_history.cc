@@ -184,23 +184,14 @@ bool is_edn(std::string_view file) {
   return name != std::string_view::npos && file[name] == ':';
 }
 
-// history.txt: "0<tab>:invoke<tab>:read<tab>nil". The first line may be that of the nemesis.
-bool is_columns(std::string_view file) {
-  const std::size_t gap = file.find_first_of(" \t\n");
-  const std::size_t second = file.find_first_not_of(" \t", gap);
-  if (second == std::string_view::npos) return false;
-  const std::string type = characters::in_small_letters(file.substr(second, 7));
-  const bool process = file[0] == ':' || (file[0] >= '0' && file[0] <= '9');
-  return process && (type == ":invoke" || type.starts_with(":info"));
-}
-
 Form form_of(std::string_view file) {
   const std::string_view words = first_words(file);
   if (is_edn(words)) return Form::kEdn;
-  if (is_columns(words)) return Form::kColumns;
   const bool json = words.starts_with('{') || words.starts_with('#');
-  const bool printed = file.substr(0, 65536).find(kPrinter) != std::string_view::npos;
-  return printed && !json ? Form::kPrinted : Form::kOther;
+  if (json) return Form::kOther;
+  const std::string beginning = characters::in_small_letters(file.substr(0, 65536));
+  if (beginning.find(kPrinter) != std::string::npos) return Form::kPrinted;
+  return beginning.find(":invoke") != std::string::npos ? Form::kColumns : Form::kOther;
 }
 
 Error at_line(std::uint64_t line, const Error& error) {
@@ -233,13 +224,14 @@ Result<History> read_printed(std::string_view file) {
   return reader.finish();
 }
 
-// Process, type, function, value, and perhaps an error. The file is written beside history.edn,
-// and means the same.
+// history.txt: process, type, function, value, and perhaps an error. It is written beside
+// history.edn, and means the same.
 Result<History> read_columns(std::string_view file) {
   Reader reader;
   RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view line) -> Status {
     EdnReader words(line);
-    if (!words.more() || words.take(':')) return ok();  // a comment, or :nemesis
+    const std::string_view first = first_words(line);
+    if (first.empty() || first.starts_with(":nemesis")) return ok();
     JsonValue found[4];
     for (JsonValue& value : found) {
       if (!words.more()) {

@@ -83,6 +83,8 @@ class Histories(Case):
         self.assertIn("by process 12 ", self.ends(5, "check", stale))
         self.check(2, "line 7: expected process, type, function and value, found '12", "check",
                    self.write("history.txt", "\n".join(lines + ["12\t:ok"])))
+        self.check(2, "line 1: a process must be a whole number from 0 on, found x7", "check",
+                   self.write("history.txt", "x7\t:invoke\t:read\tnil\n"))
 
     def test_no_operation_is_no_verdict(self):
         for text in ("", "{:process :nemesis, :type :info, :f :start}\n", "INFO jepsen.util - starting\n"):
