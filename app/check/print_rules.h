@@ -49,6 +49,7 @@ struct PrintedTrace {
   std::string text;  // as many lines as were printed; those that tell nothing are empty
   std::uint64_t lines = 0, events = 0, words = 0;  // words: shown, but no rule knows them
   std::vector<bool> used;                          // for each rule: it has found something
+  std::uint64_t titles = 0;                        // events of kind `run`, which are no server's
   std::uint64_t without_server = 0;                // events of which no rule names the server
   std::vector<UnreadValue> unread;                 // one for each rule and `harmless`
 };

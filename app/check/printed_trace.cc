@@ -203,7 +203,7 @@ class Printer {
     const bool has_term = told != values.end();
     // Who prints that it starts does so whenever it comes back. Where lines tell the runs apart,
     // only the first time begins one.
-    if (kind == "start" && runs_told_ && !server.term.empty() && !has_term) kind = "restart";
+    if (kind == "start" && out_.titles > 0 && !server.term.empty() && !has_term) kind = "restart";
     if (server.term.empty() || kind == "start") server = {"0", ""};
     if (has_term) server.term = json(FieldForm::kTerm, told->second);
     std::string& out = out_.text;
@@ -224,8 +224,8 @@ class Printer {
     if (!values.contains("reason")) out += ",\"reason\":" + json_text(line);
     out += '}';
     if (kind == kRunKind) {
+      ++out_.titles;
       known_.clear();
-      runs_told_ = true;
     }
     return true;
   }
@@ -328,7 +328,6 @@ class Printer {
   bool has_tick_ = false;
   std::optional<ClockPeriod> tick_form_;                         // nullopt: a number
   std::map<std::pair<std::string, std::string>, Server> known_;  // by group and name
-  bool runs_told_ = false;
   bool own_is_named_ = false;
   bool other_is_named_ = false;
 };

@@ -10,13 +10,14 @@ namespace {
 
 // Of all files together.
 struct Totals {
-  std::uint64_t lines = 0, events = 0, words = 0, without_server = 0;
+  std::uint64_t lines = 0, events = 0, words = 0, titles = 0, without_server = 0;
   std::vector<bool> used;
 
   void add(const check::PrintedTrace& printed) {
     lines += printed.lines;
     events += printed.events;
     words += printed.words;
+    titles += printed.titles;
     without_server += printed.without_server;
     used.resize(printed.used.size());
     for (std::size_t i = 0; i < used.size(); ++i) used[i] = used[i] || printed.used[i];
@@ -96,7 +97,8 @@ Result<RulesOutcome> apply_rules(const std::string& name, std::vector<check::Tra
   const std::string any_unread = outcome.remarks.empty() ? "" : outcome.remarks.front();
   outcome.why_nothing =
       why_nothing(name, totals, outcome.unread.empty() ? any_unread : outcome.unread);
-  if (totals.events + totals.words == 0) return Error{Code::kCorruption, outcome.why_nothing};
+  if (totals.events + totals.words == totals.titles)
+    return Error{Code::kCorruption, outcome.why_nothing};
   outcome.remarks.insert(outcome.remarks.begin(), summary(name, *rules, totals, servers));
   return outcome;
 }

@@ -109,8 +109,9 @@ class Logs(Case):
                 self.assertIn("term 3 has two leaders", self.ends(4, "view", "--check", "--rules", "dslogs", other))
 
     def test_a_title_alone_is_no_verdict(self):
-        self.check(2, "nothing was checked", "view", "--check", "--rules", "dslogs",
-                   self.write("a.log", "=== RUN   TestOne\n[server 1] becomes leader in term 3\n"))
+        log = self.write("a.log", "=== RUN   TestOne\n[server 1] becomes leader in term 3\n")
+        self.check(2, "nothing was checked", "view", "--check", "--rules", "dslogs", log)
+        self.check(2, "nothing was checked", "view", "--out", self.path("a.jsonl"), "--rules", "dslogs", log)
 
     def test_servers_with_names(self):
         rules = "role role=leader : (?<node>\\S+) became leader at term (?<term>\\d+)\n" \
