@@ -161,7 +161,12 @@ void Cluster::State::send_synced(NodeSlot& slot) {
 }
 
 void Cluster::State::send_snapshots(NodeSlot& slot) {
-  for (kv::Note& note : slot.server->take_notes()) {
+  std::vector<kv::Note> notes = slot.server->take_notes();
+  if (events > 0 && slot.difference_at_boot) {
+    notes.insert(notes.begin(), *std::exchange(slot.difference_at_boot, std::nullopt));
+  }
+  for (kv::Note& note : notes) {
+    if (events == 0 && note.difference) slot.difference_at_boot = note;
     if (note.kind == kv::NoteKind::kPrinted) {
       slot.printed = note.why;
       slot.printed_event = events;

@@ -208,6 +208,8 @@ struct NodeData {
   std::shared_ptr<const kv::PastState> past;  // likewise of its server
   std::string printed;                        // NodeView::printed
   std::uint64_t printed_event = 0;
+  // What its program did wrong while the cluster booted, before anybody could listen.
+  std::optional<kv::Note> difference_at_boot;
   // What led to each round whose messages wait for the disk, oldest first.
   std::map<std::uint64_t, std::uint64_t> round_causes;
   std::optional<Trap> trap;

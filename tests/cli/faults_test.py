@@ -170,6 +170,12 @@ class Runs(Case):
         self.assertIn("your n3 starts as candidate; the reference core starts as follower", said)
         self.assertNotIn("fell", said)
 
+    def test_a_core_that_does_so_at_its_very_first_start(self):
+        source = (FAULTS / "own-core" / "starts_as_candidate.py").read_text()
+        core = self.write("core.py", source.replace("> 0", ">= 0").replace("__file__", repr(str(FAULTS / "own-core" / "a.py"))))
+        said = self.ends(0, "run", self.write("a.scenario", "nodes 1\ntick 3\n"), "--core", python(core))
+        self.assertEqual(said.count("your n1 starts as candidate"), 1)
+
     def test_a_refusal_is_printed_once(self):
         scenario = self.write("a.scenario", "nodes 3\n" + "campaign n1\ntick 5\n" * 3)
         self.assertEqual(self.ends(0, "run", scenario, "--core", python(SKELETON)).count("refuses"), 1)
