@@ -13,7 +13,7 @@ enum class Leadership : std::uint8_t {
   kUnknown,     // a trace names no role
   kNobody,      //
   kSeveral,     // a lesson asks which of them counts
-  kOlderTerm,   // the newest term has no leader
+  kOlderTerm,   // some node is in a newer term than the leader
   kNoMajority,  // the leader reaches too few voters to commit
   kLeads,
 };

@@ -22,8 +22,9 @@ std::string words_before_term(const sim::ClusterView& view) {
     case scene::Leadership::kSeveral:
       return tr("leaders {1}, term", scene::leader_names(view));
     case scene::Leadership::kNobody:
-    case scene::Leadership::kOlderTerm:
       return tr("no leader, term");
+    case scene::Leadership::kOlderTerm:
+      return tr("leader {1}, term", scene::leader_words(view).text());
     case scene::Leadership::kNoMajority:
       return tr("{1} has no majority, term", leader);
     case scene::Leadership::kLeads:
