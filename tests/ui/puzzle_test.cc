@@ -130,6 +130,9 @@ TEST_F(PuzzlePaneTest, SaysWhichRuleHoldsAndGoesBack) {
   open(in_source_tree("puzzles/08-ambition.md"));
   make("campaign n3");
   make("deliver vote n3->n2");
+  // The outlook adds a line above the button, and must not move it in the middle of the click.
+  ASSERT_TRUE(h.frames_until(100000, [&] { return h.app().puzzling().puzzle()->outlook().known; }));
+  h.frame(2);
   EXPECT_TRUE(h.has("puzzle.back_here"));
   ASSERT_TRUE(h.click("puzzle.back_here"));
   h.frame(2);
