@@ -42,7 +42,6 @@ struct History {
   std::vector<Operation> operations;
   // An answer that means the same as null: there is nothing.
   std::optional<std::string> absent = {};
-  bool of_processes = false;  // Jepsen's word for clients
   bool operator==(const History&) const = default;
 };
 

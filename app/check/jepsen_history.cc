@@ -71,7 +71,6 @@ class Reader {
 
   History finish() {
     if (keys_) history_.absent = "";
-    history_.of_processes = true;
     return std::move(history_);
   }
 

@@ -171,7 +171,7 @@ LinearizabilityReport check_linearizability(const History& history, std::uint64_
     tried = max_steps / part;
   }
   if (report.verdict == Verdict::kNotLinearizable) {
-    report.text = unexplained_text(history.operations[report.operation], history.of_processes);
+    report.text = unexplained_text(history.operations[report.operation]);
   } else if (!open.empty()) {
     report.steps = std::min(report.steps, max_steps);
     report.verdict = Verdict::kUnknown;

@@ -2,7 +2,9 @@
 #include "app/characters/meant.h"
 #include "app/characters/unicode.h"
 #include "app/check/history.h"
+#include "app/check/jepsen_history.h"
 #include "app/check/linearizability.h"
+#include "app/check/operations.h"
 #include "app/cli/arguments.h"
 #include "app/cli/output.h"
 #include "app/session/recording.h"
@@ -68,9 +70,15 @@ Exit check_command(const Arguments& arguments) {
     print_line(std::to_string(history->operations.size()) + " operations are linearizable");
   }
   if (linearizable) return Exit::kOk;
-  message(file + ": " + (unknown ? "it stays unknown whether it is linearizable: " : "") +
-          report.text.english() + (unknown ? "" : hint(*history, report.operation)));
-  return unknown && !arguments.has("--strict") ? Exit::kOk : Exit::kNotLinearizable;
+  if (unknown) {
+    message(file + ": it stays unknown whether it is linearizable: " + report.text.english());
+    return arguments.has("--strict") ? Exit::kNotLinearizable : Exit::kOk;
+  }
+  // Jepsen calls its clients processes.
+  const words::Phrase why = check::unexplained_text(history->operations[report.operation],
+                                                    check::is_jepsen_history(*text));
+  message(file + ": " + why.english() + hint(*history, report.operation));
+  return Exit::kNotLinearizable;
 }
 
 }  // namespace cli
