@@ -6,7 +6,7 @@
 namespace raft {
 namespace {
 
-bool contains(const std::vector<NodeId>& ids, NodeId id) {
+bool in_sorted(const std::vector<NodeId>& ids, NodeId id) {
   return std::binary_search(ids.begin(), ids.end(), id);
 }
 
@@ -76,7 +76,7 @@ class Changer {
     if (peer->is_learner) return;
     erase(now_.config.voters, id);
     erase(now_.config.learners_next, id);
-    if (contains(now_.config.outgoing, id)) {
+    if (in_sorted(now_.config.outgoing, id)) {
       // Still a voter of the outgoing half: it becomes a learner when the joint phase ends.
       insert(now_.config.learners_next, id);
     } else {
@@ -90,7 +90,7 @@ class Changer {
     erase(now_.config.voters, id);
     erase(now_.config.learners, id);
     erase(now_.config.learners_next, id);
-    if (!contains(now_.config.outgoing, id)) {
+    if (!in_sorted(now_.config.outgoing, id)) {
       now_.progress.erase(std::remove_if(now_.progress.begin(), now_.progress.end(),
                                          [id](const auto& p) { return p.first == id; }),
                           now_.progress.end());

@@ -8,7 +8,7 @@
 namespace raft {
 namespace {
 
-std::string text(Index index) { return std::to_string(index.value); }
+std::string index_text(Index index) { return std::to_string(index.value); }
 
 Error corrupt(std::string message) { return Error{Code::kCorruption, std::move(message)}; }
 
@@ -21,7 +21,8 @@ Result<RaftLog> RaftLog::load(const Storage& storage, const HardState& hard_stat
   const Index first = storage.first_index();
   const Index last = storage.last_index();
   if (first.value == 0 || last < previous_index(first)) {
-    return corrupt("the stored log goes from entry " + text(first) + " to entry " + text(last));
+    return corrupt("the stored log goes from entry " + index_text(first) + " to entry " +
+                   index_text(last));
   }
   RAFT_TRY_ASSIGN(log.truncated_term_, storage.term(previous_index(first)));
   log.entries_.reset(first);
@@ -31,12 +32,12 @@ Result<RaftLog> RaftLog::load(const Storage& storage, const HardState& hard_stat
     Term term = log.truncated_term_;
     for (EntryPtr& entry : stored) {
       if (entry->index != log.entries_.end_index()) {
-        return corrupt("entry " + text(log.entries_.end_index()) +
-                       " is missing from the stored log, entry " + text(entry->index) +
+        return corrupt("entry " + index_text(log.entries_.end_index()) +
+                       " is missing from the stored log, entry " + index_text(entry->index) +
                        " stands in its place");
       }
       if (entry->term < term || entry->term > hard_state.term) {
-        return corrupt("stored entry " + text(entry->index) + " has term " +
+        return corrupt("stored entry " + index_text(entry->index) + " has term " +
                        std::to_string(entry->term.value) + ", which is not between " +
                        std::to_string(term.value) + " (of the entry before) and " +
                        std::to_string(hard_state.term.value) + " (the stored term)");
@@ -45,8 +46,8 @@ Result<RaftLog> RaftLog::load(const Storage& storage, const HardState& hard_stat
       log.entries_.push_back(std::move(entry));
     }
     if (log.last_index() != last) {
-      return corrupt("the stored log ends at entry " + text(log.last_index()) + " instead of " +
-                     text(last));
+      return corrupt("the stored log ends at entry " + index_text(log.last_index()) +
+                     " instead of " + index_text(last));
     }
   }
   // A commit index may be written without a sync, so that it may be behind what was applied.
@@ -54,12 +55,12 @@ Result<RaftLog> RaftLog::load(const Storage& storage, const HardState& hard_stat
   log.applying_ = log.applied_;
   log.committed_ = std::max(hard_state.commit, log.applied_);
   if (log.applied_ > last && !lost_end) {
-    return corrupt("the state machine has applied entry " + text(log.applied_) +
-                   ", but the stored log ends at entry " + text(last));
+    return corrupt("the state machine has applied entry " + index_text(log.applied_) +
+                   ", but the stored log ends at entry " + index_text(last));
   }
   if (log.committed_ > last && !lost_end) {
-    return corrupt("the stored commit index " + text(log.committed_) +
-                   " is beyond the last stored entry " + text(last));
+    return corrupt("the stored commit index " + index_text(log.committed_) +
+                   " is beyond the last stored entry " + index_text(last));
   }
   log.durable_ = last;
   log.handed_out_ = last;

@@ -5,11 +5,11 @@
 namespace raft {
 namespace {
 
-std::string text(Index index) { return std::to_string(index.value); }
+std::string printed(Index index) { return std::to_string(index.value); }
 
 Error compacted(const EntryList& log, Index index) {
-  return {Code::kNotFound,
-          "entry " + text(index) + " was compacted; the log starts at " + text(log.first_index())};
+  return {Code::kNotFound, "entry " + printed(index) + " was compacted; the log starts at " +
+                               printed(log.first_index())};
 }
 
 }  // namespace
@@ -18,9 +18,9 @@ Result<std::vector<EntryPtr>> stored_entries(const EntryList& log, Index first, 
                                              std::uint64_t max_bytes) {
   if (first < log.first_index()) return compacted(log, first);
   if (end > log.end_index() || first > end) {
-    return Error{Code::kUnavailable, "entries from " + text(first) + " to before " + text(end) +
-                                         " were asked for; the log ends at " +
-                                         text(log.last_index())};
+    return Error{Code::kUnavailable, "entries from " + printed(first) + " to before " +
+                                         printed(end) + " were asked for; the log ends at " +
+                                         printed(log.last_index())};
   }
   return log.range(first, end, max_bytes);
 }
@@ -30,7 +30,7 @@ Result<Term> stored_term(const EntryList& log, Term truncated, Index index) {
   if (index < log.first_index()) return compacted(log, index);
   if (!log.contains(index)) {
     return Error{Code::kUnavailable,
-                 "entry " + text(index) + " is past the log's end " + text(log.last_index())};
+                 "entry " + printed(index) + " is past the log's end " + printed(log.last_index())};
   }
   return log.at(index)->term;
 }

@@ -11,8 +11,8 @@ namespace storage {
 namespace {
 
 // Looks take as long as reading a few databases does.
-constexpr int kTries = 1000;
-constexpr useconds_t kPause = 10'000;
+constexpr int kLockTries = 1000;
+constexpr useconds_t kLockPause = 10'000;
 
 Result<int> open_folder(const std::string& folder) {
   const int file = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -21,7 +21,7 @@ Result<int> open_folder(const std::string& folder) {
                folder + ": cannot be opened as a folder: " + std::strerror(errno)};
 }
 
-bool lock(int file, int how) {
+bool lock_whole(int file, int how) {
   while (::flock(file, how | LOCK_NB) != 0) {
     if (errno != EINTR) return false;
   }
@@ -29,7 +29,7 @@ bool lock(int file, int how) {
 }
 
 // What errno says of a lock that was refused.
-Error refused(const std::string& folder) {
+Error folder_in_use(const std::string& folder) {
   if (errno == EWOULDBLOCK) {
     return {Code::kUnavailable, folder +
                                     ": is in use: another run keeps its databases there; wait "
@@ -44,21 +44,21 @@ Error refused(const std::string& folder) {
 Result<FolderLock> FolderLock::hold(const std::string& folder) {
   RAFT_TRY_ASSIGN(const int file, open_folder(folder));
   FolderLock held(file);
-  for (int tries = 0; tries < kTries; ++tries) {
-    if (lock(file, LOCK_EX)) return held;
+  for (int tries = 0; tries < kLockTries; ++tries) {
+    if (lock_whole(file, LOCK_EX)) return held;
     // Whoever can look sees that only others who look are in the way.
-    if (errno != EWOULDBLOCK || !lock(file, LOCK_SH)) return refused(folder);
+    if (errno != EWOULDBLOCK || !lock_whole(file, LOCK_SH)) return folder_in_use(folder);
     ::flock(file, LOCK_UN);
-    ::usleep(kPause);
+    ::usleep(kLockPause);
   }
   errno = EWOULDBLOCK;
-  return refused(folder);
+  return folder_in_use(folder);
 }
 
 Result<FolderLock> FolderLock::look(const std::string& folder) {
   RAFT_TRY_ASSIGN(const int file, open_folder(folder));
   FolderLock looking(file);
-  if (!lock(file, LOCK_SH)) return refused(folder);
+  if (!lock_whole(file, LOCK_SH)) return folder_in_use(folder);
   return looking;
 }
 

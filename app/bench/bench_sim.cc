@@ -9,7 +9,7 @@
 namespace bench {
 namespace {
 
-constexpr std::uint64_t kTicks = 2000;
+constexpr std::uint64_t kSimTicks = 2000;
 constexpr std::uint64_t kWarmUpTicks = 100;
 
 // The checkers alone, as a session drives them.
@@ -46,12 +46,12 @@ Result<double> ticks(const Emit& emit, const std::string& name, bool with_puts, 
   sim::Instant now = sim::Instant{} + sim::ticks(kWarmUpTicks);
   run(now);
   const Stopwatch watch;
-  for (std::uint64_t tick = 0; tick < kTicks; ++tick) {
+  for (std::uint64_t tick = 0; tick < kSimTicks; ++tick) {
     if (with_puts) RAFT_TRY(act(put(tick)));
     now = now + sim::ticks(1);
     run(now);
   }
-  return watch.emit(emit, name, kTicks);
+  return watch.emit(emit, name, kSimTicks);
 }
 
 Result<double> bare(const Emit& emit, const std::string& name, bool with_puts, bool with_facts) {

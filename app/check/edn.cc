@@ -11,8 +11,9 @@ namespace {
 
 using Kind = JsonValue::Kind;
 
-constexpr std::uint64_t kMaxDepth = 16;
-constexpr std::uint64_t kMaxValues = 1000000;  // in one another; each takes 40 times its two bytes
+constexpr std::uint64_t kMaxEdnDepth = 16;
+constexpr std::uint64_t kMaxEdnValues =
+    1000000;  // in one another; each takes 40 times its two bytes
 
 bool ends_word(char c) {
   return std::string_view(" \t\r\n,;\"()[]{}").find(c) != std::string_view::npos;
@@ -23,7 +24,7 @@ bool is_number(std::string_view word) {
   return !word.empty() && word[0] >= '0' && word[0] <= '9';
 }
 
-Error wrong(const char* why) { return {Code::kCorruption, why}; }
+Error bad_edn(const char* why) { return {Code::kCorruption, why}; }
 
 }  // namespace
 
@@ -61,13 +62,13 @@ std::string_view EdnReader::word() {
 
 Result<JsonValue> EdnReader::value() {
   if (depth_ == 0) values_ = 0;
-  if (++values_ > kMaxValues) return wrong("has more than 1000000 values in one map");
+  if (++values_ > kMaxEdnValues) return bad_edn("has more than 1000000 values in one map");
   if (take('#')) {
     // #jepsen.history.Op{…}, and #{…}, a set.
-    if (!more()) return wrong("ends behind a '#'");
-    if (text_[at_] == '_') return wrong("has '#_', which is not read here");
+    if (!more()) return bad_edn("ends behind a '#'");
+    if (text_[at_] == '_') return bad_edn("has '#_', which is not read here");
     if (text_[at_] != '{') word();
-    if (!more()) return wrong("ends behind a tag");
+    if (!more()) return bad_edn("ends behind a tag");
     if (take('{')) return items('}', text_[at_ - 2] != '#');
   }
   const char c = text_[at_];
@@ -94,13 +95,13 @@ Result<JsonValue> EdnReader::value() {
 }
 
 Result<JsonValue> EdnReader::items(char end, bool object) {
-  if (++depth_ > kMaxDepth) return wrong("is nested too deeply: more than 16 levels");
+  if (++depth_ > kMaxEdnDepth) return bad_edn("is nested too deeply: more than 16 levels");
   JsonValue out{object ? Kind::kObject : Kind::kList, {}, {}, {}};
   while (!take(end)) {
-    if (!more()) return wrong("ends within a list or a map");
+    if (!more()) return bad_edn("ends within a list or a map");
     RAFT_TRY_ASSIGN(JsonValue item, value());
     if (object) {
-      if (!more() || text_[at_] == end) return wrong("has a name without a value");
+      if (!more() || text_[at_] == end) return bad_edn("has a name without a value");
       const bool keyword = item.text.starts_with(':');
       out.names.push_back(keyword ? characters::in_small_letters(item.text) : item.text);
       RAFT_TRY_ASSIGN(item, value());

@@ -17,7 +17,7 @@ using Kind = JsonValue::Kind;
 
 constexpr std::string_view kPrinter = "jepsen.util";
 
-Error wrong(const std::string& why) { return {Code::kCorruption, why}; }
+Error bad_op(const std::string& why) { return {Code::kCorruption, why}; }
 
 std::optional<HistoryOp> op_of(std::string_view f) {
   if (f == ":read" || f == ":get" || f == ":r") return HistoryOp::kGet;
@@ -49,20 +49,20 @@ struct Event {
   bool printed = false;
 };
 
-class Reader {
+class JepsenReader {
  public:
   // `line` is that of the event, for messages and as its time.
   Status take(const Event& event, std::uint64_t line) {
     now_ = std::max(now_ + 1, line);
     if (event.type == ":invoke") return call(event);
     if (event.type != ":ok" && event.type != ":fail" && event.type != ":info") {
-      return wrong("':type' must be :invoke, :ok, :fail or :info, found " +
-                   std::string(characters::beginning(event.type, 40)));
+      return bad_op("':type' must be :invoke, :ok, :fail or :info, found " +
+                    std::string(characters::beginning(event.type, 40)));
     }
     const auto open = open_.find(event.process);
     if (open == open_.end()) {
       if (event.type == ":info") return ok();  // a word, of nobody's operation
-      return wrong("process " + event.process + " has an answer without a call");
+      return bad_op("process " + event.process + " has an answer without a call");
     }
     Operation& operation = history_.operations[open->second];
     open_.erase(open);
@@ -84,9 +84,10 @@ class Reader {
   Status call(const Event& event) {
     const auto op = op_of(event.f);
     if (!op) {
-      return wrong("':f " + event.f +
-                   "' is none of :read, :write, :cas, :get, :put, :append, :delete; other kinds of "
-                   "data are not checked");
+      return bad_op(
+          "':f " + event.f +
+          "' is none of :read, :write, :cas, :get, :put, :append, :delete; other kinds of "
+          "data are not checked");
     }
     Operation operation;
     operation.op = *op;
@@ -94,7 +95,7 @@ class Reader {
     open_[event.process] = history_.operations.size();
     const auto process = scaled_number(event.process, 0, true);
     if (!process)
-      return wrong("a process must be a whole number from 0 on, found " + event.process);
+      return bad_op("a process must be a whole number from 0 on, found " + event.process);
     operation.client = *process;
     operation.call = now_;
     const JsonValue* value = event.value;
@@ -107,7 +108,7 @@ class Reader {
     }
     if (*op == HistoryOp::kCas) {
       if (!value->is(Kind::kList) || value->items.size() != 2) {
-        return wrong("the ':value' of a :cas must be [old new]");
+        return bad_op("the ':value' of a :cas must be [old new]");
       }
       operation.expect = text_or_nil(value->items[0]);
       operation.value = text_of(value->items[1]);
@@ -120,8 +121,8 @@ class Reader {
 
   Status answer(const Event& event, Operation& operation) {
     if (op_of(event.f) != operation.op) {
-      return wrong("process " + event.process + " is answered :f " + event.f +
-                   ", which it did not ask");
+      return bad_op("process " + event.process + " is answered :f " + event.f +
+                    ", which it did not ask");
     }
     if (event.type == ":info") return ok();
     operation.effect = event.type == ":ok" ? Effect::kDone : Effect::kNever;
@@ -150,11 +151,11 @@ class Reader {
   bool keys_ = false;
 };
 
-Status take_map(const JsonValue& map, std::uint64_t line, Reader& reader) {
-  if (!map.is(Kind::kObject)) return wrong("is no map with :process, :type and :f");
+Status take_map(const JsonValue& map, std::uint64_t line, JepsenReader& reader) {
+  if (!map.is(Kind::kObject)) return bad_op("is no map with :process, :type and :f");
   const JsonValue& process = map[":process"];
   if (process.is(Kind::kText)) return ok();  // :nemesis, who breaks things
-  if (!process.is(Kind::kNumber)) return wrong("':process' must be a number");
+  if (!process.is(Kind::kNumber)) return bad_op("':process' must be a number");
   const JsonValue& key = map[":key"];
   const JsonValue& value = map[":value"];
   return reader.take({process.text, characters::in_small_letters(map[":type"].text),
@@ -163,7 +164,7 @@ Status take_map(const JsonValue& map, std::uint64_t line, Reader& reader) {
                      line);
 }
 
-enum class Form : std::uint8_t { kOther, kEdn, kPrinted, kColumns };
+enum class LineForm : std::uint8_t { kOther, kEdn, kPrinted, kColumns };
 
 // What stands behind brackets and comments; a comment of ours has a space behind its '#'.
 std::string_view first_words(std::string_view file) {
@@ -183,14 +184,14 @@ bool is_edn(std::string_view file) {
   return name != std::string_view::npos && file[name] == ':';
 }
 
-Form form_of(std::string_view file) {
+LineForm form_of(std::string_view file) {
   const std::string_view words = first_words(file);
-  if (is_edn(words)) return Form::kEdn;
+  if (is_edn(words)) return LineForm::kEdn;
   const bool json = words.starts_with('{') || words.starts_with('#');
-  if (json) return Form::kOther;
+  if (json) return LineForm::kOther;
   const std::string beginning = characters::in_small_letters(file.substr(0, 65536));
-  if (beginning.find(kPrinter) != std::string::npos) return Form::kPrinted;
-  return beginning.find(":invoke") != std::string::npos ? Form::kColumns : Form::kOther;
+  if (beginning.find(kPrinter) != std::string::npos) return LineForm::kPrinted;
+  return beginning.find(":invoke") != std::string::npos ? LineForm::kColumns : LineForm::kOther;
 }
 
 Error at_line(std::uint64_t line, const Error& error) {
@@ -198,7 +199,7 @@ Error at_line(std::uint64_t line, const Error& error) {
 }
 
 Result<History> read_printed(std::string_view file) {
-  Reader reader;
+  JepsenReader reader;
   RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view line) -> Status {
     const auto place = line.find(kPrinter);
     if (place == std::string_view::npos) return ok();
@@ -226,7 +227,7 @@ Result<History> read_printed(std::string_view file) {
 // history.txt: process, type, function, value, and perhaps an error. It is written beside
 // history.edn, and means the same.
 Result<History> read_columns(std::string_view file) {
-  Reader reader;
+  JepsenReader reader;
   RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view line) -> Status {
     EdnReader words(line);
     const std::string_view first = first_words(line);
@@ -234,8 +235,8 @@ Result<History> read_columns(std::string_view file) {
     JsonValue found[4];
     for (JsonValue& value : found) {
       if (!words.more()) {
-        return wrong("expected process, type, function and value, found '" +
-                     std::string(characters::beginning(line, 40)) + "'");
+        return bad_op("expected process, type, function and value, found '" +
+                      std::string(characters::beginning(line, 40)) + "'");
       }
       RAFT_TRY_ASSIGN(value, words.value());
     }
@@ -247,7 +248,7 @@ Result<History> read_columns(std::string_view file) {
 }
 
 Result<History> read_edn(std::string_view file) {
-  Reader reader;
+  JepsenReader reader;
   EdnReader edn(file);
   const bool list = edn.take('[') || edn.take('(');
   while (edn.more() && !(list && (edn.take(']') || edn.take(')')))) {
@@ -262,16 +263,16 @@ Result<History> read_edn(std::string_view file) {
 
 }  // namespace
 
-bool is_jepsen_history(std::string_view file) { return form_of(file) != Form::kOther; }
+bool is_jepsen_history(std::string_view file) { return form_of(file) != LineForm::kOther; }
 
 Result<History> read_jepsen_history(std::string_view file) {
   if (file.size() > kMaxFileBytes) {
     return Error{Code::kInvalidArgument,
                  "the file has more than " + std::to_string(kMaxFileBytes) + " bytes"};
   }
-  const Form form = form_of(file);
-  if (form == Form::kColumns) return read_columns(file);
-  return form == Form::kPrinted ? read_printed(file) : read_edn(file);
+  const LineForm form = form_of(file);
+  if (form == LineForm::kColumns) return read_columns(file);
+  return form == LineForm::kPrinted ? read_printed(file) : read_edn(file);
 }
 
 }  // namespace check

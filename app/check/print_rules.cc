@@ -41,7 +41,7 @@ std::optional<int> power_of(std::string_view unit) {
   return power + static_cast<int>(digits.size()) - 1;
 }
 
-Error wrong(const std::string& why) { return {Code::kInvalidArgument, why}; }
+Error bad_rule(const std::string& why) { return {Code::kInvalidArgument, why}; }
 
 Status read_head(std::string_view head, PrintRule& rule, PrintRules& rules) {
   while (!head.empty()) {
@@ -49,26 +49,27 @@ Status read_head(std::string_view head, PrintRule& rule, PrintRules& rules) {
     const std::string_view word = head.substr(0, end);
     head = trimmed(head.substr(end));
     if (rule.kind.empty()) {
-      if (!is_kind(word)) return wrong("'" + std::string(word) + "' is no kind of line in a trace");
+      if (!is_kind(word))
+        return bad_rule("'" + std::string(word) + "' is no kind of line in a trace");
       rule.kind = word;
       continue;
     }
     const auto equals = word.find('=');
     const std::string name(word.substr(0, equals));
     if (equals == std::string_view::npos)
-      return wrong("expected FIELD=VALUE, found '" + name + "'");
+      return bad_rule("expected FIELD=VALUE, found '" + name + "'");
     const std::string value(word.substr(equals + 1));
     if (rule.kind == "line" && name == "unit") {
       const auto power = power_of(value);
       if (!power)
-        return wrong("'unit' is ns, us, ms or s, or 10, 100 or 1000 of them, as in 100us");
+        return bad_rule("'unit' is ns, us, ms or s, or 10, 100 or 1000 of them, as in 100us");
       rules.tick_power = *power;
       continue;
     }
-    if (!form_of_field(name, rule.kind)) return wrong("there is no field '" + name + "'");
+    if (!form_of_field(name, rule.kind)) return bad_rule("there is no field '" + name + "'");
     rule.fields.emplace_back(name, value);
   }
-  return rule.kind.empty() ? Status(wrong("expected KIND FIELD=VALUE … : PATTERN")) : ok();
+  return rule.kind.empty() ? Status(bad_rule("expected KIND FIELD=VALUE … : PATTERN")) : ok();
 }
 
 // The one that parts head and pattern has blanks at both sides.
@@ -84,16 +85,16 @@ Result<PrintRule> read_rule(std::string_view line, PrintRules& rules) {
   const std::size_t colon = colon_in(line);
   // The pattern may look for anything.
   const std::string other = characters::first_meant_otherwise(line.substr(0, colon));
-  if (!other.empty()) return wrong(other + ", where a rule has characters of ASCII");
-  if (colon == std::string_view::npos) return wrong("expected KIND FIELD=VALUE … : PATTERN");
+  if (!other.empty()) return bad_rule(other + ", where a rule has characters of ASCII");
+  if (colon == std::string_view::npos) return bad_rule("expected KIND FIELD=VALUE … : PATTERN");
   PrintRule rule;
   RAFT_TRY(read_head(trimmed(line.substr(0, colon)), rule, rules));
   const std::string_view pattern = trimmed(line.substr(colon + 1));
   rule.other = characters::first_meant_otherwise(line);
   auto compiled = Pattern::compile(pattern);
-  if (!compiled) return wrong("in the pattern: " + compiled.error().message);
+  if (!compiled) return bad_rule("in the pattern: " + compiled.error().message);
   for (const std::string& name : compiled->names()) {
-    if (!form_of_field(name, rule.kind)) return wrong("there is no field '" + name + "'");
+    if (!form_of_field(name, rule.kind)) return bad_rule("there is no field '" + name + "'");
   }
   rule.pattern = *std::move(compiled);
   return rule;
@@ -104,13 +105,13 @@ Result<PrintRule> read_rule(std::string_view line, PrintRules& rules) {
 Result<PrintRules> read_print_rules(std::string_view text) {
   PrintRules out;
   RAFT_TRY(for_each_line(text, [&](std::uint64_t number, std::string_view line) -> Status {
-    if (out.rules.size() >= kMostRules) return wrong("there are more than 500 rules");
+    if (out.rules.size() >= kMostRules) return bad_rule("there are more than 500 rules");
     RAFT_TRY_ASSIGN(PrintRule rule, read_rule(characters::with_plain_blanks(line), out));
     rule.line = number;
     out.rules.push_back(std::move(rule));
     return ok();
   }));
-  if (out.rules.empty()) return wrong("there is no rule");
+  if (out.rules.empty()) return bad_rule("there is no rule");
   return out;
 }
 

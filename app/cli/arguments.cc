@@ -126,4 +126,9 @@ Result<session::Target> Arguments::target() const {
   return session::parse_target(*text);
 }
 
+Error bad_value(std::string_view option, std::string_view expects, const std::string& value) {
+  return {Code::kInvalidArgument,
+          std::string(option) + " expects " + std::string(expects) + ", found '" + value + "'"};
+}
+
 }  // namespace cli

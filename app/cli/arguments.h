@@ -36,4 +36,7 @@ class Arguments {
   bool help_ = false;
 };
 
+// kInvalidArgument: "OPTION expects EXPECTS, found 'VALUE'".
+Error bad_value(std::string_view option, std::string_view expects, const std::string& value);
+
 }  // namespace cli

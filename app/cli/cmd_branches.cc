@@ -44,7 +44,7 @@ std::string branch_text(const session::Recording& recording, std::size_t number)
   return line + (number == 0 ? "" : " of its own");
 }
 
-Exit exit_of(const Error& error) {
+Exit exit_of_recording(const Error& error) {
   return error.code == Code::kCorruption ? Exit::kReplay : Exit::kFile;
 }
 
@@ -112,7 +112,8 @@ Exit diff_command(const Arguments& arguments) {
   const auto found = session::first_difference(
       *a, branch_a, *b, branch_b, [&](std::uint64_t permille) { return progress.show(permille); });
   if (!found)
-    return fail(exit_of(found.error()), rest[0] + ", " + rest[1] + ": " + found.error().message);
+    return fail(exit_of_recording(found.error()),
+                rest[0] + ", " + rest[1] + ": " + found.error().message);
   if (arguments.has("--json")) {
     print_line(json_of(*found));
   } else {

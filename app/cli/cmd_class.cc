@@ -30,7 +30,7 @@ struct Received {
 };
 
 // The files of a class: those that are named, and the .json files of folders.
-std::vector<std::string> files_of(const std::vector<std::string>& places) {
+std::vector<std::string> handed_in_files(const std::vector<std::string>& places) {
   std::vector<std::string> out;
   for (const std::string& place : places) {
     std::error_code error;
@@ -235,7 +235,7 @@ Exit lesson_report_command(const Arguments& arguments) {
   Texts texts(language == "zh");
   Class learners;
   Exit exit = Exit::kOk;
-  for (const std::string& path : files_of(arguments.rest())) {
+  for (const std::string& path : handed_in_files(arguments.rest())) {
     if (session::names_lesson(path)) {
       texts.add(path);
       continue;

@@ -29,10 +29,6 @@ struct Asked {
   bool json = false;
 };
 
-Error wrong(const std::string& option, const std::string& expected, const std::string& found) {
-  return {Code::kInvalidArgument, option + " expects " + expected + ", found '" + found + "'"};
-}
-
 struct Bound {
   std::string_view option;
   std::uint64_t explore::Bounds::*field;
@@ -63,8 +59,8 @@ Status read_bounds(const Arguments& arguments, explore::Bounds& out) {
     RAFT_TRY_ASSIGN(const auto given, arguments.number(option));
     if (!given) continue;
     if (*given < bound.least || *given > bound.most) {
-      return wrong(option, std::to_string(bound.least) + " to " + std::to_string(bound.most),
-                   std::to_string(*given));
+      return bad_value(option, std::to_string(bound.least) + " to " + std::to_string(bound.most),
+                       std::to_string(*given));
     }
     out.*bound.field = *given;
   }
@@ -100,13 +96,13 @@ Result<Asked> read(const Arguments& arguments) {
   }
   if (const auto memory = arguments.value("--memory")) {
     const auto bytes = bytes_of(*memory);
-    if (!bytes) return wrong("--memory", "a size such as 500M or 4G", *memory);
+    if (!bytes) return bad_value("--memory", "a size such as 500M or 4G", *memory);
     out.limits.bytes = *bytes;
   }
   RAFT_TRY_ASSIGN(const auto jobs, arguments.number("--jobs"));
   constexpr std::uint64_t kMaxJobs = 256;
   if (jobs && (*jobs == 0 || *jobs > kMaxJobs)) {
-    return wrong("--jobs", "1 to 256 threads", std::to_string(*jobs));
+    return bad_value("--jobs", "1 to 256 threads", std::to_string(*jobs));
   }
   const long cores = ::sysconf(_SC_NPROCESSORS_ONLN);
   out.limits.threads = jobs.value_or(cores > 0 ? static_cast<std::uint64_t>(cores) : 1);

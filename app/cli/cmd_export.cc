@@ -12,7 +12,7 @@
 namespace cli {
 namespace {
 
-Error wrong(std::string text) { return {Code::kInvalidArgument, std::move(text)}; }
+Error invalid(std::string text) { return {Code::kInvalidArgument, std::move(text)}; }
 
 // The format's option, which names the file.
 Result<exporter::Format> format_of(const Arguments& arguments, std::string& out) {
@@ -24,13 +24,13 @@ Result<exporter::Format> format_of(const Arguments& arguments, std::string& out)
     const auto path = arguments.value(option);
     if (!path) continue;
     if (found)
-      return wrong(option + " and --" + std::string(exporter::format_name(*found)) +
-                   " were both given: export to one file at a time");
-    if (path->empty()) return wrong(option + " expects the name of a file");
+      return invalid(option + " and --" + std::string(exporter::format_name(*found)) +
+                     " were both given: export to one file at a time");
+    if (path->empty()) return invalid(option + " expects the name of a file");
     found = format;
     out = *path;
   }
-  if (!found) return wrong("nothing says what to write: give one of " + all);
+  if (!found) return invalid("nothing says what to write: give one of " + all);
   return *found;
 }
 
@@ -42,12 +42,12 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
     const auto text = arguments.value(name);
     if (!text) continue;
     auto parsed = session::parse_target(*text);
-    if (!parsed) return wrong(std::string(name) + ": " + parsed.error().message);
+    if (!parsed) return invalid(std::string(name) + ": " + parsed.error().message);
     *target = *std::move(parsed);
   }
   if (const auto name = arguments.value("--view")) {
     const auto view = exporter::find_view(*name);
-    if (!view) return wrong("--view expects ring, sequence or logs, found '" + *name + "'");
+    if (!view) return invalid("--view expects ring, sequence or logs, found '" + *name + "'");
     options.view = *view;
   }
   if (const auto size = arguments.value("--size")) {
@@ -57,21 +57,21 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
                             ? std::nullopt
                             : scenario::to_number(std::string_view(*size).substr(cross + 1));
     if (!width || !height || *width == 0 || *height == 0 || *width > 100000 || *height > 100000)
-      return wrong("--size expects WxH in pixels, such as 1600x1000, found '" + *size + "'");
+      return invalid("--size expects WxH in pixels, such as 1600x1000, found '" + *size + "'");
     options.width = static_cast<int>(*width);
     options.height = static_cast<int>(*height);
   }
   if (const auto name = arguments.value("--theme")) {
     options.theme = scene::find_theme(*name);
     if (options.theme == nullptr)
-      return wrong("--theme expects dark, light or projector, found '" + *name + "'");
+      return invalid("--theme expects dark, light or projector, found '" + *name + "'");
   }
   RAFT_TRY_ASSIGN(const auto fps, arguments.number("--fps"));
   options.fps = fps.value_or(options.fps);
   if (const auto speed = arguments.value("--speed")) {
     const auto parsed = scenario::to_duration(*speed);  // a number with up to three decimals
     if (!parsed)
-      return wrong("--speed expects ticks a second, such as 2 or 0.5, found '" + *speed + "'");
+      return invalid("--speed expects ticks a second, such as 2 or 0.5, found '" + *speed + "'");
     options.millis_per_second = parsed->millis;
   }
   RAFT_TRY(exporter::check(options));

@@ -44,10 +44,6 @@ struct Campaign {
   }
 };
 
-Error wrong(const std::string& option, const std::string& expected, const std::string& found) {
-  return {Code::kInvalidArgument, option + " expects " + expected + ", found '" + found + "'"};
-}
-
 // Two numbers with `between` in the middle.
 std::optional<std::pair<std::uint64_t, std::uint64_t>> pair_of(const std::string& text,
                                                                std::string_view between) {
@@ -66,7 +62,7 @@ Status read_seeds(const Arguments& arguments, Campaign& out) {
   auto seeds = pair_of(*text, "..");
   if (const auto one = scenario::to_number(*text)) seeds.emplace(*one, *one);
   if (!seeds || seeds->first > seeds->second || seeds->second > kLast) {
-    return wrong("--seeds", "A..B, from the first seed to the last", *text);
+    return bad_value("--seeds", "A..B, from the first seed to the last", *text);
   }
   out.first = seeds->first;
   out.count = seeds->second - seeds->first + 1;
@@ -74,7 +70,7 @@ Status read_seeds(const Arguments& arguments, Campaign& out) {
   if (!shard) return ok();
   const auto part = pair_of(*shard, "/");
   if (!part || part->first == 0 || part->first > part->second) {
-    return wrong("--shard", "I/N, the I-th of N parts, such as 1/4", *shard);
+    return bad_value("--shard", "I/N, the I-th of N parts, such as 1/4", *shard);
   }
   const auto [i, n] = *part;
   out.first += i - 1;
@@ -87,7 +83,7 @@ Status read_spec(const Arguments& arguments, RunSpec& out, bool& each_profile) {
   RAFT_TRY_ASSIGN(const auto ticks, arguments.number("--ticks"));
   constexpr std::uint64_t kMaxTicks = 10'000'000;
   if (ticks && (*ticks == 0 || *ticks > kMaxTicks)) {
-    return wrong("--ticks", "1 to 10000000 ticks", std::to_string(*ticks));
+    return bad_value("--ticks", "1 to 10000000 ticks", std::to_string(*ticks));
   }
   out.ticks = ticks.value_or(out.ticks);
   const auto given = arguments.value("--profile");
@@ -95,8 +91,8 @@ Status read_spec(const Arguments& arguments, RunSpec& out, bool& each_profile) {
   if (given && !each_profile) {
     const auto profile = campaign::profile_of(*given);
     if (!profile) {
-      return wrong("--profile", "calm, network, disk, clocks, membership, reads, all or each",
-                   *given);
+      return bad_value("--profile", "calm, network, disk, clocks, membership, reads, all or each",
+                       *given);
     }
     out.profile = *profile;
   }
@@ -111,7 +107,7 @@ Result<Campaign> read_campaign(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const auto jobs, arguments.number("--jobs"));
   constexpr std::uint64_t kMaxJobs = 1000;
   if (jobs && (*jobs == 0 || *jobs > kMaxJobs)) {
-    return wrong("--jobs", "1 to 1000 processes", std::to_string(*jobs));
+    return bad_value("--jobs", "1 to 1000 processes", std::to_string(*jobs));
   }
   const long cores = ::sysconf(_SC_NPROCESSORS_ONLN);
   out.jobs = jobs.value_or(cores > 0 ? static_cast<std::uint64_t>(cores) : 1);

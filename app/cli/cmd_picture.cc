@@ -24,11 +24,6 @@ Exit exit_of(const Error& error) {
   return error.code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile;
 }
 
-Error bad_value(std::string_view option, const std::string& value, std::string_view expects) {
-  return {Code::kInvalidArgument,
-          std::string(option) + " expects " + std::string(expects) + ", found '" + value + "'"};
-}
-
 Result<ui::ShotOptions> shot_options(const Arguments& arguments) {
   ui::ShotOptions options;
   if (const auto size = arguments.value("--size")) {
@@ -39,7 +34,7 @@ Result<ui::ShotOptions> shot_options(const Arguments& arguments) {
                             ? std::nullopt
                             : scenario::to_number(std::string_view(*size).substr(cross + 1));
     if (!width || !height || *width == 0 || *height == 0 || *width > kMost || *height > kMost) {
-      return bad_value("--size", *size, "WxH in pixels, such as 1920x1080");
+      return bad_value("--size", "WxH in pixels, such as 1920x1080", *size);
     }
     options.width = static_cast<int>(*width);
     options.height = static_cast<int>(*height);
@@ -47,7 +42,7 @@ Result<ui::ShotOptions> shot_options(const Arguments& arguments) {
   if (const auto scale = arguments.value("--scale")) {
     const auto parsed = scenario::to_duration(*scale);  // a number with up to three decimals
     if (!parsed || parsed->millis < 100 || parsed->millis > 10000) {
-      return bad_value("--scale", *scale, "a factor from 0.1 to 10");
+      return bad_value("--scale", "a factor from 0.1 to 10", *scale);
     }
     options.scale = static_cast<double>(parsed->millis) / 1000;
   }
@@ -65,7 +60,7 @@ Result<std::uint64_t> lesson_step(const Arguments& arguments) {
   const auto number = at->starts_with(kStep)
                           ? scenario::to_number(std::string_view(*at).substr(kStep.size()))
                           : std::nullopt;
-  if (!number) return bad_value("--at", *at, "step:N for a lesson");
+  if (!number) return bad_value("--at", "step:N for a lesson", *at);
   return *number;
 }
 

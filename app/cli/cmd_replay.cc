@@ -16,7 +16,7 @@
 namespace cli {
 namespace {
 
-void print_summary(const session::Session& session) {
+void print_replayed(const session::Session& session) {
   const session::Recording recording = session.recording();
   const session::Line line(recording, recording.active);
   const sim::Position at = session.position();
@@ -132,7 +132,7 @@ Exit replay_command(const Arguments& arguments) {
   } else if (arguments.has("--json")) {
     print_line(outcome_json(verdict.exit, verdict.text, *session));
   } else {
-    print_summary(*session);
+    print_replayed(*session);
   }
   return verdict.exit;
 }

@@ -77,7 +77,7 @@ std::string roff_name(const CommandSpec& command) {
   return "raftarium" + (command.name.empty() ? "" : " " + std::string(command.name));
 }
 
-void append_option(std::string& out, const OptionSpec& option) {
+void append_man_option(std::string& out, const OptionSpec& option) {
   out += ".TP\n\\fB" + roff(option.name) + "\\fR";
   if (!option.value.empty()) out += " \\fI" + roff(option.value) + "\\fR";
   out += "\n" + roff(option.help) + "\n";
@@ -106,13 +106,13 @@ std::string manual(std::string_view version) {
   for (const CommandSpec& command : commands()) {
     out += ".SS \"" + roff(roff_name(command)) + "\"\n" + roff(command.summary) + "\n";
     for (const OptionSpec& option : command.options) {
-      append_option(out, option);
+      append_man_option(out, option);
     }
     out += ".PP\nExample:\n.RS\n.nf\n" + roff(command.example) + "\n.fi\n.RE\n";
   }
   out += ".SH OPTIONS\n";
-  append_option(out, {"--help", "", "Print help; behind a command, its own."});
-  append_option(out, {"--version", "", "Print the version and the model version."});
+  append_man_option(out, {"--help", "", "Print help; behind a command, its own."});
+  append_man_option(out, {"--version", "", "Print the version and the model version."});
   out += ".SH \"EXIT STATUS\"\n";
   for (const auto& [code, meaning] : exit_codes()) {
     out += ".TP\n.B " + std::to_string(static_cast<int>(code)) + "\n" + roff(meaning) + "\n";

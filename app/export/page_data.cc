@@ -18,7 +18,7 @@ namespace exporter {
 namespace {
 
 // What the page shows as text: nothing in it that nobody sees.
-std::string json_string(std::string_view text) {
+std::string page_string(std::string_view text) {
   return session::json_string(scenario::printable_lines(text));
 }
 
@@ -140,7 +140,7 @@ class PageData {
   void moment(session::Session& session);
   void take_table(const sim::ClusterView& view);
   void take_facts(session::Session& session);
-  std::size_t string(std::string_view text) { return strings_.number(json_string(text)); }
+  std::size_t string(std::string_view text) { return strings_.number(page_string(text)); }
   std::string marks_json(const session::Recording& recording);
   std::string colors_json() const;
 
@@ -318,9 +318,9 @@ std::string PageData::json(session::Session& session) {
   for (const std::string_view column : kColumns) columns += ",\"" + std::string(column) + "\"";
   const auto tenths = [](float value) { return std::to_string(static_cast<long>(value * 10)); };
   std::string out =
-      "{\"version\":1,\"title\":" + json_string(recording.title) +
-      ",\"author\":" + json_string(recording.author) + ",\"about\":" +
-      json_string("seed " + std::to_string(recording.config.seed) + " · " +
+      "{\"version\":1,\"title\":" + page_string(recording.title) +
+      ",\"author\":" + page_string(recording.author) + ",\"about\":" +
+      page_string("seed " + std::to_string(recording.config.seed) + " · " +
                   std::to_string(recording.config.nodes) + " nodes · branch " +
                   recording.branch(recording.active).name) +
       ",\"fixed\":" + (options_.theme == nullptr ? "false" : "true") + ",\"view\":\"" +

@@ -13,7 +13,7 @@ using Ids = std::vector<raft::NodeId>;
 
 Error error(std::string text) { return Error{Code::kInvalidArgument, std::move(text)}; }
 
-Result<std::uint64_t> number(std::string_view text) {
+Result<std::uint64_t> read_number(std::string_view text) {
   std::uint64_t value = 0;
   const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (fault != std::errc() || end != text.data() + text.size()) {
@@ -34,7 +34,7 @@ Result<bool> boolean(std::string_view text) {
 }
 
 Result<raft::NodeId> node_id(std::string_view text) {
-  RAFT_TRY_ASSIGN(const std::uint64_t id, number(text));
+  RAFT_TRY_ASSIGN(const std::uint64_t id, read_number(text));
   return raft::NodeId{id};
 }
 
@@ -88,7 +88,7 @@ Status set_option(NodeOptions& options, const Argument& argument) {
   const std::string& value = argument.values.front();
   raft::Config& core = options.core;
   const auto set_number = [&](std::uint64_t& field) -> Status {
-    RAFT_TRY_ASSIGN(field, number(value));
+    RAFT_TRY_ASSIGN(field, read_number(value));
     return ok();
   };
   const auto set_switch = [&](bool& field) -> Status {
@@ -151,7 +151,7 @@ Status set_option(NodeOptions& options, const Argument& argument) {
 
 Status add_nodes(Environment& environment, const Directive& directive) {
   RAFT_TRY_ASSIGN(const std::string text, bare(directive, 0));
-  RAFT_TRY_ASSIGN(const std::uint64_t count, number(text));
+  RAFT_TRY_ASSIGN(const std::uint64_t count, read_number(text));
   NodeOptions options;
   options.core.election_tick = 3;
   options.core.heartbeat_tick = 1;
@@ -221,7 +221,7 @@ Result<std::vector<raft::ConfChangeSingle>> parse_changes(std::string_view input
       default:
         return error("unknown input: " + word);
     }
-    const auto id = number(std::string_view(word).substr(1));
+    const auto id = read_number(std::string_view(word).substr(1));
     if (!id) {
       return error("strconv.ParseUint: parsing " + quoted(word.substr(1)) + ": invalid syntax");
     }
@@ -305,14 +305,6 @@ Status process_apply_thread(Environment& environment, const Directive& directive
                        });
 }
 
-std::optional<raft::MessageType> type_named(std::string_view name) {
-  for (int i = 0; i <= static_cast<int>(raft::MessageType::kForgetLeader); ++i) {
-    const auto type = static_cast<raft::MessageType>(i);
-    if (raft::core_name(type) == name) return type;
-  }
-  return std::nullopt;
-}
-
 Status deliver_msgs(Environment& environment, const Directive& directive) {
   std::vector<Recipient> recipients;
   std::optional<raft::MessageType> type;
@@ -325,7 +317,7 @@ Status deliver_msgs(Environment& environment, const Directive& directive) {
       type = type_named(argument.values.front());
       if (!type) return error("unknown message type " + argument.values.front());
     } else if (argument.key == "nth") {
-      RAFT_TRY_ASSIGN(nth, number(argument.values.front()));
+      RAFT_TRY_ASSIGN(nth, read_number(argument.values.front()));
     } else if (argument.key == "drop") {
       for (const std::string& value : argument.values) {
         RAFT_TRY_ASSIGN(const raft::NodeId id, node_id(value));
@@ -377,7 +369,7 @@ Status set_timeout(Environment& environment, const Directive& directive) {
   RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
   const Argument* timeout = find_key(directive, "timeout");
   if (timeout == nullptr) return error("timeout= is missing");
-  RAFT_TRY_ASSIGN(const std::uint64_t ticks, number(timeout->values.front()));
+  RAFT_TRY_ASSIGN(const std::uint64_t ticks, read_number(timeout->values.front()));
   if (ticks == 0) return error("the timeout must not be 0");
   environment.core(id).set_timer_limit(ticks);
   return ok();
@@ -405,7 +397,7 @@ Status status(Environment& environment, const Directive& directive) {
 Status compact(Environment& environment, const Directive& directive) {
   RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
   RAFT_TRY_ASSIGN(const std::string text, bare(directive, 1));
-  RAFT_TRY_ASSIGN(const std::uint64_t index, number(text));
+  RAFT_TRY_ASSIGN(const std::uint64_t index, read_number(text));
   return environment.compact(id, {index});
 }
 

@@ -14,7 +14,7 @@ bool crosses_network(const Envelope& envelope) {
   return message.from != message.to && !is_thread(message.from) && !is_thread(message.to);
 }
 
-Error error(std::string text) { return Error{Code::kInvalidArgument, std::move(text)}; }
+Error invalid(std::string text) { return Error{Code::kInvalidArgument, std::move(text)}; }
 
 }  // namespace
 
@@ -108,7 +108,7 @@ Status Environment::open(Node& node) {
 
 Status Environment::add_nodes(std::uint64_t count, const NodeOptions& options) {
   if (count > kMostNodes - nodes_.size()) {
-    return error("there can be " + std::to_string(kMostNodes) + " nodes at most");
+    return invalid("there can be " + std::to_string(kMostNodes) + " nodes at most");
   }
   for (std::uint64_t i = 0; i < count; ++i) {
     Node added;
@@ -121,7 +121,7 @@ Status Environment::add_nodes(std::uint64_t count, const NodeOptions& options) {
       added.storage->set_config(options.snapshot.config);
     } else if (options.bootstrap) {
       if (options.snapshot.index.value <= 1) {
-        return error("index must be specified as > 1 due to bootstrap");
+        return invalid("index must be specified as > 1 due to bootstrap");
       }
       raft::Snapshot snapshot = options.snapshot;
       snapshot.term = {1};
@@ -325,12 +325,12 @@ Status Environment::step(Node& target, const Envelope& envelope) {
     (void)target.core->forget_leader();
     return ok();
   }
-  if (raft::is_local(message.type)) return error("raft: cannot step raft local message");
+  if (raft::is_local(message.type)) return invalid("raft: cannot step raft local message");
   Status status = target.core->step(message);
   if (status) return status;
   // etcd's words for what it has words for.
-  if (status.error().code == Code::kNotFound) return error("raft: cannot step as peer not found");
-  if (status.error().code == Code::kUnavailable) return error("raft proposal dropped");
+  if (status.error().code == Code::kNotFound) return invalid("raft: cannot step as peer not found");
+  if (status.error().code == Code::kUnavailable) return invalid("raft proposal dropped");
   return status;
 }
 
@@ -503,7 +503,7 @@ void Environment::crash(raft::NodeId id) {
 
 Status Environment::restart(raft::NodeId id) {
   Node& target = node(id);
-  if (target.core) return error("node " + hex(id.value) + " is up");
+  if (target.core) return invalid("node " + hex(id.value) + " is up");
   target.storage->set_config(target.storage->newest.config());
   looks_[static_cast<std::size_t>(id.value - 1)].changed = {};
   RAFT_TRY(open(target));

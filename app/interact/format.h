@@ -2,6 +2,7 @@
 // spellings, to the letter.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -47,5 +48,7 @@ std::string changes_text(const raft::ConfChange& change);
 // Reads what message_text() writes, on one line, with at most one entry of EntryNormal. Errors:
 // kInvalidArgument.
 Result<raft::Message> parse_message(std::string_view text);
+// The type of message that raft::core_name() calls so.
+std::optional<raft::MessageType> type_named(std::string_view name);
 
 }  // namespace interact

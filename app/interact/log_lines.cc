@@ -15,23 +15,24 @@ using raft::StepKind;
 constexpr std::array<std::string_view, 6> kLevels = {"DEBUG", "INFO",  "WARN",
                                                      "ERROR", "FATAL", "NONE"};
 
-std::string number(std::uint64_t value) { return std::to_string(value); }
+std::string decimal(std::uint64_t value) { return std::to_string(value); }
 std::string me(const Step& step) { return hex(step.core->config().id.value); }
 std::string type(const Step& step) { return std::string(raft::core_name(step.message->type)); }
 std::string from(const Step& step) { return hex(step.message->from.value); }
-std::string term(const Step& step) { return number(step.core->term().value); }
+std::string term(const Step& step) { return decimal(step.core->term().value); }
 
 std::string last_entry(const Step& step) {
   const raft::RaftLog& log = step.core->log();
-  return "logterm: " + number(log.last_term().value) + ", index: " + number(log.last_index().value);
+  return "logterm: " + decimal(log.last_term().value) +
+         ", index: " + decimal(log.last_index().value);
 }
 
 // `1 [logterm: 1, index: 11, vote: 1] VERB MsgVote PREPOSITION 2 [logterm: 1, index: 11] at term 1`
 std::string vote_text(const Step& step, const char* verb, const char* preposition) {
   return me(step) + " [" + last_entry(step) + ", vote: " + hex(step.core->vote().value) + "] " +
          verb + " " + type(step) + " " + preposition + " " + from(step) +
-         " [logterm: " + number(step.message->log_term.value) +
-         ", index: " + number(step.message->index.value) + "] at term " + term(step);
+         " [logterm: " + decimal(step.message->log_term.value) +
+         ", index: " + decimal(step.message->index.value) + "] at term " + term(step);
 }
 
 std::string peer_text(const Step& step) {
@@ -39,17 +40,18 @@ std::string peer_text(const Step& step) {
 }
 
 std::string snapshot_name(const raft::Snapshot& snapshot) {
-  return "snapshot [index: " + number(snapshot.index.value) +
-         ", term: " + number(snapshot.term.value) + "]";
+  return "snapshot [index: " + decimal(snapshot.index.value) +
+         ", term: " + decimal(snapshot.term.value) + "]";
 }
 
 std::string restore_text(const Step& step) {
   const raft::RaftLog& log = step.core->log();
-  return "log [committed=" + number(log.committed().value) +
-         ", applied=" + number(log.applied().value) + ", applying=" + number(log.applying().value) +
-         ", unstable.offset=" + number(log.durable().value + 1) +
-         ", unstable.offsetInProgress=" + number(log.handed_out().value + 1) +
-         ", len(unstable.Entries)=" + number(log.last_index().value - log.durable().value) +
+  return "log [committed=" + decimal(log.committed().value) +
+         ", applied=" + decimal(log.applied().value) +
+         ", applying=" + decimal(log.applying().value) +
+         ", unstable.offset=" + decimal(log.durable().value + 1) +
+         ", unstable.offsetInProgress=" + decimal(log.handed_out().value + 1) +
+         ", len(unstable.Entries)=" + decimal(log.last_index().value - log.durable().value) +
          "] starts to restore " + snapshot_name(*step.message->snapshot);
 }
 
@@ -80,7 +82,7 @@ std::string_view transition_name(raft::ConfTransition transition) {
 }
 
 std::string single_text(const raft::ConfChangeSingle& single) {
-  return "type:" + std::string(change_name(single.type)) + " node_id:" + number(single.node.value);
+  return "type:" + std::string(change_name(single.type)) + " node_id:" + decimal(single.node.value);
 }
 
 std::string ignored_change_text(const Step& step) {
@@ -95,23 +97,23 @@ std::string ignored_change_text(const Step& step) {
   }
   std::string why = step.text;
   if (step.number > step.other_number) {
-    why += " " + number(step.number) + " (applied to " + number(step.other_number) + ")";
+    why += " " + decimal(step.number) + " (applied to " + decimal(step.other_number) + ")";
   }
   return me(step) + " ignoring conf change " + change + " at config " +
          config_text(step.core->members()) + ": " + why;
 }
 
 std::string snapshot_handled_text(const Step& step) {
-  return me(step) + " [commit: " + number(step.core->log().committed().value) + "] " +
+  return me(step) + " [commit: " + decimal(step.core->log().committed().value) + "] " +
          (step.flag ? "restored " : "ignored ") + snapshot_name(*step.message->snapshot);
 }
 
 std::string sent_snapshot_text(const Step& step) {
   const raft::RaftLog& log = step.core->log();
-  return me(step) + " [firstindex: " + number(log.first_index().value) +
-         ", commit: " + number(log.committed().value) +
-         "] sent snapshot[index: " + number(step.number) + ", term: " + number(step.other_number) +
-         "] to " + peer_text(step);
+  return me(step) + " [firstindex: " + decimal(log.first_index().value) +
+         ", commit: " + decimal(log.committed().value) +
+         "] sent snapshot[index: " + decimal(step.number) +
+         ", term: " + decimal(step.other_number) + "] to " + peer_text(step);
 }
 
 // Roles, campaigns and votes.
@@ -138,19 +140,19 @@ LogLine election_line(const Step& step) {
                                 (step.message->reject ? " rejection" : "") + " from " + from(step) +
                                 " at term " + term(step)};
     case StepKind::kCountedVotes:
-      return {Level::kInfo, me(step) + " has received " + number(step.number) + " " + type(step) +
-                                " votes and " + number(step.other_number) + " vote rejections"};
+      return {Level::kInfo, me(step) + " has received " + decimal(step.number) + " " + type(step) +
+                                " votes and " + decimal(step.other_number) + " vote rejections"};
     case StepKind::kHigherTerm:
       return {Level::kInfo, me(step) + " [term: " + term(step) + "] received a " + type(step) +
                                 " message with higher term from " + from(step) +
-                                " [term: " + number(step.message->term.value) + "]"};
+                                " [term: " + decimal(step.message->term.value) + "]"};
     case StepKind::kLowerTermIgnored:
       return {Level::kInfo, me(step) + " [term: " + term(step) + "] ignored a " + type(step) +
                                 " message with lower term from " + from(step) +
-                                " [term: " + number(step.message->term.value) + "]"};
+                                " [term: " + decimal(step.message->term.value) + "]"};
     case StepKind::kLeaseHolds:
       return {Level::kInfo, vote_text(step, "ignored", "from") +
-                                ": lease is not expired (remaining ticks: " + number(step.number) +
+                                ": lease is not expired (remaining ticks: " + decimal(step.number) +
                                 ")"};
     case StepKind::kCastVote:
       return {Level::kInfo, vote_text(step, "cast", "for")};
@@ -168,16 +170,16 @@ LogLine entries_line(const Step& step) {
   switch (step.kind) {
     case StepKind::kAppendRejected:
       return {Level::kDebug,
-              me(step) +
-                  " [logterm: " + number(step.core->log().term_or_zero(step.message->index).value) +
-                  ", index: " + number(step.message->index.value) +
-                  "] rejected MsgApp [logterm: " + number(step.message->log_term.value) +
-                  ", index: " + number(step.message->index.value) + "] from " + from(step)};
+              me(step) + " [logterm: " +
+                  decimal(step.core->log().term_or_zero(step.message->index).value) +
+                  ", index: " + decimal(step.message->index.value) +
+                  "] rejected MsgApp [logterm: " + decimal(step.message->log_term.value) +
+                  ", index: " + decimal(step.message->index.value) + "] from " + from(step)};
     case StepKind::kRejectionReceived:
       return {Level::kDebug, me(step) + " received MsgAppResp(rejected, hint: (index " +
-                                 number(step.message->reject_hint.value) + ", term " +
-                                 number(step.message->log_term.value) + ")) from " + from(step) +
-                                 " for index " + number(step.message->index.value)};
+                                 decimal(step.message->reject_hint.value) + ", term " +
+                                 decimal(step.message->log_term.value) + ")) from " + from(step) +
+                                 " for index " + decimal(step.message->index.value)};
     case StepKind::kProgressDecreased:
       return {Level::kDebug, me(step) + " decreased progress of " + hex(step.peer.value) + " to [" +
                                  progress_text(*step.progress, step.core->config()) + "]"};
@@ -186,24 +188,24 @@ LogLine entries_line(const Step& step) {
                                  " because it is unreachable [" +
                                  progress_text(*step.progress, step.core->config()) + "]"};
     case StepKind::kConflictFound:
-      return {Level::kInfo, "found conflict at index " + number(step.number) +
-                                " [existing term: " + number(step.term.value) +
-                                ", conflicting term: " + number(step.other_term.value) + "]"};
+      return {Level::kInfo, "found conflict at index " + decimal(step.number) +
+                                " [existing term: " + decimal(step.term.value) +
+                                ", conflicting term: " + decimal(step.other_term.value) + "]"};
     case StepKind::kUnstableReplaced:
-      return {Level::kInfo, "replace the unstable entries from index " + number(step.number)};
+      return {Level::kInfo, "replace the unstable entries from index " + decimal(step.number)};
     case StepKind::kUnstableMissing:
       return {Level::kInfo,
-              "entry at index " + number(step.number) + " missing from unstable log; ignoring"};
+              "entry at index " + decimal(step.number) + " missing from unstable log; ignoring"};
     case StepKind::kUnstableMismatch:
-      return {Level::kInfo, "entry at (index,term)=(" + number(step.number) + "," +
-                                number(step.term.value) + ") mismatched with entry at (" +
-                                number(step.number) + "," + number(step.other_term.value) +
+      return {Level::kInfo, "entry at (index,term)=(" + decimal(step.number) + "," +
+                                decimal(step.term.value) + ") mismatched with entry at (" +
+                                decimal(step.number) + "," + decimal(step.other_term.value) +
                                 ") in unstable log; ignoring"};
     case StepKind::kWriteOfOlderTerm:
       return {Level::kInfo, me(step) + " [term: " + term(step) +
                                 "] ignored entry appends from a MsgStorageAppendResp message with "
                                 "lower term [term: " +
-                                number(step.term.value) + "]"};
+                                decimal(step.term.value) + "]"};
     default:
       return {};
   }
@@ -224,9 +226,9 @@ LogLine snapshot_line(const Step& step) {
     case StepKind::kRestoreStarts:
       return {Level::kInfo, restore_text(step)};
     case StepKind::kRestored:
-      return {Level::kInfo, me(step) + " [commit: " + number(step.core->log().committed().value) +
-                                ", lastindex: " + number(step.core->log().last_index().value) +
-                                ", lastterm: " + number(step.core->log().last_term().value) +
+      return {Level::kInfo, me(step) + " [commit: " + decimal(step.core->log().committed().value) +
+                                ", lastindex: " + decimal(step.core->log().last_index().value) +
+                                ", lastterm: " + decimal(step.core->log().last_term().value) +
                                 "] restored " + snapshot_name(*step.message->snapshot)};
     case StepKind::kSnapshotHandled:
       return {Level::kInfo, snapshot_handled_text(step)};
@@ -338,10 +340,10 @@ std::string new_core_text(const raft::NodeStatus& status, const raft::RawNode& n
   const raft::Index last = node.last_index();
   const auto last_term = node.term_at(last);
   return "newRaft " + hex(status.id.value) + " [peers: [" + peers +
-         "], term: " + number(status.hard_state.term.value) +
-         ", commit: " + number(status.hard_state.commit.value) +
-         ", applied: " + number(status.applied.value) + ", lastindex: " + number(last.value) +
-         ", lastterm: " + number(last_term ? last_term->value : 0) + "]";
+         "], term: " + decimal(status.hard_state.term.value) +
+         ", commit: " + decimal(status.hard_state.commit.value) +
+         ", applied: " + decimal(status.applied.value) + ", lastindex: " + decimal(last.value) +
+         ", lastterm: " + decimal(last_term ? last_term->value : 0) + "]";
 }
 
 }  // namespace interact

@@ -76,14 +76,6 @@ class Reader {
   std::string_view text_;
 };
 
-std::optional<raft::MessageType> type_named(std::string_view name) {
-  for (int i = 0; i <= static_cast<int>(raft::MessageType::kForgetLeader); ++i) {
-    const auto type = static_cast<raft::MessageType>(i);
-    if (raft::core_name(type) == name) return type;
-  }
-  return std::nullopt;
-}
-
 Error bad(const Reader& in, const char* expected) {
   return Error{Code::kInvalidArgument,
                "the message is wrong at '" + std::string(in.rest()) + "': expected " + expected};
@@ -105,6 +97,14 @@ Status parse_entry(Reader& in, raft::Message& out) {
 }
 
 }  // namespace
+
+std::optional<raft::MessageType> type_named(std::string_view name) {
+  for (int i = 0; i <= static_cast<int>(raft::MessageType::kForgetLeader); ++i) {
+    const auto type = static_cast<raft::MessageType>(i);
+    if (raft::core_name(type) == name) return type;
+  }
+  return std::nullopt;
+}
 
 Result<raft::Message> parse_message(std::string_view text) {
   Reader in(text);

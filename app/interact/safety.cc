@@ -5,8 +5,8 @@
 namespace interact {
 namespace {
 
-std::string name(raft::NodeId id) { return "n" + std::to_string(id.value); }
-std::string number(std::uint64_t value) { return std::to_string(value); }
+std::string node_name(raft::NodeId id) { return "n" + std::to_string(id.value); }
+std::string digits(std::uint64_t value) { return std::to_string(value); }
 
 constexpr raft::Term kUnknown{UINT64_MAX};
 
@@ -21,27 +21,27 @@ void SafetyBook::add(const std::string& violation) {
 void SafetyBook::became_leader(raft::NodeId id, raft::Term term) {
   const auto [known, fresh] = leaders_.emplace(term, id);
   if (!fresh && known->second != id) {
-    add("election-safety: " + name(known->second) + " and " + name(id) + " both lead term " +
-        number(term.value));
+    add("election-safety: " + node_name(known->second) + " and " + node_name(id) +
+        " both lead term " + digits(term.value));
   }
 }
 
 void SafetyBook::truncated_while_leading(raft::NodeId id, raft::Term term) {
-  add("leader-append-only: " + name(id) + " removes entries while it leads term " +
-      number(term.value));
+  add("leader-append-only: " + node_name(id) + " removes entries while it leads term " +
+      digits(term.value));
 }
 
 void SafetyBook::applied(raft::NodeId id, const raft::EntryPtr& entry) {
   const auto [known, fresh] = applied_.emplace(entry->index, std::pair(entry, id));
   if (!fresh && *known->second.first != *entry) {
-    add("state-machine-safety: " + name(known->second.second) + " and " + name(id) +
-        " apply different entries at index " + number(entry->index.value));
+    add("state-machine-safety: " + node_name(known->second.second) + " and " + node_name(id) +
+        " apply different entries at index " + digits(entry->index.value));
   }
 }
 
 void SafetyBook::applied_before_durable(raft::NodeId id, const raft::Entry& entry) {
-  add("durable-before-ack: " + name(id) + " applies entry " + number(entry.index.value) +
-      " (term " + number(entry.term.value) + ") before it is on its disk");
+  add("durable-before-ack: " + node_name(id) + " applies entry " + digits(entry.index.value) +
+      " (term " + digits(entry.term.value) + ") before it is on its disk");
 }
 
 void SafetyBook::look_at_commits(const NodeLook& node) {
@@ -54,8 +54,8 @@ void SafetyBook::look_at_commits(const NodeLook& node) {
     if (fresh) {
       newly_committed_ = std::min(newly_committed_, i);
     } else if (!same(known->second.first, node.log.at(i))) {
-      add("state-machine-safety: " + name(node.id) + " commits another entry at index " +
-          number(i.value) + " than was committed before");
+      add("state-machine-safety: " + node_name(node.id) + " commits another entry at index " +
+          digits(i.value) + " than was committed before");
     }
   }
 }
@@ -63,16 +63,16 @@ void SafetyBook::look_at_commits(const NodeLook& node) {
 void SafetyBook::look_at_votes(const NodeLook& node) {
   raft::Term& highest = terms_[node.id];
   if (node.stored.term < highest) {
-    add("monotonic: the stored term of " + name(node.id) + " falls from " + number(highest.value) +
-        " to " + number(node.stored.term.value));
+    add("monotonic: the stored term of " + node_name(node.id) + " falls from " +
+        digits(highest.value) + " to " + digits(node.stored.term.value));
   }
   highest = std::max(highest, node.stored.term);
   if (node.stored.vote == raft::kNoNode) return;
   const auto [known, fresh] =
       votes_.emplace(std::pair(node.id, node.stored.term), node.stored.vote);
   if (!fresh && known->second != node.stored.vote) {
-    add("vote-once: " + name(node.id) + " votes for " + name(known->second) + " and " +
-        name(node.stored.vote) + " in term " + number(node.stored.term.value));
+    add("vote-once: " + node_name(node.id) + " votes for " + node_name(known->second) + " and " +
+        node_name(node.stored.vote) + " in term " + digits(node.stored.term.value));
   }
 }
 
@@ -102,8 +102,8 @@ void SafetyBook::compare_logs(const NodeLook& a, const NodeLook& b) {
   }
   for (; i >= first && i.value > 0; i = raft::previous_index(i)) {
     if (same(a.log.at(i), b.log.at(i))) continue;
-    add("log-matching: the logs of " + name(a.id) + " and " + name(b.id) + " differ at index " +
-        number(i.value) + " below an entry that they share");
+    add("log-matching: the logs of " + node_name(a.id) + " and " + node_name(b.id) +
+        " differ at index " + digits(i.value) + " below an entry that they share");
     return;
   }
 }
@@ -119,8 +119,8 @@ void SafetyBook::look_at_leader(const NodeLook& node) {
     const auto& [index, commit] = *at;
     if (index < node.log.first_index() || commit.second > node.term) continue;
     if (node.log.contains(index) && same(node.log.at(index), commit.first)) continue;
-    add("leader-completeness: " + name(node.id) + " leads term " + number(node.term.value) +
-        " without the committed entry " + number(index.value));
+    add("leader-completeness: " + node_name(node.id) + " leads term " + digits(node.term.value) +
+        " without the committed entry " + digits(index.value));
     return;
   }
   if (!committed_.empty()) looked.complete = committed_.rbegin()->first;
@@ -133,7 +133,7 @@ void SafetyBook::look(const std::vector<NodeLook>& nodes) {
     look_at_commits(node);
     look_at_entries(node);
     if (!node.halted.empty()) {
-      add("liveness: " + name(node.id) + " refuses to go on: " + node.halted);
+      add("liveness: " + node_name(node.id) + " refuses to go on: " + node.halted);
     }
   }
   for (std::size_t i = 0; i < nodes.size(); ++i) {

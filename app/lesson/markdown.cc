@@ -66,9 +66,10 @@ struct List {
 
 // Takes what md4c tells. md4c knows no lines: they are found from where in the source its texts
 // lie.
-class Reader {
+class MarkdownReader {
  public:
-  Reader(std::string_view source, std::size_t first_line) : source_(source), line_(first_line) {}
+  MarkdownReader(std::string_view source, std::size_t first_line)
+      : source_(source), line_(first_line) {}
 
   int enter(MD_BLOCKTYPE type, void* detail) {
     finish_implied();
@@ -392,26 +393,26 @@ Result<std::vector<Block>> parse_markdown(std::string_view text, std::string_vie
                                           std::size_t first_line) {
   MD_PARSER parser = {};
   parser.enter_block = [](MD_BLOCKTYPE type, void* detail, void* reader) {
-    auto& self = *static_cast<Reader*>(reader);
+    auto& self = *static_cast<MarkdownReader*>(reader);
     self.html_block = type == MD_BLOCK_HTML;
     return self.enter(type, detail);
   };
   parser.leave_block = [](MD_BLOCKTYPE type, void*, void* reader) {
-    auto& self = *static_cast<Reader*>(reader);
+    auto& self = *static_cast<MarkdownReader*>(reader);
     const int result = self.leave(type);
     self.html_block = false;
     return result;
   };
   parser.enter_span = [](MD_SPANTYPE type, void* detail, void* reader) {
-    return static_cast<Reader*>(reader)->span(type, detail, true);
+    return static_cast<MarkdownReader*>(reader)->span(type, detail, true);
   };
   parser.leave_span = [](MD_SPANTYPE type, void* detail, void* reader) {
-    return static_cast<Reader*>(reader)->span(type, detail, false);
+    return static_cast<MarkdownReader*>(reader)->span(type, detail, false);
   };
   parser.text = [](MD_TEXTTYPE type, const MD_CHAR* at, MD_SIZE size, void* reader) {
-    return static_cast<Reader*>(reader)->text(type, {at, size});
+    return static_cast<MarkdownReader*>(reader)->text(type, {at, size});
   };
-  Reader reader(text, first_line);
+  MarkdownReader reader(text, first_line);
   if (md_parse(text.data(), static_cast<MD_SIZE>(text.size()), &parser, &reader) != 0) {
     return Error{Code::kInvalidArgument, std::string(file) + ":" + std::to_string(reader.line()) +
                                              ": lists and quotes lie in one another more than " +

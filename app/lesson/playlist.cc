@@ -17,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::uint64_t kMostMinutes = 600;
+constexpr std::uint64_t kMostSceneMinutes = 600;
 
 bool is_file(std::string_view word) {
   const std::string ending = session::ending_of(word);
@@ -26,7 +26,7 @@ bool is_file(std::string_view word) {
 }
 
 // The first word, which is taken off.
-std::string_view take_word(std::string_view& line) {
+std::string_view next_word(std::string_view& line) {
   line = trimmed(line);
   const std::size_t end = std::min(line.find_first_of(" \t"), line.size());
   const std::string_view word = line.substr(0, end);
@@ -39,12 +39,12 @@ Result<Scene> parse_scene(std::string_view line) {
     return Error{Code::kInvalidArgument, std::move(what)};
   };
   Scene scene;
-  std::string_view minutes = take_word(line);
+  std::string_view minutes = next_word(line);
   scene.optional = minutes.ends_with('?');
   if (scene.optional) minutes.remove_suffix(1);
   const auto count = scenario::to_number(minutes);
-  if (!count || *count == 0 || *count > kMostMinutes) {
-    return wrong("a scene begins with its minutes, 1 to " + std::to_string(kMostMinutes) +
+  if (!count || *count == 0 || *count > kMostSceneMinutes) {
+    return wrong("a scene begins with its minutes, 1 to " + std::to_string(kMostSceneMinutes) +
                  ", found '" + std::string(characters::beginning(minutes, 40)) + "'");
   }
   scene.minutes = *count;
@@ -52,15 +52,15 @@ Result<Scene> parse_scene(std::string_view line) {
   std::string_view file = characters::take_quoted(rest);
   if (!is_file(file)) {
     rest = line;
-    file = take_word(rest);
+    file = next_word(rest);
   }
   if (is_file(file)) {
     scene.file = file;
     line = rest;
-    const std::string_view how = take_word(rest);
+    const std::string_view how = next_word(rest);
     const bool lesson = session::names_lesson(file);
     if (lesson && how == "step") {
-      const std::string_view number = take_word(rest);
+      const std::string_view number = next_word(rest);
       const auto step = scenario::to_number(number);
       if (!step || *step == 0) {
         const bool meant = scenario::to_number(characters::as_meant(number)).has_value();

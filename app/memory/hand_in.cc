@@ -12,7 +12,7 @@ namespace {
 
 using check::JsonValue;
 
-constexpr std::string_view kFormat = "answers";
+constexpr std::string_view kAnswersFormat = "answers";
 
 std::string chance() {
   constexpr std::string_view kDigits = "0123456789abcdef";
@@ -103,7 +103,7 @@ Result<HandedIn> hand_in(const Learnt& learnt, const std::string& name) {
 }
 
 std::string print_handed_in(const HandedIn& handed_in) {
-  std::string out = "{\"raftarium\":" + check::json_text(kFormat) +
+  std::string out = "{\"raftarium\":" + check::json_text(kAnswersFormat) +
                     ",\"version\":" + std::to_string(kHandedInVersion);
   if (!handed_in.name.empty()) out += ",\"name\":" + check::json_text(handed_in.name);
   out += ",\"copy\":" + check::json_text(handed_in.copy) + ",\"lessons\":[";
@@ -128,7 +128,7 @@ std::string print_handed_in(const HandedIn& handed_in) {
 
 Result<HandedIn> read_handed_in(std::string_view text) {
   RAFT_TRY_ASSIGN(const JsonValue object, check::parse_json_object(text));
-  if (object["raftarium"].text != kFormat)
+  if (object["raftarium"].text != kAnswersFormat)
     return Error{Code::kInvalidArgument, "is JSON, but nothing that `lesson hand-in` writes"};
   RAFT_TRY_ASSIGN(const std::uint64_t version, object["version"].number("version"));
   if (version > kHandedInVersion)

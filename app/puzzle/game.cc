@@ -116,9 +116,9 @@ Status allowed(const Left& left, MoveKind kind) {
 }
 
 // A command as the move that it is, if it is one.
-class Reader {
+class MoveReader {
  public:
-  Reader(const Puzzle& puzzle, const sim::ClusterView& view) : puzzle_(puzzle), view_(view) {}
+  MoveReader(const Puzzle& puzzle, const sim::ClusterView& view) : puzzle_(puzzle), view_(view) {}
 
   Result<Step> operator()(const sim::Campaign& command) const {
     RAFT_TRY_ASSIGN(const sim::NodeView* node, running(command.node));
@@ -232,7 +232,7 @@ Result<session::Session> Game::begin() {
 
 Result<Step> Game::step_of(session::Session& session, const sim::Command& command) const {
   if (solved()) return not_now(tr("it is solved"));
-  RAFT_TRY_ASSIGN(Step step, std::visit(Reader(puzzle_, session.view()), command));
+  RAFT_TRY_ASSIGN(Step step, std::visit(MoveReader(puzzle_, session.view()), command));
   RAFT_TRY(allowed(left(), step.kind));
   return step;
 }
@@ -302,7 +302,7 @@ std::vector<Move> Game::moves(session::Session& session) const {
   if (solved()) return out;
   const sim::ClusterView& view = session.view();
   const auto add = [&](sim::Command command, std::uint64_t message = 0) {
-    const auto step = std::visit(Reader(puzzle_, view), command);
+    const auto step = std::visit(MoveReader(puzzle_, view), command);
     if (step && allowed(left(), step->kind))
       out.push_back({std::move(command), step->node, message});
   };

@@ -10,27 +10,27 @@ namespace {
 
 constexpr std::uint64_t kMostEntries = 20;
 
-std::string name(NodeId node) {
+std::string name_or_none(NodeId node) {
   return node == raft::kNoNode ? "none" : "n" + std::to_string(node.value);
 }
 
 std::string node_state(const sim::NodeView& node) {
-  return name(node.id) + " is " + std::string(sim::node_state_name(node.state));
+  return name_or_none(node.id) + " is " + std::string(sim::node_state_name(node.state));
 }
 
 std::string leaders_text(const sim::ClusterView& view) {
   std::string out;
   for (const sim::NodeView& node : view.nodes) {
     if (node.role != sim::RoleName::kLeader) continue;
-    out += (out.empty() ? "" : ", ") + name(node.id) + " leads term " +
+    out += (out.empty() ? "" : ", ") + name_or_none(node.id) + " leads term " +
            std::to_string(node.term.value);
   }
   return out.empty() ? "there is no leader" : out;
 }
 
 std::string log_text(const sim::NodeView& node) {
-  if (node.last < node.first) return name(node.id) + " holds no entry";
-  std::string out = name(node.id) + " holds";
+  if (node.last < node.first) return name_or_none(node.id) + " holds no entry";
+  std::string out = name_or_none(node.id) + " holds";
   std::uint64_t shown = 0;
   for (raft::Index at = node.first; at <= node.last; at = raft::next_index(at)) {
     if (++shown > kMostEntries) return out + " … up to " + std::to_string(node.last.value);
@@ -58,12 +58,13 @@ std::string convergence_text(const sim::ClusterView& view) {
   for (const sim::NodeView& node : view.nodes) {
     if (node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted) continue;
     if (node.leader != leader->id) {
-      return name(node.id) + " follows " + name(node.leader) + ", not " + name(leader->id);
+      return name_or_none(node.id) + " follows " + name_or_none(node.leader) + ", not " +
+             name_or_none(leader->id);
     }
     const bool level = node.last == leader->last && node.commit == node.last &&
                        node.applied == node.last && *node.rows == *leader->rows;
     if (level) continue;
-    return name(node.id) + " has last " + std::to_string(node.last.value) + ", commit " +
+    return name_or_none(node.id) + " has last " + std::to_string(node.last.value) + ", commit " +
            std::to_string(node.commit.value) + ", applied " + std::to_string(node.applied.value) +
            "; the leader's last is " + std::to_string(leader->last.value);
   }
@@ -78,14 +79,15 @@ struct Explainer {
   template <class Say>
   std::string of(NodeId id, Say say) const {
     const sim::NodeView* node = view.node(id);
-    return node ? say(*node) : "there is no " + name(id);
+    return node ? say(*node) : "there is no " + name_or_none(id);
   }
 
   std::string operator()(const LeaderIs&) const { return leaders_text(view); }
   std::string operator()(const NoLeader&) const { return leaders_text(view); }
   std::string operator()(const RoleIs& p) const {
     return of(p.node, [](const sim::NodeView& node) {
-      return "the role of " + name(node.id) + " is " + std::string(sim::role_name(node.role));
+      return "the role of " + name_or_none(node.id) + " is " +
+             std::string(sim::role_name(node.role));
     });
   }
   std::string operator()(const IsUp& p) const { return of(p.node, node_state); }
@@ -117,20 +119,20 @@ struct Explainer {
           value = node.last < node.first ? 0 : node.last.value - node.first.value + 1;
           break;
       }
-      return std::string(number_text(p.number)) + " of " + name(node.id) + " is " +
+      return std::string(number_text(p.number)) + " of " + name_or_none(node.id) + " is " +
              std::to_string(value);
     });
   }
   std::string operator()(const VoteIs& p) const {
     return of(p.node, [](const sim::NodeView& node) {
-      return "the vote of " + name(node.id) + " is " + name(node.vote);
+      return "the vote of " + name_or_none(node.id) + " is " + name_or_none(node.vote);
     });
   }
   std::string operator()(const LogIs& p) const { return of(p.node, log_text); }
   std::string operator()(const ValueIs& p) const {
     return of(p.node, [&](const sim::NodeView& node) {
       const auto row = node.rows->find(p.key);
-      return printed_value(p.key) + " on " + name(node.id) + " is " +
+      return printed_value(p.key) + " on " + name_or_none(node.id) + " is " +
              (row == node.rows->end() ? std::string("absent") : printed_value(row->second.value));
     });
   }
@@ -183,7 +185,7 @@ struct Explainer {
         return print(Predicate{state}) + " and its match is " +
                std::to_string(known.progress.match.value);
       }
-      return name(leader) + " keeps no progress of " + name(follower) +
+      return name_or_none(leader) + " keeps no progress of " + name_or_none(follower) +
              (node.role == sim::RoleName::kLeader ? "" : ", since it does not lead");
     });
   }

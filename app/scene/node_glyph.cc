@@ -17,7 +17,7 @@ namespace {
 using sim::NodeState;
 using sim::RoleName;
 
-constexpr float kPi = 3.14159265f;
+constexpr float kHalfTurn = 3.14159265f;
 
 void draw_role_ring(const Pen& pen, float x, float y, float r, const NodeGlyph& glyph) {
   const float k = r / 36;
@@ -26,7 +26,7 @@ void draw_role_ring(const Pen& pen, float x, float y, float r, const NodeGlyph& 
     list.circle(x, y, r + 9 * k, pen.stroked(pen.t.mesh, 2 * k));
     return;
   }
-  const float around = 2 * kPi * (r + 9 * k);
+  const float around = 2 * kHalfTurn * (r + 9 * k);
   switch (glyph.role) {
     case RoleName::kLeader:
       for (const float out : {6.0f, 12.0f}) {

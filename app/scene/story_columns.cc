@@ -14,7 +14,7 @@ constexpr std::uint64_t kNewest = 5;  // never fold
 constexpr std::size_t kMostBlocks = 4;
 constexpr float kLeastBlock = 64;
 
-raft::Term term_at(const sim::NodeView& node, std::uint64_t index) {
+raft::Term term_at_or_snapshot(const sim::NodeView& node, std::uint64_t index) {
   if (index < node.first.value) return node.snapshot_term;
   const raft::EntryPtr entry = node.log->entry({index});
   return entry == nullptr ? raft::Term{} : entry->term;
@@ -26,7 +26,7 @@ bool agreed(const sim::ClusterView& view, std::uint64_t index) {
   for (const sim::NodeView& node : view.nodes) {
     if (node.log == nullptr || index > node.last.value || index > node.commit.value) return false;
     if (index < node.first.value) continue;
-    const raft::Term here = term_at(node, index);
+    const raft::Term here = term_at_or_snapshot(node, index);
     if (term.value != 0 && here != term) return false;
     term = here;
   }
@@ -39,7 +39,7 @@ bool settled(const sim::ClusterView& view, std::uint64_t index) {
   raft::Term term;
   for (const sim::NodeView& node : view.nodes) {
     if (node.log == nullptr || index > node.last.value || index < node.first.value) continue;
-    const raft::Term here = term_at(node, index);
+    const raft::Term here = term_at_or_snapshot(node, index);
     if (term.value != 0 && here != term) return false;
     term = here;
   }
@@ -63,11 +63,11 @@ std::vector<StoryColumn> blocks(const sim::NodeView& node, std::uint64_t end) {
   // What a snapshot holds is a block of its own.
   const std::uint64_t compacted = node.first.value > 1 ? std::min(end, node.first.value - 1) : 0;
   while (last > compacted && out.size() + 1 < kMostBlocks) {
-    const raft::Term term = term_at(node, last);
+    const raft::Term term = term_at_or_snapshot(node, last);
     std::uint64_t low = compacted, high = last;  // an older term ends at `low`
     while (high - low > 1) {
       const std::uint64_t mid = low + (high - low) / 2;
-      (term_at(node, mid) < term ? low : high) = mid;
+      (term_at_or_snapshot(node, mid) < term ? low : high) = mid;
     }
     out.push_back({low + 1, last, term, true, 0, 0});
     last = low;
@@ -92,7 +92,8 @@ bool agree_on(const sim::ClusterView& view, const StoryColumn& column) {
          std::all_of(view.nodes.begin(), view.nodes.end(), [&](const sim::NodeView& node) {
            const std::uint64_t end = std::min(node.last.value, column.last);
            return node.log == nullptr || end < column.first || end < node.first.value ||
-                  end < longest->first.value || term_at(node, end) == term_at(*longest, end);
+                  end < longest->first.value ||
+                  term_at_or_snapshot(node, end) == term_at_or_snapshot(*longest, end);
          });
 }
 
@@ -109,7 +110,7 @@ std::vector<StoryPiece> pieces_of(const sim::NodeView& node, const sim::NodeView
     }
     while (other - same > 1) {
       const std::uint64_t mid = same + (other - same) / 2;
-      (term_at(node, mid) == cell.term ? same : other) = mid;
+      (term_at_or_snapshot(node, mid) == cell.term ? same : other) = mid;
     }
     if (out.size() + 1 >= most && same < end) {
       cell = {end <= node.commit.value ? CellState::kCommitted : CellState::kDurable, {}};

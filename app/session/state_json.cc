@@ -12,7 +12,7 @@
 namespace session {
 namespace {
 
-using Json = nlohmann::ordered_json;
+using OrderedJson = nlohmann::ordered_json;
 
 void add_hex(std::string& out, char c) {
   static constexpr std::string_view kDigits = "0123456789abcdef";
@@ -48,24 +48,26 @@ std::string text(std::string_view bytes) {
 
 // A tick with three decimals is exact as the shortest decimal of a double; whole ones stand
 // without.
-Json tick(sim::Instant at) {
+OrderedJson tick(sim::Instant at) {
   if (at.millis % 1000 == 0) return at.millis / 1000;
   return static_cast<double>(at.millis) / 1000;
 }
 
-Json ids(const std::vector<raft::NodeId>& nodes) {
-  Json out = Json::array();
+OrderedJson ids(const std::vector<raft::NodeId>& nodes) {
+  OrderedJson out = OrderedJson::array();
   for (const raft::NodeId node : nodes) out.push_back(node.value);
   return out;
 }
 
-Json text_or_null(const std::string& s) { return s.empty() ? Json(nullptr) : Json(text(s)); }
-
-Json endpoint(const sim::Endpoint& e) {
-  return e.client != 0 ? Json("c" + std::to_string(e.client)) : Json(e.node.value);
+OrderedJson text_or_null(const std::string& s) {
+  return s.empty() ? OrderedJson(nullptr) : OrderedJson(text(s));
 }
 
-Json config(const raft::ConfState* config) {
+OrderedJson endpoint(const sim::Endpoint& e) {
+  return e.client != 0 ? OrderedJson("c" + std::to_string(e.client)) : OrderedJson(e.node.value);
+}
+
+OrderedJson config(const raft::ConfState* config) {
   const raft::ConfState none;
   const raft::ConfState& c = config ? *config : none;
   return {{"voters", ids(c.voters)},
@@ -75,7 +77,7 @@ Json config(const raft::ConfState* config) {
           {"auto_leave", c.auto_leave}};
 }
 
-void add_command(Json& out, const kv::Command& command) {
+void add_command(OrderedJson& out, const kv::Command& command) {
   switch (command.op) {
     case kv::Op::kPut:
       out["type"] = "put";
@@ -89,7 +91,7 @@ void add_command(Json& out, const kv::Command& command) {
     case kv::Op::kCas:
       out["type"] = "cas";
       out["key"] = text(command.key);
-      out["expect"] = command.expect ? Json(text(*command.expect)) : Json(nullptr);
+      out["expect"] = command.expect ? OrderedJson(text(*command.expect)) : OrderedJson(nullptr);
       out["value"] = text(command.value);
       return;
     case kv::Op::kAppend:
@@ -108,9 +110,9 @@ void add_command(Json& out, const kv::Command& command) {
       return;
     case kv::Op::kBatch:
       out["type"] = "batch";
-      out["ops"] = Json::array();
+      out["ops"] = OrderedJson::array();
       for (const kv::Command& part : command.ops) {
-        Json op;
+        OrderedJson op;
         add_command(op, part);
         out["ops"].push_back(std::move(op));
       }
@@ -123,8 +125,8 @@ void add_command(Json& out, const kv::Command& command) {
 }
 
 // ["+6","~5"]; none: it leaves a joint configuration.
-Json changes(const raft::Entry& e) {
-  Json out = Json::array();
+OrderedJson changes(const raft::Entry& e) {
+  OrderedJson out = OrderedJson::array();
   const auto change = raft::decode_conf_change(e.type, e.data);
   if (!change) return out;
   for (const raft::ConfChangeSingle& single : change->changes) {
@@ -133,8 +135,8 @@ Json changes(const raft::Entry& e) {
   return out;
 }
 
-Json entry(const raft::Entry& e) {
-  Json out = {{"index", e.index.value}, {"term", e.term.value}};
+OrderedJson entry(const raft::Entry& e) {
+  OrderedJson out = {{"index", e.index.value}, {"term", e.term.value}};
   if (e.type != raft::EntryType::kNormal) {
     out["type"] = "conf-change";
     out["changes"] = changes(e);
@@ -149,8 +151,8 @@ Json entry(const raft::Entry& e) {
   return out;
 }
 
-Json log(const sim::NodeView& node, std::uint64_t tail) {
-  Json out = Json::array();
+OrderedJson log(const sim::NodeView& node, std::uint64_t tail) {
+  OrderedJson out = OrderedJson::array();
   if (node.last < node.first || tail == 0) return out;
   const std::uint64_t length = node.last.value - node.first.value + 1;
   raft::Index at{length > tail ? node.last.value - tail + 1 : node.first.value};
@@ -160,14 +162,14 @@ Json log(const sim::NodeView& node, std::uint64_t tail) {
 
 // Without a look for each key among those before it: they are not the same.
 template <class Rows, class ValueOf>
-Json object_of(const Rows& rows, const ValueOf& value_of) {
-  Json out = Json::object();
-  auto& members = out.get_ref<Json::object_t&>();
+OrderedJson object_of(const Rows& rows, const ValueOf& value_of) {
+  OrderedJson out = OrderedJson::object();
+  auto& members = out.get_ref<OrderedJson::object_t&>();
   for (const auto& [key, value] : rows) members.emplace_back(text(key), text(value_of(value)));
   return out;
 }
 
-Json rows(const kv::Rows& rows) {
+OrderedJson rows(const kv::Rows& rows) {
   return object_of(rows, [](const auto& row) { return row.value; });
 }
 
@@ -183,8 +185,8 @@ std::string_view progress_state(raft::ProgressState state) {
   return "probe";
 }
 
-Json progress(const sim::NodeView& node) {
-  Json out = Json::object();
+OrderedJson progress(const sim::NodeView& node) {
+  OrderedJson out = OrderedJson::object();
   for (const sim::ProgressView& p : node.progress) {
     out[std::to_string(p.node.value)] = {{"match", p.progress.match.value},
                                          {"next", p.progress.next.value},
@@ -197,8 +199,8 @@ Json progress(const sim::NodeView& node) {
 }
 
 // Beyond the contract's keys, while a snapshot is made or under way.
-Json transfers(const sim::NodeView& node) {
-  Json out = Json::array();
+OrderedJson transfers(const sim::NodeView& node) {
+  OrderedJson out = OrderedJson::array();
   for (const kv::TransferStatus& t : node.transfers) {
     out.push_back({{"to", t.to.value},
                    {"index", t.index.value},
@@ -210,8 +212,8 @@ Json transfers(const sim::NodeView& node) {
   return out;
 }
 
-Json node_json(const sim::NodeView& node, const StateOptions& options) {
-  Json out;
+OrderedJson node_json(const sim::NodeView& node, const StateOptions& options) {
+  OrderedJson out;
   out["id"] = node.id.value;
   out["status"] = sim::node_state_name(node.state);
   out["reason"] = text_or_null(node.reason);
@@ -236,7 +238,7 @@ Json node_json(const sim::NodeView& node, const StateOptions& options) {
     out["crashed"] = {
         {"stored", node.crashed.stored}, {"lost", node.crashed.lost}, {"torn", node.crashed.torn}};
   }
-  out["mistakes"] = Json::array();
+  out["mistakes"] = OrderedJson::array();
   for (const raft::Mistake mistake : node.mistakes.list()) {
     out["mistakes"].push_back(raft::mistake_name(mistake));
   }
@@ -251,8 +253,8 @@ Json node_json(const sim::NodeView& node, const StateOptions& options) {
   return out;
 }
 
-Json network(const sim::ClusterView& view) {
-  Json in_flight = Json::array();
+OrderedJson network(const sim::ClusterView& view) {
+  OrderedJson in_flight = OrderedJson::array();
   for (const sim::MessageView& m : view.messages) {
     in_flight.push_back({{"id", m.id},
                          {"type", m.type},
@@ -260,17 +262,17 @@ Json network(const sim::ClusterView& view) {
                          {"to", endpoint(m.to)},
                          {"term", m.term.value},
                          {"sent", tick(m.sent)},
-                         {"due", m.due ? tick(*m.due) : Json(nullptr)}});
+                         {"due", m.due ? tick(*m.due) : OrderedJson(nullptr)}});
     if (m.wire != nullptr) in_flight.back()["wire"] = hex(*m.wire);
   }
-  Json cuts = Json::array();
-  Json holds = Json::array();
+  OrderedJson cuts = OrderedJson::array();
+  OrderedJson holds = OrderedJson::array();
   for (const sim::LinkView& link : view.links) {
-    const Json pair = Json::array({endpoint(link.from), endpoint(link.to)});
+    const OrderedJson pair = OrderedJson::array({endpoint(link.from), endpoint(link.to)});
     if (link.cut) cuts.push_back(pair);
     if (link.held) holds.push_back(pair);
   }
-  Json out = {{"in_flight", in_flight}, {"cuts", cuts}, {"holds", holds}};
+  OrderedJson out = {{"in_flight", in_flight}, {"cuts", cuts}, {"holds", holds}};
   for (const auto& begun : view.snapshots) {
     out["snapshots"].push_back(
         {{"from", begun.from.value}, {"to", begun.to.value}, {"count", begun.count}});
@@ -299,7 +301,7 @@ std::string_view operation(sim::Operation op) {
 }
 
 // As histories have it: a text, null for absent, and of cas and delete true or false.
-Json output(const sim::RequestView& request) {
+OrderedJson output(const sim::RequestView& request) {
   if (!request.output) return nullptr;
   const bool boolean = request.request.operation == sim::Operation::kCas ||
                        request.request.operation == sim::Operation::kDelete;
@@ -307,9 +309,10 @@ Json output(const sim::RequestView& request) {
   return text(*request.output);
 }
 
-Json request_json(const sim::RequestView& request) {
+OrderedJson request_json(const sim::RequestView& request) {
   const sim::Request& asked = request.request;
-  Json out = {{"id", request.id}, {"client", request.client}, {"op", operation(asked.operation)}};
+  OrderedJson out = {
+      {"id", request.id}, {"client", request.client}, {"op", operation(asked.operation)}};
   if (asked.operation == sim::Operation::kReadIndex) {
     out["key"] = nullptr;
     out["node"] = asked.via.value;
@@ -319,7 +322,7 @@ Json request_json(const sim::RequestView& request) {
   if (asked.operation == sim::Operation::kScan) {
     out["last_key"] = text(asked.value);
   } else if (asked.operation == sim::Operation::kCas) {
-    out["expect"] = asked.expect ? Json(text(*asked.expect)) : Json(nullptr);
+    out["expect"] = asked.expect ? OrderedJson(text(*asked.expect)) : OrderedJson(nullptr);
   }
   if (asked.operation == sim::Operation::kPut || asked.operation == sim::Operation::kCas ||
       asked.operation == sim::Operation::kAppend) {
@@ -336,21 +339,21 @@ Json request_json(const sim::RequestView& request) {
 
 // JavaScript and jq read numbers as doubles. Beside one that those do not hold stands its text: a
 // program of somebody's own may begin any term, and a client have any number.
-void add_texts(Json& json) {
+void add_texts(OrderedJson& json) {
   if (json.is_array()) {
-    for (Json& item : json) add_texts(item);
+    for (OrderedJson& item : json) add_texts(item);
   }
   if (!json.is_object()) return;
-  const auto is_large = [](const Json& value) {
+  const auto is_large = [](const OrderedJson& value) {
     return value.is_number_unsigned() && value.get<std::uint64_t>() > check::kMostExact;
   };
   bool large = false;
-  for (Json& value : json) {
+  for (OrderedJson& value : json) {
     add_texts(value);
     large = large || is_large(value);
   }
   if (!large) return;
-  Json out = Json::object();
+  OrderedJson out = OrderedJson::object();
   for (auto& [name, value] : json.items()) {
     out[name] = value;
     if (is_large(value)) out[name + "_text"] = value.dump();
@@ -381,7 +384,9 @@ std::string without_unseen(std::string_view json) {
   return out;
 }
 
-std::string json_string(std::string_view bytes) { return without_unseen(Json(text(bytes)).dump()); }
+std::string json_string(std::string_view bytes) {
+  return without_unseen(OrderedJson(text(bytes)).dump());
+}
 
 std::string json_seed(std::uint64_t seed) {
   const std::string digits = std::to_string(seed);
@@ -392,13 +397,13 @@ namespace {
 
 // Marks the answers that no order of the requests explains. It adds nothing to the violations: they
 // are what somebody asked for.
-void mark_unexplained(const Session& session, const sim::ClusterView& view, Json& requests) {
+void mark_unexplained(const Session& session, const sim::ClusterView& view, OrderedJson& requests) {
   constexpr std::uint64_t kSteps = 50'000'000;  // about a second
   check::HistoryWatch watch(session.held_at_boot());
   if (!watch.follow(view.requests, view.position.events, kSteps)) return;
   for (const check::Unexplained& one : watch.unexplained()) {
     if (!one.holds_at(view.position.events)) continue;
-    Json& request = requests[static_cast<std::size_t>(one.request - 1)];
+    OrderedJson& request = requests[static_cast<std::size_t>(one.request - 1)];
     request["unexplained"] = true;
     if (one.newer != 0) request["newer"] = one.newer;
   }
@@ -408,7 +413,7 @@ void mark_unexplained(const Session& session, const sim::ClusterView& view, Json
 
 std::string state_json(Session& session, const StateOptions& options) {
   const sim::ClusterView& view = session.view();
-  Json out;
+  OrderedJson out;
   out["model"] = view.config.rules;
   out["seed"] = view.config.seed;
   out["seed_text"] = std::to_string(view.config.seed);
@@ -417,15 +422,15 @@ std::string state_json(Session& session, const StateOptions& options) {
   out["branch"] = session.branch(session.active_branch()).name;
   out["digest"] = session.cluster().digest().text();
   out["config"] = config(scenario::effective_config(view));
-  out["nodes"] = Json::array();
+  out["nodes"] = OrderedJson::array();
   for (const sim::NodeView& node : view.nodes) out["nodes"].push_back(node_json(node, options));
   out["network"] = network(view);
-  out["requests"] = Json::array();
+  out["requests"] = OrderedJson::array();
   for (const sim::RequestView& request : view.requests) {
     out["requests"].push_back(request_json(request));
   }
   mark_unexplained(session, view, out["requests"]);
-  out["violations"] = Json::array();
+  out["violations"] = OrderedJson::array();
   for (const check::Violation& violation : session.violations()) {
     out["violations"].push_back({{"property", check::property_name(violation.property)},
                                  {"event", violation.event},

@@ -15,16 +15,16 @@
 namespace ui {
 namespace {
 
-struct Context {
-  Context() : before(ImGui::GetCurrentContext()), context(ImGui::CreateContext()) {
+struct ShotContext {
+  ShotContext() : before(ImGui::GetCurrentContext()), context(ImGui::CreateContext()) {
     ImGui::SetCurrentContext(context);
   }
-  ~Context() {
+  ~ShotContext() {
     ImGui::DestroyContext(context);
     ImGui::SetCurrentContext(before);
   }
-  Context(const Context&) = delete;
-  Context& operator=(const Context&) = delete;
+  ShotContext(const ShotContext&) = delete;
+  ShotContext& operator=(const ShotContext&) = delete;
   ImGuiContext* before;  // of a window that is open meanwhile
   ImGuiContext* context;
 };
@@ -56,7 +56,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
               const std::function<Status(App&)>& open) {
   RAFT_TRY(check_options(options));
   const scene::Theme* theme = scene::find_theme(options.theme);
-  const Context context;
+  const ShotContext context;
   const words::LanguageScope words(words::language());  // the app chooses its own
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = {static_cast<float>(options.width), static_cast<float>(options.height)};

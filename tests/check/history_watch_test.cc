@@ -11,7 +11,6 @@ namespace {
 
 using check::Unexplained;
 using check::Verdict;
-using sim::Operation;
 using sim::Outcome;
 using sim::RequestView;
 using Value = std::optional<std::string>;
@@ -25,7 +24,7 @@ struct Kind {
 
 // A run of clients on one store that makes mistakes now and then. An open request has its end in
 // `given_up` if nobody will know of it.
-struct Story {
+struct WatchedStory {
   std::vector<RequestView> requests;
   std::vector<std::uint64_t> given_up;
 
@@ -54,24 +53,24 @@ struct Story {
 void apply(RequestView& request, std::map<std::string, Value>& store) {
   const sim::Request& asked = request.request;
   Value& value = store[asked.key];
-  request.has_output = asked.operation != Operation::kPut;
+  request.has_output = asked.operation != sim::Operation::kPut;
   switch (asked.operation) {
-    case Operation::kPut:
+    case sim::Operation::kPut:
       value = asked.value;
       break;
-    case Operation::kDelete:
+    case sim::Operation::kDelete:
       request.output = value ? "true" : "false";
       value.reset();
       break;
-    case Operation::kCas:
+    case sim::Operation::kCas:
       request.output = value == asked.expect ? "true" : "false";
       if (value == asked.expect) value = asked.value;
       break;
-    case Operation::kAppend:
+    case sim::Operation::kAppend:
       value = value.value_or("") + asked.value;
       request.output = value;
       break;
-    case Operation::kScan:
+    case sim::Operation::kScan:
       for (const auto& [key, row] : store) {
         if (row && key >= asked.key && key <= asked.value) request.rows.emplace_back(key, *row);
       }
@@ -83,21 +82,22 @@ void apply(RequestView& request, std::map<std::string, Value>& store) {
 
 void lie(RequestView& request, raft::Rng& rng) {
   static const Value kValues[] = {std::nullopt, "a", "b", "aa", "ab"};
-  const Operation operation = request.request.operation;
-  if (operation == Operation::kScan) {
+  const sim::Operation operation = request.request.operation;
+  if (operation == sim::Operation::kScan) {
     if (!request.rows.empty()) request.rows.pop_back();
-  } else if (operation == Operation::kCas || operation == Operation::kDelete) {
+  } else if (operation == sim::Operation::kCas || operation == sim::Operation::kDelete) {
     request.output = request.output == "true" ? "false" : "true";
-  } else if (operation != Operation::kPut) {
+  } else if (operation != sim::Operation::kPut) {
     request.output = kValues[rng.below(5)];
   }
 }
 
-Story random_story(const Kind& kind, raft::Rng& rng) {
-  constexpr Operation kOperations[] = {Operation::kGet,    Operation::kGet, Operation::kPut,
-                                       Operation::kPut,    Operation::kCas, Operation::kAppend,
-                                       Operation::kDelete, Operation::kScan};
-  Story story;
+WatchedStory random_story(const Kind& kind, raft::Rng& rng) {
+  constexpr sim::Operation kOperations[] = {sim::Operation::kGet,    sim::Operation::kGet,
+                                            sim::Operation::kPut,    sim::Operation::kPut,
+                                            sim::Operation::kCas,    sim::Operation::kAppend,
+                                            sim::Operation::kDelete, sim::Operation::kScan};
+  WatchedStory story;
   std::map<std::string, Value> store;
   std::vector<std::size_t> open(kind.clients, SIZE_MAX);
   std::vector<bool> applied;
@@ -115,7 +115,7 @@ Story random_story(const Kind& kind, raft::Rng& rng) {
       request.request.value = kind.unique         ? "v" + std::to_string(event)
                               : rng.below(2) == 0 ? "a"
                                                   : "b";
-      if (request.request.operation == Operation::kScan) request.request.value = "k9";
+      if (request.request.operation == sim::Operation::kScan) request.request.value = "k9";
       if (rng.below(3) > 0) request.request.expect = store[request.request.key];
       story.given_up.push_back(UINT64_MAX);
       applied.push_back(false);
@@ -170,8 +170,8 @@ std::vector<std::pair<std::uint64_t, std::string>> searched(const sim::Requests&
   }
 }
 
-std::vector<std::pair<std::uint64_t, std::string>> told(const check::HistoryWatch& watch,
-                                                        std::uint64_t event) {
+std::vector<std::pair<std::uint64_t, std::string>> findings_of(const check::HistoryWatch& watch,
+                                                               std::uint64_t event) {
   std::vector<Unexplained> now;
   for (const Unexplained& one : watch.unexplained()) {
     if (one.holds_at(event)) now.push_back(one);
@@ -188,7 +188,7 @@ std::vector<std::pair<std::uint64_t, std::string>> told(const check::HistoryWatc
 void compare(const Kind& kind, std::uint64_t seed, int rounds, int* broken) {
   raft::Rng rng(seed, 7);
   for (int round = 0; round < rounds; ++round) {
-    const Story story = random_story(kind, rng);
+    const WatchedStory story = random_story(kind, rng);
     check::HistoryWatch watch;
     std::vector<std::vector<std::pair<std::uint64_t, std::string>>> then;
     for (std::uint64_t event = 0; event <= kind.events; ++event) {
@@ -198,7 +198,7 @@ void compare(const Kind& kind, std::uint64_t seed, int rounds, int* broken) {
       ASSERT_EQ(watch.upto(), event);
       ASSERT_TRUE(watch.undecided().empty());
       then.push_back(searched(requests));
-      ASSERT_EQ(told(watch, event), then.back())
+      ASSERT_EQ(findings_of(watch, event), then.back())
           << "round " << round << ", event " << event << "\n"
           << check::write_history(check::history_of(requests));
       const Unexplained* first = watch.first_at(event);
@@ -206,12 +206,12 @@ void compare(const Kind& kind, std::uint64_t seed, int rounds, int* broken) {
                 then.back().empty() ? 0 : then.back().front().first);
     }
     for (std::uint64_t event = 0; event <= kind.events; ++event)
-      ASSERT_EQ(told(watch, event), then[event]) << "round " << round << ", event " << event;
+      ASSERT_EQ(findings_of(watch, event), then[event]) << "round " << round << ", event " << event;
     *broken += then.back().empty() ? 0 : 1;
     // All at once comes to the same.
     check::HistoryWatch late;
     ASSERT_TRUE(late.follow(story.at(kind.events), kind.events, UINT64_MAX));
-    ASSERT_EQ(told(late, kind.events), then.back()) << "round " << round;
+    ASSERT_EQ(findings_of(late, kind.events), then.back()) << "round " << round;
   }
 }
 
@@ -231,7 +231,7 @@ TEST(HistoryWatch, AboveItsBoundItDoesNotGuess) {
   std::size_t undecided = 0;
   for (int round = 0; round < 5; ++round) {
     const Kind kind{.clients = 60, .events = 1500, .refused = 0, .unique = true};
-    const Story story = random_story(kind, rng);
+    const WatchedStory story = random_story(kind, rng);
     check::HistoryWatch watch;
     ASSERT_TRUE(watch.follow(story.at(kind.events), kind.events, UINT64_MAX));
     EXPECT_TRUE(watch.unexplained().empty());

@@ -9,7 +9,7 @@ using check::History;
 using check::HistoryOp;
 using check::Operation;
 
-Operation put(std::uint64_t call, std::uint64_t returned, std::string value) {
+Operation a_put(std::uint64_t call, std::uint64_t returned, std::string value) {
   Operation made;
   made.op = HistoryOp::kPut;
   made.key = "x";
@@ -20,7 +20,7 @@ Operation put(std::uint64_t call, std::uint64_t returned, std::string value) {
   return made;
 }
 
-Operation get(std::uint64_t call, std::uint64_t returned, std::optional<std::string> output) {
+Operation a_get(std::uint64_t call, std::uint64_t returned, std::optional<std::string> output) {
   Operation made;
   made.op = HistoryOp::kGet;
   made.key = "x";
@@ -37,26 +37,26 @@ std::vector<std::size_t> smallest(const History& history) {
 }
 
 TEST(Smallest, AStaleReadNeedsTheWriteItSawAndTheOneItMissed) {
-  History history{{put(1, 2, "1"), get(3, 4, "1"), put(5, 6, "2"), get(7, 8, "2"), put(9, 10, "3"),
-                   get(11, 12, "2"), put(13, 14, "4")}};
+  History history{{a_put(1, 2, "1"), a_get(3, 4, "1"), a_put(5, 6, "2"), a_get(7, 8, "2"),
+                   a_put(9, 10, "3"), a_get(11, 12, "2"), a_put(13, 14, "4")}};
   EXPECT_EQ(smallest(history), (std::vector<std::size_t>{2, 4, 5}));
 }
 
 TEST(Smallest, OtherKeysAndWhatCameLaterHaveNoPart) {
-  History history{{put(1, 2, "1"), put(3, 4, "2"), get(5, 6, "1"), get(7, 8, "1")}};
-  history.operations.insert(history.operations.begin(), put(1, 2, "9"));
+  History history{{a_put(1, 2, "1"), a_put(3, 4, "2"), a_get(5, 6, "1"), a_get(7, 8, "1")}};
+  history.operations.insert(history.operations.begin(), a_put(1, 2, "9"));
   history.operations.front().key = "y";
   EXPECT_EQ(smallest(history), (std::vector<std::size_t>{1, 2, 3}));
 }
 
 TEST(Smallest, NothingIfAllCanBeOrdered) {
-  EXPECT_TRUE(smallest({{put(1, 2, "1"), get(3, 4, "1")}}).empty());
+  EXPECT_TRUE(smallest({{a_put(1, 2, "1"), a_get(3, 4, "1")}}).empty());
   EXPECT_TRUE(smallest({}).empty());
 }
 
 TEST(Smallest, ALostWriteNeedsOnlyItself) {
   // The write had returned before the read began, and the read found nothing.
-  EXPECT_EQ(smallest({{put(1, 2, "1"), put(3, 4, "2"), get(5, 6, std::nullopt)}}).size(), 2u);
+  EXPECT_EQ(smallest({{a_put(1, 2, "1"), a_put(3, 4, "2"), a_get(5, 6, std::nullopt)}}).size(), 2u);
 }
 
 }  // namespace

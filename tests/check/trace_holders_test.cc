@@ -5,7 +5,7 @@
 namespace check_test {
 namespace {
 
-std::string append(double tick, int node, int term, const std::string& entries) {
+std::string appended(double tick, int node, int term, const std::string& entries) {
   return told(tick, node, term, R"("kind":"append","entries":[)" + entries + "]");
 }
 
@@ -19,14 +19,14 @@ std::string acknowledge(double tick, int node, int term, int index) {
                   std::to_string(index));
 }
 
-std::string commit(double tick, int node, int term, int index) {
+std::string committed(double tick, int node, int term, int index) {
   return told(tick, node, term, R"("kind":"commit","commit":)" + std::to_string(index));
 }
 
 // A stale append comes behind a later one, and the follower cuts its log for it.
 TEST(TraceHolders, WhatWasAcknowledgedStays) {
-  const std::string both = append(1, 2, 1, R"([1,1,"a"],[2,1,"b"])") + acknowledge(1, 2, 1, 2);
-  const std::string stale = truncate(2, 2, 1, 1) + append(2, 2, 1, R"([1,1,"a"])");
+  const std::string both = appended(1, 2, 1, R"([1,1,"a"],[2,1,"b"])") + acknowledge(1, 2, 1, 2);
+  const std::string stale = truncate(2, 2, 1, 1) + appended(2, 2, 1, R"([1,1,"a"])");
   const auto report = check::check_trace(one_run(both + stale + acknowledge(2, 2, 1, 1)).records);
   ASSERT_EQ(broken_in(report), Names{"leader-completeness"});
   EXPECT_EQ(report.violations[0].event, 3u);
@@ -34,10 +34,10 @@ TEST(TraceHolders, WhatWasAcknowledgedStays) {
             "n2 removes entry 2 (term 1), which it has acknowledged in term 1: its leader counts "
             "on it");
   // The same without a truncate line.
-  EXPECT_EQ(broken_in(both + append(2, 2, 1, R"([1,1,"a"])") + acknowledge(2, 2, 1, 1)),
+  EXPECT_EQ(broken_in(both + appended(2, 2, 1, R"([1,1,"a"])") + acknowledge(2, 2, 1, 1)),
             Names{"leader-completeness"});
 
-  EXPECT_EQ(broken_in(both + stale + append(2, 2, 1, R"([2,1,"b"])") + acknowledge(2, 2, 1, 2)),
+  EXPECT_EQ(broken_in(both + stale + appended(2, 2, 1, R"([2,1,"b"])") + acknowledge(2, 2, 1, 2)),
             Names{})
       << "it is back before anything else happens";
   EXPECT_EQ(broken_in(both + truncate(2, 2, 2, 2) + acknowledge(2, 2, 2, 1)), Names{})
@@ -45,8 +45,8 @@ TEST(TraceHolders, WhatWasAcknowledgedStays) {
   EXPECT_EQ(broken_in(both + stale + told(2, 2, 1, R"("kind":"crash")")), Names{})
       << "killed before it was done";
   const std::string stored = told(2, 2, 1, R"("kind":"durable","last":2)");
-  EXPECT_EQ(broken_in(append(1, 2, 1, R"([1,1,"a"],[2,1,"b"])") + stored + acknowledge(1, 2, 1, 2) +
-                      append(2, 2, 1, R"([1,1,"a"])") + stored),
+  EXPECT_EQ(broken_in(appended(1, 2, 1, R"([1,1,"a"],[2,1,"b"])") + stored +
+                      acknowledge(1, 2, 1, 2) + appended(2, 2, 1, R"([1,1,"a"])") + stored),
             Names{})
       << "it tells what it had already, and its log is as long as before";
 }
@@ -63,7 +63,7 @@ TEST(TraceHolders, AStaleAppendInTheLabs) {
 }
 
 TEST(TraceHolders, WhatIsCommittedStaysInEveryTerm) {
-  const std::string before = append(1, 2, 1, R"([1,1,"a"],[2,1,"b"])") + commit(1, 2, 1, 1);
+  const std::string before = appended(1, 2, 1, R"([1,1,"a"],[2,1,"b"])") + committed(1, 2, 1, 1);
   EXPECT_EQ(broken_in(before + truncate(2, 2, 2, 1) + acknowledge(2, 2, 2, 0)),
             Names{"leader-completeness"});
   EXPECT_EQ(broken_in(before + truncate(2, 2, 2, 2) + acknowledge(2, 2, 2, 1)), Names{});
@@ -79,7 +79,7 @@ std::string cluster(int followers) {
   for (int node = 1; node <= followers + 1; ++node) {
     out += told(0, node, 0, R"("kind":"start","last":0)");
   }
-  out += told(1, 1, 1, R"("kind":"role","role":"leader")") + append(1, 1, 1, R"([1,1,"a"])");
+  out += told(1, 1, 1, R"("kind":"role","role":"leader")") + appended(1, 1, 1, R"([1,1,"a"])");
   for (int node = 2; node <= followers + 1; ++node) {
     out += told(1, 1, 1, R"("kind":"send","type":"append","to":)" + std::to_string(node));
   }
@@ -87,27 +87,28 @@ std::string cluster(int followers) {
 }
 
 TEST(TraceHolders, ALeaderCommitsWhatAMajorityHolds) {
-  const std::string one_holds = cluster(4) + append(2, 2, 1, R"([1,1,"a"])");
-  const auto report = check::check_trace(one_run(one_holds + commit(3, 1, 1, 1)).records);
+  const std::string one_holds = cluster(4) + appended(2, 2, 1, R"([1,1,"a"])");
+  const auto report = check::check_trace(one_run(one_holds + committed(3, 1, 1, 1)).records);
   ASSERT_EQ(broken_in(report), Names{"leader-completeness"});
   EXPECT_EQ(report.violations[0].text.english(),
             "n1, leader of term 1, commits entry 1 (term 1), which 3 of 5 servers do not hold");
-  EXPECT_EQ(broken_in(one_holds + append(2, 5, 1, R"([1,1,"a"])") + commit(3, 1, 1, 1)), Names{});
-  EXPECT_EQ(broken_in(cluster(3) + append(2, 2, 1, R"([1,1,"a"])") + commit(3, 1, 1, 1)),
+  EXPECT_EQ(broken_in(one_holds + appended(2, 5, 1, R"([1,1,"a"])") + committed(3, 1, 1, 1)),
+            Names{});
+  EXPECT_EQ(broken_in(cluster(3) + appended(2, 2, 1, R"([1,1,"a"])") + committed(3, 1, 1, 1)),
             Names{"leader-completeness"})
       << "half is no majority";
 
   // Who tells nothing of its log may hold it.
   const std::string silent = told(1, 1, 1, R"("kind":"role","role":"leader")") +
-                             append(1, 1, 1, R"([1,1,"a"])") +
+                             appended(1, 1, 1, R"([1,1,"a"])") +
                              told(1, 1, 1, R"("kind":"send","type":"append","to":2)") +
                              told(1, 1, 1, R"("kind":"send","type":"append","to":3)");
-  EXPECT_EQ(broken_in(silent + commit(3, 1, 1, 1)), Names{});
+  EXPECT_EQ(broken_in(silent + committed(3, 1, 1, 1)), Names{});
 
   // Of several machines the clocks may differ.
-  const auto split = one_holds.size() - append(2, 2, 1, R"([1,1,"a"])").size();
-  const auto runs = runs_of({{"a", one_holds.substr(0, split) + commit(3, 1, 1, 1)},
-                             {"b", append(4, 2, 1, R"([1,1,"a"])")}});
+  const auto split = one_holds.size() - appended(2, 2, 1, R"([1,1,"a"])").size();
+  const auto runs = runs_of({{"a", one_holds.substr(0, split) + committed(3, 1, 1, 1)},
+                             {"b", appended(4, 2, 1, R"([1,1,"a"])")}});
   ASSERT_EQ(runs.size(), 1u);
   EXPECT_EQ(broken_in(check::check_trace(runs[0].records)), Names{});
 }

@@ -1,5 +1,7 @@
 #include "app/interact/file.h"
 
+#include <gtest/gtest.h>
+
 #include "app/interact/format.h"
 #include "app/interact/run.h"
 

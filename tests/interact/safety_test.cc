@@ -1,6 +1,8 @@
 // check-safety must see what it is for: states that no correct core reaches, made by hand.
 #include "app/interact/safety.h"
 
+#include <gtest/gtest.h>
+
 namespace interact {
 namespace {
 

@@ -12,7 +12,7 @@
 namespace lesson {
 namespace {
 
-std::string small(const std::string& body) {
+std::string covered_lesson(const std::string& body) {
   return "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## Step\n" + body;
 }
 
@@ -32,14 +32,14 @@ Lesson parsed(const std::string& text) {
   return *std::move(read.lesson);
 }
 
-std::string first_error(const std::string& body) {
-  const Parsed read = parse_lesson(small(body), "f.md");
+std::string cover_error(const std::string& body) {
+  const Parsed read = parse_lesson(covered_lesson(body), "f.md");
   return read.errors.empty() ? "" : read.errors.front();
 }
 
 TEST(CoverBlock, SaysWhatItCovers) {
   const Lesson lesson =
-      parsed(small(kBegin + block("vote n2, log n1 n3\nchecks\n commit") + kQuestion));
+      parsed(covered_lesson(kBegin + block("vote n2, log n1 n3\nchecks\n commit") + kQuestion));
   const auto& cover = std::get<Cover>(lesson.steps[0].parts[1]);
   const std::vector<CoverItem> expected = {{Coverable::kVote, {2}},
                                            {Coverable::kLog, {1}},
@@ -59,14 +59,14 @@ TEST(CoverBlock, BadLinesAreRefusedWithTheirPlace) {
       {"nothing, checks", "f.md:7: nothing stands alone"},
   };
   for (const auto& [lines, expected] : cases)
-    EXPECT_EQ(first_error(block(lines) + kQuestion).substr(0, expected.size()), expected) << lines;
-  EXPECT_EQ(first_error(kBegin + kQuestion + block("checks")).substr(0, 30),
+    EXPECT_EQ(cover_error(block(lines) + kQuestion).substr(0, expected.size()), expected) << lines;
+  EXPECT_EQ(cover_error(kBegin + kQuestion + block("checks")).substr(0, 30),
             "f.md:23: a cover is for the ne");
 }
 
 // A question covers the steps before it, back to what is played last.
 TEST(Covers, HoldFromThePresentThatIsAskedAboutToTheAnswer) {
-  const std::string text = small(kBegin + "## Ask\n" + block("vote n2") + kQuestion);
+  const std::string text = covered_lesson(kBegin + "## Ask\n" + block("vote n2") + kQuestion);
   session::Session session = *boot(parsed(text));
   Walkthrough walk(parsed(text));
   ASSERT_TRUE(walk.begin(session));
@@ -85,7 +85,7 @@ TEST(Covers, HoldFromThePresentThatIsAskedAboutToTheAnswer) {
 
 TEST(Covers, ABlockInAStepBeforeHoldsFromThereOn) {
   const std::string text =
-      small(block("log n1") + kBegin + "## More\n```raft\ntick\n```\n" + kQuestion);
+      covered_lesson(block("log n1") + kBegin + "## More\n```raft\ntick\n```\n" + kQuestion);
   session::Session session = *boot(parsed(text));
   Walkthrough walk(parsed(text));
   ASSERT_TRUE(walk.begin(session));
@@ -100,7 +100,7 @@ TEST(Covers, ABlockInAStepBeforeHoldsFromThereOn) {
 }
 
 TEST(Covers, LeaveNothingOfWhatIsCoveredInTheView) {
-  session::Session session = *boot(parsed(small(kBegin + kQuestion)));
+  session::Session session = *boot(parsed(covered_lesson(kBegin + kQuestion)));
   for (const char* const line : {"campaign n1", "until converged", "put x 1", "until converged"})
     ASSERT_TRUE(session.execute(*scenario::parse_statement(line))) << line;
   const sim::ClusterView whole = session.view();
@@ -136,7 +136,7 @@ TEST(Covers, LeaveNothingOfWhatIsCoveredInTheView) {
 }
 
 std::string told(const std::string& body, bool note) {
-  const Checked checked = check_run(parsed(small(body)));
+  const Checked checked = check_run(parsed(covered_lesson(body)));
   const auto& list = note ? checked.notes : checked.errors;
   return list.empty() ? "" : list.front();
 }

@@ -35,14 +35,14 @@ const std::string kSlider =
     "until leader any within 300\n"
     "tick 3\n";
 
-std::string with(std::string text, const std::string& piece, const std::string& other) {
+std::string replaced(std::string text, const std::string& piece, const std::string& other) {
   const std::size_t at = text.find(piece);
   EXPECT_NE(at, std::string::npos) << piece;
   if (at != std::string::npos) text.replace(at, piece.size(), other);
   return text;
 }
 
-std::string first_error(const std::string& body) {
+std::string slider_error(const std::string& body) {
   const Parsed parsed = parse_lesson(lesson_with(body), "f.md");
   return parsed.errors.empty() ? "" : parsed.errors.front();
 }
@@ -108,14 +108,14 @@ TEST(Slider, ErrorsSayWhereAndWhatToWrite) {
       {"tick 3\n", "say \"x\"\n", "f.md:22:1: the runs of a slider are not looked at"},
   };
   for (const auto& [piece, other, error] : cases) {
-    EXPECT_EQ(first_error(with(kSlider, piece, other)).substr(0, error.size()), error)
-        << first_error(with(kSlider, piece, other));
+    EXPECT_EQ(slider_error(replaced(kSlider, piece, other)).substr(0, error.size()), error)
+        << slider_error(replaced(kSlider, piece, other));
   }
-  EXPECT_EQ(first_error(with(kSlider, "split term n1 > 1", "split(term n1 > 1)")), "");
+  EXPECT_EQ(slider_error(replaced(kSlider, "split term n1 > 1", "split(term n1 > 1)")), "");
   // Behind the value, whose place is longer than what stands there; and for some values alone.
-  EXPECT_EQ(first_error(with(kSlider, "tick 3\n", "tick {timer} more\n")).substr(0, 13),
+  EXPECT_EQ(slider_error(replaced(kSlider, "tick 3\n", "tick {timer} more\n")).substr(0, 13),
             "f.md:22:14: e");
-  const std::string late = first_error(with(kSlider, "nodes 3\n", "nodes {timer}\n"));
+  const std::string late = slider_error(replaced(kSlider, "nodes 3\n", "nodes {timer}\n"));
   EXPECT_EQ(late.substr(0, 12), "f.md:18:7: e") << late;
   EXPECT_NE(late.find("that is so where timer is 10"), std::string::npos) << late;
 }
@@ -173,11 +173,11 @@ TEST(Slider, TheCheckTestsWhatIsSaid) {
   };
   const Checked right = checked(kSlider);
   EXPECT_TRUE(right.errors.empty()) << right.errors.front();
-  const Checked wrong = checked(with(kSlider, "split at 2 > split", "split at 2 < split"));
+  const Checked wrong = checked(replaced(kSlider, "split at 2 > split", "split at 2 < split"));
   ASSERT_EQ(wrong.errors.size(), 1u);
   EXPECT_EQ(wrong.errors[0].substr(0, 47), "f.md:15:8: the runs do not bear out 'expect spl");
-  std::string silent = with(kSlider, "expect split at 2 > split at 20\n", "");
-  silent = with(silent, "expect wait at 20 >= 20\n", "");
+  std::string silent = replaced(kSlider, "expect split at 2 > split at 20\n", "");
+  silent = replaced(silent, "expect wait at 20 >= 20\n", "");
   EXPECT_NE(checked(silent).notes.at(0).find("such as expect split at 2 > split at 20"),
             std::string::npos);
 }
@@ -199,16 +199,17 @@ TEST(Slider, ATranslationHasTheSameRules) {
                                    *parse_lesson(lesson_with(b), "zh/f.md").lesson);
     return found.empty() ? "" : found.front();
   };
-  const std::string chinese = with(kSlider, "With **timers** of {timer} ticks {split} of {runs}\n",
-                                   "{runs} 次中 {split} 次，{timer}。");
+  const std::string chinese =
+      replaced(kSlider, "With **timers** of {timer} ticks {split} of {runs}\n",
+               "{runs} 次中 {split} 次，{timer}。");
   EXPECT_EQ(compared(kSlider, chinese), "");
-  EXPECT_EQ(compared(kSlider, with(chinese, "runs 12", "runs 13")),
+  EXPECT_EQ(compared(kSlider, replaced(chinese, "runs 12", "runs 13")),
             "zh/f.md:11: the block `slider` differs: 'runs 13', where f.md:12 has 'runs 12'");
 }
 
 TEST(Slider, AProcessBesideComesToTheSame) {
   // Rules of its own: what is known of others is not played again.
-  const Slider slider = slider_of(with(kSlider, "runs 12", "runs 11"));
+  const Slider slider = slider_of(replaced(kSlider, "runs 12", "runs 11"));
   SliderWork work(slider);
   while (!work.done()) {
     work.follow(3);
@@ -228,7 +229,7 @@ TEST(Slider, AProcessBesideComesToTheSame) {
 
 // Where the window stands still meanwhile.
 TEST(Slider, AFewRunsAtATimeComeToTheSame) {
-  const Slider slider = slider_of(with(kSlider, "runs 12", "runs 10"));
+  const Slider slider = slider_of(replaced(kSlider, "runs 12", "runs 10"));
   SliderWork work(slider, 4);
   while (!work.done()) work.follow(0);
   EXPECT_EQ(work.error(), "");
@@ -238,7 +239,7 @@ TEST(Slider, AFewRunsAtATimeComeToTheSame) {
 }
 
 TEST(Slider, APictureDoesNotWait) {
-  SliderWork work(slider_of(with(kSlider, "runs 12", "runs 3")));
+  SliderWork work(slider_of(replaced(kSlider, "runs 12", "runs 3")));
   work.follow(0);
   work.finish();
   EXPECT_TRUE(work.done());

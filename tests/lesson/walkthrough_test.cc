@@ -14,7 +14,7 @@
 namespace lesson {
 namespace {
 
-Lesson tiny() {
+Lesson tiny_lesson() {
   const std::string path = in_source_tree("tests/lesson/lessons/01-tiny.md");
   const auto text = session::read_file(path, 1 << 20);
   return *parse_lesson(*text, "01-tiny.md").lesson;
@@ -22,7 +22,7 @@ Lesson tiny() {
 
 class WalkthroughTest : public testing::Test {
  protected:
-  WalkthroughTest() : session_(*boot(tiny())), walk_(tiny()) {}
+  WalkthroughTest() : session_(*boot(tiny_lesson())), walk_(tiny_lesson()) {}
 
   void type(const std::string& line) {
     ASSERT_TRUE(session_.execute(*scenario::parse_statement(line))) << line;
@@ -164,8 +164,9 @@ TEST(Decides, TheNextCommandsOrTheEndOfTheTask) {
 std::vector<std::string> played(const std::string& input, const std::string& language = "en") {
   std::istringstream in(input);
   std::vector<std::string> lines;
-  const Status status = play_as_text(
-      tiny(), in, [&lines](std::string_view line) { lines.emplace_back(line); }, {language, 60});
+  const Status status =
+      play_as_text(tiny_lesson(), in, [&lines](std::string_view line) { lines.emplace_back(line); },
+                   {language, 60});
   EXPECT_TRUE(status) << status.error().message;
   return lines;
 }
@@ -185,7 +186,7 @@ TEST(LessonText, PlaysWithoutAnyInput) {
 
 TEST(LessonText, EndsWithALineThatIsNone) {
   std::istringstream in("\n" + std::string(kMostTypedBytes + 1, 'a'));
-  const Status status = play_as_text(tiny(), in, [](std::string_view) {}, {"en", 60});
+  const Status status = play_as_text(tiny_lesson(), in, [](std::string_view) {}, {"en", 60});
   ASSERT_FALSE(status);
   EXPECT_EQ(status.error().message,
             "a line of the input has more than 16 MiB, which no command has");
@@ -268,7 +269,7 @@ TEST_F(WalkthroughTest, ASkippedQuestionIsOpenAgainOnTheWayBackOnly) {
 
 TEST_F(WalkthroughTest, ATranslationGoesOnWhereItWas) {
   to_the_task();
-  Lesson other = tiny();
+  Lesson other = tiny_lesson();
   other.title = "Another";
   other.steps[0].line += 5;
   for (Part& part : other.steps[2].parts) {
@@ -280,7 +281,7 @@ TEST_F(WalkthroughTest, ATranslationGoesOnWhereItWas) {
   EXPECT_EQ(walk_.score().answered, 1u);
   other.steps.pop_back();
   EXPECT_FALSE(walk_.retell(other)) << "it has a step less";
-  EXPECT_EQ(walk_.lesson().steps.size(), tiny().steps.size());
+  EXPECT_EQ(walk_.lesson().steps.size(), tiny_lesson().steps.size());
 }
 
 }  // namespace

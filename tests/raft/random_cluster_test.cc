@@ -14,7 +14,7 @@ namespace {
 
 // Before the first property reads it. The seed is fixed, so that a failure is one everywhere;
 // RC_PARAMS="seed=7 max_success=5000" looks further.
-[[maybe_unused]] const int kSeeded = setenv("RC_PARAMS", "seed=20", 0);
+[[maybe_unused]] const int kClusterSeeded = setenv("RC_PARAMS", "seed=20", 0);
 
 rc::Gen<std::vector<std::uint32_t>> events(std::size_t count) {
   return rc::gen::container<std::vector<std::uint32_t>>(

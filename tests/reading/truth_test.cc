@@ -23,7 +23,7 @@ tick 4
 )";
 const std::string kOtherLeader = kCutOff + "campaign n3\nuntil commit n3 = 2 within 10\n";
 
-session::Session played(const std::string& text) {
+session::Session run_of(const std::string& text) {
   session::RunOutcome outcome = session::run_scenario_text(text, "test", {});
   EXPECT_EQ(outcome.exit, session::Exit::kOk) << outcome.message;
   return std::move(outcome.session.value());
@@ -49,8 +49,8 @@ std::string ring_texts(const sim::ClusterView& view) {
 }
 
 TEST(Truth, AnEntryStaysDoomedWhenTheOnlyNodeThatKnewItCrashes) {
-  EXPECT_FALSE(cell(played(kCutOff).view(), 1, 2).doomed);
-  session::Session session = played(kOtherLeader + "crash n3\n");
+  EXPECT_FALSE(cell(run_of(kCutOff).view(), 1, 2).doomed);
+  session::Session session = run_of(kOtherLeader + "crash n3\n");
   const sim::ClusterView& view = session.view();
   ASSERT_EQ(view.node({4})->commit, raft::Index{1});
   EXPECT_TRUE(cell(view, 1, 2).doomed);
@@ -77,15 +77,15 @@ TEST(Truth, ALeaderShowsTheVotesThatHaveArrived) {
   const std::string elected =
       "nodes 5\nnetwork perfect\nhold n4->n1\nhold n5->n1\ncampaign n1\ntick 2\n"
       "expect leader n1 and vote n5 = n1\n";
-  EXPECT_NE(ring_texts(played(elected).view()).find("|3 of 5 voted for it|"), std::string::npos);
-  EXPECT_NE(ring_texts(played(elected + "drop vote-reply n5->n1\nheal\ntick 2\n").view())
+  EXPECT_NE(ring_texts(run_of(elected).view()).find("|3 of 5 voted for it|"), std::string::npos);
+  EXPECT_NE(ring_texts(run_of(elected + "drop vote-reply n5->n1\nheal\ntick 2\n").view())
                 .find("|4 of 5 voted for it|"),
             std::string::npos);
 }
 
 TEST(Truth, TheHeadlineNamesNoLeaderThatCannotCommit) {
   const auto headline = [](const std::string& scenario) {
-    return scene::leader_words(played(scenario).view()).english();
+    return scene::leader_words(run_of(scenario).view()).english();
   };
   EXPECT_EQ(headline(kCutOff), "n1, no majority");
   EXPECT_EQ(headline(kCutOff + "campaign n3\n"), "n1 of term 1");
@@ -94,7 +94,7 @@ TEST(Truth, TheHeadlineNamesNoLeaderThatCannotCommit) {
 
 TEST(Truth, ThePaperIsCitedOnlyForWhatItSays) {
   const auto caption = [](const std::string& options) {
-    session::Session session = played(options + kOtherLeader + "mend n1->n4\ntick 2\n");
+    session::Session session = run_of(options + kOtherLeader + "mend n1->n4\ntick 2\n");
     for (const sim::Fact& fact : session.facts()) {
       if (fact.has_core && fact.core.reason == raft::Reason::kTermOlder)
         return words::narrate(fact);

@@ -8,9 +8,9 @@
 namespace session {
 namespace {
 
-using Json = nlohmann::ordered_json;
+using OrderedJson = nlohmann::ordered_json;
 
-std::vector<std::string> keys(const Json& object) {
+std::vector<std::string> keys(const OrderedJson& object) {
   std::vector<std::string> out;
   for (const auto& [key, value] : object.items()) out.push_back(key);
   return out;
@@ -20,7 +20,7 @@ using Keys = std::vector<std::string>;
 
 TEST(StateJson, HasTheKeysOfTheContract) {
   Session session = finished_run();
-  const Json state = Json::parse(state_json(session, {}));
+  const OrderedJson state = OrderedJson::parse(state_json(session, {}));
   EXPECT_EQ(keys(state), (Keys{"model", "seed", "seed_text", "tick", "event", "branch", "digest",
                                "config", "nodes", "network", "requests", "violations"}));
   EXPECT_EQ(keys(state["config"]),
@@ -45,7 +45,7 @@ TEST(StateJson, EscapesBytesAndBackslashes) {
   EXPECT_EQ(json_string("a\\b\"\xFF\né"), R"("a\\\\b\"\\xff\né")");
   Session session =
       finished_run("put \"\\xff\\\\\" \"v\" via n1\ntick 60\nput k \"\\x80\"\ntick 60");
-  const Json state = Json::parse(state_json(session, {}));
+  const OrderedJson state = OrderedJson::parse(state_json(session, {}));
   EXPECT_EQ(state["requests"][0]["key"], "\\xff\\\\");
   EXPECT_EQ(state["nodes"][0]["kv"]["k"], "\\x80");
 }
@@ -59,7 +59,7 @@ TEST(StateJson, NumbersBeyondADoubleStandAgainAsText) {
 
 TEST(StateJson, AClientMayHaveAnyNumber) {
   Session session = finished_run("put x 1 as c9007199254740993\n");
-  const Json state = Json::parse(state_json(session, {}));
+  const OrderedJson state = OrderedJson::parse(state_json(session, {}));
   EXPECT_EQ(state["requests"][0]["client_text"], "9007199254740993");
   EXPECT_NE(check::write_history(check::history_of(session.view().requests))
                 .find(R"("client_text":"9007199254740993")"),
@@ -72,20 +72,20 @@ TEST(StateJson, WhatNobodySeesIsEscaped) {
             R"("a\u007f\u009b31m\u2028\u202e\u2066\ufeff")");
   const std::string seen = "\u00a0é\u2027\u202f\u2065中\U0001F600";
   EXPECT_EQ(json_string(seen), '"' + seen + '"');
-  EXPECT_EQ(Json::parse(json_string("\u202e")), "\u202e");
+  EXPECT_EQ(OrderedJson::parse(json_string("\u202e")), "\u202e");
   Session session =
       finished_run("timer n1 2\nuntil leader n1\nput \"\u202ek\" \"\u009bv\"\ntick 10");
   const std::string text = state_json(session, {});
   EXPECT_EQ(text.find("\u202e"), std::string::npos);
   EXPECT_EQ(text.find("\u009b"), std::string::npos);
-  EXPECT_EQ(Json::parse(text)["nodes"][0]["kv"]["\u202ek"], "\u009bv");
+  EXPECT_EQ(OrderedJson::parse(text)["nodes"][0]["kv"]["\u202ek"], "\u009bv");
 }
 
 TEST(StateJson, ShowsRequestsLogsAndCuts) {
   Session session = finished_run(
       "timer n1 2\nuntil leader n1\nput x 1\ntick 10\ncas x 1 2\ntick 10\nget x\ntick 10\n"
       "delete y\ntick 10\nget y\ntick 10\ncut n1->n3\nhold n2->n1\ncrash n5\n");
-  const Json state = Json::parse(state_json(session, {2}));
+  const OrderedJson state = OrderedJson::parse(state_json(session, {2}));
   EXPECT_EQ(state["requests"][0]["result"], "ok");
   EXPECT_EQ(state["requests"][0]["reason"], nullptr);
   EXPECT_FALSE(state["requests"][0].contains("output"));
@@ -94,10 +94,10 @@ TEST(StateJson, ShowsRequestsLogsAndCuts) {
   EXPECT_EQ(state["requests"][3]["output"], false);
   EXPECT_EQ(state["requests"][4]["output"], nullptr);
   EXPECT_TRUE(state["requests"][4].contains("output"));
-  EXPECT_EQ(state["network"]["cuts"], Json::parse("[[1,3]]"));
-  EXPECT_EQ(state["network"]["holds"], Json::parse("[[2,1]]"));
+  EXPECT_EQ(state["network"]["cuts"], OrderedJson::parse("[[1,3]]"));
+  EXPECT_EQ(state["network"]["holds"], OrderedJson::parse("[[2,1]]"));
   EXPECT_EQ(state["nodes"][0]["log"].size(), 2u);
-  const Json& down = state["nodes"][4];
+  const OrderedJson& down = state["nodes"][4];
   EXPECT_EQ(down["status"], "down");
   EXPECT_EQ(down["role"], "none");
   EXPECT_EQ(down["timer"], nullptr);
@@ -106,10 +106,10 @@ TEST(StateJson, ShowsRequestsLogsAndCuts) {
   EXPECT_EQ(keys(state["nodes"][0]["progress"]["2"]),
             (Keys{"match", "next", "state", "inflight", "pending_snapshot", "active"}));
   EXPECT_TRUE(state["nodes"][1]["progress"].empty());
-  const Json all = Json::parse(state_json(session, {}));
-  EXPECT_EQ(all["nodes"][0]["log"][0], Json::parse(R"({"index":1,"term":1,"type":"noop"})"));
+  const OrderedJson all = OrderedJson::parse(state_json(session, {}));
+  EXPECT_EQ(all["nodes"][0]["log"][0], OrderedJson::parse(R"({"index":1,"term":1,"type":"noop"})"));
   EXPECT_EQ(all["nodes"][0]["log"][1],
-            Json::parse(R"({"index":2,"term":1,"type":"put","key":"x","value":"1"})"));
+            OrderedJson::parse(R"({"index":2,"term":1,"type":"put","key":"x","value":"1"})"));
 }
 
 }  // namespace

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "storage/node_store.h"
+#include "tests/storage/entries.h"
 #include "tests/storage/staged.h"
 
 namespace storage {
@@ -27,11 +28,6 @@ std::uint64_t share() {
   const char* text = std::getenv("RAFTARIUM_CRASH_SHARE");
   const std::uint64_t given = text != nullptr ? std::strtoull(text, nullptr, 10) : 0;
   return given == 0 ? 16 : given;
-}
-
-raft::EntryPtr entry(std::uint64_t index, std::uint64_t term, std::string data) {
-  return std::make_shared<const raft::Entry>(
-      raft::Entry{{term}, {index}, raft::EntryType::kNormal, std::move(data)});
 }
 
 std::vector<raft::EntryPtr> entries(std::uint64_t first, std::uint64_t count, std::uint64_t term,

@@ -9,6 +9,7 @@
 #include "kv/command.h"
 #include "storage/node_store.h"
 #include "storage/sim_vfs.h"
+#include "tests/storage/entries.h"
 
 namespace storage {
 namespace {
@@ -19,11 +20,6 @@ std::string put(std::string key, std::string value) {
   command.key = std::move(key);
   command.value = std::move(value);
   return kv::encode(command);
-}
-
-raft::EntryPtr entry(std::uint64_t index, std::uint64_t term, std::string data) {
-  return std::make_shared<const raft::Entry>(
-      raft::Entry{{term}, {index}, raft::EntryType::kNormal, std::move(data)});
 }
 
 // What a node may well have left: three entries, a row, a session. The parts may be replaced.

@@ -8,16 +8,10 @@
 #include <string>
 
 #include "storage/node_store.h"
+#include "tests/storage/entries.h"
 
 namespace storage {
 namespace {
-
-raft::EntryPtr entry(std::uint64_t index, std::uint64_t term, std::string data = "x") {
-  return std::make_shared<const raft::Entry>(
-      raft::Entry{{term}, {index}, raft::EntryType::kNormal, std::move(data)});
-}
-
-void expect_ok(const Status& status) { EXPECT_TRUE(status) << status.error().message; }
 
 class FileStore : public testing::Test {
  protected:

@@ -11,6 +11,7 @@
 
 #include "storage/crc32c.h"
 #include "storage/sim_vfs.h"
+#include "tests/storage/entries.h"
 
 namespace storage {
 namespace {
@@ -18,9 +19,8 @@ namespace {
 using raft::Index;
 using raft::Term;
 
-raft::EntryPtr entry(std::uint64_t index, std::uint64_t term, std::string data = "") {
-  return std::make_shared<const raft::Entry>(
-      raft::Entry{{term}, {index}, raft::EntryType::kNormal, std::move(data)});
+raft::EntryPtr bare_entry(std::uint64_t index, std::uint64_t term, std::string data = "") {
+  return entry(index, term, std::move(data));
 }
 
 raft::ConfState three_voters() { return {{{1}, {2}, {3}}, {}, {}, {}, false}; }
@@ -54,8 +54,6 @@ std::string complaint(SimDisk& disk) {
   return (*store)->damage() ? (*store)->damage()->text : "";
 }
 
-void expect_ok(const Status& status) { EXPECT_TRUE(status) << status.error().message; }
-
 void expect_same(const NodeStore& a, const NodeStore& b) {
   EXPECT_TRUE(a.log() == b.log());
   EXPECT_EQ(a.hard_state(), b.hard_state());
@@ -68,11 +66,12 @@ void expect_same(const NodeStore& a, const NodeStore& b) {
 
 // Five entries in two terms, two rows, a session, a configuration of four.
 void fill(NodeStore& store) {
+  expect_ok(store.write_log(
+      {.hard_state = raft::HardState{{1}, {2}, {0}},
+       .entries = {bare_entry(1, 1), bare_entry(2, 1, "put a"), bare_entry(3, 1, "put b")}}));
   expect_ok(
-      store.write_log({.hard_state = raft::HardState{{1}, {2}, {0}},
-                       .entries = {entry(1, 1), entry(2, 1, "put a"), entry(3, 1, "put b")}}));
-  expect_ok(store.write_log({.hard_state = raft::HardState{{2}, {3}, {3}},
-                             .entries = {entry(4, 2), entry(5, 2, std::string("\0x", 2))}}));
+      store.write_log({.hard_state = raft::HardState{{2}, {3}, {3}},
+                       .entries = {bare_entry(4, 2), bare_entry(5, 2, std::string("\0x", 2))}}));
   kv::ApplyWrite apply;
   apply.applied = {4};
   apply.applied_term = {2};
@@ -178,12 +177,12 @@ TEST(NodeStore, AConflictingTailIsReplaced) {
   SimDisk disk;
   const auto store = created(disk);
   for (std::uint64_t i = 1; i <= 6; ++i) {
-    expect_ok(store->write_log({.hard_state = {}, .entries = {entry(i, 1, "old")}}));
+    expect_ok(store->write_log({.hard_state = {}, .entries = {bare_entry(i, 1, "old")}}));
   }
   expect_ok(store->write_log({.hard_state = raft::HardState{{3}, {1}, {2}},
-                              .entries = {entry(3, 3, "new"), entry(4, 3)}}));
+                              .entries = {bare_entry(3, 3, "new"), bare_entry(4, 3)}}));
   EXPECT_EQ(store->last_index(), Index{4});
-  expect_ok(store->write_log({.hard_state = {}, .entries = {entry(5, 3, "more")}}));
+  expect_ok(store->write_log({.hard_state = {}, .entries = {bare_entry(5, 3, "more")}}));
   const auto again = opened(disk);
   ASSERT_NE(again, nullptr);
   expect_same(*store, *again);
@@ -191,7 +190,7 @@ TEST(NodeStore, AConflictingTailIsReplaced) {
   EXPECT_EQ(again->log().at({3})->data, "new");
   EXPECT_EQ(again->last_index(), Index{5});
 
-  expect_ok(store->write_log({.hard_state = {}, .entries = {entry(1, 4, "all new")}}));
+  expect_ok(store->write_log({.hard_state = {}, .entries = {bare_entry(1, 4, "all new")}}));
   const auto third = opened(disk);
   ASSERT_NE(third, nullptr);
   EXPECT_EQ(third->last_index(), Index{1});
@@ -227,10 +226,11 @@ TEST(NodeStore, RefusesWhatCannotFollow) {
   const auto refused = [](const Status& status) {
     return !status && status.error().code == Code::kInvalidArgument;
   };
-  EXPECT_TRUE(refused(store->write_log({.hard_state = {}, .entries = {entry(7, 2)}})));
-  EXPECT_TRUE(refused(store->write_log({.hard_state = {}, .entries = {entry(0, 2)}})));
-  EXPECT_TRUE(refused(store->write_log({.hard_state = {}, .entries = {entry(6, 2), entry(8, 2)}})));
-  EXPECT_TRUE(refused(store->write_log({.hard_state = {}, .entries = {entry(2, 3)}})))
+  EXPECT_TRUE(refused(store->write_log({.hard_state = {}, .entries = {bare_entry(7, 2)}})));
+  EXPECT_TRUE(refused(store->write_log({.hard_state = {}, .entries = {bare_entry(0, 2)}})));
+  EXPECT_TRUE(refused(
+      store->write_log({.hard_state = {}, .entries = {bare_entry(6, 2), bare_entry(8, 2)}})));
+  EXPECT_TRUE(refused(store->write_log({.hard_state = {}, .entries = {bare_entry(2, 3)}})))
       << "4 is applied and would be lost";
   kv::ApplyWrite apply;
   apply.applied = {6};
@@ -252,8 +252,8 @@ TEST(NodeStore, OneTransactionPerWriteAndNoneForNothing) {
   const std::uint64_t transactions = disk.transactions();
   expect_ok(store->write_log({}));
   EXPECT_EQ(disk.transactions(), transactions);
-  expect_ok(
-      store->write_log({.hard_state = raft::HardState{{1}, {1}, {0}}, .entries = {entry(1, 1)}}));
+  expect_ok(store->write_log(
+      {.hard_state = raft::HardState{{1}, {1}, {0}}, .entries = {bare_entry(1, 1)}}));
   EXPECT_EQ(disk.transactions(), transactions + 1);
   EXPECT_EQ(disk.transaction_epochs(), 4U)
       << "journal, its header, database, end of the journal: docs/storage.md";
@@ -264,7 +264,8 @@ TEST(NodeStore, TheLargestValueFitsInOneTransaction) {
   SimDisk disk;
   const auto store = created(disk);
   const std::string big(1 << 20, 'v');
-  expect_ok(store->write_log({.hard_state = {}, .entries = {entry(1, 1, big), entry(2, 1, big)}}));
+  expect_ok(store->write_log(
+      {.hard_state = {}, .entries = {bare_entry(1, 1, big), bare_entry(2, 1, big)}}));
   EXPECT_EQ(disk.transaction_epochs(), 4U) << "the page cache does not spill";
   kv::ApplyWrite apply;
   apply.applied = {2};
@@ -289,7 +290,7 @@ TEST(NodeStore, ACloneGoesItsOwnWayWithTheSameBytes) {
   const auto go_on = [](NodeStore& on) {
     for (std::uint64_t i = 6; i < 60; ++i) {
       expect_ok(on.write_log({.hard_state = raft::HardState{{i}, {1}, {4}},
-                              .entries = {entry(i, i, std::string(i * 7, 'x'))}}));
+                              .entries = {bare_entry(i, i, std::string(i * 7, 'x'))}}));
       kv::ApplyWrite apply;
       apply.applied = {i};
       apply.applied_term = {i};
@@ -316,7 +317,7 @@ TEST(NodeStore, TheSameSeedGivesTheSameBytesWhateverOthersDraw) {
         unsigned char other[3];
         sqlite3_randomness(3, other);
       }
-      expect_ok(store->write_log({.hard_state = {}, .entries = {entry(i, 1, "data")}}));
+      expect_ok(store->write_log({.hard_state = {}, .entries = {bare_entry(i, 1, "data")}}));
     }
     disk.crash(raft::Rng(seed, 9), Lose::kUnsynced);
     return disk.content_hash();
@@ -333,7 +334,7 @@ TEST(NodeStore, AfterACrashTheOldStoreTouchesNothing) {
   disk.complete_all();
   disk.crash(raft::Rng(1), Lose::kUnsynced);
   const SimDisk before = disk;
-  const Status status = store->write_log({.hard_state = {}, .entries = {entry(6, 2)}});
+  const Status status = store->write_log({.hard_state = {}, .entries = {bare_entry(6, 2)}});
   ASSERT_FALSE(status);
   EXPECT_EQ(status.error().code, Code::kIo);
   EXPECT_EQ(store->last_index(), Index{5});
@@ -351,7 +352,8 @@ TEST(NodeStore, DyingInsideATransactionLeavesTheJournalToTheNextProcess) {
       fill(*store);
       disk.complete_all();
       disk.set_faults({.power_off_at_call = disk.mutating_calls() + call});
-      const Status status = store->write_log({.hard_state = {}, .entries = {entry(6, 2, "new")}});
+      const Status status =
+          store->write_log({.hard_state = {}, .entries = {bare_entry(6, 2, "new")}});
       if (status) {
         EXPECT_GT(call, 8U) << "the trap must have sprung inside the transaction";
         break;
@@ -379,8 +381,8 @@ TEST(NodeStoreErrors, AFullDiskChangesNothingAndNeedsNoRestart) {
   const auto twin = opened(disk);
   for (std::uint64_t room = 0; room < 200'000; room += 10'000) {
     disk.set_faults({.capacity_bytes = disk.bytes_used() + room});
-    const Status status =
-        store->write_log({.hard_state = {}, .entries = {entry(6, 2, std::string(300'000, 'x'))}});
+    const Status status = store->write_log(
+        {.hard_state = {}, .entries = {bare_entry(6, 2, std::string(300'000, 'x'))}});
     ASSERT_FALSE(status);
     EXPECT_EQ(status.error().code, Code::kUnavailable) << status.error().message;
     kv::ApplyWrite apply;
@@ -394,7 +396,7 @@ TEST(NodeStoreErrors, AFullDiskChangesNothingAndNeedsNoRestart) {
   }
   disk.set_faults({});
   expect_same(*store, *twin);
-  expect_ok(store->write_log({.hard_state = {}, .entries = {entry(6, 2, "fits")}}));
+  expect_ok(store->write_log({.hard_state = {}, .entries = {bare_entry(6, 2, "fits")}}));
   const auto again = opened(disk);
   ASSERT_NE(again, nullptr);
   expect_same(*store, *again);
@@ -411,7 +413,8 @@ TEST(NodeStoreErrors, AFailedWriteOrSyncStopsTheStoreAndLosesNothingAcknowledged
       DiskFaults faults;
       (sync ? faults.syncs : faults.writes) = FailCalls{.skip = skip, .times = 1};
       disk.set_faults(faults);
-      const Status status = store->write_log({.hard_state = {}, .entries = {entry(6, 2, "new")}});
+      const Status status =
+          store->write_log({.hard_state = {}, .entries = {bare_entry(6, 2, "new")}});
       if (status) {
         EXPECT_GE(skip, 4U);
         break;
@@ -424,7 +427,8 @@ TEST(NodeStoreErrors, AFailedWriteOrSyncStopsTheStoreAndLosesNothingAcknowledged
       ASSERT_NE(shown, nullptr);
       EXPECT_TRUE(store->log() == shown->log()) << (sync ? "sync " : "write ") << skip;
       // No second try: nobody knows what the first left on the disk.
-      const Status second = store->write_log({.hard_state = {}, .entries = {entry(6, 2, "new")}});
+      const Status second =
+          store->write_log({.hard_state = {}, .entries = {bare_entry(6, 2, "new")}});
       ASSERT_FALSE(second);
       EXPECT_EQ(second.error().code, Code::kIo);
       disk.complete_all();
@@ -583,10 +587,10 @@ TEST(NodeStoreOpen, OneDamagedCopyIsNotedAndMendedByTheNextWrite) {
 TEST(NodeStoreOpen, AStaleLogRowIsFoundByTheRowBehindIt) {
   SimDisk disk;
   const auto store = created(disk);
-  expect_ok(
-      store->write_log({.hard_state = {}, .entries = {entry(1, 1), entry(2, 1), entry(3, 1)}}));
+  expect_ok(store->write_log(
+      {.hard_state = {}, .entries = {bare_entry(1, 1), bare_entry(2, 1), bare_entry(3, 1)}}));
   const std::string checksum = query(disk, "SELECT checksum FROM log WHERE idx = 2");
-  expect_ok(store->write_log({.hard_state = {}, .entries = {entry(2, 2), entry(3, 2)}}));
+  expect_ok(store->write_log({.hard_state = {}, .entries = {bare_entry(2, 2), bare_entry(3, 2)}}));
   tamper(disk, "UPDATE log SET term = 1, checksum = " + checksum + " WHERE idx = 2");
   const std::string said = complaint(disk);
   EXPECT_NE(said.find("table log: row 3 does not match"), std::string::npos) << said;
@@ -596,9 +600,9 @@ TEST(NodeStoreOpen, AStaleLogRowIsFoundByTheRowBehindIt) {
 TEST(NodeStoreOpen, AStaleLastRowIsRefused) {
   SimDisk disk;
   const auto store = created(disk);
-  expect_ok(store->write_log({.hard_state = {}, .entries = {entry(1, 1), entry(2, 1)}}));
+  expect_ok(store->write_log({.hard_state = {}, .entries = {bare_entry(1, 1), bare_entry(2, 1)}}));
   const std::string checksum = query(disk, "SELECT checksum FROM log WHERE idx = 2");
-  expect_ok(store->write_log({.hard_state = {}, .entries = {entry(2, 2)}}));
+  expect_ok(store->write_log({.hard_state = {}, .entries = {bare_entry(2, 2)}}));
   tamper(disk, "UPDATE log SET term = 1, checksum = " + checksum + " WHERE idx = 2");
   const std::string said = complaint(disk);
   EXPECT_NE(said.find("row 2 is intact, but not the one"), std::string::npos) << said;
@@ -608,11 +612,11 @@ TEST(NodeStoreOpen, AStaleLastRowIsRefused) {
 TEST(NodeStoreOpen, AnOldHardStateIsRefused) {
   SimDisk disk;
   const auto store = created(disk);
-  expect_ok(
-      store->write_log({.hard_state = raft::HardState{{1}, {2}, {}}, .entries = {entry(1, 1)}}));
+  expect_ok(store->write_log(
+      {.hard_state = raft::HardState{{1}, {2}, {}}, .entries = {bare_entry(1, 1)}}));
   tamper(disk, "CREATE TABLE old AS SELECT * FROM hard_state");
-  expect_ok(
-      store->write_log({.hard_state = raft::HardState{{2}, {3}, {}}, .entries = {entry(2, 2)}}));
+  expect_ok(store->write_log(
+      {.hard_state = raft::HardState{{2}, {3}, {}}, .entries = {bare_entry(2, 2)}}));
   tamper(disk, "DELETE FROM hard_state; INSERT INTO hard_state SELECT * FROM old; DROP TABLE old");
   const std::string said = complaint(disk);
   EXPECT_NE(said.find("row 2 lies behind index 1"), std::string::npos) << said;
@@ -635,7 +639,7 @@ TEST(NodeStoreDamage, EntriesMendTheirRowsAndWhatIsBehindThemStays) {
 
   // Term and vote change; the record of where the log ended stays.
   expect_ok(store->write_log({.hard_state = raft::HardState{{3}, {1}, {4}}, .entries = {}}));
-  expect_ok(store->write_log({.hard_state = {}, .entries = {entry(2, 1, "put a")}}));
+  expect_ok(store->write_log({.hard_state = {}, .entries = {bare_entry(2, 1, "put a")}}));
   EXPECT_EQ(store->damage()->first, Index{3});
   EXPECT_EQ(query(disk, "SELECT count(*) FROM log"), "5");
   // The next process finds row 3 as good as it always was.
@@ -643,7 +647,7 @@ TEST(NodeStoreDamage, EntriesMendTheirRowsAndWhatIsBehindThemStays) {
   EXPECT_EQ(store->damage()->first, Index{4});
   EXPECT_EQ(store->last_index(), Index{3});
   EXPECT_EQ(store->hard_state().vote, raft::NodeId{1});
-  expect_ok(store->write_log({.hard_state = {}, .entries = {entry(4, 2)}}));
+  expect_ok(store->write_log({.hard_state = {}, .entries = {bare_entry(4, 2)}}));
   EXPECT_TRUE(store->damage());
   store = opened(disk);
   EXPECT_FALSE(store->damage());
@@ -657,7 +661,7 @@ TEST(NodeStoreDamage, ANewerLogTakesThePlaceOfTheLostOne) {
   tamper(disk, "DELETE FROM log WHERE idx = 3");
   auto store = opened(disk);
   expect_ok(store->write_log({.hard_state = raft::HardState{{3}, {1}, {2}},
-                              .entries = {entry(3, 1, "put b"), entry(4, 3)}}));
+                              .entries = {bare_entry(3, 1, "put b"), bare_entry(4, 3)}}));
   EXPECT_FALSE(store->damage());
   EXPECT_EQ(query(disk, "SELECT count(*) FROM log"), "4");
   store = opened(disk);
@@ -683,8 +687,8 @@ TEST(NodeStoreOpen, ABitThatFlipsInALogRowIsFound) {
   SimDisk disk;
   {
     const auto store = created(disk);
-    expect_ok(
-        store->write_log({.hard_state = {}, .entries = {entry(1, 1, "needle in a haystack")}}));
+    expect_ok(store->write_log(
+        {.hard_state = {}, .entries = {bare_entry(1, 1, "needle in a haystack")}}));
   }
   const std::size_t at = disk.contents(NodeStore::kFileName)->find("needle");
   ASSERT_NE(at, std::string::npos);
@@ -701,7 +705,7 @@ TEST(NodeStoreOpen, NoFlippedBitChangesWhatIsReadUnnoticed) {
   fill(*store);
   for (std::uint64_t i = 6; i < 40; ++i) {
     expect_ok(store->write_log({.hard_state = raft::HardState{{3}, {2}, {5}},
-                                .entries = {entry(i, 3, std::string(90, 'd'))}}));
+                                .entries = {bare_entry(i, 3, std::string(90, 'd'))}}));
     kv::ApplyWrite apply;
     apply.applied = {i};
     apply.applied_term = {3};

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "storage/node_store.h"
+#include "tests/storage/entries.h"
 #include "tests/storage/staged.h"
 
 namespace storage {
@@ -16,13 +17,6 @@ namespace {
 
 using raft::Index;
 using raft::Term;
-
-raft::EntryPtr entry(std::uint64_t index, std::uint64_t term, std::string data = "x") {
-  return std::make_shared<const raft::Entry>(
-      raft::Entry{{term}, {index}, raft::EntryType::kNormal, std::move(data)});
-}
-
-void expect_ok(const Status& status) { EXPECT_TRUE(status) << status.error().message; }
 
 class PeerStorage : public testing::Test {
  protected:

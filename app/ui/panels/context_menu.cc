@@ -39,7 +39,7 @@ class Builder {
   std::vector<Entry> entries;
 };
 
-constexpr std::pair<NodePage, const char*> kPages[] = {
+constexpr std::pair<NodePage, const char*> kNodePages[] = {
     {NodePage::kCrash, tr_later("Crash at a moment…")},
     {NodePage::kDisk, tr_later("Its disk…")},
     {NodePage::kMembers, tr_later("Members…")}};
@@ -76,7 +76,7 @@ void node_entries(Builder& b, NodePage page, const sim::NodeView& node,
                "put KEY VALUE via " + name},
               Typed{"put  via " + name, std::string_view("put ").size()}};
   b.entries.push_back(std::move(typed));
-  for (const auto& [to, label] : kPages)
+  for (const auto& [to, label] : kNodePages)
     b.turn(to, "node.page." + std::to_string(static_cast<int>(to)), tr(label));
 }
 

@@ -15,9 +15,9 @@ using scene::Anchor;
 using scene::Face;
 using scene::Style;
 
-constexpr float kRow = 23;
+constexpr float kDiskRow = 23;
 
-std::string number(raft::Index index) { return std::to_string(index.value); }
+std::string index_text(raft::Index index) { return std::to_string(index.value); }
 
 bool runs(const sim::NodeView& node) {
   return node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
@@ -45,7 +45,7 @@ std::pair<std::string, std::string> content_of(const raft::Entry& entry) {
     case kv::Op::kBatch:
       return {"batch", std::to_string(command->ops.size())};
     case kv::Op::kCompact:
-      return {"compact", number(command->compact_index)};
+      return {"compact", index_text(command->compact_index)};
   }
   return {"–", ""};
 }
@@ -57,8 +57,8 @@ void draw_at_risk(Surface& s, const scene::Box& box) {
       true, s.pen().dashed(s.t().ink2, 1.4f, 4, 3));
 }
 
-float draw_title(PanelContext& c, Surface& s, const sim::NodeView& node, float x, float w,
-                 float y) {
+float draw_disk_title(PanelContext& c, Surface& s, const sim::NodeView& node, float x, float w,
+                      float y) {
   const scene::Theme& t = s.t();
   scene::draw_cylinder(s.pen(), x, y - 2, 18, 23, scene::disk_look(node),
                        std::min(0.9f, 0.25f + static_cast<float>(node.disk_bytes) / 4194304.0f));
@@ -169,7 +169,7 @@ float draw_epochs(Surface& s, const sim::NodeView& node, float x, float w, float
   const std::string words =
       node.durable < node.last
           ? tr("Entries behind {1} do not count as stored here before they are durable.",
-               number(node.durable))
+               index_text(node.durable))
           : tr("What waits for these writes leaves when the last is durable.");
   s.list().text_within(x, end, words, w, {.size = 13, .color = t.ink2});
   return end + 28;
@@ -246,18 +246,19 @@ float draw_crash_now(PanelContext& c, Surface& s, const sim::NodeView& node, flo
   line(tr("keeps"),
        kept >= node.first.value && kept > 0
            ? tr("term {1}, vote {2}, entries {3} to {4}", term.value, scene::node_name(vote),
-                number(node.first), kept)
+                index_text(node.first), kept)
            : tr("term {1}, vote {2}", term.value, scene::node_name(vote)),
        t.ink);
-  line("", tr("and the keys as entry {1} left them", number(stored)), t.ink);
+  line("", tr("and the keys as entry {1} left them", index_text(stored)), t.ink);
   if (stored < node.applied)
     line("", tr("Later ones come back when a leader tells again what is committed."), t.ink);
   if (at_risk) {
     const raft::Index lost = raft::next_index(node.durable);
     line(tr("may lose"),
-         lost == node.last ? tr("entry {1}, which does not count as stored here yet", number(lost))
-                           : tr("entries {1} to {2}, which do not count as stored here yet",
-                                number(lost), number(node.last)),
+         lost == node.last
+             ? tr("entry {1}, which does not count as stored here yet", index_text(lost))
+             : tr("entries {1} to {2}, which do not count as stored here yet", index_text(lost),
+                  index_text(node.last)),
          t.danger);
   }
   line(tr("rebuilds"), tr("role, leader, timer, commit index"), t.ink);
@@ -286,17 +287,17 @@ float draw_log_rows(PanelContext& c, Surface& s, const sim::NodeView& node, floa
   s.list().text(x + at_type, y, tr("type"), head);
   s.list().text(x + at_data, y, tr("data"), head);
   ends(w, tr("bytes"), head);
-  y += kRow;
+  y += kDiskRow;
   const float top = y - 16;
   std::uint64_t unsynced = 0;
   for (raft::Index i = node.last; i >= node.first && i.value > 0; i = raft::previous_index(i)) {
     unsynced += i > node.durable;
-    if (s.visible({x, y - kRow, w, 2 * kRow})) {
+    if (s.visible({x, y - kDiskRow, w, 2 * kDiskRow})) {
       const raft::EntryPtr entry = node.log->entry(i);
       const Style mono{
           .size = 14, .color = i <= node.durable ? t.ink : t.ink2, .face = Face::kMono};
       const auto [type, data] = content_of(*entry);
-      ends(at_index, number(i), mono);
+      ends(at_index, index_text(i), mono);
       ends(at_term, std::to_string(entry->term.value), mono);
       s.list().text_within(x + at_type, y, type, at_data - at_type - 6, mono);
       const std::string bytes = std::to_string(entry->data.size());
@@ -304,15 +305,15 @@ float draw_log_rows(PanelContext& c, Surface& s, const sim::NodeView& node, floa
       s.list().text_within(x + at_data, y, data, w - at_data - s.list().width(bytes, mono) - 12,
                            mono);
     }
-    y += kRow;
+    y += kDiskRow;
   }
-  if (unsynced > 0) draw_at_risk(s, {x - 6, top, w + 12, kRow * static_cast<float>(unsynced)});
+  if (unsynced > 0) draw_at_risk(s, {x - 6, top, w + 12, kDiskRow * static_cast<float>(unsynced)});
   if (node.snapshot_index.value > 0) {
-    s.list().text(
-        x, y,
-        tr("up to {1}, term {2}: compacted", number(node.snapshot_index), node.snapshot_term.value),
-        head);
-    y += kRow;
+    s.list().text(x, y,
+                  tr("up to {1}, term {2}: compacted", index_text(node.snapshot_index),
+                     node.snapshot_term.value),
+                  head);
+    y += kDiskRow;
   }
   return y + 8;
 }
@@ -321,7 +322,7 @@ float draw_keys(Surface& s, const sim::NodeView& node, float x, float y, float w
   const scene::Theme& t = s.t();
   s.list().text(x, y, "keys", {.size = 14, .color = t.ink, .face = Face::kMono, .weight = 700});
   s.list().text(x + w, y,
-                tr("applied to {1}", number(node.applied)) + ", " +
+                tr("applied to {1}", index_text(node.applied)) + ", " +
                     tr(node.sessions == 1 ? "{1} session" : "{1} sessions", node.sessions),
                 {.size = 13, .color = t.ink3, .anchor = Anchor::kEnd});
   y += 21;
@@ -336,19 +337,19 @@ float draw_keys(Surface& s, const sim::NodeView& node, float x, float y, float w
   s.list().text(x, y, tr("key"), head);
   s.list().text(x + at_value, y, tr("value"), head);
   s.list().text(x + w, y, tr("from"), end);
-  y += kRow;
+  y += kDiskRow;
   const Style mono{.size = 14, .color = t.ink, .face = Face::kMono};
   Style right = mono;
   right.anchor = Anchor::kEnd;
   for (const auto& [key, row] : *node.rows) {
-    if (s.visible({x, y - kRow, w, 2 * kRow})) {
+    if (s.visible({x, y - kDiskRow, w, 2 * kDiskRow})) {
       s.list().text_within(x, y, key.empty() ? "\"\"" : key, at_value - 10, mono);
-      const std::string from = number(row.index);
+      const std::string from = index_text(row.index);
       s.list().text(x + w, y, from, right);
       s.list().text_within(x + at_value, y, row.value,
                            w - at_value - s.list().width(from, mono) - 12, mono);
     }
-    y += kRow;
+    y += kDiskRow;
   }
   return y;
 }
@@ -362,7 +363,7 @@ float draw_disk(PanelContext& c, Surface& s, float y) {
     return paragraph(s, x, y + 24, why, w, {.size = 14, .color = t.ink2}, 20);
   const sim::NodeView* node = shown_node(c);
   if (node == nullptr) return y;
-  y = draw_title(c, s, *node, x, w, y + 10);
+  y = draw_disk_title(c, s, *node, x, w, y + 10);
   draw_crash_menu(c, *node);
   // It holds term, vote, log and keys: what is covered of these would be read off here.
   if (c.run.covers().any() && node->unknown != sim::Unknown{})
@@ -372,7 +373,7 @@ float draw_disk(PanelContext& c, Surface& s, float y) {
   draw_figures(s, x, y + 8,
                {{tr("used"), bytes_text(node->disk_bytes)},
                 {tr("transactions"), std::to_string(node->transactions)},
-                {tr("durable to"), number(node->durable)},
+                {tr("durable to"), index_text(node->durable)},
                 {tr("faults"), faults}},
                4, w / 4, 56, c.layout.tabbed ? 15 : 17);
   y += 62;

@@ -11,7 +11,7 @@ namespace ui {
 
 namespace {
 
-constexpr float kHead = 82, kRow = 42;
+constexpr float kEventsHead = 82, kEventRow = 42;
 
 // What is looked for: words, whose events, and of which kind.
 void draw_filter(PanelContext& c, const scene::Box& box) {
@@ -60,7 +60,7 @@ void draw_line(PanelContext& c, Surface& s, const reading::EventLine& line, floa
   const bool chosen =
       c.state.selected.kind == scene::Target::Kind::kFact && c.state.selected.fact == line.id;
   if (chosen)
-    s.list().rect({6, y + 2, s.w() - 16, kRow - 2}, 5,
+    s.list().rect({6, y + 2, s.w() - 16, kEventRow - 2}, 5,
                   {.fill = t.select, .stroke = t.accent, .width = 1.5f * t.line});
   const sim::Fact* fact = scene::find_fact(c.run.facts(), line.id);
   if (fact != nullptr) draw_sign(c, s, x + 8, y + 20, *fact, 8);
@@ -73,11 +73,11 @@ void draw_line(PanelContext& c, Surface& s, const reading::EventLine& line, floa
   if (!line.why.empty())
     s.list().text_within(x + kSign, y + 35, line.why, w - kSign - s.list().width(event, mono) - 12,
                          {.size = 13, .color = t.ink2});
-  c.gui.widgets.add("event:" + std::to_string(line.id), s.at(6, y), s.at(s.w() - 16, y + kRow),
+  c.gui.widgets.add("event:" + std::to_string(line.id), s.at(6, y), s.at(s.w() - 16, y + kEventRow),
                     true);
   const scene::Point mouse = s.mouse();
-  if (ImGui::IsWindowHovered() && mouse.y >= y && mouse.y < y + kRow) {
-    s.list().rect({6, y + 2, s.w() - 16, kRow - 2}, 5, {.stroke = t.divider, .width = 1});
+  if (ImGui::IsWindowHovered() && mouse.y >= y && mouse.y < y + kEventRow) {
+    s.list().rect({6, y + 2, s.w() - 16, kEventRow - 2}, 5, {.stroke = t.divider, .width = 1});
     c.gui.tip =
         Tip{line.what, line.why.empty() ? tr("event {1}", scene::grouped(line.event)) : line.why,
             line.rule};
@@ -96,9 +96,9 @@ void draw_events(PanelContext& c, const scene::Box& box) {
       c.run.telling());
   const scene::Theme& t = *c.gui.theme;
   const float x = pane_margin(c.layout);
-  draw_filter(c, {box.x, box.y, box.w, kHead});
-  Pane s(c.gui, "###events_list", {box.x, box.y + kHead, box.w, std::max(1.0f, box.h - kHead)},
-         t.panel, true);
+  draw_filter(c, {box.x, box.y, box.w, kEventsHead});
+  Pane s(c.gui, "###events_list",
+         {box.x, box.y + kEventsHead, box.w, std::max(1.0f, box.h - kEventsHead)}, t.panel, true);
   const auto& lines = c.events.lines();
   if (lines.empty()) {
     paragraph(s, x, 26,
@@ -111,7 +111,7 @@ void draw_events(PanelContext& c, const scene::Box& box) {
   // Newest first; the height is given, since from 2^24 pixels on the clipper would guess it
   // wrongly.
   ImGuiListClipper clipper;
-  const float row_px = std::round(kRow * c.gui.k);
+  const float row_px = std::round(kEventRow * c.gui.k);
   ImGui::SetCursorPos({0, 0});
   clipper.Begin(static_cast<int>(lines.size()), row_px);
   while (clipper.Step()) {

@@ -20,13 +20,13 @@ constexpr std::pair<Menu, const char*> kMenus[] = {{Menu::kFile, tr_later("File"
                                                    {Menu::kHelp, tr_later("Help")}};
 
 // What stands in the middle: term, leader, commit.
-struct Status {
+struct Headline {
   std::string label, value;
   bool term = false;
 };
-std::vector<Status> status_of(const PanelContext& c) {
+std::vector<Headline> status_of(const PanelContext& c) {
   const bool several = scene::leadership_of(c.view) == scene::Leadership::kSeveral;
-  std::vector<Status> facts = {
+  std::vector<Headline> facts = {
       {tr("term"), std::to_string(c.view.term.value), true},
       {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text()}};
   // They lead a term below the leader's, and have not heard yet.
@@ -160,13 +160,13 @@ void draw_header(PanelContext& c) {
     right -= tick_w + 16;
   }
 
-  std::vector<Status> facts = status_of(c);
+  std::vector<Headline> facts = status_of(c);
   const Style label{.size = 14, .color = t.ink2},
       value{.size = 18, .color = t.ink, .face = Face::kMono, .weight = 600};
   const float gap = dense ? 22 : 36;
   const auto total = [&] {
     float w = -gap;
-    for (const Status& fact : facts)
+    for (const Headline& fact : facts)
       w += s.list().width(fact.label, label) + 8 +
            s.list().width(fact.value, with_face(value, fact.value)) + gap;
     return w;
@@ -175,7 +175,7 @@ void draw_header(PanelContext& c) {
   while (!facts.empty() && total() > right - x - 8) facts.pop_back();
   float at = std::max(x + 8, s.w() / 2 - total() / 2 + (dense ? 0.0f : 40.0f));
   at = std::min(at, std::max(x + 8, right - total() - 8));
-  for (const Status& fact : facts) {
+  for (const Headline& fact : facts) {
     at = s.list().text(at, 28, fact.label, label) + 8;
     if (fact.term) {
       const float w = s.list().width(fact.value, value);

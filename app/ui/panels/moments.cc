@@ -11,7 +11,7 @@
 namespace ui {
 namespace {
 
-constexpr float kRow = 52;
+constexpr float kMomentRow = 52;
 
 void draw_sign(Surface& s, const session::Milestone& moment, float x, float y) {
   using session::MilestoneKind;
@@ -65,8 +65,8 @@ void draw_moments(PanelContext& c, const scene::Box& box) {
   }
   // The newest first: what is going on is on top.
   float y = 8;
-  for (std::size_t i = moments.size(); i-- > 0; y += kRow) {
-    const scene::Box row{x - 8, y, w + 16, kRow - 4};
+  for (std::size_t i = moments.size(); i-- > 0; y += kMomentRow) {
+    const scene::Box row{x - 8, y, w + 16, kMomentRow - 4};
     if (!s.visible(row)) continue;
     const session::Milestone& moment = *moments[i];
     const Touch touch = s.touch("moment." + std::to_string(i), row);

@@ -18,7 +18,7 @@ using scene::Anchor;
 using scene::Face;
 using scene::Style;
 
-constexpr float kHead = 24, kLine = 19, kGap = 20;
+constexpr float kCoreHead = 24, kPrintedLine = 19, kCoreGap = 20;
 
 // The reason of the reference core, and the rule.
 float draw_difference(PanelContext& c, Surface& s, const session::Milestone& first, float x,
@@ -97,8 +97,9 @@ void draw_row(PanelContext& c, Surface& s, const session::Printed& printed, std:
   const float x = box.x + 8, w = box.w - 16;
   // Before the row, which it lies on.
   if (lines.left_out > 0) {
-    const Touch more = s.touch(name + ".more", {x + 8, box.y + kHead + 2 * kLine + 3, 160, kLine});
-    s.list().text(x + 12, box.y + kHead + 3 * kLine - 1, tr("{1} more", lines.left_out),
+    const Touch more = s.touch(
+        name + ".more", {x + 8, box.y + kCoreHead + 2 * kPrintedLine + 3, 160, kPrintedLine});
+    s.list().text(x + 12, box.y + kCoreHead + 3 * kPrintedLine - 1, tr("{1} more", lines.left_out),
                   {.size = 13, .color = more.hovered ? t.ink : t.ink3, .weight = 600});
     if (more.clicked) c.state.core.unfolded.insert(printed.at.events);
   }
@@ -110,13 +111,13 @@ void draw_row(PanelContext& c, Surface& s, const session::Printed& printed, std:
   const std::string title = reading::occasion_words(printed).text();
   s.list().text_within(x, box.y + 18, title, w - s.list().width(when, at) - 12,
                        {.size = 14, .color = ahead ? t.ink2 : t.ink, .weight = 600});
-  const float top = box.y + kHead + 4;
-  s.list().rect({x, top, 2.5f, kLine * static_cast<float>(lines.shown.size()) - 3}, 1,
+  const float top = box.y + kCoreHead + 4;
+  s.list().rect({x, top, 2.5f, kPrintedLine * static_cast<float>(lines.shown.size()) - 3}, 1,
                 {.fill = t.ink3});
   const Style mono{.size = 14, .color = ahead ? t.ink2 : t.ink, .face = Face::kMono};
   for (std::size_t i = 0; i < lines.shown.size(); ++i)
-    s.list().text_within(x + 12, top + 12 + kLine * static_cast<float>(i), lines.shown[i], w - 12,
-                         mono);
+    s.list().text_within(x + 12, top + 12 + kPrintedLine * static_cast<float>(i), lines.shown[i],
+                         w - 12, mono);
   if (touch.hovered) {
     // Lines that were cut, too.
     const kv::Note note{.kind = kv::NoteKind::kPrinted, .why = printed.lines};
@@ -159,12 +160,12 @@ float draw_printed(PanelContext& c, Surface& s, const std::vector<session::Print
   const std::size_t lines = rows.back().before + rows.back().lines;
   const auto top_of = [&](std::size_t i) {
     const std::size_t newer = lines - rows[i].before - rows[i].lines;
-    return y + static_cast<float>(rows.size() - 1 - i) * (kHead + kGap) +
-           kLine * static_cast<float>(newer);
+    return y + static_cast<float>(rows.size() - 1 - i) * (kCoreHead + kCoreGap) +
+           kPrintedLine * static_cast<float>(newer);
   };
   for (std::size_t i = rows.size(); i-- > 0;) {
     const scene::Box box{x - 8, top_of(i), w + 16,
-                         kHead + kLine * static_cast<float>(rows[i].lines) + 10};
+                         kCoreHead + kPrintedLine * static_cast<float>(rows[i].lines) + 10};
     if (!s.visible(box)) continue;
     const bool here = i + 1 == now;
     if (here) s.list().rect(box, 8, {.fill = t.select, .stroke = t.accent, .width = 1.4f * t.line});
@@ -176,7 +177,7 @@ float draw_printed(PanelContext& c, Surface& s, const std::vector<session::Print
     if (!s.visible({x, box.y + 40, w, 1})) ImGui::SetScrollY((box.y - 80) * c.gui.k);
   }
   core.shown = c.view.position.events;
-  return top_of(0) + kHead + kLine * static_cast<float>(rows.front().lines) + kGap;
+  return top_of(0) + kCoreHead + kPrintedLine * static_cast<float>(rows.front().lines) + kCoreGap;
 }
 
 }  // namespace

@@ -16,7 +16,7 @@ namespace {
 using scene::Anchor;
 using scene::Face;
 
-constexpr float kFooter = 64;
+constexpr float kPuzzleFooter = 64;
 
 std::string name(raft::NodeId node) { return scene::node_name(node); }
 
@@ -378,8 +378,8 @@ void draw_footer(PanelContext& c, PuzzleRun& run, const scene::Box& box) {
 
 void draw_puzzle(PanelContext& c, PuzzleRun& run) {
   scene::Box box = c.layout.lesson;
-  const scene::Box footer{box.x, box.bottom() - kFooter, box.w, kFooter};
-  box.h = std::max(1.0f, box.h - kFooter);
+  const scene::Box footer{box.x, box.bottom() - kPuzzleFooter, box.w, kPuzzleFooter};
+  box.h = std::max(1.0f, box.h - kPuzzleFooter);
   if (has_news(run)) {
     const float height = std::min(run.news_height, box.h / 2);
     box.h -= height;

@@ -18,10 +18,10 @@ using scene::Box;
 using scene::Face;
 using scene::Style;
 
-constexpr float kCell = 22, kLine = 21, kOffset = 34, kRow = 22;
+constexpr float kCell = 22, kBytesLine = 21, kOffset = 34, kFieldRow = 22;
 constexpr std::size_t kMostLines = 8, kMostEntries = 6;
 
-struct Row {
+struct FieldRow {
   WireField field;
   int depth = 0;
   bool unfolded = false;  // what lies in it has rows of its own
@@ -29,7 +29,7 @@ struct Row {
   std::size_t folded = 0;  // it stands for so many entries
   bool has(std::size_t at) const { return at >= field.begin && at < field.end; }
 };
-using Rows = std::vector<Row>;
+using Rows = std::vector<FieldRow>;
 
 // The field that somebody chose, by the place where it begins. It belongs to this pane alone, so
 // that it lies in ImGui's storage of the pane.
@@ -85,7 +85,7 @@ Rows rows_of(const sim::MessageView& message, const std::vector<WireField>& fiel
   Rows out;
   std::size_t entries = 0;
   for (const WireField& field : fields) {
-    Row row{.field = field, .unfolded = field.inside != WireForm::kNone, .says = says(field)};
+    FieldRow row{.field = field, .unfolded = field.inside != WireForm::kNone, .says = says(field)};
     if (field.inside == WireForm::kEntry) {
       const std::size_t which = entries++;
       if (which < first || which >= first + kMostEntries) {
@@ -104,16 +104,16 @@ Rows rows_of(const sim::MessageView& message, const std::vector<WireField>& fiel
     out.push_back(std::move(row));
     if (unfolded) add_inside(*message.wire, field, 1, out);
   }
-  for (Row& row : out) {
+  for (FieldRow& row : out) {
     if (row.folded > 0) row.says = tr("and {1} more", row.folded);
   }
   return out;
 }
 
 // The innermost one that the byte belongs to.
-const Row* row_at(const Rows& rows, std::size_t byte) {
-  const Row* found = nullptr;
-  for (const Row& row : rows) {
+const FieldRow* row_at(const Rows& rows, std::size_t byte) {
+  const FieldRow* found = nullptr;
+  for (const FieldRow& row : rows) {
     if (row.has(byte)) found = &row;
   }
   return found;
@@ -142,12 +142,12 @@ class Dump {
       first_ = std::min(*chosen / per_line_, lines - lines_) * per_line_;
     end_ = std::min(bytes.size(), first_ + lines_ * per_line_);
   }
-  float height() const { return static_cast<float>(lines_) * kLine; }
+  float height() const { return static_cast<float>(lines_) * kBytesLine; }
   std::size_t hidden() const { return bytes_.size() - (end_ - first_); }
   Box box() const { return {x_, y_, kOffset + static_cast<float>(per_line_) * kCell, height()}; }
   std::optional<std::size_t> byte_at(scene::Point p) const {
     if (!box().contains(p) || p.x < x_ + kOffset) return std::nullopt;
-    const std::size_t at = first_ + static_cast<std::size_t>((p.y - y_) / kLine) * per_line_ +
+    const std::size_t at = first_ + static_cast<std::size_t>((p.y - y_) / kBytesLine) * per_line_ +
                            static_cast<std::size_t>((p.x - x_ - kOffset) / kCell);
     return at < end_ ? std::optional(at) : std::nullopt;
   }
@@ -160,25 +160,26 @@ class Dump {
     while (begin < end) {
       const std::size_t stop = std::min(end, begin - (begin - first_) % per_line_ + per_line_);
       const Box from = cell(begin);
-      draw(Box{from.x, from.y, static_cast<float>(stop - begin) * kCell, kLine});
+      draw(Box{from.x, from.y, static_cast<float>(stop - begin) * kCell, kBytesLine});
       begin = stop;
     }
   }
 
-  void draw(Surface& s, const Rows& rows, const Row* marked) const {
+  void draw(Surface& s, const Rows& rows, const FieldRow* marked) const {
     const scene::Theme& t = s.t();
     if (marked != nullptr) {
       each_part(marked->field.begin, marked->field.end, [&](const Box& part) {
         s.list().rect({part.x, part.y + 1, part.w, part.h - 2}, 3, {.fill = t.select});
       });
     }
-    for (const Row& row : rows) {
+    for (const FieldRow& row : rows) {
       const bool lit = marked != nullptr && marked->field.begin == row.field.begin;
-      each_part(
-          row.field.begin, row.unfolded ? row.field.value : row.field.end, [&](const Box& part) {
-            s.list().line({part.x + 3, part.y + kLine - 3}, {part.right() - 3, part.y + kLine - 3},
-                          {.stroke = lit ? t.accent : t.control, .width = t.line});
-          });
+      each_part(row.field.begin, row.unfolded ? row.field.value : row.field.end,
+                [&](const Box& part) {
+                  s.list().line({part.x + 3, part.y + kBytesLine - 3},
+                                {part.right() - 3, part.y + kBytesLine - 3},
+                                {.stroke = lit ? t.accent : t.control, .width = t.line});
+                });
     }
     const Style mono{.size = 13, .color = t.ink3, .face = Face::kMono};
     for (std::size_t at = first_; at < end_; at += per_line_) {
@@ -203,7 +204,7 @@ class Dump {
   Box cell(std::size_t at) const {
     const std::size_t line = (at - first_) / per_line_, column = (at - first_) % per_line_;
     return {x_ + kOffset + static_cast<float>(column) * kCell,
-            y_ + static_cast<float>(line) * kLine, kCell, kLine};
+            y_ + static_cast<float>(line) * kBytesLine, kCell, kBytesLine};
   }
 
   std::string_view bytes_;
@@ -211,7 +212,7 @@ class Dump {
   std::size_t per_line_ = 16, lines_ = 0, first_ = 0, end_ = 0;
 };
 
-void draw_row(Surface& s, const Row& row, const Box& box, bool marked) {
+void draw_row(Surface& s, const FieldRow& row, const Box& box, bool marked) {
   const scene::Theme& t = s.t();
   const float x = box.x + 8, w = box.w - 16, y = box.y + 15;
   if (marked) s.list().rect(box, 4, {.fill = t.select});
@@ -243,13 +244,13 @@ float draw_wire_bytes(PanelContext& c, Surface& s, const sim::MessageView& messa
   const Dump dump(*message.wire, x, y, w, chosen);
   const float below = y + dump.height() + (dump.hidden() > 0 ? 34 : 14);
   const auto row_box = [&](std::size_t i) {
-    return Box{x - 8, below + static_cast<float>(i) * kRow, w + 16, kRow};
+    return Box{x - 8, below + static_cast<float>(i) * kFieldRow, w + 16, kFieldRow};
   };
 
   // First what is marked, then the drawing.
-  const Row* marked = chosen ? row_at(rows, *chosen) : nullptr;
+  const FieldRow* marked = chosen ? row_at(rows, *chosen) : nullptr;
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    const Row& row = rows[i];
+    const FieldRow& row = rows[i];
     const std::string name = "wire:" + std::to_string(row.field.begin);
     const Touch touch = s.touch(name, row_box(i));
     s.tip(name, touch, explain(row.field));
@@ -258,7 +259,7 @@ float draw_wire_bytes(PanelContext& c, Surface& s, const sim::MessageView& messa
   }
   const Touch over = s.touch("wire.bytes", dump.box(), true, false);
   if (const auto byte = over.hovered ? dump.byte_at(s.mouse()) : std::nullopt) {
-    if (const Row* row = row_at(rows, *byte)) {
+    if (const FieldRow* row = row_at(rows, *byte)) {
       marked = row;
       s.tip("wire.bytes", over, explain(row->field));
       if (over.clicked) choice.turn(row->field.begin);
@@ -271,7 +272,7 @@ float draw_wire_bytes(PanelContext& c, Surface& s, const sim::MessageView& messa
                   quiet);
   for (std::size_t i = 0; i < rows.size(); ++i)
     draw_row(s, rows[i], row_box(i), marked == &rows[i]);
-  y = below + static_cast<float>(rows.size()) * kRow;
+  y = below + static_cast<float>(rows.size()) * kFieldRow;
   std::string without;
   for (const std::string_view name : reading::fields_without_bytes(fields))
     without += (without.empty() ? "" : ", ") + std::string(name);
