@@ -6,11 +6,14 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+# A unity build compiles each target as one file. So it fails, or not, whatever the order and number of its sources.
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
 option(RAFTARIUM_TESTS "Build the tests" ON)
 option(RAFTARIUM_UI "Build the window" ON)
 option(RAFTARIUM_SANITIZE "Build with ASan and UBSan; with clang++ the fuzzers, too" OFF)
+option(RAFTARIUM_WERROR "Stop at warnings, as developers and CI do" OFF)
 
 # Paths count from the root of the tree and the state of a precompiled header is taken as it is, so
 # that every clone and every folder of a build finds what another one compiled.
@@ -25,7 +28,7 @@ endif()
 
 # Links in half the time; the linker of the compiler does where it is not there.
 find_program(LLD_PROGRAM ld.lld)
-if(LLD_PROGRAM)
+if(LLD_PROGRAM AND NOT APPLE)
   add_link_options(-fuse-ld=lld)
 endif()
 
@@ -40,31 +43,57 @@ add_library(raftarium_warnings INTERFACE)
 # cannot be; clang++ keeps these warnings.
 # In a browser sizes have 32 bits: no index that is within a container's bounds needs more.
 target_compile_options(raftarium_warnings INTERFACE
-  -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror
+  -Wall -Wextra -Wpedantic -Wconversion $<$<BOOL:${RAFTARIUM_WERROR}>:-Werror>
   $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds
     -Wno-maybe-uninitialized>
   $<$<BOOL:${EMSCRIPTEN}>:-Wno-shorten-64-to-32>)
 
-# A browser has no libraries of its own: they are compiled from source.
-if(EMSCRIPTEN)
-  list(PREPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/cmake/web)
+# In a unity build a name would "shadow" one of another file, and no file counts as the main one.
+if(CMAKE_UNITY_BUILD)
+  target_compile_options(raftarium_warnings INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local -Wno-subobject-linkage>)
+else()
+  target_compile_options(raftarium_warnings INTERFACE -Wshadow)
 endif()
-find_package(SQLite3 REQUIRED)
-find_package(Protobuf REQUIRED)
-find_package(ZLIB REQUIRED)
 
-# raftarium_library(NAME sources... [PRECOMPILED header]): one target per folder; includes start at the
-# root. The header is one that most of its sources include anyway.
+if(EMSCRIPTEN)
+  include(cmake/web_libraries.cmake)
+else()
+  include(cmake/libraries.cmake)
+endif()
+
+# raftarium_library(NAME [COLD] sources... [PRECOMPILED header]): one target per folder; includes start at the
+# root. The header is one that most of its sources include anyway. COLD: the program spends next to no time in this
+# code, so it is optimised less, which takes a quarter off its compiling.
 function(raftarium_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "PRECOMPILED" "")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "COLD" "PRECOMPILED" "")
   add_library(${name} STATIC ${arg_UNPARSED_ARGUMENTS})
-  if(arg_PRECOMPILED)
+  if(arg_COLD AND NOT EMSCRIPTEN)
+    target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-O1>)
+  endif()
+  if(arg_PRECOMPILED AND NOT CMAKE_UNITY_BUILD)
     target_precompile_headers(${name} PRIVATE <${arg_PRECOMPILED}>)
   endif()
   target_include_directories(${name} PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(${name} PRIVATE raftarium_warnings)
 endfunction()
 
+# raftarium_messages(NAME FILE.proto FOLDER): a library of what protoc makes of it, without our warnings. Its header is
+# included as FOLDER/FILE.pb.h. CMake's own function for this puts it elsewhere in each version.
+function(raftarium_messages name proto folder)
+  set(generated ${PROJECT_BINARY_DIR}/generated)
+  file(MAKE_DIRECTORY ${generated}/${folder})
+  cmake_path(GET proto STEM stem)
+  cmake_path(SET made NORMALIZE ${generated}/${folder}/${stem}.pb)
+  add_custom_command(OUTPUT ${made}.cc ${made}.h
+    COMMAND protobuf::protoc --proto_path=${CMAKE_CURRENT_SOURCE_DIR}
+            --cpp_out=$<$<TARGET_EXISTS:protobuf-lite>:lite:>${generated}/${folder} ${CMAKE_CURRENT_SOURCE_DIR}/${proto}
+    DEPENDS ${proto} VERBATIM)
+  add_library(${name} STATIC ${made}.cc ${made}.h)
+  target_include_directories(${name} SYSTEM PUBLIC ${generated})
+  target_link_libraries(${name} PUBLIC protobuf::libprotobuf)
+endfunction()
+
+add_subdirectory(os)
 add_subdirectory(raft)
 add_subdirectory(kv)
 add_subdirectory(storage)
@@ -73,7 +102,6 @@ if(EMSCRIPTEN)
   return()
 endif()
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_subdirectory(assets/desktop)
 
 set(CPACK_GENERATOR DEB)
@@ -91,7 +119,7 @@ set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # What is opened by name when it runs, and so is not in the list of shared libraries.
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "fonts-inter, fonts-jetbrains-mono, libgl1")
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libgl1-mesa-dri")
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libgl1-mesa-dri, libegl1")
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "ffmpeg, fonts-wqy-microhei")
 include(CPack)
 

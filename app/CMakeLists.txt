@@ -3,13 +3,9 @@ if(EMSCRIPTEN)
   # What starts other programs stays on the desktop.
   list(REMOVE_ITEM folders behaviours campaign bench cli)
   list(APPEND folders web)
-elseif(NOT RAFTARIUM_UI)
-  # Not every system has Dear ImGui as a package: then the command line goes without pictures of the window.
-  find_package(PkgConfig REQUIRED)
-  pkg_check_modules(IMGUI QUIET imgui)
-  if(NOT IMGUI_FOUND)
-    list(REMOVE_ITEM folders ui)
-  endif()
+elseif(NOT TARGET raftarium::imgui)
+  # Then the command line goes without pictures of the window.
+  list(REMOVE_ITEM folders ui)
 endif()
 foreach(folder ${folders})
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)

@@ -24,13 +24,8 @@ raftarium_library(raft
   status_json.cc
   stored_log.cc)
 
-# The wire form. Generated code is compiled without our warnings, and only wire.cc sees it.
-add_library(raft_wire_generated STATIC eraft.proto)
-file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/generated/raft)
-protobuf_generate(TARGET raft_wire_generated LANGUAGE cpp
-  PROTOC_OUT_DIR ${PROJECT_BINARY_DIR}/generated/raft)
-target_include_directories(raft_wire_generated SYSTEM PUBLIC ${PROJECT_BINARY_DIR}/generated)
-target_link_libraries(raft_wire_generated PUBLIC protobuf::libprotobuf)
+# The wire form. Only wire.cc sees the generated code.
+raftarium_messages(raft_wire_generated eraft.proto raft)
 
 raftarium_library(raft_wire wire.cc)
 target_link_libraries(raft_wire PUBLIC raft PRIVATE raft_wire_generated)

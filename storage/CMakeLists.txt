@@ -13,4 +13,4 @@ raftarium_library(storage
   sim_disk.cc
   sim_vfs.cc
   sqlite.cc)
-target_link_libraries(storage PUBLIC kv raft PRIVATE SQLite::SQLite3)
+target_link_libraries(storage PUBLIC kv raft PRIVATE SQLite3::SQLite3)

@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <vector>
 
+#include "os/range_locks.h"
 #include "storage/database_check.h"
 #include "storage/node_store.h"
 #include "storage/schema.h"
@@ -26,9 +27,8 @@ constexpr off_t kSharedFirst = kPendingByte + 2;
 constexpr off_t kSharedSize = 510;
 
 constexpr int kTries = 25;
-constexpr useconds_t kPause = 20'000;
+constexpr useconds_t kRetryPause = 20'000;
 
-// Of the open file, not of the process: SQLite's own of this process are left alone.
 struct flock range(short type, off_t first, off_t size) {
   struct flock lock {};
   lock.l_type = type;
@@ -41,7 +41,7 @@ struct flock range(short type, off_t first, off_t size) {
 // False: another program has a part of it. A file system without locks has nobody who waits.
 bool lock(int file, short type, off_t first, off_t size) {
   struct flock wanted = range(type, first, size);
-  while (::fcntl(file, F_OFD_SETLK, &wanted) != 0) {
+  while (::fcntl(file, os::kSetLock, &wanted) != 0) {
     if (errno == EINTR) continue;
     return errno != EAGAIN && errno != EACCES;
   }
@@ -59,7 +59,7 @@ Result<DatabaseLook> DatabaseLook::look(const std::string& file) {
     const bool shared = open && lock(looking.file_, F_RDLCK, kSharedFirst, kSharedSize);
     if (open) (void)lock(looking.file_, F_UNLCK, kPendingByte, 1);
     if (shared) return looking;
-    ::usleep(kPause);
+    ::usleep(kRetryPause);
   }
   return Error{Code::kUnavailable,
                file + ": another program has locked it; close the database there and try again"};
@@ -71,7 +71,7 @@ DatabaseLook::~DatabaseLook() {
 
 bool DatabaseLook::nobody_writes() const {
   struct flock writer = range(F_WRLCK, kReservedByte, 1);
-  return file_ < 0 || ::fcntl(file_, F_OFD_GETLK, &writer) != 0 || writer.l_type == F_UNLCK;
+  return file_ < 0 || ::fcntl(file_, os::kGetLock, &writer) != 0 || writer.l_type == F_UNLCK;
 }
 
 Result<std::string> rolled_back(std::string_view database, std::string_view journal) {

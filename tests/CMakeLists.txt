@@ -1,4 +1,3 @@
-find_package(GTest REQUIRED)
 include(GoogleTest)
 
 # The only object that knows where the tree lies: all others are the same in every clone, for ccache.
@@ -19,7 +18,7 @@ function(raftarium_test name)
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(${name} PRIVATE ${arg_LIBS} source_tree test_main raftarium_warnings)
   list(LENGTH arg_UNPARSED_ARGUMENTS sources)
-  if(sources GREATER 2)
+  if(sources GREATER 2 AND NOT CMAKE_UNITY_BUILD)
     target_precompile_headers(${name} PRIVATE <gtest/gtest.h>)
     if(arg_PRECOMPILED)
       target_precompile_headers(${name} PRIVATE <${arg_PRECOMPILED}>)
@@ -30,7 +29,7 @@ function(raftarium_test name)
   gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST)
 endfunction()
 
-foreach(folder raft characters interact storage kv own sim words check lab scenario session behaviours lesson memory puzzle campaign explore scene reading export ui stored cli cores fuzz limits tidy ui_smoke)
+foreach(folder os raft characters interact storage kv own sim words check lab scenario session behaviours lesson memory puzzle campaign explore scene reading export ui stored cli cores fuzz limits tidy ui_smoke)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()

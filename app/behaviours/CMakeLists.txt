@@ -1,4 +1,4 @@
-raftarium_library(behaviours
+raftarium_library(behaviours COLD
   behaviour.cc
   play.cc
   ${CMAKE_CURRENT_BINARY_DIR}/scenarios.cc)

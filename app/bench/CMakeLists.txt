@@ -1,4 +1,3 @@
-find_package(nlohmann_json REQUIRED)
 raftarium_library(bench
   bench.cc
   bench_answers.cc
@@ -10,4 +9,4 @@ raftarium_library(bench
   bench_storage.cc
   cores.cc
 )
-target_link_libraries(bench PUBLIC session PRIVATE raft_wire nlohmann_json::nlohmann_json)
+target_link_libraries(bench PUBLIC session PRIVATE os raft_wire nlohmann_json::nlohmann_json)

@@ -1,6 +1,5 @@
 // A long run of five nodes, 64 keys and a write every ten ticks, as a session holds it: how long it
 // takes to stand elsewhere in it, and what it costs to be able to.
-#include <sys/resource.h>
 
 #include <algorithm>
 #include <ctime>
@@ -10,6 +9,7 @@
 #include "app/bench/bench.h"
 #include "app/session/recording.h"
 #include "app/session/session.h"
+#include "os/system.h"
 #include "raft/rng.h"
 
 namespace bench {
@@ -47,12 +47,6 @@ Status write_along(session::Session& session, std::uint64_t ticks) {
   return ok();
 }
 
-std::uint64_t resident_bytes() {
-  rusage usage{};
-  ::getrusage(RUSAGE_SELF, &usage);
-  return static_cast<std::uint64_t>(usage.ru_maxrss) * 1024;  // kilobytes on Linux
-}
-
 Status measure(const Emit& emit, std::uint64_t ticks, const std::string& name) {
   RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
   session.tick(sim::ticks(100));
@@ -83,7 +77,7 @@ Status measure(const Emit& emit, std::uint64_t ticks, const std::string& name) {
   emit_times(emit, name + "/step_back", std::move(steps));
 
   RAFT_TRY(session.seek(session::AtEnd{}));
-  emit(figure(name, "resident_mib", static_cast<double>(resident_bytes()) / (1 << 20)));
+  emit(figure(name, "resident_mib", static_cast<double>(os::peak_resident_bytes()) / (1 << 20)));
   emit(figure(name, "checkpoints", static_cast<double>(session.checkpoints())));
   emit(figure(name, "checkpoint_mib", static_cast<double>(session.checkpoint_bytes()) / (1 << 20)));
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/bench/cores.h"
+#include "os/files.h"
 
 namespace bench {
 namespace {
@@ -16,7 +17,7 @@ namespace {
 constexpr std::uint64_t kTransactions = 5'000;
 constexpr std::uint64_t kOpens = 200;
 constexpr std::uint64_t kSyncs = 400;
-constexpr std::uint64_t kEntries = 15'000;
+constexpr std::uint64_t kStoredEntries = 15'000;
 
 raft::ConfState members() { return {{{1}, {2}, {3}, {4}, {5}}, {}, {}, {}, false}; }
 
@@ -58,8 +59,8 @@ Status appends(const Emit& emit, std::uint64_t entries) {
 // commands outstanding.
 Status windows(const Emit& emit) {
   const Variant variant{"raftarium-sql", true, false, true};
-  RAFT_TRY(measure(emit, variant, "3n-16B-window", 3, 16, kEntries, window));
-  return measure(emit, variant, "5n-16B-window", 5, 16, kEntries, window);
+  RAFT_TRY(measure(emit, variant, "3n-16B-window", 3, 16, kStoredEntries, window));
+  return measure(emit, variant, "5n-16B-window", 5, 16, kStoredEntries, window);
 }
 
 Status applies(const Emit& emit) {
@@ -130,7 +131,7 @@ Result<double> raw_syncs(const Emit& emit, const std::string& folder) {
   bool done = true;
   const Stopwatch watch;
   for (std::uint64_t i = 0; i < kSyncs; ++i) {
-    done = done && ::pwrite(file, page.data(), page.size(), 0) == 4096 && ::fdatasync(file) == 0;
+    done = done && ::pwrite(file, page.data(), page.size(), 0) == 4096 && os::sync_data(file) == 0;
   }
   watch.emit(emit, "storage-file-fdatasync", kSyncs);
   const double each = watch.wall() / static_cast<double>(kSyncs);

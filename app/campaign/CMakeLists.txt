@@ -1,4 +1,4 @@
-raftarium_library(campaign
+raftarium_library(campaign COLD
   campaign.cc
   healing.cc
   nemesis.cc

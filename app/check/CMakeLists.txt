@@ -1,10 +1,7 @@
-find_package(nlohmann_json REQUIRED)
-find_package(PkgConfig REQUIRED)
-pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
 # The shared library has another name in each release of Debian, and the package must install on later ones.
 # RE2 can be linked in by itself as long as it does not need Abseil.
 set(re2 PkgConfig::RE2)
-if(NOT EMSCRIPTEN AND NOT RE2_LIBRARIES MATCHES "absl")
+if(RE2_FOUND AND NOT RE2_LIBRARIES MATCHES "absl")
   find_library(RE2_ARCHIVE libre2.a HINTS ${RE2_LIBRARY_DIRS})
   if(RE2_ARCHIVE)
     set(re2 ${RE2_ARCHIVE})

@@ -1,4 +1,4 @@
-raftarium_library(raftarium_cli
+raftarium_library(raftarium_cli COLD
   PRECOMPILED app/session/session.h
   arguments.cc
   cli.cc
@@ -26,7 +26,6 @@ raftarium_library(raftarium_cli
   printed_files.cc
   run_report.cc
   trace_report.cc)
-find_package(nlohmann_json REQUIRED)
 target_link_libraries(raftarium_cli
   PUBLIC session
   PRIVATE behaviours bench campaign explore exporter interact lesson memory puzzle nlohmann_json::nlohmann_json)

@@ -15,4 +15,4 @@ raftarium_library(explore
   search.cc
   world.cc
 )
-target_link_libraries(explore PUBLIC session interact)
+target_link_libraries(explore PUBLIC session interact PRIVATE raftarium::xxhash)

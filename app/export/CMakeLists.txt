@@ -2,8 +2,6 @@ if(EMSCRIPTEN)
   # Cairo and ffmpeg stay on the desktop, and with them pictures and films.
   set(by_platform no_pictures.cc text_measure_stb.cc)
 else()
-  find_package(PkgConfig REQUIRED)
-  pkg_check_modules(CAIRO REQUIRED IMPORTED_TARGET cairo cairo-ft cairo-pdf cairo-svg freetype2)
   set(by_platform cairo_back_end.cc encoder.cc film.cc font_set.cc still.cc)
 endif()
 
@@ -36,7 +34,7 @@ raftarium_library(exporter
   ${by_platform}
   ${PLAYER}
 )
-target_link_libraries(exporter PUBLIC reading scene session scenario check sim)
+target_link_libraries(exporter PUBLIC reading scene session scenario check sim PRIVATE os raftarium::stb)
 if(NOT EMSCRIPTEN)
   target_link_libraries(exporter PUBLIC PkgConfig::CAIRO)
 endif()

@@ -1,18 +1,14 @@
 #include "app/export/encoder.h"
 
-#include <fcntl.h>
-#include <spawn.h>
-#include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <csignal>
-#include <cstring>
 #include <utility>
 #include <vector>
 
-extern char** environ;
+#include "os/process.h"
 
 namespace exporter {
 namespace {
@@ -32,10 +28,6 @@ class WithoutPipeSignal {
  private:
   struct sigaction before_ {};
 };
-
-Error system_error(std::string_view what, int number) {
-  return {Code::kIo, std::string(what) + ": " + std::strerror(number)};
-}
 
 std::vector<std::string> words_of(const Encoder::Film& film, const std::string& path) {
   const std::string size = std::to_string(film.width) + "x" + std::to_string(film.height);
@@ -100,46 +92,20 @@ void Encoder::stop() {
 
 Result<Encoder> Encoder::start(const Film& film, const std::string& path) {
   Encoder out;
-  int ends[2] = {-1, -1};
-  if (::pipe2(ends, O_CLOEXEC) != 0) return system_error("a pipe cannot be made", errno);
-  out.pipe_ = ends[1];
-  out.messages_ = ::memfd_create("ffmpeg", MFD_CLOEXEC);
-  const int nothing = ::open("/dev/null", O_WRONLY | O_CLOEXEC);
-
-  posix_spawn_file_actions_t files;
-  posix_spawnattr_t how;
-  posix_spawn_file_actions_init(&files);
-  posix_spawnattr_init(&how);
-  posix_spawn_file_actions_adddup2(&files, ends[0], STDIN_FILENO);
-  posix_spawn_file_actions_adddup2(&files, nothing, STDOUT_FILENO);
-  posix_spawn_file_actions_adddup2(&files, out.messages_, STDERR_FILENO);
-  // In a group of its own: Ctrl+C is for us, who then end it and leave no file.
-  sigset_t usual;
-  sigemptyset(&usual);
-  posix_spawnattr_setsigmask(&how, &usual);
-  sigaddset(&usual, SIGPIPE);
-  sigaddset(&usual, SIGINT);
-  sigaddset(&usual, SIGTERM);
-  posix_spawnattr_setsigdefault(&how, &usual);
-  posix_spawnattr_setpgroup(&how, 0);
-  posix_spawnattr_setflags(&how,
-                           POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSIGMASK);
-
-  std::vector<std::string> words = words_of(film, path);
-  std::vector<char*> arguments;
-  for (std::string& word : words) arguments.push_back(word.data());
-  arguments.push_back(nullptr);
-  const int failed = ::posix_spawnp(&out.child_, "ffmpeg", &files, &how, arguments.data(), environ);
-  posix_spawn_file_actions_destroy(&files);
-  posix_spawnattr_destroy(&how);
-  ::close(ends[0]);
-  if (nothing >= 0) ::close(nothing);
-  if (failed == 0) return out;
-  out.child_ = -1;
-  if (failed == ENOENT)
+  RAFT_TRY_ASSIGN(const os::Pipe frames, os::make_pipe());
+  out.pipe_ = frames.write;
+  out.messages_ = os::scratch_file();
+  const Result<pid_t> started =
+      os::spawn(words_of(film, path), {.in = frames.read, .errors = out.messages_});
+  ::close(frames.read);
+  if (started) {
+    out.child_ = *started;
+    return out;
+  }
+  if (started.error().code == Code::kNotFound)
     return Error{Code::kIo,
                  "films are made by ffmpeg, which is not installed; install the package ffmpeg"};
-  return system_error("ffmpeg cannot be started", failed);
+  return Error{Code::kIo, "ffmpeg cannot be started: " + started.error().message};
 }
 
 Error Encoder::failed() const {

@@ -1,17 +1,24 @@
-// Where the fonts of window and exports lie on this computer.
+// The fonts of window and exports on this computer.
 #pragma once
 
 #include <string>
-#include <string_view>
 
+#include "app/export/faces.h"
 #include "raft/result.h"
 
 namespace exporter {
 
-// Looks into the user's folders first, then into the system's (XDG base directories). `folder`:
-// below a fonts folder, as Debian lays it out. Errors: kNotFound names the font, the folders
-// searched and the package that has it.
-Result<std::string> find_font(std::string_view file, std::string_view folder,
-                              std::string_view package);
+struct FontData {
+  std::string path;
+  int index = 0;  // of the face in its file
+  std::string bytes;
+  float line = 0;  // ascent plus descent, over the em
+};
+
+// The face's own file, from the user's folders or the system's (XDG base directories). If that is
+// missing or cannot be read, the most similar font of the system. What is found is read once, and
+// stays for as long as the program runs. Errors: kNotFound names the font, the folders searched and
+// the package that has it.
+Result<const FontData*> font_for(const FaceFile& face);
 
 }  // namespace exporter

@@ -70,10 +70,10 @@ Result<std::unique_ptr<FontSet>> FontSet::load() {
   if (FT_Init_FreeType(&faces.library) != 0)
     return Error{Code::kCorruption, "the font library cannot be started"};
   const auto open = [&](std::size_t i, const FaceFile& face) -> Status {
-    RAFT_TRY_ASSIGN(const std::string path, find_font(face.file, face.folder, face.package));
-    if (FT_New_Face(faces.library, path.c_str(), 0, &faces.ft[i]) != 0)
+    RAFT_TRY_ASSIGN(const FontData* const font, font_for(face));
+    if (FT_New_Face(faces.library, font->path.c_str(), font->index, &faces.ft[i]) != 0)
       return Error{Code::kCorruption,
-                   "font " + path + " cannot be read; reinstall the package " + face.package};
+                   "font " + font->path + " cannot be read; reinstall the package " + face.package};
     faces.cairo[i] = cairo_ft_font_face_create_for_ft_face(faces.ft[i], FT_LOAD_NO_HINTING);
     return ok();
   };

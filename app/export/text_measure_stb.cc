@@ -4,8 +4,6 @@
 #include <stb/stb_truetype.h>
 
 #include <array>
-#include <fstream>
-#include <iterator>
 #include <map>
 #include <string>
 #include <utility>
@@ -17,7 +15,6 @@ namespace exporter {
 namespace {
 
 struct Face {
-  std::string file;
   stbtt_fontinfo font{};
   float em = 0;  // what one unit of the file is of an em; 0: there is no such face
 };
@@ -25,15 +22,10 @@ struct Face {
 class StbMeasure final : public scene::TextMeasure {
  public:
   Status open(std::size_t i, const FaceFile& face) {
-    RAFT_TRY_ASSIGN(const std::string path, find_font(face.file, face.folder, face.package));
-    std::ifstream in(path, std::ios::binary);
+    RAFT_TRY_ASSIGN(const FontData* const font, font_for(face));
     Face& to = faces_[i];
-    to.file.assign(std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>());
-    const auto* bytes = reinterpret_cast<const unsigned char*>(to.file.data());
-    if (to.file.empty() ||
-        stbtt_InitFont(&to.font, bytes, stbtt_GetFontOffsetForIndex(bytes, 0)) == 0)
-      return Error{Code::kCorruption,
-                   "font " + path + " cannot be read; reinstall the package " + face.package};
+    const auto* bytes = reinterpret_cast<const unsigned char*>(font->bytes.data());
+    stbtt_InitFont(&to.font, bytes, stbtt_GetFontOffsetForIndex(bytes, font->index));
     to.em = stbtt_ScaleForMappingEmToPixels(&to.font, 1);
     return ok();
   }

@@ -1,5 +1,5 @@
 # Bare cores driven by interaction files: on the core alone.
-raftarium_library(interact
+raftarium_library(interact COLD
   as_server.cc
   commands.cc
   environment.cc

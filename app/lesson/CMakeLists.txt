@@ -1,4 +1,4 @@
-raftarium_library(lesson
+raftarium_library(lesson COLD
   blocks.cc
   compare.cc
   cover.cc
@@ -23,7 +23,4 @@ raftarium_library(lesson
   walkthrough.cc
   wrap.cc
 )
-# Debian's CMake files of md4c ask for its HTML library, too, which libmd4c-dev does not bring.
-find_package(PkgConfig REQUIRED)
-pkg_check_modules(MD4C REQUIRED IMPORTED_TARGET md4c)
 target_link_libraries(lesson PUBLIC session PRIVATE PkgConfig::MD4C)

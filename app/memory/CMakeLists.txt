@@ -1,4 +1,4 @@
-raftarium_library(memory
+raftarium_library(memory COLD
   file_store.cc
   hand_in.cc
   learnt.cc
@@ -7,4 +7,4 @@ raftarium_library(memory
   report.cc
   schedule.cc
   text.cc)
-target_link_libraries(memory PUBLIC lesson session)
+target_link_libraries(memory PUBLIC lesson session PRIVATE os)

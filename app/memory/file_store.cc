@@ -14,6 +14,7 @@
 #include "app/session/journal.h"
 #include "app/session/new_file.h"
 #include "app/session/recording.h"
+#include "os/files.h"
 
 namespace memory {
 namespace {
@@ -116,8 +117,9 @@ Status FileStore::forget_set_aside() {
 std::string FileStore::stamp() {
   struct stat now {};
   if (::stat(path_.c_str(), &now) != 0) return "";
+  const timespec written = os::modified_at(now);
   return std::to_string(now.st_ino) + " " + std::to_string(now.st_size) + " " +
-         std::to_string(now.st_mtim.tv_sec) + " " + std::to_string(now.st_mtim.tv_nsec);
+         std::to_string(written.tv_sec) + " " + std::to_string(written.tv_nsec);
 }
 
 }  // namespace memory

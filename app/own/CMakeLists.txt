@@ -1,4 +1,3 @@
-find_package(nlohmann_json REQUIRED)
 if(EMSCRIPTEN)
   set(process process_none.cc)
 else()
@@ -15,4 +14,4 @@ raftarium_library(own
   reference.cc
   split_command.cc
   take_over.cc)
-target_link_libraries(own PUBLIC kv raft PRIVATE characters nlohmann_json::nlohmann_json)
+target_link_libraries(own PUBLIC kv raft PRIVATE characters os nlohmann_json::nlohmann_json)

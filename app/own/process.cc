@@ -2,8 +2,6 @@
 
 #include <fcntl.h>
 #include <poll.h>
-#include <spawn.h>
-#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -14,7 +12,7 @@
 #include <cstring>
 #include <utility>
 
-extern char** environ;  // NOLINT(readability-redundant-declaration): POSIX leaves it to the program
+#include "os/process.h"
 
 namespace own {
 namespace {
@@ -25,23 +23,17 @@ constexpr int kAskEveryMillis = 50;
 constexpr std::size_t kLineBytesMax = 64 << 20;
 constexpr std::size_t kPrintedBytesMax = 1 << 20;  // in one call
 
-struct Pipe {
-  int read = -1;
-  int write = -1;
-};
-
-Result<Pipe> make_pipe() {
-  int ends[2] = {-1, -1};
-  if (::pipe2(ends, O_CLOEXEC) != 0) {
-    return Error{Code::kIo, std::string("a pipe cannot be made: ") + std::strerror(errno)};
-  }
-  return Pipe{ends[0], ends[1]};
-}
-
 void close_end(int& end) {
   if (end >= 0) ::close(end);
   end = -1;
 }
+
+// We close our copies of them, whether the child starts or not.
+struct ChildsEnds : os::Streams {
+  ~ChildsEnds() {
+    for (int* const end : {&in, &out, &errors}) close_end(*end);
+  }
+};
 
 // How it ended, as one clause; empty: it runs.
 std::string ending_of(int status) {
@@ -103,58 +95,22 @@ std::string Process::end() {
 
 Result<Process> Process::start(const std::vector<std::string>& words) {
   Process out;
-  // Its standard input is a socket: to write to a program that is gone raises a signal at a pipe.
-  int ends[2] = {-1, -1};
-  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) {
-    return Error{Code::kIo, std::string("a socket cannot be made: ") + std::strerror(errno)};
+  ChildsEnds theirs;
+  RAFT_TRY_ASSIGN(const os::Pipe calls, os::make_quiet_pipe());
+  out.in_ = calls.write;
+  theirs.in = calls.read;
+  RAFT_TRY_ASSIGN(const os::Pipe answers, os::make_pipe());
+  out.out_ = answers.read;
+  theirs.out = answers.write;
+  RAFT_TRY_ASSIGN(const os::Pipe errors, os::make_pipe());
+  out.errors_ = errors.read;
+  theirs.errors = errors.write;
+  const Result<pid_t> started = os::spawn(words, theirs);
+  if (!started) {
+    return Error{started.error().code,
+                 "'" + words.front() + "' cannot be started: " + started.error().message};
   }
-  out.in_ = ends[0];
-  int child_in = ends[1];
-  auto answers = make_pipe();
-  auto errors = answers ? make_pipe() : answers;
-  if (!errors) {
-    close_end(child_in);
-    if (answers) {
-      close_end(answers->write);
-      out.out_ = answers->read;
-    }
-    return errors.error();
-  }
-  out.out_ = answers->read;
-  out.errors_ = errors->read;
-
-  posix_spawn_file_actions_t files;
-  ::posix_spawn_file_actions_init(&files);
-  ::posix_spawn_file_actions_adddup2(&files, child_in, STDIN_FILENO);
-  ::posix_spawn_file_actions_adddup2(&files, answers->write, STDOUT_FILENO);
-  ::posix_spawn_file_actions_adddup2(&files, errors->write, STDERR_FILENO);
-  posix_spawnattr_t attributes;
-  ::posix_spawnattr_init(&attributes);
-  sigset_t none;
-  ::sigemptyset(&none);
-  sigset_t usual;
-  ::sigemptyset(&usual);
-  ::sigaddset(&usual, SIGPIPE);
-  ::posix_spawnattr_setsigmask(&attributes, &none);
-  ::posix_spawnattr_setsigdefault(&attributes, &usual);
-  ::posix_spawnattr_setpgroup(&attributes, 0);
-  ::posix_spawnattr_setflags(
-      &attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-  std::vector<char*> arguments;
-  for (const std::string& word : words) arguments.push_back(const_cast<char*>(word.c_str()));
-  arguments.push_back(nullptr);
-  const int failed = ::posix_spawnp(&out.process_, words.front().c_str(), &files, &attributes,
-                                    arguments.data(), environ);
-  ::posix_spawn_file_actions_destroy(&files);
-  ::posix_spawnattr_destroy(&attributes);
-  close_end(child_in);
-  close_end(answers->write);
-  close_end(errors->write);
-  if (failed != 0) {
-    out.process_ = -1;
-    return Error{failed == ENOENT ? Code::kNotFound : Code::kIo,
-                 "'" + words.front() + "' cannot be started: " + std::strerror(failed)};
-  }
+  out.process_ = *started;
   ::fcntl(out.out_, F_SETFL, O_NONBLOCK);
   ::fcntl(out.errors_, F_SETFL, O_NONBLOCK);
   return out;
@@ -212,7 +168,7 @@ Process::Reply Process::ask(const std::string& line, const Patience& patience) {
   while (true) {
     // Mostly all of it goes at once.
     if (writes) {
-      const ssize_t count = ::send(in_, rest.data(), rest.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
+      const ssize_t count = os::send_some(in_, rest);
       if (count > 0) rest.remove_prefix(static_cast<std::size_t>(count));
       if (count < 0 && errno != EAGAIN && errno != EINTR) return fail({});
       writes = false;

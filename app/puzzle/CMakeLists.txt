@@ -1,4 +1,4 @@
-raftarium_library(puzzle
+raftarium_library(puzzle COLD
   check.cc
   game.cc
   library.cc

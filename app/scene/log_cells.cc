@@ -198,6 +198,12 @@ void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term 
   list.runs(box.x + 39, box.y + box.h / 2 + 5, runs);
 }
 
+std::string short_count(std::uint64_t value) {
+  if (value < 10000) return std::to_string(value);
+  if (value < 1000000) return std::to_string(value / 1000) + "k";
+  return std::to_string(value / 1000000) + "M";
+}
+
 std::string figure_text(std::uint64_t value, sim::Untold untold) {
   if (untold.is_covered()) return "?";
   return untold ? "–" : std::to_string(value);

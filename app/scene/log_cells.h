@@ -33,6 +33,8 @@ void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term 
                          bool tight);
 // A figure; a dash where nobody told it, and a question mark where it is covered.
 std::string figure_text(std::uint64_t value, sim::Untold untold);
+// In at most four characters up to a thousand million: 9999, 10k, 1M.
+std::string short_count(std::uint64_t value);
 // The place of what a question keeps covered.
 void draw_covered(const Pen& pen, Box box);
 // Behind the last durable entry, behind the last applied one; a commit bar may lie over both.

@@ -22,12 +22,6 @@ const sim::NodeView* marking_leader(const sim::ClusterView& view, raft::NodeId s
   return leader != nullptr && leader->role == sim::RoleName::kLeader ? leader : nullptr;
 }
 
-std::string short_count(std::uint64_t value) {
-  if (value < 10000) return std::to_string(value);
-  if (value < 1000000) return std::to_string(value / 1000) + "k";
-  return std::to_string(value / 1000000) + "M";
-}
-
 raft::Term term_at(const sim::NodeView& node, std::uint64_t index) {
   const raft::EntryPtr entry = node.log->entry({index});
   return entry == nullptr ? raft::Term{} : entry->term;  // a trace may not tell it

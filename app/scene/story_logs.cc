@@ -24,7 +24,7 @@ namespace {
 
 constexpr float kPeek = 17;   // of a replaced card below the one that has its place
 constexpr float kWater = 20;  // between islands
-constexpr float kNotes = 196;
+constexpr float kNotes = 160;
 
 // How safe an entry is on a node, in three steps; of a trace nobody knows whether the disk has it.
 enum class Safety : std::uint8_t { kLost, kHeld, kStored, kCommitted };
@@ -70,13 +70,19 @@ std::string span_text(const StoryColumn& column) {
 
 // What is written on the cards of a column. Most logs have the same entry there, which is read and
 // fitted into its card once.
-struct Label {
+struct StoryLabel {
   raft::EntryPtr entry{};
   std::string text{};
   float size = 0;  // 0: not fitted yet
 };
 
-struct Drawing {
+bool is_slim(const StoryLogsInput& input) { return input.panel.w < 480; }
+
+std::string index_text(std::uint64_t index, const StoryLogsInput& input) {
+  return is_slim(input) ? short_count(index) : std::to_string(index);
+}
+
+struct StoryDrawing {
   const sim::ClusterView& view;
   const StoryLogsInput& input;
   const StoryLayout& layout;
@@ -86,12 +92,13 @@ struct Drawing {
   // Marks that were drawn, for the legend.
   std::set<Safety> seen{};
   bool replaced = false, crashed = false, contradicted = false;
-  std::vector<Label> labels = std::vector<Label>(layout.columns.size());
+  std::vector<StoryLabel> labels = std::vector<StoryLabel>(layout.columns.size());
 
   void heads();
   void name(const sim::NodeView& node, float mid);
-  void fit(Label& label, float room, float most) const;
-  void card(Box box, raft::Term term, Label& label, Safety safety);
+  void indexes(const sim::NodeView& node, float mid);
+  void fit(StoryLabel& label, float room, float most) const;
+  void card(Box box, raft::Term term, StoryLabel& label, Safety safety);
   Color ground(Box box, raft::Term term, Safety safety);
   void block(const sim::NodeView& node, const StoryColumn& column, Box box);
   void piece(const StoryPiece& piece, Box box);
@@ -101,7 +108,7 @@ struct Drawing {
   void legend();
 };
 
-void Drawing::heads() {
+void StoryDrawing::heads() {
   list.text(layout.left, layout.head, tr("Logs"), {.size = 14, .color = t.ink, .weight = 600});
   const Style style{.size = 13, .color = t.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle};
   for (const StoryColumn& column : layout.columns) {
@@ -117,6 +124,9 @@ void Drawing::heads() {
     }
     if (wide <= column.w + 6) list.text(column.x + column.w / 2, layout.head, text, own);
   }
+  const Style words{.size = 13, .color = t.ink3, .anchor = Anchor::kEnd};
+  list.text(layout.commit, layout.head, is_slim(input) ? tr("com.") : tr("commit"), words);
+  list.text(layout.applied, layout.head, is_slim(input) ? tr("app.") : tr("applied"), words);
   const float foot = layout.rows.empty() ? layout.head : layout.rows.back().y + layout.cell_h + 6;
   for (const std::uint64_t index : input.pointed) {
     for (const StoryColumn& column : layout.columns) {
@@ -127,7 +137,7 @@ void Drawing::heads() {
   }
 }
 
-void Drawing::name(const sim::NodeView& node, float mid) {
+void StoryDrawing::name(const sim::NodeView& node, float mid) {
   const bool down = node.state == sim::NodeState::kDown;
   if (down) {
     list.circle(layout.left + 9, mid, 8, pen.dashed(t.control, 1.8f, 3, 2.4f));
@@ -148,8 +158,21 @@ void Drawing::name(const sim::NodeView& node, float mid) {
         pen, layout.left + (input.small ? 60 : 67), mid + 4, 15, t.ink);
 }
 
+void StoryDrawing::indexes(const sim::NodeView& node, float mid) {
+  const Style style{.size = std::min(input.small ? 13.0f : 15.0f, layout.cell_h + 3),
+                    .color = node.state == sim::NodeState::kDown ? t.ink3 : t.ink,
+                    .face = Face::kMono,
+                    .anchor = Anchor::kEnd};
+  const auto figure = [&](float x, raft::Index index, sim::Untold untold) {
+    list.text(x, mid + 0.36f * style.size,
+              untold ? figure_text(0, untold) : index_text(index.value, input), style);
+  };
+  figure(layout.commit, node.commit, node.unknown.commit);
+  figure(layout.applied, node.applied, node.unknown.applied);
+}
+
 // What its entry writes, in letters of `most` or smaller ones.
-void Drawing::fit(Label& label, float room, float most) const {
+void StoryDrawing::fit(StoryLabel& label, float room, float most) const {
   const std::string words = label.entry == nullptr ? "" : entry_label(*label.entry);
   Style says{.size = most, .face = Face::kMono};
   const float wide = list.width(words, says);
@@ -159,7 +182,7 @@ void Drawing::fit(Label& label, float room, float most) const {
 }
 
 // Returns the colour of what is written on it.
-Color Drawing::ground(Box box, raft::Term term, Safety safety) {
+Color StoryDrawing::ground(Box box, raft::Term term, Safety safety) {
   seen.insert(safety);
   const float r = 4;
   const Color c = t.term(term);
@@ -182,7 +205,7 @@ Color Drawing::ground(Box box, raft::Term term, Safety safety) {
 }
 
 // The term at the left edge, then what the entry writes.
-void Drawing::card(Box box, raft::Term term, Label& label, Safety safety) {
+void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safety) {
   const Color c = t.term(term), ink = ground(box, term, safety);
   const bool filled = safety == Safety::kCommitted;
   const std::string number = std::to_string(term.value);
@@ -206,7 +229,7 @@ void Drawing::card(Box box, raft::Term term, Label& label, Safety safety) {
 }
 
 // Entries that look alike, in the place of all of them.
-void Drawing::piece(const StoryPiece& piece, Box box) {
+void StoryDrawing::piece(const StoryPiece& piece, Box box) {
   const Color ink = ground(box, piece.cell.term, safety_of(piece.cell.state));
   const float size = std::min(13.0f, box.h * 0.45f);
   const Style small{.size = size, .color = ink, .face = Face::kMono, .weight = 600};
@@ -221,7 +244,7 @@ void Drawing::piece(const StoryPiece& piece, Box box) {
 }
 
 // As far as this node's log reaches into it.
-void Drawing::block(const sim::NodeView& node, const StoryColumn& column, Box box) {
+void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, Box box) {
   if (node.last.value < column.first) {
     list.circle(box.x + box.w / 2, box.y + box.h / 2, 1.5f * t.line, {.fill = t.control});
     return;
@@ -267,7 +290,7 @@ void Drawing::block(const sim::NodeView& node, const StoryColumn& column, Box bo
 }
 
 // Its place below the card that replaced it, or where a crash has left nothing.
-void Drawing::gone(const GoneEntry& entry, const StoryRow& row) {
+void StoryDrawing::gone(const GoneEntry& entry, const StoryRow& row) {
   const auto column =
       std::find_if(layout.columns.begin(), layout.columns.end(),
                    [&](const StoryColumn& one) { return !one.folded && one.first == entry.index; });
@@ -303,7 +326,7 @@ void Drawing::gone(const GoneEntry& entry, const StoryRow& row) {
 }
 
 // One block over all columns that its snapshot holds. Returns the last entry in it.
-std::uint64_t Drawing::snapshot(const sim::NodeView& node, const StoryRow& row) {
+std::uint64_t StoryDrawing::snapshot(const sim::NodeView& node, const StoryRow& row) {
   if (node.first.value < 2 || layout.columns.empty()) return 0;
   const StoryColumn* end = nullptr;
   for (const StoryColumn& column : layout.columns) {
@@ -319,14 +342,15 @@ std::uint64_t Drawing::snapshot(const sim::NodeView& node, const StoryRow& row) 
   return end->last;
 }
 
-void Drawing::row(const StoryRow& row) {
+void StoryDrawing::row(const StoryRow& row) {
   const sim::NodeView& node = *view.node(row.node);
   if (node.id == input.selected)
     list.rect({layout.left - 12, row.y - 5, layout.right - layout.left + 24, layout.cell_h + 10}, 6,
               {.fill = t.select.faded(0.5f)});
   name(node, row.y + layout.cell_h / 2);
+  indexes(node, row.y + layout.cell_h / 2);
   if (node.unknown.last.is_covered()) {
-    const float x = layout.left + (input.small ? 80.0f : 96.0f);
+    const float x = layout.cards;
     const float end = layout.columns.empty() ? std::min(x + 330, layout.right)
                                              : layout.columns.back().x + layout.columns.back().w;
     return draw_covered(pen, {x + 2, row.y, end - x - 4, layout.cell_h});
@@ -356,7 +380,7 @@ void Drawing::row(const StoryRow& row) {
       continue;
     }
     const raft::EntryPtr entry = node.log == nullptr ? nullptr : node.log->entry({column.first});
-    Label& label = labels[static_cast<std::size_t>(&column - layout.columns.data())];
+    StoryLabel& label = labels[static_cast<std::size_t>(&column - layout.columns.data())];
     if (label.entry != entry) label = {entry};
     card(box, cell.term, label, safety_of(cell.state));
     if (input.foretells && cell.doomed) {
@@ -375,7 +399,7 @@ void Drawing::row(const StoryRow& row) {
 }
 
 // Only what is to be seen; in few words where there is no room for more.
-void Drawing::legend() {
+void StoryDrawing::legend() {
   const Box& box = layout.legend;
   if (box.h <= 0) return;
   list.line({box.x, box.y + 0.5f}, {box.right(), box.y + 0.5f}, {.stroke = t.divider, .width = 1});
@@ -441,6 +465,13 @@ void Drawing::legend() {
   }
 }
 
+// Of the column of the commit index, and of that of the applied one.
+float figure_width(const sim::ClusterView& view, const StoryLogsInput& input) {
+  const float head = is_slim(input) ? 32.0f : 56.0f;
+  const auto letters = static_cast<float>(index_text(last_index(view), input).size());
+  return std::max(head, 9 * letters + 10);
+}
+
 // The nodes as they stand below each other.
 std::vector<std::vector<raft::NodeId>> groups_of(const sim::ClusterView& view,
                                                  const StoryLogsInput& input) {
@@ -457,12 +488,15 @@ std::vector<std::vector<raft::NodeId>> groups_of(const sim::ClusterView& view,
 StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput& input) {
   StoryLayout g;
   const Box& panel = input.panel;
-  const float pad = input.small ? 16 : 24, names = input.small ? 80 : 96;
+  const float pad = input.small ? 16 : 24, names = input.small ? 66 : 72;
   g.left = panel.x + pad;
   g.head = panel.y + (input.small ? 19.0f : 26.0f);
   g.right = panel.right() - pad;
   const bool notes = panel.w >= 900 && !input.small;
-  const float x0 = g.left + names;
+  const float figure = figure_width(view, input);
+  g.commit = g.left + names + figure;
+  g.applied = g.commit + figure;
+  const float x0 = g.cards = g.applied + (is_slim(input) ? 6.0f : 14.0f);
   const float end = notes ? g.right - kNotes : g.right;
   if (notes) g.notes = end + 16;
   g.columns = story_columns(view, input.gone, {end - x0, input.small ? 56.0f : 84.0f});
@@ -517,7 +551,7 @@ StoryHit hit_story_logs(const StoryLayout& layout, Point p) {
 
 void build_story_logs(const sim::ClusterView& view, const StoryLogsInput& input,
                       const StoryLayout& layout, const Theme& theme, DisplayList& list) {
-  Drawing drawing{view, input, layout, theme, list};
+  StoryDrawing drawing{view, input, layout, theme, list};
   list.push_clip(input.panel);
   drawing.heads();
   for (const StoryRow& row : layout.rows) {

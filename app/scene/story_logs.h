@@ -59,7 +59,9 @@ struct StoryLayout {
   float left = 0;             // text of the rows
   float head = 0;             // baseline of the indexes
   float cell_h = 34;
-  float notes = 0;  // where they begin; 0: there is no room for them
+  float notes = 0;                // where they begin; 0: there is no room for them
+  float commit = 0, applied = 0;  // where the columns of these indexes end
+  float cards = 0;                // where they begin
   float right = 0;
   Box legend;
 };

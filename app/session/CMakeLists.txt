@@ -46,14 +46,9 @@ raftarium_library(session
 include(GNUInstallDirs)
 target_compile_definitions(session PRIVATE RAFTARIUM_SHARE="${CMAKE_INSTALL_FULL_DATADIR}/raftarium")
 
-# The records of a recording. Generated code is compiled without our warnings; only recording.cc sees it.
-add_library(recording_generated STATIC recording.proto)
-protobuf_generate(TARGET recording_generated LANGUAGE cpp
-  IMPORT_DIRS ${PROJECT_SOURCE_DIR} PROTOC_OUT_DIR ${PROJECT_BINARY_DIR}/generated)
-target_include_directories(recording_generated SYSTEM PUBLIC ${PROJECT_BINARY_DIR}/generated)
-target_link_libraries(recording_generated PUBLIC protobuf::libprotobuf)
+# The records of a recording.
+raftarium_messages(recording_generated recording.proto .)
 
-find_package(nlohmann_json REQUIRED)
 target_link_libraries(session
   PUBLIC check scenario sim
-  PRIVATE recording_generated ZLIB::ZLIB nlohmann_json::nlohmann_json)
+  PRIVATE os recording_generated ZLIB::ZLIB nlohmann_json::nlohmann_json)

@@ -9,6 +9,8 @@
 #include <cstring>
 #include <utility>
 
+#include "os/process.h"
+
 namespace session {
 namespace {
 
@@ -65,18 +67,15 @@ void Child::end() {
 
 Result<Child> Child::start(const std::function<void(const Parent&)>& work) {
   Child child;
-  int ends[2] = {-1, -1};
-  if (::pipe2(ends, O_CLOEXEC) != 0) {
-    return Error{Code::kIo, std::string("a pipe cannot be made: ") + std::strerror(errno)};
-  }
+  RAFT_TRY_ASSIGN(const os::Pipe ends, os::make_pipe());
   child.process_ = ::fork();
   if (child.process_ == 0) {
-    ::close(ends[0]);
-    work_as_child(work, ends[1]);
+    ::close(ends.read);
+    work_as_child(work, ends.write);
   }
   const int failed = errno;
-  ::close(ends[1]);
-  child.told_ = ends[0];
+  ::close(ends.write);
+  child.told_ = ends.read;
   if (child.process_ < 0) {
     return Error{Code::kIo, std::string("a process cannot be started: ") + std::strerror(failed)};
   }

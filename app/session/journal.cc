@@ -12,6 +12,7 @@
 #include <filesystem>
 
 #include "app/session/new_file.h"
+#include "os/files.h"
 
 namespace session {
 namespace {
@@ -149,7 +150,7 @@ void Journal::flush(bool sync) {
   const double now = seconds_();
   if (unsynced_ && (sync || now - synced_at_ >= kSyncSeconds)) {
     synced_at_ = now;
-    if (::fdatasync(file_.descriptor()) != 0) {
+    if (os::sync_data(file_.descriptor()) != 0) {
       problem_ = failed(path_, "cannot be stored").message;
       return;
     }

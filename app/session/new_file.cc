@@ -8,6 +8,8 @@
 #include <cstring>
 #include <filesystem>
 
+#include "os/files.h"
+
 namespace session {
 namespace {
 
@@ -153,7 +155,7 @@ Status NewFile::write_over() {
     if (target >= 0) ::close(target);
     return failed(why);
   }
-  int failure = whole.st_size > old.st_size ? ::posix_fallocate(target, 0, whole.st_size) : 0;
+  int failure = whole.st_size > old.st_size ? os::reserve_room(target, whole.st_size) : 0;
   if (failure == ENOSPC || failure == EDQUOT || failure == EFBIG) {
     (void)::ftruncate(target, old.st_size);
     ::close(target);

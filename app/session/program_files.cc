@@ -3,14 +3,16 @@
 #include <filesystem>
 #include <vector>
 
+#include "os/system.h"
+
 namespace session {
 
 std::string program_file(const std::string& in_tree, const std::string& installed) {
   namespace fs = std::filesystem;
   std::error_code error;
-  const fs::path program = fs::read_symlink("/proc/self/exe", error).parent_path();
+  const fs::path program = fs::path(os::program_path()).parent_path();
   std::vector<fs::path> places;
-  if (!error) {
+  if (!program.empty()) {
     // build/PRESET/raftarium of a source tree, known by what else lies there.
     for (fs::path up = program; up != up.root_path(); up = up.parent_path()) {
       if (fs::exists(up / "CMakePresets.json", error) && fs::exists(up / in_tree, error))

@@ -15,4 +15,4 @@ raftarium_library(sim
   digest.cc
   fact.cc
   names.cc)
-target_link_libraries(sim PUBLIC own kv raft PRIVATE raft_wire storage)
+target_link_libraries(sim PUBLIC own kv raft PRIVATE raft_wire storage raftarium::xxhash)

@@ -1,6 +1,3 @@
-find_package(PkgConfig REQUIRED)
-pkg_check_modules(IMGUI REQUIRED IMPORTED_TARGET imgui)
-
 # What draws without a display, and what other programs do.
 set(on_desktops bench_frames.cc outside.cc rasteriser.cc shot.cc)
 if(EMSCRIPTEN)
@@ -15,6 +12,8 @@ raftarium_library(ui
   app_layout.cc
   app_requests.cc
   changes.cc
+  choosing.cc
+  clipboard.cc
   code_boxes.cc
   commands.cc
   complete_frame.cc
@@ -30,6 +29,8 @@ raftarium_library(ui
   gui.cc
   guide.cc
   imgui_back_end.cc
+  imgui_versions.cc
+  input.cc
   kept_drawings.cc
   keyboard.cc
   keys.cc
@@ -46,6 +47,7 @@ raftarium_library(ui
   png.cc
   puzzle_run.cc
   puzzling.cc
+  quick_actions.cc
   rich_text.cc
   searching.cc
   session_run.cc
@@ -72,6 +74,7 @@ raftarium_library(ui
   panels/events.cc
   panels/export.cc
   panels/fact_inspector.cc
+  panels/file_dialog.cc
   panels/guide_pane.cc
   panels/hand_in.cc
   panels/keys_dialog.cc
@@ -87,7 +90,6 @@ raftarium_library(ui
   panels/lesson_focus.cc
   panels/lesson_list.cc
   panels/lesson_slider.cc
-  panels/open_dialog.cc
   panels/own_core.cc
   panels/own_dialog.cc
   panels/own_sentence.cc
@@ -97,6 +99,7 @@ raftarium_library(ui
   panels/newest_answer.cc
   panels/notes.cc
   panels/question.cc
+  panels/quick_row.cc
   panels/right_pane.cc
   panels/sequence.cc
   panels/search.cc
@@ -113,24 +116,42 @@ raftarium_library(ui
   panels/wire_bytes.cc
   ${on_desktops}
 )
+# Two halves, for two cores.
+get_target_property(sources ui SOURCES)
+set_target_properties(ui PROPERTIES UNITY_BUILD_MODE GROUP)
+set_source_files_properties(${sources} PROPERTIES UNITY_GROUP app)
+list(FILTER sources INCLUDE REGEX "^panels/")
+set_source_files_properties(${sources} PROPERTIES UNITY_GROUP panels)
 # The loops that write corners by the ten thousand.
 set_source_files_properties(imgui_back_end.cc kept_drawings.cc PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
-# Debian's imgui rasterises fonts with stb, which the static archive also brings for PNG.
-target_link_libraries(ui PUBLIC explore exporter reading lesson memory puzzle scene session scenario check sim PkgConfig::IMGUI PRIVATE stb)
+target_link_libraries(ui
+  PUBLIC explore exporter reading lesson memory puzzle scene session scenario check sim raftarium::imgui
+  PRIVATE os raftarium::stb)
 
 if(RAFTARIUM_UI AND NOT EMSCRIPTEN)
-  find_package(glfw3 3.3 REQUIRED)
-  find_program(GLAD_EXECUTABLE glad REQUIRED)
-  set(GLAD_DIR ${CMAKE_CURRENT_BINARY_DIR}/glad)
-  # --reproducible: from the packaged registry, without the network.
-  add_custom_command(OUTPUT ${GLAD_DIR}/src/gl.c ${GLAD_DIR}/include/glad/gl.h
-    COMMAND ${GLAD_EXECUTABLE} --quiet --reproducible --api gl:core=3.3 --extensions ""
-            --out-path ${GLAD_DIR} c VERBATIM)
-  add_library(glad STATIC ${GLAD_DIR}/src/gl.c)
-  target_include_directories(glad SYSTEM PUBLIC ${GLAD_DIR}/include)
+  # GLFW 3.3 keeps to itself what X tells of keys.
+  set(x_keyboard x_keyboard_none.cc)
+  if(TARGET X11::X11 AND glfw3_VERSION VERSION_LESS 3.4)
+    set(x_keyboard x_keyboard.cc)
+    set(xlib X11::X11)
+  endif()
+  raftarium_library(ui_window COLD
+    bench_window.cc gl_frame.cc glfw_keys.cc glfw_platform.cc glfw_window.cc second_window.cc ${x_keyboard})
+  # Xlib's macros are names elsewhere.
+  set_source_files_properties(x_keyboard.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  target_link_libraries(ui_window PUBLIC ui PRIVATE os glfw ${xlib} ${CMAKE_DL_LIBS})
+  target_compile_definitions(ui_window PRIVATE GLFW_INCLUDE_NONE)
 
-  # GLFW keeps to itself what X tells of keys.
-  find_package(X11 REQUIRED)
-  raftarium_library(ui_window bench_window.cc gl_frame.cc glfw_window.cc second_window.cc x_keyboard.cc)
-  target_link_libraries(ui_window PUBLIC ui PRIVATE glad glfw X11::X11 ${CMAKE_DL_LIBS})
+  if(APPLE)
+    target_link_libraries(ui_window PRIVATE "-framework OpenGL")
+  else()
+    set(GLAD_DIR ${CMAKE_CURRENT_BINARY_DIR}/glad)
+    # --reproducible: from the packaged registry, without the network.
+    add_custom_command(OUTPUT ${GLAD_DIR}/src/gl.c ${GLAD_DIR}/include/glad/gl.h
+      COMMAND ${GLAD_EXECUTABLE} --quiet --reproducible --api gl:core=3.3 --extensions ""
+              --out-path ${GLAD_DIR} c VERBATIM)
+    add_library(glad STATIC ${GLAD_DIR}/src/gl.c)
+    target_include_directories(glad SYSTEM PUBLIC ${GLAD_DIR}/include)
+    target_link_libraries(ui_window PRIVATE glad)
+  endif()
 endif()

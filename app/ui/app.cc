@@ -5,6 +5,7 @@
 
 #include "app/session/text_file.h"
 #include "app/ui/app_layout.h"
+#include "app/ui/imgui_versions.h"
 #include "app/ui/keys.h"
 #include "app/ui/panels/panels.h"
 #include "app/ui/violations.h"
@@ -53,11 +54,8 @@ App::App(session::Session& session)
       exporting_(session, state_),
       searching_(session, state_, files_),
       cores_(session, state_, files_, [this](const Waiting& waiting) { return wait(waiting); }) {
-  ImGuiIO& io = ImGui::GetIO();
-  io.IniFilename = nullptr;
-  io.LogFilename = nullptr;
-  io.ConfigWindowsMoveFromTitleBarOnly = true;
-  map_keys();
+  imgui::configure();
+  ImGui::GetIO().ConfigWindowsMoveFromTitleBarOnly = true;
 }
 
 Status App::prepare(float width, float height) {
@@ -159,6 +157,7 @@ void App::frame(double seconds) {
   exporting_.follow();
   searching_.follow();
   cores_.follow();
+  if (auto chosen = choosing_.follow()) out_.push_back(*std::move(chosen));
   files_.pulse();
   ImGuiIO& io = ImGui::GetIO();
   io.DeltaTime = static_cast<float>(std::max(seconds, 0.0001));
@@ -216,6 +215,8 @@ void App::draw_panels() {
   wishes.question = lesson != nullptr;
   wishes.console = state_.demo.console > 0;
   wishes.compare = playback_.comparison() != nullptr;
+  wishes.charts = state_.stage_view == StageView::kHistory;
+  wishes.quick = run.why_not(Needs::kActing).empty() && puzzling_.puzzle() == nullptr;
   wishes.pane_width = state_.pane_width;
   wishes.logs_height = state_.logs_height;
   wishes.notes = state_.presenter.notes && state_.presenter.wall && !state_.demo.on;

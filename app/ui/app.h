@@ -8,6 +8,7 @@
 
 #include "app/session/session.h"
 #include "app/ui/actions.h"
+#include "app/ui/choosing.h"
 #include "app/ui/commands.h"
 #include "app/ui/exporting.h"
 #include "app/ui/files.h"
@@ -76,6 +77,7 @@ class App {
   Look& look() { return look_; }
   Playback& playback() { return playback_; }
   Commands& commands() { return commands_; }
+  Choosing& choosing() { return choosing_; }
   Files& files() { return files_; }
   Guide& guide() { return guide_; }
   Puzzling& puzzling() { return puzzling_; }
@@ -102,6 +104,7 @@ class App {
   Playback playback_;
   Commands commands_;
   Files files_;
+  Choosing choosing_{state_};
   Guide guide_;
   Puzzling puzzling_;
   Lecture lecture_;

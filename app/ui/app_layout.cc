@@ -47,8 +47,13 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   l.narrow = w < 45 * kEm;
   l.small = l.tabbed || h < 54 * kEm;
   if (wishes.demo) return demo_layout(l, wishes);
-  const float time_h =
-      (l.small ? 126.0f : 140.0f) + static_cast<float>(wishes.lanes) * scene::kKeptLane;
+  constexpr float kQuickBeside = 1240, kQuickRow = 36;
+  l.quick_beside = wishes.quick && w >= kQuickBeside;
+  // Charts, a lesson and a lecturer's notes need the height more.
+  if (wishes.quick && !l.quick_beside && !wishes.charts && !wishes.lesson && !wishes.notes)
+    l.quick_above = kQuickRow;
+  const float time_h = (l.small ? 126.0f : 140.0f) + l.quick_above +
+                       static_cast<float>(wishes.lanes) * scene::kKeptLane;
   float logs_h = l.small ? 222 : wishes.story ? 312 : 276;
   l.header = {0, 0, w, kHead};
   const float time_y = std::max(kHead, h - time_h);

@@ -17,8 +17,11 @@ struct Layout {
   bool beside = false;      // ring and sequence fit beside each other,
   bool stacked = false;     // or only above each other
   scene::Box header, rail, faults, lesson, lesson_bar, stage, logs, pane, time;
-  scene::Box notes;    // of a lecturer: instead of all between header and time
-  scene::Box console;  // of a demonstration, while somebody types
+  // Write, Crash and the like: in the row of the console, or in one of their own above it.
+  bool quick_beside = false;
+  float quick_above = 0;  // its height
+  scene::Box notes;       // of a lecturer: instead of all between header and time
+  scene::Box console;     // of a demonstration, while somebody types
   scene::Box caption;  // what happened last, large: of a demonstration, and on a phone held upright
   bool has_pane = false, has_rail = false, has_faults = false, has_logs = false, has_lesson = false,
        has_lesson_bar = false, has_caption = false;
@@ -39,6 +42,8 @@ struct LayoutWishes {
   bool demo = false;      // stage, caption and tape alone
   bool question = false;  // of it: a lesson is told and asked beside the picture
   bool console = false;   // of it: somebody types
+  bool charts = false;    // on the stage
+  bool quick = false;     // somebody can act on the run
   bool notes = false;     // for a lecturer, who has another window for the class
   bool compare = false;   // two runs: they have the width of the pane in a small window
   // As somebody dragged them; 0: the sizes that fit most. Within what the window has room for.

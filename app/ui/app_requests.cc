@@ -10,6 +10,7 @@ namespace {
 
 struct Handler {
   App& app;
+  std::error_code ignored{};
 
   void operator()(Action action) { app.perform(action); }
   void operator()(const sim::Command& command) { app.commands().act(command); }
@@ -53,9 +54,41 @@ struct Handler {
       return started;
     });
   }
-  void operator()(const OpenFile& ask) { app.open_by_hand(ask.path); }
+  void operator()(const OpenFile& ask) {
+    // Lists of lessons open files, too.
+    if (app.state().dialog.open == Dialog::kOpen && ask.path != app.files().offered() &&
+        std::filesystem::exists(ask.path, ignored))
+      remember_folder_of(app.state(), ask.path);
+    app.open_by_hand(ask.path);
+  }
   void operator()(const SaveFile& ask) {
-    app.files().save_from_dialog(ask.path, ask.may_overwrite);
+    DialogState& dialog = app.state().dialog;
+    dialog.path = ask.path;
+    if (!ask.may_overwrite && std::filesystem::exists(ask.path, ignored)) {
+      dialog.open = Dialog::kOverwrite;
+      return;
+    }
+    switch (dialog.writing) {
+      case Writing::kRun:
+        return app.files().save_from_dialog(ask.path);
+      case Writing::kExport:
+        dialog.open = Dialog::kExport;
+        app.state().exporting.path = app.state().exporting.overwrite = ask.path;
+        return (*this)(StartExport{});
+      case Writing::kAnswers:
+        dialog.open = Dialog::kHandIn;
+        dialog.overwrite = ask.path;
+        return (*this)(HandIn{ask.path, dialog.name});
+    }
+  }
+  void operator()(const BrowseFor& ask) {
+    UiState& state = app.state();
+    const bool exports = ask.what == Writing::kExport;
+    const std::string ending =
+        exports ? "." + std::string(exporter::format_ending(state.exporting.format)) : ".json";
+    const std::string& typed = exports ? state.exporting.path : state.dialog.path;
+    const bool named = !split_path(typed).rest.empty();
+    ask_where_to_write(state, ask.what, with_ending(named ? typed : typed + "run", ending));
   }
   void operator()(const LeaveRun& ask) { app.files().answer_unsaved(ask.save); }
   void operator()(const StartExport&) { tell(app.exporting().begin()); }
@@ -72,15 +105,16 @@ struct Handler {
   void operator()(const GoToStep& ask) { app.guide().go_to_step(ask.step); }
   void operator()(const HandIn& ask) {
     DialogState& dialog = app.state().dialog;
-    std::error_code error;
-    if (dialog.overwrite != ask.path && std::filesystem::exists(ask.path, error)) {
+    if (dialog.overwrite != ask.path && std::filesystem::exists(ask.path, ignored)) {
       dialog.overwrite = ask.path;
       dialog.error = tr("{1} is there already; what it holds would be lost", ask.path);
       return;
     }
     const Status written = app.learning().hand_in(ask.path, ask.name);
     close_dialog_if(app.state(), written);
-    if (written) app.state().notice = tr("{1} is there to be handed in", ask.path);
+    if (!written) return;
+    remember_folder_of(app.state(), ask.path);
+    app.state().notice = tr("{1} is there to be handed in", ask.path);
   }
   void operator()(const ForgetLearnt&) {
     const Status forgotten = app.learning().memory().forget();

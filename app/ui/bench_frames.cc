@@ -33,7 +33,7 @@ struct Context {
     ImGuiIO& io = ImGui::GetIO();
     io.DisplaySize = {1920, 1080};
     io.DeltaTime = 1.0f / 60;
-    io.IniFilename = nullptr;
+    imgui::configure();
     io.BackendFlags |= ImGuiBackendFlags_RendererHasVtxOffset;
     io.MousePos = {-1, -1};
   }
@@ -130,9 +130,7 @@ class Demo {
   // `open`: as large as the display, everything open; else as it appears, its sections open, but
   // not what is folded in them. Closed it has next to nothing to draw.
   explicit Demo(bool open) {
-    unsigned char* pixels = nullptr;
-    int width = 0, height = 0;
-    ImGui::GetIO().Fonts->GetTexDataAsAlpha8(&pixels, &width, &height);
+    imgui::build(*ImGui::GetIO().Fonts, 0, '?');
     frame();
     ImGuiWindow* demo = ImGui::FindWindowByName("Dear ImGui Demo");
     for (const char* section : kSections) demo->StateStorage.SetInt(demo->GetID(section), 1);

@@ -1,21 +1,21 @@
 // How long the first picture takes, against an empty ImGui window of the same size.
-#include <glad/gl.h>
-// After glad, which brings the OpenGL header itself.
 #include <GLFW/glfw3.h>
-#include <backends/imgui_impl_glfw.h>
-#include <backends/imgui_impl_opengl3.h>
+#include <imgui_impl_opengl3.h>
 
 #include <algorithm>
 #include <chrono>
 #include <vector>
 
 #include "app/ui/app.h"
+#include "app/ui/glfw_platform.h"
+#include "app/ui/imgui_versions.h"
+#include "app/ui/opengl.h"
 #include "app/ui/window.h"
 
 namespace ui {
 namespace {
 
-constexpr int kWidth = 1600, kHeight = 900, kRounds = 7;
+constexpr int kBenchWidth = 1600, kBenchHeight = 900, kRounds = 7;
 
 // A window that is drawn to once and closed. `prepare` makes what it shows, `frame` draws one.
 template <class Prepare, class Frame>
@@ -26,17 +26,10 @@ Result<double> first_picture(Prepare prepare, Frame frame) {
   struct Ended {
     ~Ended() { glfwTerminate(); }
   } const ended;
-  glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
-  glfwWindowHint(GLFW_CONTEXT_VERSION_MINOR, 3);
-  glfwWindowHint(GLFW_OPENGL_PROFILE, GLFW_OPENGL_CORE_PROFILE);
-  GLFWwindow* window = glfwCreateWindow(kWidth, kHeight, "Raftarium", nullptr, nullptr);
-  if (window == nullptr) return Error{Code::kUnavailable, "no window with OpenGL 3.3"};
-  glfwMakeContextCurrent(window);
-  if (gladLoadGL(glfwGetProcAddress) == 0)
-    return Error{Code::kUnavailable, "OpenGL 3.3 cannot be loaded"};
+  RAFT_TRY_ASSIGN(GLFWwindow* const window, open_gl_window(kBenchWidth, kBenchHeight));
   ImGuiContext* context = ImGui::CreateContext();
-  ImGui::GetIO().IniFilename = nullptr;
-  ImGui_ImplGlfw_InitForOpenGL(window, true);
+  imgui::configure();
+  ImGui::GetIO().DisplaySize = pixels_of(window);
   ImGui_ImplOpenGL3_Init("#version 330 core");
   double seconds = 0;
   Status done = ok();
@@ -52,7 +45,6 @@ Result<double> first_picture(Prepare prepare, Frame frame) {
     }
   }
   ImGui_ImplOpenGL3_Shutdown();
-  ImGui_ImplGlfw_Shutdown();
   ImGui::DestroyContext(context);
   glfwDestroyWindow(window);
   if (!done) return done.error();
@@ -63,7 +55,6 @@ Result<double> empty_window() {
   return first_picture([] { return 0; },
                        [](int) -> Status {
                          ImGui_ImplOpenGL3_NewFrame();
-                         ImGui_ImplGlfw_NewFrame();
                          ImGui::NewFrame();
                          ImGui::Render();
                          return ok();
@@ -88,9 +79,8 @@ Result<double> whole_window() {
       },
       [](Made& made) -> Status {
         if (made.app == nullptr) return Error{Code::kUnavailable, "no session could be started"};
-        RAFT_TRY(made.app->prepare(kWidth, kHeight));
+        RAFT_TRY(made.app->prepare(kBenchWidth, kBenchHeight));
         ImGui_ImplOpenGL3_NewFrame();
-        ImGui_ImplGlfw_NewFrame();
         made.app->frame(1.0 / 60);
         return ok();
       });

@@ -4,11 +4,13 @@
 #include <array>
 #include <cmath>
 
+#include "app/ui/imgui_versions.h"
+
 namespace ui {
 namespace {
 
 // Figures of three by five dots, a row in three bits: what is still read at the smallest size.
-constexpr std::array<std::array<unsigned char, 5>, 16> kDigits = {{
+constexpr std::array<std::array<unsigned char, 5>, 16> kHexDigitRows = {{
     {7, 5, 5, 5, 7},
     {2, 6, 2, 2, 7},
     {7, 1, 7, 4, 7},
@@ -47,25 +49,22 @@ void CodeBoxes::reserve(ImFontAtlas& atlas, ImFont& font, float em, float line, 
   const int w = wide(code) * dot, h = high(code) * dot;
   const float top = std::round((line - static_cast<float>(h)) / 2);
   // An empty pixel at the end: what is next to it in the atlas must not shine through.
-  const int rect = atlas.AddCustomRectFontGlyph(&font, place, w + 1, h + 1,
-                                                static_cast<float>(w + dot), {0, top});
+  const int rect =
+      imgui::add_glyph(atlas, font, place, w + 1, h + 1, static_cast<float>(w + dot), {0, top});
   boxes_.push_back({rect, dot, code});
 }
 
 void CodeBoxes::bake(ImFontAtlas& atlas) const {
-  unsigned char* alpha = nullptr;
-  int width = 0, height = 0;
-  atlas.GetTexDataAsAlpha8(&alpha, &width, &height);
   for (const Box& box : boxes_) {
-    const ImFontAtlasCustomRect& rect = *atlas.GetCustomRectByIndex(box.rect);
+    const int w = wide(box.code), h = high(box.code);
+    const std::ptrdiff_t width = w * box.dot + 1;
+    std::vector<std::uint8_t> alpha(static_cast<std::size_t>(width * (h * box.dot + 1)));
     const auto dot = [&](int x, int y, unsigned char value) {
       for (int row = 0; row < box.dot; ++row) {
-        unsigned char* const at =
-            &alpha[(rect.Y + y * box.dot + row) * width + rect.X + x * box.dot];
-        std::fill(at, at + box.dot, value);
+        const int left = x * box.dot, top = y * box.dot + row;
+        std::fill_n(alpha.begin() + top * width + left, box.dot, value);
       }
     };
-    const int w = wide(box.code), h = high(box.code);
     constexpr unsigned char kFaint = 130, kFull = 255;
     for (int y = 0; y < h; ++y) {
       for (int x = 0; x < w; ++x)
@@ -73,7 +72,7 @@ void CodeBoxes::bake(ImFontAtlas& atlas) const {
     }
     for (int i = 0; i < static_cast<int>(box.code.size()); ++i) {
       const char c = box.code[static_cast<std::size_t>(i)];
-      const auto& rows = kDigits[static_cast<std::size_t>(c <= '9' ? c - '0' : c - 'A' + 10)];
+      const auto& rows = kHexDigitRows[static_cast<std::size_t>(c <= '9' ? c - '0' : c - 'A' + 10)];
       const int left = kEdge + i % columns(box.code) * (kDigitWide + 1);
       const int top = kEdge + i / columns(box.code) * (kDigitHigh + 1);
       for (int y = 0; y < kDigitHigh; ++y) {
@@ -83,6 +82,7 @@ void CodeBoxes::bake(ImFontAtlas& atlas) const {
         }
       }
     }
+    imgui::paint(atlas, box.rect, alpha);
   }
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/characters/meant.h"
 #include "app/scenario/cursor.h"
 #include "app/scenario/parser.h"
 #include "app/scenario/print.h"
@@ -18,6 +19,16 @@ namespace {
 
 std::uint64_t newest_fact(const ShownRun& run) {
   return run.facts().empty() ? 0 : run.facts().back().id;
+}
+
+// `compact` and `compact to 5` are meant for the leader. Nullopt: there is none.
+std::optional<std::string> with_leader_named(const std::string& line,
+                                             const sim::ClusterView& view) {
+  constexpr std::string_view kCompact = "compact";
+  const std::string words = characters::as_meant(characters::shown_part(line));
+  if (words != kCompact && !words.starts_with("compact to ")) return line;
+  if (view.leader == raft::kNoNode) return std::nullopt;
+  return scenario::print(sim::Compact{view.leader}) + words.substr(kCompact.size());
 }
 
 }  // namespace
@@ -70,6 +81,7 @@ void Commands::run(const std::vector<std::string>& lines) {
     if (state_.console.error.empty()) continue;
     // Of several pasted lines the one that fails stays in the field.
     if (lines.size() > 1) state_.console.put = line;
+    state_.console.select_all = lines.size() > 1 || line == state_.console.text;
     return;
   }
 }
@@ -89,7 +101,12 @@ void Commands::run_line(const std::string& line) {
     state_.console.text.clear();
     return;
   }
-  const scenario::ParsedLine parsed = scenario::parse_line(line, "console");
+  const std::optional<std::string> whole = with_leader_named(line, playback_.run().view());
+  if (!whole) {
+    console.error = tr("no leader is known that could compact: name a node, as in compact n1");
+    return;
+  }
+  const scenario::ParsedLine parsed = scenario::parse_line(*whole, "console");
   if (parsed.error) {
     console.error = tr("column {1}: {2}", parsed.error->column, parsed.error->message);
     return;
@@ -117,7 +134,7 @@ void Commands::run_line(const std::string& line) {
   // Of a tick or a run until something others have been told since.
   if (std::holds_alternative<sim::Command>(parsed.statement->what))
     state_.notice = refusal_since(before);
-  console.echo = line;
+  console.echo = *whole;
   console.text.clear();
   state_.welcome_open = false;
 }

@@ -3,20 +3,44 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/ui/imgui_versions.h"
+
 namespace ui {
 namespace {
 
 // Two texels a pixel: sampled between texels a disc is as sharp as its edge drawn by triangles.
 constexpr int kTexels = 2;
-constexpr float kMargin = 1;  // pixels around a disc in which it ends
+constexpr float kDiscMargin = 1;  // pixels around a disc in which it ends
 
-int side_of(float r) { return 2 * static_cast<int>(std::ceil((r + kMargin) * kTexels)); }
+constexpr int kSection = 4;  // texels right of a disc
+
+int side_of(float r) { return 2 * static_cast<int>(std::ceil((r + kDiscMargin) * kTexels)); }
 
 std::vector<float> radii() {
   std::vector<float> out;
   for (float r = 0.25f; r <= Discs::kMost; r += r < 4 ? 0.25f : r < 12 ? 0.5f : 1.0f)
     out.push_back(r);
   return out;
+}
+
+// A disc and, right of it, the cross-section of a line.
+std::vector<std::uint8_t> picture_of(float r) {
+  const auto covered = [](float inside) {
+    return static_cast<std::uint8_t>(std::lround(255 * std::clamp(inside, 0.0f, 1.0f)));
+  };
+  const int side = side_of(r);
+  std::vector<std::uint8_t> alpha;
+  for (int y = 0; y < side; ++y) {
+    const float dy = static_cast<float>(y) + 0.5f - static_cast<float>(side) / 2;
+    for (int x = 0; x < side; ++x) {
+      const float dx = static_cast<float>(x) + 0.5f - static_cast<float>(side) / 2;
+      alpha.push_back(covered(r * kTexels - std::sqrt(dx * dx + dy * dy) + 0.5f));
+    }
+    // A pixel wide, as ImGui has it: a sharper edge would come and go along a slanted line.
+    const std::uint8_t line = covered(r + 0.5f - std::abs(dy) / kTexels);
+    alpha.insert(alpha.end(), {0, line, line, 0});
+  }
+  return alpha;
 }
 
 }  // namespace
@@ -27,7 +51,7 @@ void Discs::reserve(ImFontAtlas& atlas) {
   for (const float r : radii()) {
     // Right of the disc, a texel apart, lies the cross-section of a line as wide: two texels, and
     // one to the next.
-    rects_.push_back(atlas.AddCustomRectRegular(side_of(r) + 4, side_of(r)));
+    rects_.push_back(imgui::add_room(atlas, side_of(r) + kSection, side_of(r)));
     Disc disc;
     disc.r = r;
     disc.reach = static_cast<float>(side_of(r)) / (2 * kTexels);
@@ -36,34 +60,12 @@ void Discs::reserve(ImFontAtlas& atlas) {
 }
 
 void Discs::bake(ImFontAtlas& atlas) {
-  unsigned char* alpha = nullptr;
-  int width = 0, height = 0;
-  atlas.GetTexDataAsAlpha8(&alpha, &width, &height);
   for (std::size_t i = 0; i < discs_.size(); ++i) {
     Disc& disc = discs_[i];
-    const ImFontAtlasCustomRect& rect = *atlas.GetCustomRectByIndex(rects_[i]);
-    const int side = rect.Height;
-    for (int y = 0; y < side; ++y) {
-      for (int x = 0; x < side; ++x) {
-        const float dx = static_cast<float>(x) + 0.5f - static_cast<float>(side) / 2,
-                    dy = static_cast<float>(y) + 0.5f - static_cast<float>(side) / 2;
-        const float inside = disc.r * kTexels - std::sqrt(dx * dx + dy * dy) + 0.5f;
-        alpha[(rect.Y + y) * width + rect.X + x] =
-            static_cast<unsigned char>(std::lround(255 * std::clamp(inside, 0.0f, 1.0f)));
-      }
-    }
-    for (int y = 0; y < side; ++y) {
-      const float dy = static_cast<float>(y) + 0.5f - static_cast<float>(side) / 2;
-      // A pixel wide, as ImGui has it: a sharper edge would come and go along a slanted line.
-      const float inside = disc.r + 0.5f - std::abs(dy) / kTexels;
-      unsigned char* const row = &alpha[(rect.Y + y) * width + rect.X + side];
-      row[0] = 0;
-      row[1] = row[2] =
-          static_cast<unsigned char>(std::lround(255 * std::clamp(inside, 0.0f, 1.0f)));
-    }
+    const int side = side_of(disc.r);
+    const imgui::Room room = imgui::paint(atlas, rects_[i], picture_of(disc.r));
     const auto uv = [&](float part) {
-      return ImVec2{(static_cast<float>(rect.X) + part) / static_cast<float>(width),
-                    (static_cast<float>(rect.Y) + part) / static_cast<float>(height)};
+      return ImVec2{room.corner.x + part * room.texel.x, room.corner.y + part * room.texel.y};
     };
     disc.low = uv(0);
     disc.mid = uv(static_cast<float>(side) / 2);

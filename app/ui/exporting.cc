@@ -5,6 +5,7 @@
 #include "app/export/job.h"
 #include "app/session/new_file.h"
 #include "app/session/session.h"
+#include "app/ui/choosing.h"
 #include "app/ui/outside.h"
 #include "app/ui/ui_state.h"
 
@@ -35,7 +36,7 @@ void Exporting::open_dialog() {
   if (state.path.empty()) {
     std::filesystem::path path = state_.file.empty() ? "run" : state_.file;
     path.replace_extension(exporter::format_ending(state.format));
-    state.path = path.string();
+    state.path = in_last_folder(state_, path.string());
   }
 }
 
@@ -92,6 +93,7 @@ void Exporting::follow() {
   const Status result = job_->result();
   if (result) {
     state.written = job_->path();
+    remember_folder_of(state_, state.written);
     hand_over(state.written);
     state_.notice = tr("exported to {1}", state.written);
   } else {

@@ -12,6 +12,7 @@
 #include "app/session/run_scenario.h"
 #include "app/session/text_file.h"
 #include "app/ui/actions.h"
+#include "app/ui/choosing.h"
 #include "app/ui/lesson_run.h"
 #include "app/ui/outside.h"
 #include "app/ui/own_cores.h"
@@ -22,6 +23,17 @@
 namespace ui {
 
 using words::tr;
+
+namespace {
+
+// The name comes first: where room is short the end of a notice is cut off.
+std::string saved_words(const std::string& path) {
+  if (kInBrowser) return tr("saved {1}", path);
+  const TypedPath place = split_path(absolute_path(path));
+  return tr("saved {1} in {2}", place.rest, place.folder);
+}
+
+}  // namespace
 
 void close_dialog_if(UiState& state, const Status& done) {
   DialogState& dialog = state.dialog;
@@ -157,7 +169,7 @@ Status Files::save(const std::string& path) {
 bool Files::save_again() {
   if (session::ending_of(state_.file) != ".raftrec") return false;
   const Status saved = save(state_.file);
-  state_.notice = saved ? tr("saved {1}", state_.file) : saved.error().message;
+  state_.notice = saved ? saved_words(state_.file) : saved.error().message;
   return true;
 }
 
@@ -185,12 +197,8 @@ void Files::answer_unsaved(bool save_first) {
     dialog.open = Dialog::kNone;
     return close_dialog_if(state_, std::exchange(leaving_, nullptr)());
   }
-  if (session::ending_of(state_.file) != ".raftrec") {
-    dialog.open = Dialog::kSave;
-    dialog.fresh = true;
-    dialog.path = "run.raftrec";
-    return;
-  }
+  if (session::ending_of(state_.file) != ".raftrec")
+    return ask_where_to_write(state_, Writing::kRun, "run.raftrec");
   close_dialog_if(state_, save(state_.file));
   if (dialog.open == Dialog::kNone) go_on_leaving();
 }
@@ -200,18 +208,13 @@ void Files::go_on_leaving() {
   if (leaving_) leave(std::exchange(leaving_, nullptr));
 }
 
-void Files::save_from_dialog(const std::string& path, bool may_overwrite) {
+void Files::save_from_dialog(const std::string& path) {
   DialogState& dialog = state_.dialog;
-  std::error_code error;
-  if (!may_overwrite && std::filesystem::exists(path, error)) {
-    dialog.open = Dialog::kOverwrite;
-    state_.stale = true;
-    return;
-  }
   dialog.open = Dialog::kSave;
   close_dialog_if(state_, save(path));
   if (dialog.open != Dialog::kNone) return;
-  state_.notice = tr("saved {1}", path);
+  remember_folder_of(state_, path);
+  state_.notice = saved_words(path);
   go_on_leaving();
 }
 
@@ -241,7 +244,5 @@ void Files::offer(const session::LeftBehind& session) {
   state_.notice =
       tr("an earlier session was not saved: Ctrl+O opens it ({1} commands)", session.commands);
 }
-
-const std::string& Files::offered() const { return offered_.empty() ? state_.file : offered_; }
 
 }  // namespace ui

@@ -62,15 +62,15 @@ class Files {
   void answer_unsaved(bool save_first);
   void stay() { leaving_ = nullptr; }
   // Asked for by a dialog, which closes when it is done.
-  void save_from_dialog(const std::string& path, bool may_overwrite);
+  void save_from_dialog(const std::string& path);
 
   // Keeps the session in a journal, also the one that replaces it. Not owned.
   void keep(session::Journal* journal);
   void pulse();  // each frame
   // An earlier session that its program left behind: Ctrl+O begins with it.
   void offer(const session::LeftBehind& session);
-  // What the dialog to open a file begins with.
-  const std::string& offered() const;
+  // Its file; empty: there is none.
+  const std::string& offered() const { return offered_; }
 
  private:
   void settle();

@@ -1,6 +1,7 @@
 #include "app/ui/folder.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <optional>
@@ -29,7 +30,7 @@ bool drives_cores(const fs::path& path) {
   return head_of(path).find("\n----") != std::string::npos;
 }
 
-std::optional<FileKind> kind_of(const fs::directory_entry& entry) {
+std::optional<FileKind> kind_of(const fs::directory_entry& entry, const std::string& also_ending) {
   std::error_code error;
   if (entry.is_directory(error)) return FileKind::kFolder;
   // A pipe would keep whoever looks into it waiting.
@@ -42,6 +43,7 @@ std::optional<FileKind> kind_of(const fs::directory_entry& entry) {
   if (ending == ".playlist") return FileKind::kPlaylist;
   if (ending == ".raftlesson") return FileKind::kLesson;
   if (ending == ".md" && begins_like_a_lesson(entry.path())) return FileKind::kLesson;
+  if (!ending.empty() && ending == also_ending) return FileKind::kOther;
   return std::nullopt;
 }
 
@@ -60,7 +62,21 @@ TypedPath split_path(const std::string& path) {
   return {path.substr(0, slash + 1), path.substr(slash + 1)};
 }
 
-std::vector<FolderEntry> openable_in(const std::string& folder) {
+std::string meant_path(const std::string& typed) {
+  const char* const home = std::getenv("HOME");
+  return typed.starts_with("~/") && home != nullptr ? home + typed.substr(1) : typed;
+}
+
+std::string absolute_path(const std::string& path) {
+  std::error_code error;
+  return (fs::current_path(error) / path).string();
+}
+
+std::string with_ending(const std::string& path, const std::string& ending) {
+  return fs::path(path).has_extension() ? path : path + ending;
+}
+
+std::vector<FolderEntry> openable_in(const std::string& folder, const std::string& also_ending) {
   std::vector<FolderEntry> out;
   std::error_code error;
   fs::directory_iterator entry(folder.empty() ? "." : folder, error);
@@ -68,7 +84,7 @@ std::vector<FolderEntry> openable_in(const std::string& folder) {
        entry.increment(error)) {
     std::string name = entry->path().filename().string();
     if (name.empty() || name.front() == '.') continue;
-    if (const auto kind = kind_of(*entry)) out.push_back({std::move(name), *kind});
+    if (const auto kind = kind_of(*entry, also_ending)) out.push_back({std::move(name), *kind});
   }
   std::sort(out.begin(), out.end(), [](const FolderEntry& a, const FolderEntry& b) {
     const bool folder_a = a.kind == FileKind::kFolder, folder_b = b.kind == FileKind::kFolder;

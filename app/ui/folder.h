@@ -14,7 +14,8 @@ enum class FileKind : std::uint8_t {
   kTrace,
   kLesson,
   kPlaylist,
-  kInteraction
+  kInteraction,
+  kOther  // it has the ending of what is about to be written
 };
 
 struct FolderEntry {
@@ -30,10 +31,18 @@ struct TypedPath {
 };
 TypedPath split_path(const std::string& path);
 
+// With the home folder for a "~/" at its head.
+std::string meant_path(const std::string& typed);
+// An empty path is the current folder. A folder keeps its slash.
+std::string absolute_path(const std::string& path);
+// Adds `ending` to a name that has none.
+std::string with_ending(const std::string& path, const std::string& ending);
+
 // Folders, then files, each by name, without hidden ones; at most kMostEntries. Nothing: it cannot
 // be read, or there is nothing to open. A Markdown file is a lesson if it begins like one.
 inline constexpr std::size_t kMostEntries = 5000;
-std::vector<FolderEntry> openable_in(const std::string& folder);
+std::vector<FolderEntry> openable_in(const std::string& folder,
+                                     const std::string& also_ending = "");
 
 // Those that go on as `rest` does, whatever its case; all of them if it is the name of one.
 std::vector<FolderEntry> that_go_on(const std::vector<FolderEntry>& all, const std::string& rest);

@@ -5,8 +5,6 @@
 #include <algorithm>
 #include <cfloat>
 #include <cmath>
-#include <fstream>
-#include <iterator>
 
 #include "app/export/font_files.h"
 #include "app/ui/code_boxes.h"
@@ -16,37 +14,15 @@
 namespace ui {
 namespace {
 
-struct FaceFile {
-  const char* file;
-  const char* folder;  // below a fonts folder, as Debian lays it out
-  const char* package;
-  float line;                  // ascent plus descent over the em: what ImGui calls the size
-  std::array<float, 6> sizes;  // ended by 0
-};
-
-// Sizes of the em square in units. A hundred and sixty glyphs each; together one megapixel at
-// scale 1.
-constexpr std::array<FaceFile, 5> kFaceFiles = {{
-    {"Inter-Regular.otf", "opentype/inter", "fonts-inter", 1.210f, {13, 14, 16, 24}},
-    {"Inter-Medium.otf", "opentype/inter", "fonts-inter", 1.210f, {13, 14, 20}},
-    {"Inter-SemiBold.otf", "opentype/inter", "fonts-inter", 1.210f, {13, 14, 16, 20, 24, 40}},
-    {"JetBrainsMono-Regular.ttf",
-     "truetype/jetbrains-mono",
-     "fonts-jetbrains-mono",
-     1.320f,
-     {13, 15, 20}},
-    {"JetBrainsMono-Bold.ttf",
-     "truetype/jetbrains-mono",
-     "fonts-jetbrains-mono",
-     1.320f,
-     {13, 15, 20, 36}},
+// Sizes of the em square in units, ended by 0, in the order of exporter::kFaceFiles. A hundred and
+// sixty glyphs each; together one megapixel at scale 1.
+constexpr std::array<std::array<float, 6>, exporter::kFaceFiles.size()> kFaceSizes = {{
+    {13, 14, 16, 24},
+    {13, 14, 20},
+    {13, 14, 16, 20, 24, 40},
+    {13, 15, 20},
+    {13, 15, 20, 36},
 }};
-
-constexpr FaceFile kHan = {"wqy-microhei.ttc", "truetype/wqy", "fonts-wqy-microhei", 1.172f, {}};
-
-Result<std::string> find_font(const FaceFile& face) {
-  return exporter::find_font(face.file, face.folder, face.package);
-}
 
 // Latin-1, dashes, quotes, ellipsis, arrow, minus and the hollow box for what is missing.
 constexpr ImWchar kGlyphs[] = {0x0020, 0x00FF, 0x2010, 0x2026, 0x2192, 0x2192,
@@ -55,25 +31,38 @@ constexpr ImWchar kGlyphs[] = {0x0020, 0x00FF, 0x2010, 0x2026, 0x2192, 0x2192,
 // Chinese in a caption needs a little more height than Latin. Large sizes of the even face do
 // without: each would need room for all of it.
 constexpr float kSmallestHan = 14, kLargestEvenHan = 15;
-bool has_han(const FaceFile& face, float size) {
-  const bool mono = face.line > 1.3f;
-  return !mono || size <= kLargestEvenHan;
+bool has_han(std::size_t face, float size) {
+  return face < exporter::face_index(scene::Face::kMono, 400) || size <= kLargestEvenHan;
 }
 
-// The face for Chinese behind the one just added. False: its file cannot be read.
-bool merge_han(ImFontAtlas& atlas, std::vector<char>& file, float size, float pixels_per_unit,
-               const ImWchar* ranges) {
+struct AddedFont {
+  ImFont* font;
+  float line;  // in pixels
+};
+
+// `em`: the height of the em square in pixels. ImGui's size is that of the line.
+Result<AddedFont> add_font(ImFontAtlas& atlas, const exporter::FontData& data, float em,
+                           ImFontConfig config, const ImWchar* ranges) {
+  config.OversampleV = 1;
+  config.FontNo = static_cast<decltype(config.FontNo)>(data.index);
+  config.FontDataOwnedByAtlas = false;
+  const float line = std::max(4.0f, std::round(em * data.line));
+  ImFont* const font =
+      atlas.AddFontFromMemoryTTF(const_cast<char*>(data.bytes.data()),
+                                 static_cast<int>(data.bytes.size()), line, &config, ranges);
+  if (font == nullptr) return Error{Code::kCorruption, "font " + data.path + " cannot be read"};
+  return AddedFont{font, line};
+}
+
+// The face for Chinese behind the one just added.
+Status merge_han(ImFontAtlas& atlas, const exporter::FontData& han, float size,
+                 float pixels_per_unit, const ImWchar* ranges) {
   ImFontConfig config;
   config.MergeMode = true;
   config.OversampleH = 1;
-  config.OversampleV = 1;
   config.PixelSnapH = true;
-  config.FontNo = 0;
-  config.FontDataOwnedByAtlas = false;
-  const float pixels =
-      std::max(4.0f, std::round(std::max(size, kSmallestHan) * pixels_per_unit * kHan.line));
-  return atlas.AddFontFromMemoryTTF(file.data(), static_cast<int>(file.size()), pixels, &config,
-                                    ranges) != nullptr;
+  RAFT_TRY(add_font(atlas, han, std::max(size, kSmallestHan) * pixels_per_unit, config, ranges));
+  return ok();
 }
 
 // Bytes of the character at the head of `text`, if it has two or three, as dashes, ellipses and
@@ -94,15 +83,6 @@ std::size_t read_character(std::string_view text, int& character) {
   return 0;
 }
 
-std::shared_ptr<std::vector<char>> read_han() {
-  const auto path = find_font(kHan);
-  if (!path) return nullptr;
-  std::ifstream in(*path, std::ios::binary);
-  auto file = std::make_shared<std::vector<char>>(std::istreambuf_iterator<char>(in),
-                                                  std::istreambuf_iterator<char>());
-  return file->empty() ? nullptr : file;
-}
-
 }  // namespace
 
 scene::Face face_for(std::string_view text, scene::Face face, float size) {
@@ -114,8 +94,7 @@ scene::Face face_for(std::string_view text, scene::Face face, float size) {
 }
 
 Status Fonts::find_han() {
-  const auto path = find_font(kHan);
-  if (!path) return path.error();
+  RAFT_TRY(exporter::font_for(exporter::kWide));
   return ok();
 }
 
@@ -165,54 +144,40 @@ Result<Fonts> Fonts::load(ImFontAtlas& atlas, float pixels_per_unit,
     ranges.push_back(character);
   }
   ranges.push_back(0);
-  if (ranges.Size > 1) fonts.han_ = read_han();
+  const exporter::FontData* han = nullptr;
+  if (ranges.Size > 1 && find_han()) han = *exporter::font_for(exporter::kWide);
   atlas.Clear();
   CodeBoxes boxes;
   for (std::size_t i = 0; i < fonts.faces_.size(); ++i) {
-    const FaceFile& face = kFaceFiles[i];
-    RAFT_TRY_ASSIGN(const std::string path,
-                    exporter::find_font(face.file, face.folder, face.package));
+    RAFT_TRY_ASSIGN(const exporter::FontData* const face,
+                    exporter::font_for(exporter::kFaceFiles[i]));
     std::vector<std::pair<float, float>> wanted;  // size, and scale
     for (const float scale : {pixels_per_unit, also}) {
-      for (const float size : face.sizes) {
+      for (const float size : kFaceSizes[i]) {
         if (size != 0 && scale != 0) wanted.emplace_back(size, scale);
       }
     }
     for (const auto& [size, scale] : wanted) {
       ImFontConfig config;
       config.OversampleH = pixels_per_unit >= 1.75f ? 1 : 2;
-      config.OversampleV = 1;
-      config.PixelSnapH = false;
-      config.FontNo = 0;
-      // ImGui's size is the line, not the em square.
-      const float pixels = std::max(4.0f, std::round(size * scale * face.line));
-      ImFont* font = atlas.AddFontFromFileTTF(path.c_str(), pixels, &config, kGlyphs);
-      if (font == nullptr)
-        return Error{Code::kCorruption,
-                     "font " + path + " cannot be read; reinstall the package " + face.package};
-      if (fonts.han_ != nullptr && has_han(face, size) &&
-          !merge_han(atlas, *fonts.han_, size, scale, ranges.Data))
-        return Error{Code::kCorruption, std::string("font ") + kHan.file +
-                                            " cannot be read; reinstall the package " +
-                                            kHan.package};
-      fonts.faces_[i].push_back({font, pixels / face.line});
+      RAFT_TRY_ASSIGN(const AddedFont added, add_font(atlas, *face, size * scale, config, kGlyphs));
+      if (han != nullptr && has_han(i, size))
+        RAFT_TRY(merge_han(atlas, *han, size, scale, ranges.Data));
+      const float em = added.line / face->line;
+      fonts.faces_[i].push_back({added.font, added.line, em});
       for (const std::uint16_t stand_in : stand_ins)
-        boxes.reserve(atlas, *font, pixels / face.line, pixels, stand_in, stand_in_code(stand_in));
+        boxes.reserve(atlas, *added.font, em, added.line, stand_in, stand_in_code(stand_in));
     }
     std::stable_sort(fonts.faces_[i].begin(), fonts.faces_[i].end(),
                      [](const Baked& a, const Baked& b) { return a.em < b.em; });
   }
-  atlas.TexDesiredWidth = pixels_per_unit > 1.6f ? 4096 : 2048;
   fonts.discs_.reserve(atlas);
-  if (!atlas.Build())
+  if (!imgui::build(atlas, pixels_per_unit > 1.6f ? 4096 : 2048, exporter::kMissing))
     return Error{Code::kCorruption, "the fonts could not be drawn into a texture"};
   fonts.discs_.bake(atlas);
   boxes.bake(atlas);
   for (auto& face : fonts.faces_) {
-    for (Baked& baked : face) {
-      baked.font->FallbackChar = 0x25A1;
-      baked.font->BuildLookupTable();
-    }
+    for (Baked& baked : face) baked.glyphs = &imgui::glyphs_of(*baked.font, baked.line);
   }
   return fonts;
 }
@@ -240,17 +205,19 @@ Fonts::Picked Fonts::pick(scene::Face face, int weight, float size) const {
   }
   Picked picked;
   picked.font = best->font;
+  picked.glyphs = best->glyphs;
+  picked.line = best->line;
   const bool exact = std::abs(best->em - wanted) <= 0.5f;
-  picked.pixels = exact ? best->font->FontSize : best->font->FontSize * wanted / best->em;
-  picked.ascent = best->font->Ascent * picked.pixels / best->font->FontSize;
+  picked.pixels = exact ? best->line : best->line * wanted / best->em;
+  picked.ascent = best->glyphs->Ascent * picked.pixels / best->line;
   return picked;
 }
 
 float Fonts::width(std::string_view text, float size, scene::Face face, int weight) const {
   const Picked picked = pick(face_for(text, face, size), weight, size);
   // What ImGui does, without a look at each character for the end of a line.
-  const float scale = picked.pixels / picked.font->FontSize;
-  const ImVector<float>& advances = picked.font->IndexAdvanceX;
+  const float scale = picked.pixels / picked.line;
+  const ImVector<float>& advances = picked.glyphs->IndexAdvanceX;
   float wide = 0;
   for (std::size_t i = 0; i < text.size();) {
     int character = static_cast<unsigned char>(text[i]);
@@ -266,8 +233,8 @@ float Fonts::width(std::string_view text, float size, scene::Face face, int weig
                scale_;
       }
     }
-    wide +=
-        (character < advances.Size ? advances[character] : picked.font->FallbackAdvanceX) * scale;
+    const float advance = character < advances.Size ? advances[character] : -1;
+    wide += (advance < 0 ? picked.glyphs->FallbackAdvanceX : advance) * scale;
     i += length;
   }
   return wide / scale_;

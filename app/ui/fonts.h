@@ -13,10 +13,8 @@
 
 #include "app/scene/display_list.h"
 #include "app/ui/discs.h"
+#include "app/ui/imgui_versions.h"
 #include "raft/result.h"
-
-struct ImFont;
-struct ImFontAtlas;
 
 namespace ui {
 
@@ -26,7 +24,7 @@ class Fonts final : public scene::TextMeasure {
   // `more`: characters beyond Latin-1, such as the Chinese ones of the texts in use; they come from
   // another face, and only those asked for are drawn. Where that face is not installed they stay
   // hollow boxes. `also`: another scale that is needed beside it, for with_scale(); 0: none.
-  // Errors: kNotFound names the font, the folders searched and the package.
+  // Errors: kNotFound, where the system has no font that could take the place of a missing one.
   static Result<Fonts> load(ImFontAtlas& atlas, float pixels_per_unit,
                             const std::set<std::uint16_t>& more = {}, float also = 0);
   // The same faces for units of another size.
@@ -50,6 +48,8 @@ class Fonts final : public scene::TextMeasure {
 
   struct Picked {
     ImFont* font = nullptr;
+    ImFontBaked* glyphs = nullptr;
+    float line = 0;    // the size that they were drawn in, in pixels
     float pixels = 0;  // to hand to ImGui as font size
     float ascent = 0;  // from the top of ImGui's line to the baseline, in pixels
   };
@@ -65,7 +65,8 @@ class Fonts final : public scene::TextMeasure {
  private:
   struct Baked {
     ImFont* font = nullptr;
-    float em = 0;  // size of the em square in pixels
+    float line = 0, em = 0;  // heights of a line and of the em square, in pixels
+    ImFontBaked* glyphs = nullptr;
   };
   // Regular, medium, semi-bold, mono, mono bold; ascending sizes.
   std::array<std::vector<Baked>, 5> faces_;
@@ -75,7 +76,6 @@ class Fonts final : public scene::TextMeasure {
   // Of the same faces at any scale.
   std::shared_ptr<std::set<std::uint16_t>> missed_ = std::make_shared<std::set<std::uint16_t>>();
   mutable std::vector<Drawn>* watched_ = nullptr;
-  std::shared_ptr<std::vector<char>> han_;  // the file, which the atlas points into
 };
 
 // The characters of `text` beyond Latin-1, as far as ImGui can draw them.

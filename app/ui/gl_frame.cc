@@ -1,14 +1,11 @@
-#ifdef __EMSCRIPTEN__
-#include <GLES3/gl3.h>
-#else
-#include <glad/gl.h>
-#endif
-// glad first: nobody else may bring its own header.
-#include <backends/imgui_impl_opengl3.h>
+#include "app/ui/gl_frame.h"
+
+#include <imgui_impl_opengl3.h>
 
 #include "app/ui/app.h"
 #include "app/ui/complete_frame.h"
-#include "app/ui/gl_frame.h"
+#include "app/ui/imgui_versions.h"
+#include "app/ui/opengl.h"
 #include "app/ui/pictures.h"
 
 namespace ui {
@@ -30,6 +27,7 @@ std::optional<double> GlFrame::rest(const Keyboard& keyboard) {
   // The caret blinks and a tooltip waits; otherwise nothing is drawn until something happens.
   constexpr double kProgress = 0.1, kCaret = 0.4;
   if (app_.state().exporting.running || app_.state().search.running) return kProgress;
+  if (app_.state().dialog.on_desktop) return kProgress;
   if (ImGui::GetIO().WantTextInput) return kCaret;
   constexpr double kClock = 1;
   if (app_.state().presenter.notes) return kClock;
@@ -39,12 +37,10 @@ std::optional<double> GlFrame::rest(const Keyboard& keyboard) {
 
 // The driver's names of the pictures that were drawn, instead of ours (pictures.h).
 void GlFrame::name_textures(const ImDrawData& data) {
-  const ImTextureID atlas = ImGui::GetIO().Fonts->TexID;
-  for (int n = 0; n < data.CmdListsCount; ++n) {
-    for (ImDrawCmd& command : data.CmdLists[n]->CmdBuffer) {
-      if (command.UserCallback != nullptr || command.TextureId == atlas) continue;
-      const auto* image = static_cast<const Image*>(command.TextureId);
-      command.TextureId = reinterpret_cast<ImTextureID>(std::uintptr_t{uploaded(*image)});
+  for (ImDrawList* const list : imgui::lists_of(data)) {
+    for (ImDrawCmd& command : list->CmdBuffer) {
+      if (const Image* const image = image_of(command))
+        imgui::set_texture(command, uploaded(*image));
     }
   }
 }
@@ -62,16 +58,14 @@ std::uint32_t GlFrame::uploaded(const Image& image) {
   return name;
 }
 
-Status GlFrame::draw(Keyboard& keyboard, int width, int height, double seconds,
-                     const std::function<void()>& begin,
-                     const std::function<void(const Keyboard::Event&)>& take) {
+Status GlFrame::draw(Keyboard& keyboard, Pointer& pointer, ImVec2 size, double seconds) {
   if (settle_ > 0) --settle_;
-  const ImVec2 size{static_cast<float>(width), static_cast<float>(height)};
   RAFT_TRY(app_.prepare(size.x, size.y));
   follow_atlas();
   ImGui_ImplOpenGL3_NewFrame();
-  begin();
-  keyboard.feed(app_.state(), ImGui::GetIO().WantTextInput, take);
+  ImGui::GetIO().DisplaySize = size;
+  pointer.give();
+  keyboard.feed(app_.state(), ImGui::GetIO().WantTextInput, give);
   app_.frame(seconds);
   RAFT_TRY(complete_frame(app_, size.x, size.y, [this] { follow_atlas(); }));
   dump_.write(app_);
@@ -82,16 +76,13 @@ Status GlFrame::draw(Keyboard& keyboard, int width, int height, double seconds,
 
 void GlFrame::follow_atlas() {
   if (atlas_ == app_.look().atlas_version()) return;
-  ImGui_ImplOpenGL3_DestroyFontsTexture();
-  ImGui_ImplOpenGL3_CreateFontsTexture();
+  imgui::upload_atlas();
   atlas_ = app_.look().atlas_version();
 }
 
-void GlFrame::draw_waiting(int width, int height, const std::function<void()>& begin,
-                           const Waiting& waiting) {
+void GlFrame::draw_waiting(ImVec2 size, const Waiting& waiting) {
   ImGui_ImplOpenGL3_NewFrame();
-  begin();
-  const ImVec2 size{static_cast<float>(width), static_cast<float>(height)};
+  ImGui::GetIO().DisplaySize = size;
   app_.draw_waiting(waiting);
   // The program's name may have characters that nobody has seen yet.
   if (app_.look().waits() && app_.prepare(size.x, size.y)) {
@@ -111,8 +102,7 @@ void GlFrame::render(ImVec2 from, ImVec2 size) {
   ImDrawData& data = *ImGui::GetDrawData();
   data.DisplayPos = from;
   data.DisplaySize = size;
-  const ImVec2 pixels = data.FramebufferScale;
-  glViewport(0, 0, static_cast<int>(size.x * pixels.x), static_cast<int>(size.y * pixels.y));
+  glViewport(0, 0, static_cast<int>(size.x), static_cast<int>(size.y));
   const auto part = [](std::uint8_t value) { return static_cast<float>(value) / 255.0f; };
   const scene::Theme& theme = *app_.state().theme;
   glClearColor(part(theme.canvas.r), part(theme.canvas.g), part(theme.canvas.b), 1);

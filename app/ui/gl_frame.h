@@ -3,15 +3,11 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <optional>
 
-#include "app/ui/keyboard.h"
+#include "app/ui/input.h"
 #include "app/ui/ui_dump.h"
-
-struct ImDrawData;
-struct ImVec2;
 
 namespace ui {
 
@@ -30,14 +26,10 @@ class GlFrame {
   // then.
   std::optional<double> rest(const Keyboard& keyboard);
 
-  // `begin`: the back end's part of a new frame; `take`: hands a key or a character to ImGui.
-  // `width` and `height` are those of the window, which a dense screen draws with more pixels.
-  Status draw(Keyboard& keyboard, int width, int height, double seconds,
-              const std::function<void()>& begin,
-              const std::function<void(const Keyboard::Event&)>& take);
+  // Takes from `keyboard` and `pointer` what has come in. `size` is in pixels.
+  Status draw(Keyboard& keyboard, Pointer& pointer, ImVec2 size, double seconds);
   // The same while a program is waited for, with nothing to press.
-  void draw_waiting(int width, int height, const std::function<void()>& begin,
-                    const Waiting& waiting);
+  void draw_waiting(ImVec2 size, const Waiting& waiting);
   // What the last frame has for the second window. REQUIRES: its context is the current one, and
   // shares its objects with the first.
   void draw_wall();

@@ -1,9 +1,6 @@
-// The window: GLFW makes it, OpenGL 3.3 draws it, ImGui's packaged back ends connect the two.
-#include <glad/gl.h>
-// glad first: GLFW must not bring its own header.
+// The window: GLFW makes it and tells of its input, OpenGL 3.3 draws it.
 #include <GLFW/glfw3.h>
-#include <backends/imgui_impl_glfw.h>
-#include <backends/imgui_impl_opengl3.h>
+#include <imgui_impl_opengl3.h>
 
 #include <algorithm>
 #include <chrono>
@@ -15,12 +12,19 @@
 #include "app/scenario/text.h"
 #include "app/session/journal.h"
 #include "app/ui/app.h"
+#include "app/ui/clipboard.h"
 #include "app/ui/composing.h"
 #include "app/ui/gl_frame.h"
+#include "app/ui/glfw_keys.h"
+#include "app/ui/glfw_platform.h"
+#include "app/ui/imgui_versions.h"
+#include "app/ui/input.h"
 #include "app/ui/keyboard.h"
 #include "app/ui/second_window.h"
 #include "app/ui/window.h"
 #include "app/ui/x_keyboard.h"
+#include "os/chooser.h"
+#include "os/system.h"
 
 namespace ui {
 namespace {
@@ -40,30 +44,14 @@ struct Glfw {
 };
 
 struct Interface {
-  Interface() : context(ImGui::CreateContext()) {}
-  ~Interface() {
-    if (drawing) ImGui_ImplOpenGL3_Shutdown();
-    if (listening) ImGui_ImplGlfw_Shutdown();
-    ImGui::DestroyContext(context);
-  }
-  ImGuiContext* context;
-  bool listening = false, drawing = false;
+  ImGuiContext* context = ImGui::CreateContext();
+  ~Interface() { ImGui::DestroyContext(context); }
 };
-
-std::string last_error() {
-  const char* description = nullptr;
-  glfwGetError(&description);
-  return description == nullptr ? "no reason given" : description;
-}
-
-void hand_on(GLFWwindow* window, const Keyboard::Event& event) {
-  if (event.character) return ImGui_ImplGlfw_CharCallback(window, event.value);
-  ImGui_ImplGlfw_KeyCallback(window, event.code, event.scancode, event.action, event.mods);
-}
 
 struct Listener {
   App& app;
   Keyboard keyboard{};
+  Pointer pointer{};
   Composing composing{[this](const Keyboard::Event& event) { keyboard.add(event); }};
   std::uint64_t heard = 0;  // events, of whatever kind
   // A program is waited for: whatever comes in is meant for nobody, but Esc gives up.
@@ -75,27 +63,19 @@ Listener& listener_of(GLFWwindow* window) {
   return *static_cast<Listener*>(glfwGetWindowUserPointer(window));
 }
 
-// Menus and the list of keys tell how this keyboard has the signs among them.
-void name_signs() {
-  for (const int code : {key::kSlash, key::kMinus, int{','}})
-    name_key(code, x_keyboard::keys_for(static_cast<char>(code)));
-  if (x_keyboard::keys_for('-') == "-") name_key(key::kMinus, "");
-  // One that has `=` alone and `+` with Shift needs no Shift.
-  const std::string plus = x_keyboard::keys_for('+');
-  name_key(key::kEqual, plus == "Shift+=" ? "" : plus);
-}
-
 // Of either window.
 void listen_for_keys(GLFWwindow* window) {
   glfwSetKeyCallback(window, [](GLFWwindow* at, int place, int scancode, int action, int mods) {
     Listener& listener = listener_of(at);
     ++listener.heard;
-    const x_keyboard::AtHand pressed = x_keyboard::key_at_hand(place, scancode);
+    const x_keyboard::AtHand pressed = key_at_hand(place, scancode);
     const int key = meant_key(place, pressed.gives);
     if (listener.waiting && action != GLFW_RELEASE) {
       listener.gave_up = listener.gave_up || key == key::kEscape;
       return;
     }
+    // On macOS shortcuts are made with Cmd.
+    if (os::kMacOs && (mods & mod::kSuper) != 0) mods = (mods & ~mod::kSuper) | mod::kControl;
     listener.composing.key({false, action != GLFW_RELEASE, key, scancode, action, mods, 0},
                            pressed.taken, pressed.time);
     // The next key may come before the frame that opens the field.
@@ -150,10 +130,9 @@ bool show_waiting(GLFWwindow* window, Listener& listener, GlFrame& frame, const 
   listener.gave_up = false;
   glfwPollEvents();
   listener.waiting = false;
-  int width = 0, height = 0;
-  glfwGetWindowSize(window, &width, &height);
-  if (width > 0 && height > 0) {
-    frame.draw_waiting(width, height, ImGui_ImplGlfw_NewFrame, waiting);
+  const ImVec2 pixels = pixels_of(window);
+  if (pixels.x > 0 && pixels.y > 0) {
+    frame.draw_waiting(pixels, waiting);
     glfwSwapBuffers(window);
   }
   frame.heard();
@@ -167,9 +146,28 @@ bool is_typing(const UiState& state) {
          state.console.awaited || state.dialog.fresh;
 }
 
+// The window may have moved to another screen. Under Wayland its scale is known only by now.
+void follow_scale(GLFWwindow* window, App& app) {
+  float scale = 1;
+  glfwGetWindowContentScale(window, &scale, nullptr);
+  app.look().follow_screen(static_cast<int>(std::lround(std::clamp(scale, 0.75f, 3.0f) * 100)));
+}
+
+// An input method shows its words below the field. `told`: the place that it knows.
+void follow_caret(ImVec2& told, float pixels_per_unit) {
+  const ImVec2 now = imgui::caret().value_or(told);
+  if (now.x == told.x && now.y == told.y) return;
+  told = now;
+  constexpr float kBelow = 28;
+  x_keyboard::set_caret(static_cast<int>(now.x),
+                        static_cast<int>(now.y + kBelow * pixels_per_unit));
+}
+
 int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper) {
   Keyboard& keyboard = listener.keyboard;
   GlFrame frame(app);
+  Cursors cursors;
+  ImVec2 caret;
   SecondWindow second(window, app, listen_for_keys);
   app.set_display(
       [&](const Waiting& waiting) { return show_waiting(window, listener, frame, waiting); });
@@ -217,10 +215,12 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
       name_signs();
       named = now;
     }
-    const Status drawn = frame.draw(
-        keyboard, width, height, std::clamp(now - before, 0.0, 0.25), ImGui_ImplGlfw_NewFrame,
-        [window](const Keyboard::Event& event) { hand_on(window, event); });
+    follow_scale(window, app);
+    const Status drawn = frame.draw(keyboard, listener.pointer, pixels_of(window),
+                                    std::clamp(now - before, 0.0, 0.25));
     if (!drawn) return fail(drawn.error().message);
+    cursors.follow(window);
+    follow_caret(caret, app.gui().k);
     before = now;
     glfwSwapBuffers(window);
     second.draw(frame);
@@ -244,8 +244,16 @@ struct Size {
   int width = 0, height = 0;
 };
 
-// As large as it was, as far as this screen has room; and everything in it as the screen asks.
-Size fit_to_screen(App& app, const Settings& kept) {
+bool is_wayland() {
+#ifdef GLFW_PLATFORM_WAYLAND
+  return glfwGetPlatform() == GLFW_PLATFORM_WAYLAND;
+#else
+  return false;
+#endif
+}
+
+// As large as it was, as far as this screen has room.
+Size fit_to_screen(const Settings& kept) {
   int width = 1600, height = 900;
   GLFWmonitor* const monitor = glfwGetPrimaryMonitor();
   if (monitor == nullptr) return {width, height};
@@ -253,14 +261,17 @@ Size fit_to_screen(App& app, const Settings& kept) {
   glfwGetMonitorContentScale(monitor, &scale, nullptr);
   int x = 0, y = 0, w = 0, h = 0;
   glfwGetMonitorWorkarea(monitor, &x, &y, &w, &h);
+  // Wayland tells the screen in pixels, but wants the window in its larger units, as macOS does.
+  if (is_wayland()) {
+    w = static_cast<int>(static_cast<float>(w) / scale);
+    h = static_cast<int>(static_cast<float>(h) / scale);
+  }
+  if (is_wayland() || os::kMacOs) scale = 1;
   if (w > 0 && h > 0) {
     // Of a dense screen it takes as much as of another one.
     width = std::min(static_cast<int>(1920 * scale), w);
     height = std::min(static_cast<int>(1080 * scale), h);
   }
-  const double natural = std::clamp(static_cast<double>(scale), 0.75, 3.0);
-  app.look().set_natural_scale(static_cast<int>(std::lround(natural * 100)));
-  if (kept.scale == 0) app.state().scale = natural;
   if (kept.width > 0 && kept.height > 0) {
     width = w > 0 ? std::min(kept.width, w) : kept.width;
     height = h > 0 ? std::min(kept.height, h) : kept.height;
@@ -268,30 +279,59 @@ Size fit_to_screen(App& app, const Settings& kept) {
   return {width, height};
 }
 
-// Comes behind the back end's own callbacks: keys and characters go through the queue instead.
 void listen(GLFWwindow* window) {
   listen_for_keys(window);
-  glfwSetMouseButtonCallback(window, [](GLFWwindow* at, int code, int action, int mods) {
-    ++listener_of(at).heard;
-    if (listener_of(at).waiting && action == GLFW_PRESS) return;
-    listener_of(at).keyboard.add_click();
-    ImGui_ImplGlfw_MouseButtonCallback(at, code, action, mods);
+  glfwSetDropCallback(window, on_drop);
+  glfwSetMouseButtonCallback(window, [](GLFWwindow* at, int button, int action, int) {
+    Listener& listener = listener_of(at);
+    ++listener.heard;
+    if (listener.waiting && action == GLFW_PRESS) return;
+    if (listener.pointer.press(button, action == GLFW_PRESS)) listener.keyboard.add_click();
   });
   glfwSetScrollCallback(window, [](GLFWwindow* at, double x, double y) {
     ++listener_of(at).heard;
-    ImGui_ImplGlfw_ScrollCallback(at, x, y);
+    listener_of(at).pointer.scroll({static_cast<float>(x), static_cast<float>(y)});
+  });
+  glfwSetCursorPosCallback(window, [](GLFWwindow* at, double x, double y) {
+    ++listener_of(at).heard;
+    listener_of(at).pointer.move(in_pixels(at, x, y));
   });
   glfwSetCursorEnterCallback(window, [](GLFWwindow* at, int entered) {
     ++listener_of(at).heard;
-    ImGui_ImplGlfw_CursorEnterCallback(at, entered);
+    if (entered == GLFW_FALSE) listener_of(at).pointer.leave();
   });
-  glfwSetWindowFocusCallback(window, [](GLFWwindow* at, int focused) {
-    ++listener_of(at).heard;
-    ImGui_ImplGlfw_WindowFocusCallback(at, focused);
-  });
-  // ImGui asks where the mouse is, and the back end how large the window.
-  glfwSetCursorPosCallback(window, [](GLFWwindow* at, double, double) { ++listener_of(at).heard; });
+  glfwSetWindowFocusCallback(window, [](GLFWwindow* at, int) { ++listener_of(at).heard; });
   glfwSetFramebufferSizeCallback(window, [](GLFWwindow* at, int, int) { ++listener_of(at).heard; });
+}
+
+// Opens the window on `app`, and returns the exit code when it is closed.
+int show(App& app, const Settings& kept) {
+  const Glfw glfw;
+  if (!glfw.running)
+    return fail("no window: " + glfw_error() + "; `raftarium shot` draws without a display");
+  const Size size = fit_to_screen(kept);
+  const Result<GLFWwindow*> opened = open_gl_window(size.width, size.height);
+  if (!opened) return fail(opened.error().message + "; `raftarium shot` draws without it");
+  GLFWwindow* const window = *opened;
+  glfwSwapInterval(1);
+  Listener listener{.app = app};
+  glfwSetWindowUserPointer(window, &listener);
+  listen(window);
+  clipboard::connect({[] { return glfwGetClipboardString(nullptr); },
+                      [](const char* text) { glfwSetClipboardString(nullptr, text); }});
+  if (os::desktop_has_chooser()) {
+    app.choosing().set_desktop([window](os::FileQuestion question) {
+      question.x_window = x_window_of(window);
+      return os::ask_desktop(question);
+    });
+  }
+  if (!ImGui_ImplOpenGL3_Init("#version 330 core"))
+    return fail("OpenGL 3.3 cannot be loaded; `raftarium shot` draws without it");
+  SettingsKeeper keeper(kept);
+  const int code = run(window, app, listener, keeper);
+  ImGui_ImplOpenGL3_Shutdown();  // while there is a context
+  glfwDestroyWindow(window);
+  return code;
 }
 
 }  // namespace
@@ -305,7 +345,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   auto started = session::Session::start({});
   if (!started) return fail(started.error().message);
   session::Session session = *std::move(started);
-  Interface interface;
+  const Interface interface;
   App app(session);
   const LoadedSettings kept = load_settings();
   app.look().adopt(kept.settings);
@@ -338,38 +378,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   } else if (const auto* earlier = session::worth_offering(left); earlier != nullptr && !file) {
     app.files().offer(*earlier);
   }
-  const Glfw glfw;
-  if (!glfw.running)
-    return fail("no window: " + last_error() + "; `raftarium shot` draws without a display");
-  glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
-  glfwWindowHint(GLFW_CONTEXT_VERSION_MINOR, 3);
-  glfwWindowHint(GLFW_OPENGL_PROFILE, GLFW_OPENGL_CORE_PROFILE);
-  const Size size = fit_to_screen(app, kept.settings);
-  GLFWwindow* window = glfwCreateWindow(size.width, size.height, "Raftarium", nullptr, nullptr);
-  if (window == nullptr)
-    return fail("no window with OpenGL 3.3: " + last_error() +
-                "; `raftarium shot` draws without it");
-  glfwMakeContextCurrent(window);
-  if (gladLoadGL(glfwGetProcAddress) == 0)
-    return fail("OpenGL 3.3 cannot be loaded; `raftarium shot` draws without it");
-  glfwSwapInterval(1);
-  Listener listener{.app = app};
-  glfwSetWindowUserPointer(window, &listener);
-  glfwSetDropCallback(window, on_drop);
-  interface.listening = ImGui_ImplGlfw_InitForOpenGL(window, true);
-  listen(window);
-  ImGui::GetIO().ImeSetInputScreenPosFn = [](int x, int y) {
-    x_keyboard::set_caret(x, y + static_cast<int>(1.5f * ImGui::GetFontSize()));  // below the field
-  };
-  interface.drawing = ImGui_ImplOpenGL3_Init("#version 330 core");
-  SettingsKeeper keeper(kept.settings);
-  const int code = run(window, app, listener, keeper);
-  // ImGui's back ends need the window and the context until they are shut down.
-  ImGui_ImplOpenGL3_Shutdown();
-  ImGui_ImplGlfw_Shutdown();
-  interface.drawing = interface.listening = false;
-  glfwDestroyWindow(window);
-  return code;
+  return show(app, kept.settings);
 }
 
 }  // namespace ui

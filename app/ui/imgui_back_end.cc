@@ -113,7 +113,7 @@ class BackEnd {
     }
     if (!stroke.visible()) return;
     if (shape.paint.dash_on <= 0) {
-      quads_.list().AddRect(low, high, im_color(shape.paint.stroke), radius, 0, thick(shape.paint));
+      imgui::outline(quads_.list(), low, high, im_color(stroke), radius, thick(shape.paint));
       return;
     }
     points_.clear();
@@ -301,8 +301,7 @@ class BackEnd {
     const Discs::Disc* picture = discs_.nearest(width / 2);
     constexpr std::size_t kMost = 1000;  // of one reservation
     if (picture == nullptr || points.size() > kMost) {
-      quads_.list().AddPolyline(points.data(), static_cast<int>(points.size()), color,
-                                closed ? ImDrawFlags_Closed : ImDrawFlags_None, width);
+      imgui::polyline(quads_.list(), points, color, width, closed);
       return;
     }
     const std::size_t count = points.size(), pieces = closed ? count : count - 1;
@@ -339,7 +338,7 @@ class BackEnd {
     const Discs::Disc* picture = discs_.nearest(width / 2);
     if (picture == nullptr) {
       const ImVec2 ends[] = {p, q};
-      quads_.list().AddPolyline(ends, 2, color, ImDrawFlags_None, width);
+      imgui::polyline(quads_.list(), ends, color, width, false);
       return;
     }
     const float reach = picture->reach * width / 2 / picture->r / length;
@@ -442,11 +441,11 @@ class BackEnd {
   void plain_text(std::string_view chars, const Fonts::Picked& picked, ImVec2 corner, Color color) {
     const ImVec4 clip = std::as_const(quads_).list()._CmdHeader.ClipRect;
     if (corner.y > clip.w || corner.y + picked.pixels < clip.y) return;
-    const float scale = picked.pixels / picked.font->FontSize;
+    const float scale = picked.pixels / picked.line;
     const ImU32 c = im_color(color);
     float x = corner.x;
     for (const char one : chars) {
-      const ImFontGlyph& glyph = *picked.font->FindGlyph(static_cast<unsigned char>(one));
+      const ImFontGlyph& glyph = *picked.glyphs->FindGlyph(static_cast<unsigned char>(one));
       const float left = x + glyph.X0 * scale, right = x + glyph.X1 * scale;
       x += glyph.AdvanceX * scale;
       if (!glyph.Visible || left > clip.z || right < clip.x) continue;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/ui/app.h"
+#include "app/ui/input.h"
 #include "app/ui/panels/lesson_slider.h"
 
 namespace ui {
@@ -12,7 +13,7 @@ namespace {
 void tour_keys(UiState& state, const Gui& gui) {
   const auto any = [](std::initializer_list<int> codes) {
     return std::any_of(codes.begin(), codes.end(),
-                       [](int code) { return ImGui::IsKeyPressed(code, false); });
+                       [](int code) { return key_pressed(code, false); });
   };
   const std::size_t step = *state.tour;
   // A button that Tab has reached answers for itself.
@@ -34,7 +35,7 @@ void tour_keys(UiState& state, const Gui& gui) {
 void choose_by_digit(App& app) {
   UiState& state = app.state();
   for (int digit = key::k1; digit <= key::k9; ++digit) {
-    if (!ImGui::IsKeyPressed(digit, false)) continue;
+    if (!key_pressed(digit, false)) continue;
     const raft::NodeId node{static_cast<std::uint64_t>(digit - key::k0)};
     if (app.view().node(node) == nullptr) continue;
     state.selected = {};
@@ -49,29 +50,6 @@ void choose_by_digit(App& app) {
 
 }  // namespace
 
-void map_keys() {
-  ImGuiIO& io = ImGui::GetIO();
-  const std::pair<ImGuiKey, int> keys[] = {{ImGuiKey_Tab, key::kTab},
-                                           {ImGuiKey_LeftArrow, key::kLeft},
-                                           {ImGuiKey_RightArrow, key::kRight},
-                                           {ImGuiKey_UpArrow, key::kUp},
-                                           {ImGuiKey_DownArrow, key::kDown},
-                                           {ImGuiKey_Home, key::kHome},
-                                           {ImGuiKey_End, key::kEnd},
-                                           {ImGuiKey_Insert, key::kInsert},
-                                           {ImGuiKey_Delete, key::kDelete},
-                                           {ImGuiKey_Backspace, key::kBackspace},
-                                           {ImGuiKey_Enter, key::kEnter},
-                                           {ImGuiKey_Escape, key::kEscape},
-                                           {ImGuiKey_A, 'A'},
-                                           {ImGuiKey_C, 'C'},
-                                           {ImGuiKey_V, 'V'},
-                                           {ImGuiKey_X, 'X'},
-                                           {ImGuiKey_Y, 'Y'},
-                                           {ImGuiKey_Z, 'Z'}};
-  for (const auto& [name, code] : keys) io.KeyMap[name] = code;
-}
-
 // Tab walks through what the keyboard reaches, Enter presses it. The console completes with Tab.
 void handle_focus(App& app, Gui& gui) {
   UiState& state = app.state();
@@ -79,14 +57,14 @@ void handle_focus(App& app, Gui& gui) {
   gui.press = gui.focus_moved = false;
   if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) gui.focus.clear();
   const bool typing = io.WantTextInput;
-  const bool enter = ImGui::IsKeyPressed(key::kEnter, false);
+  const bool enter = key_pressed(key::kEnter, false);
   if (enter && !typing && !gui.focus.empty()) {
     gui.press = true;
     state.stale = true;
   }
   const auto& order = gui.order_before;
   const bool completes = state.console.active && !state.console.text.empty();
-  if (!ImGui::IsKeyPressed(key::kTab) || completes || order.empty()) return;
+  if (!key_pressed(key::kTab) || completes || order.empty()) return;
   const auto found = std::find(order.begin(), order.end(), gui.focus);
   const std::size_t count = order.size();
   std::size_t place = static_cast<std::size_t>(found - order.begin());
@@ -106,7 +84,7 @@ void handle_keys(App& app, Gui& gui) {
   const ImGuiIO& io = ImGui::GetIO();
   const bool typing = io.WantTextInput;
   if (state.tour) return tour_keys(state, gui);
-  const bool enter = ImGui::IsKeyPressed(key::kEnter, false);
+  const bool enter = key_pressed(key::kEnter, false);
   if (enter && state.welcome_open && !typing && gui.focus.empty() &&
       state.dialog.open == Dialog::kNone && !gui.menu_open)
     return app.perform(Action::kTour);
@@ -124,7 +102,7 @@ void handle_keys(App& app, Gui& gui) {
     const bool repeats = row.action == Action::kOneEvent || row.action == Action::kOneTick ||
                          row.action == Action::kEventBack || row.action == Action::kTickBack ||
                          row.scope == KeyScope::kInbox;
-    if (!ImGui::IsKeyPressed(row.code, repeats)) continue;
+    if (!key_pressed(row.code, repeats)) continue;
     const KeyScopes scopes{state.selected.kind == scene::Target::Kind::kMessage,
                            state.inbox && !state.playing, app.playback().comparison() != nullptr,
                            state.presenter.notes};
@@ -137,7 +115,7 @@ void handle_keys(App& app, Gui& gui) {
     // Ctrl+Shift+Z is the other way to redo, and must not undo once more.
     app.perform(row.action == Action::kUndo && io.KeyShift ? Action::kRedo : row.action);
   }
-  if (ImGui::IsKeyPressed(key::kEscape, false)) {
+  if (key_pressed(key::kEscape, false)) {
     // An open menu is the innermost thing to leave.
     if (gui.menu_open) {
       gui.close_menus = true;

@@ -7,8 +7,6 @@ namespace ui {
 class App;
 struct Gui;
 
-// Tells ImGui which of our codes are the keys of its text fields.
-void map_keys();
 // Both come before anything is drawn.
 void handle_focus(App& app, Gui& gui);
 void handle_keys(App& app, Gui& gui);

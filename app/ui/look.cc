@@ -109,6 +109,12 @@ float Look::shown_scale() const {
   return shown_scale(state_.scale, display.x, display.y);
 }
 
+void Look::follow_screen(int percent) {
+  if (percent == natural_scale_) return;
+  if (settings().scale == 0) state_.scale = percent / 100.0;
+  natural_scale_ = percent;
+}
+
 void Look::larger() {
   const float now = shown_scale();
   if (state_.scale > state_.room + 0.005) {
@@ -140,6 +146,7 @@ void Look::adopt(const Settings& settings) {
   state_.reduced_motion = settings.reduced_motion;
   state_.details = settings.details;
   state_.legend = settings.legend;
+  state_.folder = settings.folder;
   state_.core.started = settings.core;
   state_.pane_width = static_cast<float>(settings.pane_width);
   state_.logs_height = static_cast<float>(settings.logs_height);
@@ -156,6 +163,7 @@ Settings Look::settings() const {
   out.reduced_motion = state_.reduced_motion;
   out.details = state_.details;
   out.legend = state_.legend;
+  out.folder = state_.folder;
   out.core = state_.core.started;
   out.pane_width = static_cast<int>(std::lround(state_.pane_width));
   out.logs_height = static_cast<int>(std::lround(state_.logs_height));

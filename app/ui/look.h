@@ -55,6 +55,8 @@ class Look {
 
   // The scale that the screen asks for, in per cent; it holds as long as nobody chose another.
   void set_natural_scale(int percent) { natural_scale_ = percent; }
+  // The same, and the window takes that scale unless somebody has chosen one.
+  void follow_screen(int percent);
   // The next step that can be seen; where the window has no room for one it says so.
   void larger();
   // From what is seen, should that be less than what was asked for.

@@ -37,7 +37,4 @@ class Pictures {
   std::vector<std::unique_ptr<const Image>> images_;
 };
 
-// How an image is named to ImGui; whatever is not the font atlas is one.
-inline ImTextureID texture_of(const Image& image) { return const_cast<Image*>(&image); }
-
 }  // namespace ui

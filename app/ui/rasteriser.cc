@@ -4,22 +4,26 @@
 #include <array>
 #include <cmath>
 
+#include "app/ui/imgui_versions.h"
+
 namespace ui {
 namespace {
 
 struct Texture {
-  const unsigned char* alpha = nullptr;  // of the font atlas
-  const Image* picture = nullptr;        // or this
-  int width = 0, height = 0;
+  imgui::Texels atlas;
+  const Image* picture = nullptr;  // instead of it
   // Bilinear; 0 to 255.
   float sample(float u, float v) const {
+    const int width = atlas.width, height = atlas.height;
     const float x = u * static_cast<float>(width) - 0.5f, y = v * static_cast<float>(height) - 0.5f;
     const float fx = std::floor(x), fy = std::floor(y);
-    const int x0 = std::clamp(static_cast<int>(fx), 0, width - 1), x1 = std::min(x0 + 1, width - 1);
-    const int y0 = std::clamp(static_cast<int>(fy), 0, height - 1),
-              y1 = std::min(y0 + 1, height - 1);
+    const int x0 = static_cast<int>(fx), x1 = x0 + 1, y0 = static_cast<int>(fy), y1 = y0 + 1;
     const float ax = x - fx, ay = y - fy;
-    const auto at = [&](int px, int py) { return static_cast<float>(alpha[py * width + px]); };
+    // Around the atlas it is as empty as between its glyphs, so that their places do not show.
+    const auto at = [&](int px, int py) {
+      return px < 0 || py < 0 || px >= width || py >= height ? 0
+                                                             : static_cast<float>(atlas.at(px, py));
+    };
     return (at(x0, y0) * (1 - ax) + at(x1, y0) * ax) * (1 - ay) +
            (at(x0, y1) * (1 - ax) + at(x1, y1) * ax) * ay;
   }
@@ -140,6 +144,16 @@ class Triangles {
 
 }  // namespace
 
+ImTextureID texture_of(const Image& image) {
+  return imgui::texture_id(reinterpret_cast<std::uintptr_t>(&image));
+}
+
+const Image* image_of(const ImDrawCmd& command) {
+  if (command.UserCallback != nullptr) return nullptr;
+  // NOLINTNEXTLINE(performance-no-int-to-ptr): ImGui knows textures as numbers
+  return reinterpret_cast<const Image*>(imgui::texture_of(command));
+}
+
 Image rasterise(const ImDrawData& data, ImFontAtlas& atlas, ImU32 background) {
   Image image;
   image.width = static_cast<int>(data.DisplaySize.x);
@@ -153,12 +167,9 @@ Image rasterise(const ImDrawData& data, ImFontAtlas& atlas, ImU32 background) {
           static_cast<std::uint8_t>(background >> (8 * c));
     image.rgba[4 * i + 3] = 255;
   }
-  Texture texture;
-  unsigned char* alpha = nullptr;
-  atlas.GetTexDataAsAlpha8(&alpha, &texture.width, &texture.height);
-  texture.alpha = alpha;
-  for (int n = 0; n < data.CmdListsCount; ++n) {
-    const ImDrawList& list = *data.CmdLists[n];
+  Texture texture{imgui::texels_of(atlas)};
+  for (const ImDrawList* const drawn : imgui::lists_of(data)) {
+    const ImDrawList& list = *drawn;
     for (const ImDrawCmd& command : list.CmdBuffer) {
       if (command.UserCallback != nullptr) continue;
       const ClipBox clip{std::max(0, static_cast<int>(command.ClipRect.x)),
@@ -166,9 +177,7 @@ Image rasterise(const ImDrawData& data, ImFontAtlas& atlas, ImU32 background) {
                          std::min(image.width, static_cast<int>(command.ClipRect.z)),
                          std::min(image.height, static_cast<int>(command.ClipRect.w))};
       if (clip.x0 >= clip.x1 || clip.y0 >= clip.y1) continue;
-      texture.picture = command.GetTexID() == atlas.TexID
-                            ? nullptr
-                            : static_cast<const Image*>(command.GetTexID());
+      texture.picture = image_of(command);
       Triangles triangles(image, texture);
       for (unsigned i = 0; i + 2 < command.ElemCount; i += 3) {
         const auto vertex = [&](unsigned k) -> const ImDrawVert& {

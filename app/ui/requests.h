@@ -9,6 +9,7 @@
 
 #include "app/sim/command.h"
 #include "app/ui/actions.h"
+#include "app/ui/ui_state.h"
 
 namespace ui {
 
@@ -56,6 +57,7 @@ struct StartRun {
 struct OpenFile {
   std::string path;
 };
+// Where what DialogState::writing names shall go.
 struct SaveFile {
   std::string path;
   bool may_overwrite = false;
@@ -65,6 +67,10 @@ struct LeaveRun {
   bool save = false;
 };
 struct StartExport {};
+// Opens the dialog that asks where it shall go.
+struct BrowseFor {
+  Writing what;
+};
 struct OpenExported {};
 struct StartSearch {};
 // Nodes run this program. Only what somebody did to start it may ask for that.
@@ -90,11 +96,11 @@ struct GoToScene {
   std::size_t scene = 0;
 };
 
-using Request =
-    std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch,
-                 NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
-                 CheckHistory, StartRun, OpenFile, SaveFile, LeaveRun, StartExport, OpenExported,
-                 StartSearch, StartCore, AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene>;
+using Request = std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine,
+                             OpenBranch, NameBranch, DeleteBranch, CompareWith, EndComparison,
+                             StopWhen, ForgetStop, CheckHistory, StartRun, OpenFile, SaveFile,
+                             LeaveRun, StartExport, BrowseFor, OpenExported, StartSearch, StartCore,
+                             AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene>;
 using Outbox = std::vector<Request>;
 
 }  // namespace ui

@@ -4,6 +4,7 @@
 
 #include "app/ui/app.h"
 #include "app/ui/gl_frame.h"
+#include "app/ui/glfw_platform.h"
 
 namespace ui {
 namespace {
@@ -67,9 +68,7 @@ void SecondWindow::follow() {
   if (presenter.wall && window_ == nullptr) open();
   if (!presenter.wall && window_ != nullptr) close();
   if (window_ == nullptr) return;
-  int width = 0, height = 0;
-  glfwGetWindowSize(window_, &width, &height);
-  presenter.size = {static_cast<float>(width), static_cast<float>(height)};
+  presenter.size = pixels_of(window_);
 }
 
 void SecondWindow::draw(GlFrame& frame) {

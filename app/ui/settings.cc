@@ -19,7 +19,7 @@ namespace ui {
 namespace {
 
 constexpr std::uint64_t kMostBytes = 65536;
-constexpr std::string_view kFile = "/raftarium/settings.ini";
+constexpr std::string_view kSettingsFile = "/raftarium/settings.ini";
 
 bool read_number(std::string_view text, int low, int high, int& out) {
   int value = 0;
@@ -66,6 +66,10 @@ bool read_value(std::string_view section, std::string_view key, std::string_view
   if (is("window", "welcomed")) return read_switch(value, out.welcomed);
   if (is("panes", "right")) return read_number(value, 280, 1200, out.pane_width);
   if (is("panes", "logs")) return read_number(value, 120, 1200, out.logs_height);
+  if (is("files", "folder")) {
+    out.folder = value;
+    return true;
+  }
   if (is("links", "page")) {
     out.page = value;
     return true;
@@ -76,6 +80,16 @@ bool read_value(std::string_view section, std::string_view key, std::string_view
   }
   known = false;
   return false;
+}
+
+// The name of a folder may hold any bytes. Those behind a line break would be read as settings.
+bool is_one_line(std::string_view text) {
+  for (std::size_t at = 0; at < text.size();) {
+    const characters::Character one = characters::character_at(text, at);
+    if (one.bytes == 0 || one.code < ' ') return false;
+    at += one.bytes;
+  }
+  return true;
 }
 
 std::string absolute(const char* variable) {
@@ -151,15 +165,16 @@ std::string print_settings(const Settings& settings) {
          "\nheight = " + std::to_string(settings.height) + "\nwelcomed = " + on(settings.welcomed) +
          "\n\n[panes]\nright = " + std::to_string(settings.pane_width) +
          "\nlogs = " + std::to_string(settings.logs_height) +
+         "\n\n[files]\nfolder = " + (is_one_line(settings.folder) ? settings.folder : "") +
          "\n\n[links]\npage = " + settings.page + "\n\n[core]\ncommand = " + settings.core + "\n";
   return out;
 }
 
 std::string settings_path() {
   const std::string config = absolute("XDG_CONFIG_HOME");
-  if (!config.empty()) return config + std::string(kFile);
+  if (!config.empty()) return config + std::string(kSettingsFile);
   const std::string home = absolute("HOME");
-  return home.empty() ? "" : home + "/.config" + std::string(kFile);
+  return home.empty() ? "" : home + "/.config" + std::string(kSettingsFile);
 }
 
 LoadedSettings load_settings() {
@@ -171,7 +186,7 @@ LoadedSettings load_settings() {
     const std::size_t colon = list.rfind(':', end - 1);
     const std::size_t start = colon == std::string::npos ? 0 : colon + 1;
     const std::string folder = list.substr(start, end - start);
-    if (!folder.empty() && folder[0] == '/') load(folder + std::string(kFile), loaded);
+    if (!folder.empty() && folder[0] == '/') load(folder + std::string(kSettingsFile), loaded);
     end = start == 0 ? 0 : start - 1;
   }
   const std::string own = settings_path();

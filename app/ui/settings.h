@@ -21,6 +21,7 @@ struct Settings {
   // Of panes, in sixteenths of an em; 0: as the layout has it.
   int pane_width = 0, logs_height = 0;
   bool welcomed = false;  // the card of the first start was put away
+  std::string folder;     // where a file was last opened or written
   std::string page;       // where links to runs begin, up to the '#'
   // The program that somebody last let nodes run. It fills in a field, and starts nothing.
   std::string core;

@@ -3,6 +3,7 @@
 #include <imgui.h>
 
 #include "app/ui/imgui_back_end.h"
+#include "app/ui/imgui_versions.h"
 
 namespace ui {
 
@@ -28,7 +29,7 @@ void apply_style(const scene::Theme& theme, float k) {
   style.Colors[ImGuiCol_FrameBg] = {0, 0, 0, 0};
   style.Colors[ImGuiCol_FrameBgHovered] = {0, 0, 0, 0};
   style.Colors[ImGuiCol_FrameBgActive] = {0, 0, 0, 0};
-  style.Colors[ImGuiCol_NavHighlight] = {0, 0, 0, 0};
+  imgui::color_caret_and_focus(style, color(theme.ink), {0, 0, 0, 0});
   style.Colors[ImGuiCol_ModalWindowDimBg] = color(theme.canvas.faded(0.7f));
 }
 

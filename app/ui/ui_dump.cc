@@ -33,7 +33,9 @@ void UiDump::write(App& app) {
             "," + pixels(place.max.x - place.min.x) + "," + pixels(place.max.y - place.min.y) +
             (place.enabled ? ",true]" : ",false]");
   }
-  json += "},\n\"typed\":" + session::json_string(app.state().console.text) + ",\"keys\":{";
+  json += "},\n\"typed\":" + session::json_string(app.state().console.text) +
+          ",\"line\":" + session::json_string(app.state().console.echo) +
+          ",\"notice\":" + session::json_string(app.state().notice) + ",\"keys\":{";
   first = true;
   for (const ActionInfo& row : action_table()) {
     if (row.keys.empty()) continue;

@@ -77,6 +77,7 @@ struct ConsoleState {
   bool focus = false;                   // take the keyboard in the next frame
   bool awaited = false;                 // it was asked for, and is not there yet
   std::optional<std::size_t> caret_to;  // where it stands in the next frame, nothing selected
+  bool select_all = false;              // a line has failed: what is typed next replaces it
   std::size_t caret = 0;
   std::size_t nodes = 0;           // of the cluster, for completion
   std::optional<std::string> put;  // what the field is to hold in the next frame
@@ -116,6 +117,9 @@ struct HistoryState {
   std::uint64_t selected = 0, hovered = 0;  // requests
 };
 
+// What the dialog that asks where to write is for.
+enum class Writing : std::uint8_t { kRun, kExport, kAnswers };
+
 struct DialogState {
   Dialog open = Dialog::kNone;
   bool fresh = false;  // opened in this frame
@@ -126,12 +130,17 @@ struct DialogState {
   std::string overwrite;  // the path that is there already, once that was said
   bool sure = false;      // the next press forgets what was learnt
   std::string error;
+  // Of a file that is chosen.
+  bool on_desktop = false;  // the desktop's own dialog is open instead of the list
+  Writing writing = Writing::kRun;
+  std::string ending;    // with its dot: what a name without one gets
+  std::string proposed;  // the folder that the dialog itself has put into the path
   // What lies in the folder of the path.
   bool listed = false;
   std::string folder;
   std::vector<FolderEntry> entries;
-  int first = 0;              // row that is shown
-  bool caret_to_end = false;  // of the path, in the next frame
+  int first = 0;             // row that is shown
+  bool select_name = false;  // in the path, as soon as its field has the keyboard
 };
 
 inline constexpr double kLargestScale = 3;
@@ -204,7 +213,9 @@ struct UiState {
   std::optional<reading::HistoryCheck> history_check;
   reading::EventFilter event_filter;
   bool events_follow = true;
-  std::string file;    // where the run was saved or opened from; empty: nowhere
+  std::string folder;            // where a file was last opened or written; empty: the current one
+  bool desktop_chooses = false;  // it has a file dialog of its own
+  std::string file;              // where the run was saved or opened from; empty: nowhere
   scene::Told told;    // the sentence below the stage; kept while nothing newer is worth one
   std::string notice;  // something for the person to know, in the console's line
   bool quit = false;

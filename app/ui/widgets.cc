@@ -7,6 +7,8 @@
 
 #include "app/lesson/wrap.h"
 #include "app/ui/actions.h"
+#include "app/ui/clipboard.h"
+#include "app/ui/input.h"
 #include "app/ui/stand_ins.h"
 
 namespace ui {
@@ -25,46 +27,6 @@ constexpr float kKeySize = 13;
 Style label_style(Color color, int weight = 500) {
   return {.size = 14, .color = color, .weight = weight};
 }
-
-// While it lives ImGui copies from a field, and pastes into it, what the stand-ins there mean.
-class FieldClipboard {
- public:
-  FieldClipboard()
-      : io_(ImGui::GetIO()),
-        get_(io_.GetClipboardTextFn),
-        set_(io_.SetClipboardTextFn),
-        user_(io_.ClipboardUserData) {
-    io_.ClipboardUserData = this;
-    io_.GetClipboardTextFn = [](void* self) { return static_cast<FieldClipboard*>(self)->get(); };
-    io_.SetClipboardTextFn = [](void* self, const char* text) {
-      const auto* const clipboard = static_cast<FieldClipboard*>(self);
-      if (clipboard->set_ != nullptr) clipboard->set_(clipboard->user_, from_field(text).c_str());
-    };
-  }
-  ~FieldClipboard() {
-    io_.GetClipboardTextFn = get_;
-    io_.SetClipboardTextFn = set_;
-    io_.ClipboardUserData = user_;
-  }
-  FieldClipboard(const FieldClipboard&) = delete;
-  FieldClipboard& operator=(const FieldClipboard&) = delete;
-
- private:
-  // Null: nothing is pasted.
-  const char* get() {
-    const char* const text = get_ == nullptr ? nullptr : get_(user_);
-    if (text == nullptr) return nullptr;
-    FieldText shown = for_field(text);
-    held_ = std::move(shown.text);
-    return shown.whole ? held_.c_str() : nullptr;
-  }
-
-  ImGuiIO& io_;
-  const char* (*get_)(void*);
-  void (*set_)(void*, const char*);
-  void* user_;
-  std::string held_;
-};
 
 }  // namespace
 
@@ -85,8 +47,7 @@ float button_width(Surface& s, const std::string& label, const std::string& key)
 }
 
 bool enter_is_free(const Gui& gui) {
-  return ImGui::IsKeyPressed(key::kEnter, false) && !ImGui::GetIO().WantTextInput &&
-         gui.focus.empty();
+  return key_pressed(key::kEnter, false) && !ImGui::GetIO().WantTextInput && gui.focus.empty();
 }
 
 bool button(Surface& s, const std::string& name, const Box& box, const ButtonOptions& options) {
@@ -217,8 +178,8 @@ float slider(Surface& s, const std::string& name, float x, float y, float w, flo
   const scene::Theme& t = s.t();
   const Touch touch = s.touch(name, {x - 8, y - 12, w + 16, 24});
   if (touch.held) value = std::clamp((s.mouse().x - x) / w, 0.0f, 1.0f);
-  if (touch.focused && ImGui::IsKeyPressed(key::kUp)) value = std::min(1.0f, value + 1.0f / 14);
-  if (touch.focused && ImGui::IsKeyPressed(key::kDown)) value = std::max(0.0f, value - 1.0f / 14);
+  if (touch.focused && key_pressed(key::kUp)) value = std::min(1.0f, value + 1.0f / 14);
+  if (touch.focused && key_pressed(key::kDown)) value = std::max(0.0f, value - 1.0f / 14);
   s.list().line({x, y}, {x + w, y}, {.stroke = t.control, .width = 3, .round = true});
   s.list().line({x, y}, {x + w * value, y}, {.stroke = t.ink, .width = 3, .round = true});
   s.list().circle(x + w * value, y, touch.hovered || touch.held ? 8.0f : 7.0f, {.fill = t.accent});
@@ -236,8 +197,8 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
   s.flush();
   const Fonts::Picked picked = s.gui().fonts->pick(face, 400, options.mono ? 15.0f : 14.0f);
   ImGui::SetCursorScreenPos(s.at(box.x + 4, box.y));
-  ImGui::PushFont(picked.font);
-  const float pad = std::max(0.0f, (box.h * k - picked.font->FontSize) / 2);
+  imgui::push_font(*picked.font, picked.line);
+  const float pad = std::max(0.0f, (box.h * k - picked.line) / 2);
   ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {8 * k, pad});
   ImGui::PushItemWidth((box.w - 8) * k);
   Gui& gui = s.gui();
@@ -250,7 +211,7 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
   const std::string before = shown.text;
   bool entered = false;
   {
-    const FieldClipboard clipboard;
+    const clipboard::InField in_field;
     entered =
         ImGui::InputTextWithHint(id.c_str(), options.hint.c_str(), &shown.text,
                                  flags | ImGuiInputTextFlags_EnterReturnsTrue, callback, user);

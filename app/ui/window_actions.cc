@@ -7,6 +7,7 @@
 #include "app/scene/fact_sign.h"
 #include "app/session/link.h"
 #include "app/session/own_program.h"
+#include "app/session/text_file.h"
 #include "app/ui/app.h"
 #include "app/ui/message_actions.h"
 #include "app/ui/outside.h"
@@ -38,12 +39,19 @@ void ask_for_run(App& app) {
 }
 
 void ask_for_file(App& app) {
-  if (!pick_file()) open_dialog(app, Dialog::kOpen, app.files().offered());
+  if (pick_file()) return;
+  app.files().stay();
+  const std::string& left = app.files().offered();
+  ask_which_file(app.state(), left);
+  // A session that was left behind lies where nobody would look for it.
+  if (!left.empty()) app.state().dialog.on_desktop = false;
 }
 
 void ask_where_to_save(App& app) {
   const std::string& file = app.state().file;
-  open_dialog(app, Dialog::kSave, file.empty() ? "run.raftrec" : file);
+  app.files().stay();
+  const bool recording = session::ending_of(file) == ".raftrec";
+  ask_where_to_write(app.state(), Writing::kRun, recording ? absolute_path(file) : "run.raftrec");
 }
 
 void ask_what_to_export(App& app) {
@@ -76,7 +84,10 @@ void copy_moves(App& app) {
   app.state().notice = tr("Copied; pasted into the console the moves are made again");
 }
 
-void ask_for_lesson_file(App& app) { open_dialog(app, Dialog::kSave, "lesson.md"); }
+void ask_for_lesson_file(App& app) {
+  app.files().stay();
+  ask_where_to_write(app.state(), Writing::kRun, "lesson.md");
+}
 
 void ask_when_to_stop(App& app) { open_dialog(app, Dialog::kStops, ""); }
 
@@ -214,7 +225,7 @@ void ask_again(App& app) {
 
 void ask_what_to_hand_in(App& app) {
   app.state().dialog.overwrite.clear();
-  open_dialog(app, Dialog::kHandIn, "answers.json");
+  open_dialog(app, Dialog::kHandIn, in_last_folder(app.state(), "answers.json"));
 }
 
 void toggle_demo(App& app) {
@@ -285,7 +296,7 @@ void escape(App& app) {
   } else if (state.dialog.open == Dialog::kOverwrite) {
     state.dialog.open = Dialog::kSave;
   } else if (state.dialog.open != Dialog::kNone) {
-    state.dialog.open = Dialog::kNone;
+    give_up_choosing(state);
     app.files().stay();
   } else if (app.playback().cancel_seek()) {
     return;

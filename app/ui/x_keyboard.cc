@@ -1,6 +1,5 @@
 #include "app/ui/x_keyboard.h"
 
-#define GLFW_INCLUDE_NONE
 #include <GLFW/glfw3.h>
 #include <X11/XKBlib.h>
 #include <X11/Xlib.h>
@@ -133,38 +132,15 @@ std::string name_on_key(Display* display, int scancode, int group, int on) {
   return out;
 }
 
-// What the key prints alone; 0: nothing, or another sign than ASCII's.
-char printed_sign(int place, int scancode) {
-  const char* const name = glfwGetKeyName(place, scancode);
-  return name != nullptr && name[0] > ' ' && name[1] == '\0' ? name[0] : '\0';
-}
-
-// As a libglfw knows them that does not call us.
-KeyGives gives_alone(int place, int scancode) {
-  KeyGives out;
-  if (place == GLFW_KEY_KP_ENTER) out.named = key::kEnter;
-  out.sign = printed_sign(place, scancode);
-  out.latin = false;
-  for (int letter = GLFW_KEY_A; letter <= GLFW_KEY_Z && !out.latin; ++letter) {
-    const char sign = printed_sign(letter, 0);
-    out.latin = sign >= 'a' && sign <= 'z';
-  }
-  return out;
-}
-
 }  // namespace
 
 bool listens() { return watch().display != nullptr; }
 
-AtHand key_at_hand(int place, int scancode) {
+AtHand key_at_hand() {
   AtHand out;
   XKeyEvent event = watch().event;
   out.taken = watch().taken;
   out.time = event.time;
-  if (watch().display == nullptr) {
-    out.gives = gives_alone(place, scancode);
-    return out;
-  }
   KeySym symbol = NoSymbol;
   XLookupString(&event, nullptr, 0, &symbol, nullptr);
   const auto* const named = std::find_if(kNamed.begin(), kNamed.end(),
@@ -214,12 +190,6 @@ void set_caret(int x, int y) {
 std::string keys_for(char sign) {
   Display* const display = watch().display;
   XkbStateRec state{};
-  if (display == nullptr) {
-    for (int place = GLFW_KEY_SPACE; place <= GLFW_KEY_WORLD_2; ++place) {
-      if (printed_sign(place, 0) == sign) return std::string(1, sign);
-    }
-    return "";
-  }
   if (XkbGetState(display, XkbUseCoreKbd, &state) != Success) return "";
   const std::optional<int> group = meant_group(display, state.group);
   if (!group) return "";

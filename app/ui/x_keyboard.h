@@ -3,9 +3,8 @@
 // also of those with which somebody composes Chinese.
 //
 // So the program stands in front of four functions of Xlib that GLFW calls: the dynamic linker
-// takes a program's own first. With a libglfw that does not call them, as 3.4, signs are known by
-// the characters that follow their keys, menus show keys as a US keyboard has them, and a
-// composition is not told apart.
+// takes a program's own first. GLFW 3.4 loads them by name instead, and Wayland and macOS have
+// none. Then nobody listens here, and a composition is not told apart.
 #pragma once
 
 #include <cstdint>
@@ -24,9 +23,8 @@ struct AtHand {
   bool taken = false;      // the input method has it, and may give it back
   std::uint64_t time = 0;  // of the key, as X has it
 };
-// The key of which GLFW tells right now, with its code and scancode. REQUIRES: called by its key
-// callback.
-AtHand key_at_hand(int place, int scancode);
+// The key of which GLFW tells right now. REQUIRES: listens(), and called by its key callback.
+AtHand key_at_hand();
 // `heard` gets the scancode and the time of each press that the input method gives back, before its
 // characters.
 void on_given_back(std::function<void(int scancode, std::uint64_t time)> heard);
@@ -37,7 +35,8 @@ void set_typing(bool typing);
 // Where the words to choose from belong, in pixels of the window.
 void set_caret(int x, int y);
 
-// How a sign is typed on this keyboard: "/", or "Shift+7". Empty: as on a US one.
+// How a sign is typed on this keyboard: "/", or "Shift+7". Empty: as on a US one. REQUIRES:
+// listens().
 std::string keys_for(char sign);
 
 }  // namespace ui::x_keyboard

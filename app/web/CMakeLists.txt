@@ -9,7 +9,7 @@ target_link_options(raftarium_web PRIVATE
 
 # What tests/bench/web_start.py compares with: an empty window of ImGui.
 add_executable(empty_web EXCLUDE_FROM_ALL empty.cc)
-target_link_libraries(empty_web PRIVATE PkgConfig::IMGUI raftarium_warnings)
+target_link_libraries(empty_web PRIVATE raftarium::imgui raftarium_warnings)
 target_link_options(empty_web PRIVATE
   -sMODULARIZE=1 -sEXPORT_NAME=makeProgram -sENVIRONMENT=web -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
   -sALLOW_MEMORY_GROWTH=1 -sEXPORTED_RUNTIME_METHODS=ccall -sDYNAMIC_EXECUTION=0 --no-entry)

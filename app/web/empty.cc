@@ -1,8 +1,8 @@
 // An empty window of ImGui in a browser, which tests/bench/web_start.py compares the program with.
-#include <backends/imgui_impl_opengl3.h>
 #include <emscripten.h>
 #include <emscripten/html5.h>
 #include <imgui.h>
+#include <imgui_impl_opengl3.h>
 
 extern "C" {
 

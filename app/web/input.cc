@@ -1,7 +1,5 @@
 #include "app/web/input.h"
 
-#include <imgui.h>
-
 #include <algorithm>
 #include <array>
 #include <string>
@@ -146,20 +144,6 @@ bool is_ours(const ui::Keyboard::Event& event, bool typing) {
   // Digits choose a node, Tab moves the focus, Enter presses what has it.
   return (event.code >= key::k1 && event.code <= key::k9) || event.code == key::kTab ||
          event.code == key::kEnter || event.code == key::kUp || event.code == key::kBackspace;
-}
-
-void give(const ui::Keyboard::Event& event) {
-  ImGuiIO& io = ImGui::GetIO();
-  if (event.character) {
-    io.AddInputCharacter(event.value);
-    return;
-  }
-  if (event.code >= 0 && event.code < IM_ARRAYSIZE(io.KeysDown))
-    io.KeysDown[event.code] = event.down;
-  io.KeyCtrl = (event.mods & kControl) != 0;
-  io.KeyShift = (event.mods & kShift) != 0;
-  io.KeyAlt = (event.mods & kAlt) != 0;
-  io.KeySuper = false;
 }
 
 }  // namespace web

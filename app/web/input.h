@@ -17,7 +17,4 @@ ui::Keyboard::Event key_event(std::string_view prints, std::string_view place, b
 // a text field needs.
 bool is_ours(const ui::Keyboard::Event& event, bool typing);
 
-// Hands it to ImGui, as its back end for GLFW does.
-void give(const ui::Keyboard::Event& event);
-
 }  // namespace web

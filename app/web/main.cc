@@ -1,12 +1,11 @@
 // The window in a browser. The page owns display and input; it calls what stands in extern "C", and
 // a frame only when something may have changed.
-#include <backends/imgui_impl_opengl3.h>
 #include <emscripten.h>
 #include <emscripten/html5.h>
 #include <imgui.h>
+#include <imgui_impl_opengl3.h>
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <memory>
 #include <optional>
@@ -18,8 +17,8 @@
 #include "app/session/link.h"
 #include "app/session/state_json.h"
 #include "app/ui/app.h"
+#include "app/ui/clipboard.h"
 #include "app/ui/gl_frame.h"
-#include "app/ui/keys.h"
 #include "app/web/browser.h"
 #include "app/web/input.h"
 #include "app/web/learning_store.h"
@@ -36,7 +35,9 @@ struct Window {
   ui::App app;
   ui::GlFrame frame;
   ui::Keyboard keyboard;
-  std::array<bool, 3> down{}, pressed{};  // buttons of the mouse: now, and since the last frame
+  ui::Pointer pointer;
+  std::optional<ImVec2> caret;  // where the page knows it to be
+  std::string pasted;
   ui::Settings kept;
   double ratio = 1;  // pixels of the screen to one of the page
   bool demo = false;
@@ -97,20 +98,22 @@ void follow_demo() {
 }
 
 // ImGui tells where the caret is, for the list of an input method.
-void follow_caret(int x, int y) {
-  place_caret(true, static_cast<float>(x), static_cast<float>(y), ImGui::GetFontSize());
+void follow_caret() {
+  const std::optional<ImVec2> now = window->typing ? ui::imgui::caret() : std::nullopt;
+  const std::optional<ImVec2> before = std::exchange(window->caret, now);
+  if (!now || (before && before->x == now->x && before->y == now->y)) return;
+  constexpr float kLine = 20;
+  place_caret(true, now->x, now->y, kLine * window->app.gui().k);
 }
 
 Status begin_window() {
   RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
   ImGui::CreateContext();
   ImGuiIO& io = ImGui::GetIO();
-  io.IniFilename = nullptr;
   io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors;
-  io.SetClipboardTextFn = [](void* /*unused*/, const char* text) { copy(text); };
-  io.ImeSetInputScreenPosFn = follow_caret;
+  ui::clipboard::connect(
+      {[] { return window->pasted.c_str(); }, [](const char* text) { copy(text); }});
   window = std::make_unique<Window>(std::move(session));
-  ui::map_keys();
   std::vector<std::string> remarks;
   window->kept = ui::parse_settings(kept(kSettings), {}, remarks);
   window->app.look().adopt(window->kept);
@@ -169,17 +172,9 @@ EMSCRIPTEN_KEEPALIVE void web_first_start() { window->app.begin_first_start(); }
 // something happens.
 EMSCRIPTEN_KEEPALIVE int web_frame(double seconds, int width, int height, double ratio) {
   web::follow_ratio(ratio);
-  const auto begin = [&] {
-    ImGuiIO& io = ImGui::GetIO();
-    io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
-    io.DeltaTime = static_cast<float>(std::max(seconds, 0.001));
-    // What went down and up between two frames is a click all the same.
-    const std::array<bool, 3> pressed = std::exchange(window->pressed, {});
-    for (std::size_t i = 0; i < pressed.size(); ++i)
-      io.MouseDown[i] = window->down[i] || pressed[i];
-  };
-  const Status drawn = window->frame.draw(window->keyboard, width, height,
-                                          std::clamp(seconds, 0.0, 0.25), begin, web::give);
+  const ImVec2 size{static_cast<float>(width), static_cast<float>(height)};
+  const Status drawn =
+      window->frame.draw(window->keyboard, window->pointer, size, std::clamp(seconds, 0.0, 0.25));
   if (!drawn) {
     window->app.state().notice = drawn.error().message;
     return -1;
@@ -188,6 +183,7 @@ EMSCRIPTEN_KEEPALIVE int web_frame(double seconds, int width, int height, double
   const bool typing = ImGui::GetIO().WantTextInput;
   if (typing != window->typing) web::place_caret(typing, 0, 0, 0);
   window->typing = typing;
+  web::follow_caret();
   web::keep_settings();
   web::follow_demo();
   const auto rest = window->frame.rest(window->keyboard);
@@ -210,18 +206,16 @@ EMSCRIPTEN_KEEPALIVE void web_character(unsigned int value) {
 
 // `buttons`: bits of a MouseEvent. Outside of the canvas: a position far to the left.
 EMSCRIPTEN_KEEPALIVE void web_pointer(float x, float y, int buttons) {
-  ImGuiIO& io = ImGui::GetIO();
-  io.MousePos = {x, y};
-  const std::array<bool, 3> down = {(buttons & 1) != 0, (buttons & 2) != 0, (buttons & 4) != 0};
-  if (down != window->down) window->keyboard.add_click();
-  for (std::size_t i = 0; i < down.size(); ++i) window->pressed[i] |= down[i];
-  window->down = down;
+  window->pointer.move({x, y});
+  bool changed = false;
+  for (const int button : {0, 1, 2})
+    changed |= window->pointer.press(button, (buttons & (1 << button)) != 0);
+  if (changed) window->keyboard.add_click();
   window->frame.heard();
 }
 
 EMSCRIPTEN_KEEPALIVE void web_wheel(float x, float y) {
-  ImGui::GetIO().MouseWheelH += x;
-  ImGui::GetIO().MouseWheel += y;
+  window->pointer.scroll({x, y});
   window->frame.heard();
 }
 
@@ -233,9 +227,7 @@ EMSCRIPTEN_KEEPALIVE void web_leave_demo() {
 
 // The browser has pasted, by whatever key or menu.
 EMSCRIPTEN_KEEPALIVE void web_paste(const char* text) {
-  static std::string held;
-  held = text;
-  ImGui::GetIO().GetClipboardTextFn = [](void* /*unused*/) { return held.c_str(); };
+  window->pasted = text;
   for (const bool down : {true, false})
     window->keyboard.add(
         {.down = down, .code = 'V', .action = down, .mods = down ? web::kControl : 0});

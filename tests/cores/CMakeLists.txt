@@ -1,5 +1,4 @@
 # The cores that a learner copies, behind a host of a few lines that knows nothing but the protocol.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME cores.raft
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/raft_test.py)
 add_test(NAME cores.etcd

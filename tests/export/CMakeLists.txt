@@ -1,11 +1,11 @@
 raftarium_test(export_tests
+  font_files_test.cc
   options_test.cc
   page_shapes_test.cc
   text_test.cc
   vector_clocks_test.cc
   LIBS exporter)
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME export.files
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/files_test.py
           $<TARGET_FILE:raftarium> ${CMAKE_CURRENT_SOURCE_DIR}/tour.scenario)

@@ -1,4 +1,3 @@
 # Inputs of a size that nobody types, within the memory of a small machine.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME limits.sizes
   COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/sizes_test.py $<TARGET_FILE:raftarium>)

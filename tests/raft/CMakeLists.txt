@@ -21,5 +21,6 @@ raftarium_test(raft_tests
   LIBS raft raft_wire)
 
 # Properties: a few files, since rapidcheck's headers take their time.
-find_package(rapidcheck REQUIRED)
-raftarium_test(raft_properties properties_test.cc random_cluster_test.cc LIBS raft raft_wire rapidcheck)
+if(TARGET rapidcheck)
+  raftarium_test(raft_properties properties_test.cc random_cluster_test.cc LIBS raft raft_wire rapidcheck)
+endif()

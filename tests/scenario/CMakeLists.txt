@@ -14,6 +14,5 @@ foreach(scenario ${scenarios})
 endforeach()
 
 # A long run under faults with one seed; scripts/test --ci has twenty.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME scenario.seeds COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/seeds
   --seeds 1 $<TARGET_FILE:raftarium>)

@@ -1,4 +1,3 @@
-find_package(nlohmann_json REQUIRED)
 raftarium_test(session_tests
   PRECOMPILED tests/session/session_test.h
   difference_test.cc
@@ -25,7 +24,6 @@ raftarium_test(session_tests
   LIBS session raft_wire nlohmann_json::nlohmann_json ZLIB::ZLIB)
 
 # A second reader, written from docs/formats.md alone, reads what the program writes.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME session.second_reader
   COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/second_reader_test.py
           $<TARGET_FILE:raftarium>

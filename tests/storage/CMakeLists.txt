@@ -9,4 +9,4 @@ raftarium_test(storage_tests
   plain_database_test.cc
   sim_disk_test.cc
   sim_vfs_test.cc
-  LIBS storage SQLite::SQLite3)
+  LIBS storage SQLite3::SQLite3)

@@ -4,7 +4,7 @@ import re
 
 from sources import Problem, code_only, files, read
 
-CORE = ("raft", "kv", "storage")
+CORE = ("raft", "kv", "storage", "os")
 SIM = (*CORE, "app/characters", "app/own", "app/sim")
 # What an observer of the simulation sees: values, never the cluster that makes them.
 SIM_VALUES = {"app/sim/" + name for name in (
@@ -15,10 +15,11 @@ SESSION = (*SIM, "app/words", "app/check", "app/scenario", "app/session")
 MAY_SEE = {
     "raft": (),
     "kv": ("raft",),
-    "storage": ("raft", "kv"),
+    "os": ("raft",),
+    "storage": ("raft", "kv", "os"),
     "app/characters": (),
     "app/interact": ("raft", "app/characters"),
-    "app/own": ("raft", "kv", "app/characters"),
+    "app/own": ("raft", "kv", "os", "app/characters"),
     "app/sim": (*CORE, "app/own"),
     "app/words": SIM,
     "app/check": (*SIM, "app/words"),
@@ -53,6 +54,7 @@ LIBRARIES = [
      "Dear ImGui", ("app/ui", "app/web", "tests/ui")),
     (re.compile(r"^GLFW/"), "GLFW", ("app/ui", "tests/ui")),
     (re.compile(r"^(glad|KHR|GL)/"), "OpenGL", ("app/ui", "tests/ui")),
+    (re.compile(r"^(dbus/|fontconfig/|spawn\.h$|linux/|mach-o/)"), "the system's own libraries", ("os",)),
     (re.compile(r"^re2/"), "RE2", ("app/check",)),
     (re.compile(r"^md4c"), "md4c", ("app/lesson",)),
     (re.compile(r"^sqlite3\.h$"), "SQLite", ("storage", "tests/storage", "tests/bench")),
@@ -99,7 +101,7 @@ def check_include(path, name):
 
 def check(root):
     problems = []
-    for path in files(root, ".h", ".cc", below=("raft", "kv", "storage", "app", "tests")):
+    for path in files(root, ".h", ".cc", below=("raft", "kv", "os", "storage", "app", "tests")):
         folder = folder_of(path)
         if path.startswith("app/") and folder not in MAY_SEE:
             problems.append(Problem(path, 1, f"folder {folder} has no place in the picture of layers"))

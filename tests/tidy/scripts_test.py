@@ -2,11 +2,15 @@
 """The scripts that judge must be able to say no: the comparison of digests, the counts of the CI run."""
 
 import contextlib
+import hashlib
 import importlib.machinery
 import importlib.util
 import io
+import os
+import shutil
 import subprocess
 import sys
+import tarfile
 import tempfile
 import unittest
 from pathlib import Path
@@ -109,7 +113,7 @@ class ContinuousIntegration(unittest.TestCase):
 
 class Packages(unittest.TestCase):
     def packages(self, group):
-        command = f"source '{SCRIPTS}/lib.sh'; packages_of {group}"
+        command = f"source '{SCRIPTS}/lib.sh'; RAFTARIUM_PACKAGES=apt packages_of {group}"
         return subprocess.run(["bash", "-c", command], capture_output=True, text=True, check=True).stdout.split()
 
     def test_each_group_has_those_above_it(self):
@@ -120,6 +124,96 @@ class Packages(unittest.TestCase):
         self.assertNotIn("clang", test)
         self.assertIn("clang", everything)
         self.assertTrue(set(run) < set(test) < set(everything))
+
+
+class SetUp(unittest.TestCase):
+    """A copy of the scripts, with package managers that only note what they are asked, and a download from a local file."""
+
+    def setUp(self):
+        self.root = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.root)
+        shutil.copytree(SCRIPTS, self.root / "scripts")
+        (self.root / "bin").mkdir()
+        self.program("sudo", '[ "$1" = -n ] || exec "$@"')
+        self.program("pkg-config", "exit 1")
+        self.program("curl", f'while [ "$1" != --output ]; do shift; done; echo >>{self.root}/downloads; cp "${{3#file://}}" "$2"')
+        self.archive = self.root / "release.tar.gz"
+        with tarfile.open(self.archive, "w:gz") as archive:
+            archive.add(SCRIPTS / "setup", "release-1.0/imgui.cpp")
+        self.pin(hashlib.sha256(self.archive.read_bytes()).hexdigest())
+        self.unpacked = self.root / "build/sources/imgui/imgui.cpp"
+
+    def program(self, name, lines):
+        (self.root / "bin" / name).write_text(f"#!/bin/sh\n{lines}\n")
+        (self.root / "bin" / name).chmod(0o755)
+
+    def pin(self, sha256):
+        lines = [f"{name} {sha256} file://{self.archive}\n" for name in ("imgui", "stb")]
+        (self.root / "scripts/downloads.txt").write_text("".join(lines))
+
+    def set_up(self, manager, *words):
+        environment = {"PATH": f"{self.root}/bin:{os.environ['PATH']}", "RAFTARIUM_PACKAGES": manager}
+        return subprocess.run([self.root / "scripts/setup", *words], env=environment, capture_output=True, text=True, check=False)
+
+    def test_dnf_installs_what_rpm_lacks(self):
+        self.program("rpm", 'case $3 in re2-devel | glad2) exit 1 ;; esac')
+        self.program("dnf", f'echo "$@" >{self.root}/asked')
+        done = self.set_up("dnf")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertEqual((self.root / "asked").read_text(), "install -y glad2 re2-devel\n")
+        self.assertTrue(self.unpacked.exists())
+        self.assertFalse((self.root / "build/sources/stb").exists())
+
+    def test_homebrew_installs_what_it_does_not_list(self):
+        self.program("brew", f'if [ "$1" = list ]; then echo cmake; else echo "$@" >{self.root}/asked; fi')
+        self.assertEqual(self.set_up("brew").returncode, 0)
+        asked = (self.root / "asked").read_text().split()
+        self.assertEqual([asked.count(word) for word in ("install", "protobuf", "font-inter", "cmake", "-")], [1, 1, 1, 0, 0])
+        self.assertTrue((self.root / "build/sources/stb").exists())
+
+    def test_a_download_is_made_once(self):
+        for _ in range(2):
+            self.assertEqual(self.set_up("none").returncode, 0)
+        self.assertEqual((self.root / "downloads").read_text(), "\n")
+
+    def test_another_hash_unpacks_nothing_and_leaves_what_was_there(self):
+        self.assertEqual(self.set_up("none", "imgui", self.archive).returncode, 0)
+        self.assertFalse((self.root / "downloads").exists())
+        self.unpacked.write_text("the release before")
+        self.pin("0" * 64)
+        done = self.set_up("none", "imgui")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("SHA-256", done.stderr)
+        self.assertEqual(self.unpacked.read_text(), "the release before")
+
+    def test_a_failed_download_says_what_to_do(self):
+        self.archive.unlink()
+        done = self.set_up("none")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("scripts/setup imgui FILE", done.stderr)
+
+    def configure(self, manager, *options):
+        """What CMake says, on one line."""
+        done = subprocess.run(["cmake", "-S", SCRIPTS.parent, "-B", self.root / manager, "-G", "Ninja", *options],
+                              env={**os.environ, "RAFTARIUM_PACKAGES": manager}, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 1, done.stdout)
+        return " ".join(done.stderr.split())
+
+    def test_the_build_names_what_is_missing_and_the_command(self):
+        without = [f"-DCMAKE_DISABLE_FIND_PACKAGE_{name}=ON" for name in ("glfw3", "nlohmann_json")]
+        for manager, command in (("apt", "apt-get install --no-install-recommends nlohmann-json3-dev libglfw3-dev"),
+                                 ("dnf", "dnf install json-devel glfw-devel"), ("brew", "brew install nlohmann-json glfw")):
+            said = self.configure(manager, *without)
+            self.assertIn("GLFW 3.3", said)
+            self.assertIn(command, said)
+
+    def test_the_build_refuses_an_imgui_that_is_too_old(self):
+        (self.root / "imgui.h").write_text("#define IMGUI_VERSION_NUM 18100\n")
+        (self.root / "imgui-config.cmake").write_text(
+            f"add_library(imgui::imgui INTERFACE IMPORTED)\ntarget_include_directories(imgui::imgui INTERFACE {self.root})\n")
+        said = self.configure("apt", f"-Dimgui_DIR={self.root}", f"-DRAFTARIUM_SOURCES={self.root}")
+        self.assertIn("Dear ImGui 1.86 or later", said)
+        self.assertIn("scripts/setup imgui", said)
 
 
 class AptLock(unittest.TestCase):

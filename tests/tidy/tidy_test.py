@@ -14,6 +14,7 @@ import listed
 import literature
 import manual
 import places
+import portable
 import steps
 import words
 from sources import code_only
@@ -47,6 +48,18 @@ class TreeTest(unittest.TestCase):
     def assert_good(self, module, path, text):
         self.assertEqual(self.messages(module, {path: text}), [])
         (self.root / path).unlink()
+
+
+class Portable(TreeTest):
+    def test_calls_of_linux_stand_in_os(self):
+        self.assert_good(portable, "os/files.cc", "int a = ::fdatasync(file);\n")
+        self.assert_good(portable, "app/session/a.cc", "int a = os::sync_data(file);  // not fdatasync()\n")
+        self.assert_bad(portable, "app/session/a.cc", "\nint a = ::pipe2(ends, 0);\n", "app/session/a.cc:2", "pipe2")
+        self.assert_bad(portable, "storage/a.cc", 'auto a = "/proc/self/exe";\n', "storage/a.cc:1", "/proc/")
+
+    def test_the_two_commands_run_in_an_old_bash(self):
+        self.assert_good(portable, "scripts/fuzz", "mapfile -t a\n")
+        self.assert_bad(portable, "scripts/lib.sh", "mapfile -t a\n", "scripts/lib.sh:1", "mapfile")
 
 
 class Literature(TreeTest):

@@ -5,6 +5,7 @@ raftarium_test(ui_test
   back_end_test.cc
   branches_test.cc
   checks_test.cc
+  choosing_test.cc
   compare_test.cc
   contrast_test.cc
   cover_test.cc
@@ -26,6 +27,7 @@ raftarium_test(ui_test
   movement_test.cc
   open_test.cc
   own_core_test.cc
+  quick_row_test.cc
   rasteriser_test.cc
   sequence_test.cc
   settings_test.cc

@@ -149,10 +149,10 @@ TEST(Window, ConsoleErrorsStandInTheLineAndChangeNothing) {
 TEST(Window, LettersTypedIntoTheConsoleAreNoShortcuts) {
   Harness h(with_leader());
   ASSERT_TRUE(h.click("console"));
-  ImGui::GetIO().KeysDown[int{'T'}] = true;
+  give({.down = true, .code = 'T'});
   const auto at = h.session().position().at;
   h.frame(2);
-  ImGui::GetIO().KeysDown[int{'T'}] = false;
+  give({.code = 'T'});
   EXPECT_EQ(h.session().position().at, at);
 }
 

@@ -29,7 +29,7 @@ class Sheet {
     ImGui::SetCurrentContext(context_);
     ImGui::GetIO().DisplaySize = {120, 120};
     ImGui::GetIO().DeltaTime = 1.0f / 60;
-    ImGui::GetIO().IniFilename = nullptr;
+    imgui::configure();
     ImGui::GetIO().BackendFlags |= ImGuiBackendFlags_RendererHasVtxOffset;
     auto fonts = Fonts::load(*ImGui::GetIO().Fonts, 1);
     if (!fonts) std::abort();

@@ -46,7 +46,7 @@ TEST_F(ExportDialog, WritesAPageInTwoClicks) {
   h.app().perform(Action::kExport);
   h.frame(3);
   ASSERT_EQ(h.state().dialog.open, Dialog::kExport);
-  EXPECT_EQ(h.state().exporting.path, "run.html");
+  EXPECT_EQ(h.state().exporting.path, (std::filesystem::current_path() / "run.html").string());
   h.replace(path("a.html"));
   h.frame(2);
   ASSERT_TRUE(h.click("dialog.yes"));

@@ -12,7 +12,7 @@ Harness::Harness(session::Session session, float width, float height)
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = {width, height};
   io.BackendFlags |= ImGuiBackendFlags_RendererHasVtxOffset;
-  io.MousePos = {-1, -1};
+  imgui::add_pointer({-1, -1});
   app_ = std::make_unique<App>(session_);
   frame(2);
 }
@@ -51,19 +51,18 @@ bool Harness::enabled(const std::string& name) const {
 }
 
 void Harness::click_at(ImVec2 at, int button) {
-  ImGuiIO& io = ImGui::GetIO();
-  io.MousePos = at;
+  imgui::add_pointer(at);
   frame(2);
-  io.MouseDown[button] = true;
+  imgui::add_button(button, true);
   frame();
-  io.MouseDown[button] = false;
+  imgui::add_button(button, false);
   frame(2);
 }
 
 bool Harness::hover(const std::string& name) {
   const auto place = app_->gui().widgets.find(name);
   if (!place) return false;
-  ImGui::GetIO().MousePos = {(place->min.x + place->max.x) / 2, (place->min.y + place->max.y) / 2};
+  imgui::add_pointer({(place->min.x + place->max.x) / 2, (place->min.y + place->max.y) / 2});
   frame(2);
   return true;
 }
@@ -83,20 +82,19 @@ bool Harness::right_click(const std::string& name) {
 }
 
 void Harness::drag(ImVec2 from, ImVec2 to) {
-  ImGuiIO& io = ImGui::GetIO();
-  io.MousePos = from;
+  imgui::add_pointer(from);
   frame(2);
-  io.MouseDown[0] = true;
+  imgui::add_button(0, true);
   frame();
-  io.MousePos = to;
+  imgui::add_pointer(to);
   frame(2);
-  io.MouseDown[0] = false;
+  imgui::add_button(0, false);
   frame(2);
 }
 
 void Harness::wheel(const std::string& name, float amount) {
   if (!hover(name)) return;
-  ImGui::GetIO().MouseWheel = amount;
+  imgui::add_wheel({0, amount});
   frame();
 }
 
@@ -111,13 +109,12 @@ void Harness::replace(const std::string& text) {
   type(text);
 }
 
-void Harness::key(int code, bool control) {
-  ImGuiIO& io = ImGui::GetIO();
-  io.KeyCtrl = control;
-  io.KeysDown[code] = true;
+void Harness::key(int code, bool control, bool shift) {
+  give({.down = true,
+        .code = code,
+        .mods = (control ? mod::kControl : 0) | (shift ? mod::kShift : 0)});
   frame();
-  io.KeysDown[code] = false;
-  io.KeyCtrl = false;
+  give({.code = code});
   frame(2);
 }
 

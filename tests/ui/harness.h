@@ -11,6 +11,7 @@
 #include "app/session/session.h"
 #include "app/ui/app.h"
 #include "app/ui/imgui_back_end.h"
+#include "app/ui/input.h"
 #include "app/ui/rasteriser.h"
 
 namespace ui {
@@ -43,7 +44,7 @@ class Harness {
   void type(const std::string& text);
   // Types over what the focused field holds.
   void replace(const std::string& text);
-  void key(int code, bool control = false);
+  void key(int code, bool control = false, bool shift = false);
   Image picture();
   std::vector<Fonts::Drawn> drawn();  // the texts of a frame
   // Whether a frame has such a text, as a whole.

@@ -203,7 +203,7 @@ TEST(HistoryView, ChartsNeverLieOverEachOther) {
         if (h.draws(title)) seen.insert(title);
       if (!h.has("history.charts")) break;
       ASSERT_TRUE(h.click("history.charts"));
-      ImGui::GetIO().MousePos = {-1, -1};  // no tip
+      imgui::add_pointer({-1, -1});  // no tip
       h.frame(2);
     }
     EXPECT_EQ(seen.size(), 4u) << scale;

@@ -28,11 +28,7 @@ void type(Keyboard& keyboard, const std::string& text) {
 // Frames until all is handed on, and then some.
 void play(Harness& h, Keyboard& keyboard) {
   for (int rest = 5; rest > 0; rest -= keyboard.waiting() ? 0 : 1) {
-    keyboard.feed(h.state(), ImGui::GetIO().WantTextInput, [](const Keyboard::Event& event) {
-      if (event.character) return ImGui::GetIO().AddInputCharacter(event.value);
-      ImGui::GetIO().KeysDown[event.code] = event.down;
-      ImGui::GetIO().KeyCtrl = ImGui::GetIO().KeysDown[key::kFirstModifier + 1];
-    });
+    keyboard.feed(h.state(), ImGui::GetIO().WantTextInput, give);
     h.frame();
   }
 }
@@ -134,12 +130,10 @@ TEST(Keyboard, AKeyBehindAClickIsAboutWhatItChose) {
   keyboard.add_click();
   press(keyboard, 'C', 'c');
   ImGuiIO& io = ImGui::GetIO();
-  io.MousePos = {(place->min.x + place->max.x) / 2, (place->min.y + place->max.y) / 2};
+  imgui::add_pointer({(place->min.x + place->max.x) / 2, (place->min.y + place->max.y) / 2});
   for (int frame = 0; frame < 6; ++frame) {
-    io.MouseDown[0] = frame == 0;
-    keyboard.feed(h.state(), io.WantTextInput, [&](const Keyboard::Event& event) {
-      if (!event.character) io.KeysDown[event.code] = event.down;
-    });
+    imgui::add_button(0, frame == 0);
+    keyboard.feed(h.state(), io.WantTextInput, give);
     h.frame();
   }
   EXPECT_EQ(h.view().node({2})->state, sim::NodeState::kDown);
@@ -155,8 +149,8 @@ TEST(Keyboard, ControlASelectsAllHoweverFastControlIsLetGo) {
     play(h, keyboard);
     keyboard.add({.down = true, .code = kControl});
     if (!together) play(h, keyboard);
-    keyboard.add({.down = true, .code = 'A'});
-    keyboard.add({.down = false, .code = kControl});
+    keyboard.add({.down = true, .code = 'A', .mods = mod::kControl});
+    keyboard.add({.down = false, .code = kControl, .mods = mod::kControl});
     keyboard.add({.down = false, .code = 'A'});
     play(h, keyboard);
     type(keyboard, "x");
@@ -251,8 +245,8 @@ TEST(Keyboard, WhatComesUpIsWhatWentDown) {
   type(keyboard, "put x 1");
   play(h, keyboard);
   EXPECT_EQ(h.state().console.text, "put x 1");
-  EXPECT_FALSE(ImGui::GetIO().KeysDown[key::kSlash]);
-  EXPECT_FALSE(ImGui::GetIO().KeysDown[int{'7'}]);
+  EXPECT_FALSE(ImGui::IsKeyDown(imgui::key_of(key::kSlash)));
+  EXPECT_FALSE(ImGui::IsKeyDown(imgui::key_of('7')));
 }
 
 // By then an input method must have the keyboard.
@@ -289,13 +283,12 @@ TEST(Keyboard, ControlShiftZTakesBackWhatControlZDid) {
     ASSERT_TRUE(h.click("console"));
     h.type(line);
     h.key(key::kEnter);
+    h.frame();  // Keyboard would hold Esc back, too, until the field has the keyboard again
     h.key(key::kEscape);
   }
   h.key('Z', true);
   ASSERT_EQ(h.view().node({2})->state, sim::NodeState::kUp);
-  ImGui::GetIO().KeyShift = true;
-  h.key('Z', true);
-  ImGui::GetIO().KeyShift = false;
+  h.key('Z', true, true);
   EXPECT_EQ(h.view().node({1})->state, sim::NodeState::kDown);
   EXPECT_EQ(h.view().node({2})->state, sim::NodeState::kDown);
 }

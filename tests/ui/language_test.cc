@@ -40,6 +40,7 @@ std::set<std::string> words_of_any_language() {
     }
     words.insert(word);
   };
+  add(testing::TempDir());  // the dialog that saves names its folder
   for (const scenario::CommandHelp& row : scenario::command_help()) add(row.usage);
   for (std::uint64_t i = 0; i < check::kProperties; ++i)
     add(check::property_name(static_cast<check::Property>(i)));
@@ -142,7 +143,8 @@ void through_the_window(Language language, float width, float height, Look look)
          {Action::kNewRun, Action::kOpen, Action::kSaveAs, Action::kKeys, Action::kPalette}) {
       h.app().perform(dialog);
       // Names of files are whatever they are.
-      if (dialog == Action::kOpen) h.state().dialog.path = empty_folder();
+      if (dialog == Action::kOpen || dialog == Action::kSaveAs)
+        h.state().dialog.path = empty_folder();
       seen("dialog " + std::string(info(dialog).name));
       h.app().perform(Action::kEscape);
       h.frame(2);

@@ -44,7 +44,7 @@ TEST(Rasteriser, NodesHaveTheColourOfTheirTerm) {
 
 TEST(Rasteriser, TwoPicturesOfTheSameMomentAreEqual) {
   Harness a(with_leader(), 800, 600), b(with_leader(), 800, 600);
-  ImGui::GetIO().MousePos = {-1, -1};
+  imgui::add_pointer({-1, -1});
   const Image one = a.picture(), two = b.picture();
   EXPECT_EQ(one.rgba, two.rgba);
 }

@@ -19,7 +19,7 @@ namespace {
 
 std::string name_of(raft::NodeId node) { return "n" + std::to_string(node.value); }
 
-void settle(Harness& h) {
+void come_to_rest(Harness& h) {
   ASSERT_TRUE(h.frames_until(400, [&] { return !h.session().seeking(); }));
 }
 
@@ -37,7 +37,7 @@ raft::NodeId some_follower(const sim::ClusterView& view) {
   return {};
 }
 
-std::string last_line(Harness& h) {
+std::string newest_line(Harness& h) {
   const auto commands = h.session().commands();
   return commands.empty() ? "" : commands.back().line;
 }
@@ -117,7 +117,7 @@ TEST(NodeMenu, FillsADiskAndMendsIt) {
   ASSERT_TRUE(h.click(disk));
   h.frame(2);
   ASSERT_TRUE(h.click("node.disk_full"));
-  EXPECT_EQ(last_line(h), "disk " + name_of(node) + " full");
+  EXPECT_EQ(newest_line(h), "disk " + name_of(node) + " full");
   ASSERT_TRUE(h.right_click("node:" + name_of(node)));
   ASSERT_TRUE(h.click(disk));
   h.frame(2);
@@ -137,7 +137,7 @@ TEST(NodeActions, EachMakesALineThatIsCarriedOut) {
     const std::string line = h.app().line_of(row.action);
     h.app().perform(row.action);
     if (off) continue;  // said why; what follows is of those that can be done
-    EXPECT_EQ(last_line(h), line) << row.name;
+    EXPECT_EQ(newest_line(h), line) << row.name;
     EXPECT_EQ(h.state().console.error, "") << row.name;
   }
 }
@@ -167,7 +167,7 @@ TEST(NodeActions, FLetsATimerFire) {
   const raft::Term term = h.view().node(node)->term;
   h.key(static_cast<int>('0' + node.value));
   h.key('F');
-  EXPECT_EQ(last_line(h), "timer " + name_of(node) + " 1");
+  EXPECT_EQ(newest_line(h), "timer " + name_of(node) + " 1");
   h.session().tick(sim::ticks(1));
   EXPECT_GT(h.view().node(node)->term, term);
 }
@@ -179,9 +179,9 @@ TEST(NodeActions, TheFaultsPaneOpensTheMenuOfADisk) {
   ASSERT_TRUE(h.click("faults.disk:n3"));
   h.frame(2);
   ASSERT_TRUE(h.click("node.disk_lie"));
-  EXPECT_EQ(last_line(h), "disk n3 lie");
+  EXPECT_EQ(newest_line(h), "disk n3 lie");
   ASSERT_TRUE(h.click("faults.add_node"));
-  EXPECT_EQ(last_line(h), "change +n6");
+  EXPECT_EQ(newest_line(h), "change +n6");
 }
 
 TEST(Refusals, AChangeThatIsRefusedIsSeenWithItsReason) {
@@ -223,22 +223,22 @@ TEST(Inbox, KeysGoThroughWhatIsDue) {
   EXPECT_EQ(chosen(), first);
   const sim::Instant before = h.session().position().at;
   h.key(key::kEnter);
-  EXPECT_EQ(last_line(h), "deliver m" + std::to_string(first));
+  EXPECT_EQ(newest_line(h), "deliver m" + std::to_string(first));
   EXPECT_FALSE(in_flight(h.view(), first));
   EXPECT_EQ(h.session().position().at, before);
   first = chosen();  // the next one is chosen
   ASSERT_TRUE(in_flight(h.view(), first));
   const std::string id = "m" + std::to_string(first);
   h.key('D');
-  EXPECT_EQ(last_line(h), "dup " + id);
+  EXPECT_EQ(newest_line(h), "dup " + id);
   h.key('L');
-  EXPECT_EQ(last_line(h), "delay " + id + " 5");
+  EXPECT_EQ(newest_line(h), "delay " + id + " 5");
   h.key('K');
-  EXPECT_EQ(last_line(h).rfind("hold ", 0), 0u);
+  EXPECT_EQ(newest_line(h).rfind("hold ", 0), 0u);
   h.key('K');
-  EXPECT_EQ(last_line(h).rfind("release ", 0), 0u);
+  EXPECT_EQ(newest_line(h).rfind("release ", 0), 0u);
   h.key(key::kDelete);
-  EXPECT_EQ(last_line(h), "drop " + id);
+  EXPECT_EQ(newest_line(h), "drop " + id);
 }
 
 TEST(Inbox, AClickChoosesAndTheMenuActs) {
@@ -256,7 +256,7 @@ TEST(Inbox, AClickChoosesAndTheMenuActs) {
   EXPECT_EQ(h.state().selected.message, id);
   ASSERT_TRUE(h.right_click(name));
   ASSERT_TRUE(h.click("menu.deliver"));
-  EXPECT_EQ(last_line(h), "deliver m" + std::to_string(id));
+  EXPECT_EQ(newest_line(h), "deliver m" + std::to_string(id));
   // Space lets them fly again, and stops them.
   h.key(key::kSpace);
   EXPECT_TRUE(h.state().playing);
@@ -279,7 +279,7 @@ TEST(Demo, ShowsTheRingAloneAndAClickerGoesThroughBookmarks) {
   EXPECT_TRUE(h.has("node:n1"));
   EXPECT_EQ(h.state().demo.title, "a leader");
   h.key(key::kPageUp);
-  settle(h);
+  come_to_rest(h);
   EXPECT_EQ(h.session().position(), there);
   // Behind the last bookmark the other key of a clicker plays and stops.
   h.key(key::kPageDown);
@@ -311,8 +311,7 @@ TEST(Logs, HoverTellsTheEntryInFull) {
   const float k = h.app().gui().k;
   scene::Box panel{0, 0, (place->max.x - place->min.x) / k, (place->max.y - place->min.y) / k};
   const scene::LogsLayout g = scene::layout_logs(h.view(), panel, false);
-  ImGui::GetIO().MousePos = {place->min.x + (g.x0 + 1.5f * g.column) * k,
-                             place->min.y + (g.top + 5) * k};
+  imgui::add_pointer({place->min.x + (g.x0 + 1.5f * g.column) * k, place->min.y + (g.top + 5) * k});
   h.frame(60);
   ASSERT_TRUE(h.app().gui().tip);
   EXPECT_NE(h.app().gui().tip->what.find("put pear=5"), std::string::npos)
@@ -338,7 +337,7 @@ TEST(Caption, TellsWhatSomebodyDidToTheNetwork) {
   EXPECT_EQ(told("crash n2"), "n2 crashes");
   for (int i = 0; i < 2; ++i) {
     h.key(key::kLeft);
-    settle(h);
+    come_to_rest(h);
   }
   h.frame(2);
   EXPECT_EQ(h.state().told.what.text(), "All links are cut but n1–n2, n2–n3");

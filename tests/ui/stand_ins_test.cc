@@ -47,11 +47,8 @@ TEST(StandIns, AreDrawnAsTheirCode) {
   ASSERT_TRUE(h.click("console"));
   h.type("🎉🚀");
   ASSERT_TRUE(complete_frame(h.app(), 1920, 1080, [] {}));
-  ImFontAtlas& atlas = *ImGui::GetIO().Fonts;
-  unsigned char* alpha = nullptr;
-  int width = 0, height = 0;
-  atlas.GetTexDataAsAlpha8(&alpha, &width, &height);
-  const ImFont* const font = h.app().gui().fonts->pick(scene::Face::kMono, 400, 15).font;
+  const imgui::Texels atlas = imgui::texels_of(*ImGui::GetIO().Fonts);
+  ImFontBaked* const font = h.app().gui().fonts->pick(scene::Face::kMono, 400, 15).glyphs;
   const auto picture = [&](std::uint32_t typed) {
     std::vector<unsigned char> out;
     const auto* const glyph = font->FindGlyphNoFallback(static_cast<ImWchar>(for_field(typed)));
@@ -59,9 +56,10 @@ TEST(StandIns, AreDrawnAsTheirCode) {
     const auto at = [](float part, int whole) {
       return static_cast<int>(std::lround(part * static_cast<float>(whole)));
     };
-    for (int y = at(glyph->V0, height); y < at(glyph->V1, height); ++y)
-      out.insert(out.end(), alpha + y * width + at(glyph->U0, width),
-                 alpha + y * width + at(glyph->U1, width));
+    for (int y = at(glyph->V0, atlas.height); y < at(glyph->V1, atlas.height); ++y) {
+      for (int x = at(glyph->U0, atlas.width); x < at(glyph->U1, atlas.width); ++x)
+        out.push_back(atlas.at(x, y));
+    }
     return out;
   };
   EXPECT_GT(picture(0x1F389).size(), 100u);
@@ -144,7 +142,7 @@ TEST(CompleteFrame, HasChineseInEverySize) {
   const Fonts& fonts = *h.app().gui().fonts;
   for (const scene::Face face : {scene::Face::kMono, scene::Face::kSans}) {
     for (float size = 11; size < 45; size += 0.5f) {
-      const ImFont* const font = fonts.pick(face_for("龘", face, size), 600, size).font;
+      ImFontBaked* const font = fonts.pick(face_for("龘", face, size), 600, size).glyphs;
       EXPECT_NE(font->FindGlyphNoFallback(0x9F98), nullptr) << size;
     }
   }
@@ -161,7 +159,7 @@ TEST(CompleteFrame, ShowsNoBoxForWhatItDrawsFirst) {
   ASSERT_TRUE(complete_frame(h.app(), 1920, 1080, [&] { ++loaded; }));
   EXPECT_EQ(loaded, 1);
   EXPECT_FALSE(h.app().look().waits());
-  const ImFont* const font = h.app().gui().fonts->pick(scene::Face::kMono, 400, 15).font;
+  ImFontBaked* const font = h.app().gui().fonts->pick(scene::Face::kMono, 400, 15).glyphs;
   EXPECT_NE(font->FindGlyphNoFallback(0x9F98), nullptr);
   EXPECT_EQ(h.state().console.text, "put 龘 1") << "and is typed once";
 }

@@ -112,7 +112,7 @@ TEST(WireBytes, AFieldMarksItsBytes) {
   ASSERT_TRUE(h->click("wire:2"));
   ASSERT_TRUE(h->hover("wire:0"));
   EXPECT_NE(bytes_drawn(*h), hovered);
-  ImGui::GetIO().MousePos = {1, 1};
+  imgui::add_pointer({1, 1});
   h->frame(2);
   EXPECT_EQ(bytes_drawn(*h), hovered);
 }

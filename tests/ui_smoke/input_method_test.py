@@ -12,7 +12,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from window import SECONDS, Display, Failure, Window, environment_in, scratch, take_steps
+from window import SECONDS, Display, Failure, Window, environment_in, glfw_is_3_3, scratch, take_steps
 
 SKIPPED = 77
 PINYIN, FOR_X = Path("/usr/libexec/ibus-engine-libpinyin"), Path("/usr/libexec/ibus-x11")
@@ -110,6 +110,14 @@ def write_chinese(window: Window, method: InputMethod) -> None:
     window.key("Escape")
 
 
+def write_chinese_unheard(window: Window, method: InputMethod) -> None:
+    """With a later GLFW the window cannot tell which keys the method takes. What is composed arrives all the same."""
+    window.click("console")
+    method.choose("libpinyin")
+    compose(window, "你好", *"nihao", "space")
+    compose(window, "你好世界", *"shijie", "space")
+
+
 def main(program: str, failures: str) -> int:
     if not PINYIN.exists() or shutil.which("ibus-daemon") is None or shutil.which("xprop") is None:
         print("skipped: needs the packages ibus, ibus-libpinyin and x11-utils")
@@ -119,7 +127,8 @@ def main(program: str, failures: str) -> int:
         try:
             method.begin()
             window = Window(str(Path(program).resolve()), [], display, folder, method.environment)
-            return take_steps(window, {"first start": first_start, "pinyin": partial(write_chinese, method=method)}, failures)
+            write = write_chinese if glfw_is_3_3() else write_chinese_unheard
+            return take_steps(window, {"first start": first_start, "pinyin": partial(write, method=method)}, failures)
         finally:
             method.end()
 

@@ -9,7 +9,7 @@ import sys
 from functools import partial
 from pathlib import Path
 
-from window import Display, Window, node, scratch, take_steps
+from window import Display, Window, glfw_is_3_3, node, scratch, take_steps
 
 # How the list of keys and the menus have the slash.
 LAYOUTS = {"us": "/", "de": "Shift+7", "fr": "Shift+:", "es": "Shift+7", "cn": "/", "ch": "Shift+7"}
@@ -52,7 +52,8 @@ def try_layout(window: Window, layout: str, slash: str) -> None:
     window.wait_for("the crash to be there again", lambda dump: node(dump, 2)["status"] == "down")
     window.key("c")
     window.wait_for("n2 to be started", lambda dump: node(dump, 2)["status"] == "up")
-    window.wait_for(f"the slash as {slash}", lambda dump: dump["keys"]["session.propose"] == slash)
+    shown = slash if glfw_is_3_3() else "/"  # only X tells which keys give it
+    window.wait_for(f"the slash as {shown}", lambda dump: dump["keys"]["session.propose"] == shown)
 
 
 def try_two_layouts(window: Window) -> None:
@@ -75,6 +76,21 @@ def try_two_layouts(window: Window) -> None:
     window.wait_for("the console to have a letter", lambda dump: dump["typed"] == "ы")
 
 
+def try_russian(window: Window) -> None:
+    """Where no key has Latin letters, shortcuts stand where a US keyboard has them."""
+    window.call("setxkbmap", "ru")
+    z, c, slash = "52", "54", "61"
+    window.key("3")
+    window.key(c)
+    window.wait_for("n3 to crash", lambda dump: node(dump, 3)["status"] == "down")
+    with_control(window, z)
+    window.wait_for("the crash to be undone", lambda dump: node(dump, 3)["status"] == "up")
+    window.key(slash)
+    window.type("ы")
+    window.wait_for("the console to have a letter", lambda dump: dump["typed"] == "ы")
+    window.key("Escape")
+
+
 def first_start(window: Window) -> None:
     window.wait_for("a leader", lambda dump: any(n["role"] == "leader" for n in dump["state"]["nodes"]))
     window.key("Escape")
@@ -84,7 +100,8 @@ def main(program: str, failures: str) -> int:
     with Display() as display, scratch() as folder:
         window = Window(str(Path(program).resolve()), [], display, folder)
         steps = {f"keyboard {layout}": partial(try_layout, layout=layout, slash=slash) for layout, slash in LAYOUTS.items()}
-        return take_steps(window, {"first start": first_start, **steps, "two layouts": try_two_layouts}, failures)
+        second = {"two layouts": try_two_layouts} if glfw_is_3_3() else {}  # only X tells of the second one
+        return take_steps(window, {"first start": first_start, **steps, "russian": try_russian, **second}, failures)
 
 
 if __name__ == "__main__":

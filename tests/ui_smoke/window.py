@@ -1,5 +1,6 @@
 """The real program in a display in memory, its mouse and its keyboard."""
 
+import ctypes
 import json
 import os
 import shutil
@@ -20,10 +21,13 @@ class Failure(Exception):
 class Display:
     """An X server of our own, on a number that it chooses."""
 
+    def __init__(self, width=WIDTH, height=HEIGHT):
+        self.size = f"{width}x{height}"
+
     def __enter__(self):
         read, write = os.pipe()
         self.process = subprocess.Popen(
-            ["Xvfb", "-displayfd", str(write), "-screen", "0", f"{WIDTH}x{HEIGHT}x24", "-nolisten", "tcp"],
+            ["Xvfb", "-displayfd", str(write), "-screen", "0", f"{self.size}x24", "-nolisten", "tcp"],
             pass_fds=[write], stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         os.close(write)
         with os.fdopen(read) as pipe:
@@ -39,9 +43,17 @@ class Display:
         self.process.wait()
 
 
+def glfw_is_3_3():
+    """That one lets the window listen to X itself. Later ones can do Wayland instead."""
+    major, minor = ctypes.c_int(), ctypes.c_int()
+    ctypes.CDLL("libglfw.so.3").glfwGetVersion(ctypes.byref(major), ctypes.byref(minor), None)
+    return (major.value, minor.value) == (3, 3)
+
+
 def environment_in(display, folder):
     """For programs on that display. Nothing of the user's: settings and journals go to the test's folder."""
-    return {**os.environ, "DISPLAY": display.name, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": str(folder),
+    others = {name: value for name, value in os.environ.items() if name not in ("WAYLAND_DISPLAY", "XDG_SESSION_TYPE")}
+    return {**others, "RAFTARIUM_CHOOSER": "none", "DISPLAY": display.name, "LIBGL_ALWAYS_SOFTWARE": "1", "HOME": str(folder),
             **{f"XDG_{kind}_HOME": str(folder) for kind in ("CONFIG", "STATE", "DATA", "CACHE")}}
 
 

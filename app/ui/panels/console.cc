@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cstring>
+#include <utility>
 
 #include "app/ui/completion.h"
 #include "app/ui/imgui_back_end.h"
@@ -23,6 +24,7 @@ int edit(ImGuiInputTextCallbackData* data) {
       replace_text(*data, *console.put);
       console.put.reset();
     }
+    if (std::exchange(console.select_all, false)) data->SelectAll();
     console.caret = text_before_caret(*data).size();
   }
   if (data->EventFlag == ImGuiInputTextFlags_CallbackCompletion) {
@@ -51,7 +53,7 @@ int edit(ImGuiInputTextCallbackData* data) {
 // the field holds it.
 bool paste_lines(PanelContext& c) {
   const ImGuiIO& io = ImGui::GetIO();
-  if (!c.state.console.active || !io.KeyCtrl || !ImGui::IsKeyPressed('V', false)) return false;
+  if (!c.state.console.active || !io.KeyCtrl || !key_pressed('V', false)) return false;
   const char* const clipboard = ImGui::GetClipboardText();
   const std::string text = clipboard == nullptr ? "" : clipboard;
   const std::size_t last = text.find_last_not_of("\r\n");

@@ -1,17 +1,13 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
-#include <filesystem>
 
-#include "app/session/text_file.h"
+#include "app/ui/choosing.h"
 #include "app/ui/own_cores.h"
 #include "app/ui/panels/panels.h"
 
 namespace ui {
 namespace {
-
-// Its name says what is written.
-bool is_lesson(const std::string& path) { return session::names_lesson(path); }
 
 using scene::Anchor;
 using scene::Box;
@@ -31,11 +27,12 @@ scene::Point keys_size(const PanelContext& c) {
 
 float width_of(const PanelContext& c) {
   const Dialog dialog = c.state.dialog.open;
+  if (dialog == Dialog::kOpen || dialog == Dialog::kSave) return file_dialog_size(c.state.dialog).x;
   return dialog == Dialog::kExport || dialog == Dialog::kSearch || dialog == Dialog::kOwnCore
              ? 560.0f
          : dialog == Dialog::kKeys                                   ? keys_size(c).x
          : dialog == Dialog::kPalette || dialog == Dialog::kBranches ? 640.0f
-         : dialog == Dialog::kSettings || dialog == Dialog::kOpen    ? 560.0f
+         : dialog == Dialog::kSettings                               ? 560.0f
                                                                      : 480.0f;
 }
 
@@ -69,73 +66,20 @@ float height_of(const PanelContext& c) {
     case Dialog::kOwnCore:
       return lacks_program(c.run.session()) ? 330 : 284;
     case Dialog::kOpen:
-      return 484;
-    case Dialog::kNone:
     case Dialog::kSave:
+    case Dialog::kNone:
       break;
   }
-  return 196;
-}
-
-// The same with Enter, wherever it is pressed.
-int draw_foot(Surface& s, const Box& box, const std::string& yes, bool dangerous,
-              const std::string& no = tr("Cancel")) {
-  const int answer = draw_dialog_buttons(s, box, yes, no, dangerous);
-  return answer == 0 && !dangerous && enter_is_free(s.gui()) ? 1 : answer;
-}
-
-void draw_error(Surface& s, const Box& box, float y, const std::string& error) {
-  if (error.empty()) return;
-  const auto lines = wrapped(s.list().measure(), error, box.w - 48, {.size = 13});
-  for (std::size_t i = 0; i < lines.size() && i < 3; ++i) {
-    s.list().text(box.x + 24, y + 18 * static_cast<float>(i), lines[i],
-                  {.size = 13, .color = s.t().danger});
-  }
-}
-
-void draw_open(PanelContext& c, Surface& s, const Box& box) {
-  DialogState& dialog = c.state.dialog;
-  s.list().text_within(
-      box.x + 24, box.y + 68,
-      tr("Recording (.raftrec), scenario (.scenario), trace (.jsonl), lesson (.md), playlist"),
-      box.w - 48, {.size = 13, .color = s.t().ink2});
-  const OpenChoice choice = draw_open_list(c, s, {box.x + 24, box.y + 78, box.w - 48, box.h - 188});
-  draw_error(s, box, box.bottom() - 86, dialog.error);
-  const int answer = draw_foot(s, box, tr("Open"), false);
-  if (answer == 2) c.out.emplace_back(Action::kEscape);
-  if (answer != 1 && !choice.taken) return;
-  if (choice.path.empty()) {
-    dialog.error = tr("type the path of a file");
-  } else {
-    take_path(c, choice.path);
-  }
-}
-
-void draw_save(PanelContext& c, Surface& s, const Box& box) {
-  DialogState& dialog = c.state.dialog;
-  s.list().text(box.x + 24, box.y + 68,
-                tr(is_lesson(dialog.path) ? "File to write (.md)" : "File to write (.raftrec)"),
-                {.size = 13, .color = s.t().ink2});
-  const bool entered = input(s, "dialog.path", {box.x + 24, box.y + 78, box.w - 48, 32},
-                             dialog.path, {.hint = tr("path"), .focus = dialog.fresh});
-  draw_error(s, box, box.y + 129, dialog.error);
-  const int answer = draw_foot(s, box, tr("Save"), false);
-  if (answer == 2) c.out.emplace_back(Action::kEscape);
-  if (answer != 1 && !entered) return;
-  if (dialog.path.empty()) {
-    dialog.error = tr("type where the recording shall be written");
-  } else {
-    c.out.emplace_back(SaveFile{dialog.path});
-  }
+  return file_dialog_size(c.state.dialog).y;
 }
 
 void draw_overwrite(PanelContext& c, Surface& s, const Box& box) {
   const scene::Style style{.size = 14, .color = s.t().ink2};
-  s.list().text_within(box.x + 24, box.y + 72, c.state.dialog.path, box.w - 48,
+  s.list().text_within(box.x + 24, box.y + 72, split_path(c.state.dialog.path).rest, box.w - 48,
                        {.size = 14, .color = s.t().ink, .face = scene::Face::kMono});
   s.list().text(box.x + 24, box.y + 96, tr("is there already. What it holds now would be lost."),
                 style);
-  const int answer = draw_foot(s, box, tr("Overwrite"), true, tr("Another name"));
+  const int answer = draw_dialog_foot(s, box, tr("Overwrite"), true, tr("Another name"));
   if (answer == 2) c.state.dialog.open = Dialog::kSave;
   if (answer != 1) return;
   c.out.emplace_back(SaveFile{c.state.dialog.path, true});
@@ -146,11 +90,11 @@ void draw_unsaved(PanelContext& c, Surface& s, const Box& box) {
   paragraph(s, box.x + 24, box.y + 72,
             tr("What you did in it since it was last saved is in no file, and would be lost."),
             box.w - 48, {.size = 14, .color = s.t().ink2}, 20);
-  draw_error(s, box, box.y + 116, c.state.dialog.error);
+  draw_dialog_error(s, box, box.y + 116, c.state.dialog.error);
   const auto pressed = [&](int code) {
-    return !c.state.dialog.fresh && c.gui.focus.empty() && ImGui::IsKeyPressed(code, false);
+    return !c.state.dialog.fresh && c.gui.focus.empty() && key_pressed(code, false);
   };
-  const int answer = draw_foot(s, box, tr("Save"), false);
+  const int answer = draw_dialog_foot(s, box, tr("Save"), false);
   if (answer == 2) c.out.emplace_back(Action::kEscape);
   const float w = button_width(s, tr("Don't save"), "D");
   const bool given_up =
@@ -180,8 +124,8 @@ void draw_new(PanelContext& c, Surface& s, const Box& box) {
                   {tr_later("Your program"), tr_later("The built-in core")}, keeps ? 0 : 1, 30);
     keeps = which == 0;
   }
-  draw_error(s, box, box.bottom() - 86, dialog.error);
-  const int answer = draw_foot(s, box, tr("Start"), false);
+  draw_dialog_error(s, box, box.bottom() - 86, dialog.error);
+  const int answer = draw_dialog_foot(s, box, tr("Start"), false);
   if (answer == 2) c.out.emplace_back(Action::kEscape);
   if (answer != 1 && !entered) return;
   const auto seed = whole_number(dialog.seed), nodes = whole_number(dialog.nodes);
@@ -199,9 +143,8 @@ std::string title_of(const DialogState& dialog) {
     case Dialog::kNew:
       return tr("New run");
     case Dialog::kOpen:
-      return tr("Open");
     case Dialog::kSave:
-      return is_lesson(dialog.path) ? tr("Save as lesson") : tr("Save recording");
+      return choosing_title(dialog);
     case Dialog::kOverwrite:
       return tr("Overwrite the file?");
     case Dialog::kUnsaved:
@@ -246,6 +189,21 @@ int draw_dialog_buttons(Surface& s, const Box& box, const std::string& yes, cons
   return answer;
 }
 
+int draw_dialog_foot(Surface& s, const Box& box, const std::string& yes, bool dangerous,
+                     const std::string& no) {
+  const int answer = draw_dialog_buttons(s, box, yes, no, dangerous);
+  return answer == 0 && !dangerous && enter_is_free(s.gui()) ? 1 : answer;
+}
+
+void draw_dialog_error(Surface& s, const Box& box, float y, const std::string& error) {
+  if (error.empty()) return;
+  const auto lines = wrapped(s.list().measure(), error, box.w - 48, {.size = 13});
+  for (std::size_t i = 0; i < lines.size() && i < 3; ++i) {
+    s.list().text(box.x + 24, y + 18 * static_cast<float>(i), lines[i],
+                  {.size = 13, .color = s.t().danger});
+  }
+}
+
 void draw_dialogs(PanelContext& c) {
   DialogState& dialog = c.state.dialog;
   if (dialog.open == Dialog::kNone) return;
@@ -278,10 +236,8 @@ void draw_dialogs(PanelContext& c) {
         draw_new(c, s, box);
         break;
       case Dialog::kOpen:
-        draw_open(c, s, box);
-        break;
       case Dialog::kSave:
-        draw_save(c, s, box);
+        draw_file_dialog(c, s, box);
         break;
       case Dialog::kOverwrite:
         draw_overwrite(c, s, box);
@@ -319,7 +275,9 @@ void draw_dialogs(PanelContext& c) {
       case Dialog::kNone:
         break;
     }
-    if (was_fresh && dialog.open != Dialog::kOpen) dialog.fresh = false;
+    // The list of files asks for its field anew.
+    if (was_fresh && dialog.open != Dialog::kOpen && dialog.open != Dialog::kSave)
+      dialog.fresh = false;
     s.flush();
   }
   ImGui::EndPopup();

@@ -137,19 +137,27 @@ void draw_export(PanelContext& c, Surface& s, const Box& box) {
     input(s, "export.to", {x + half + 12, y + 20, half, 32}, state.to, {.hint = "end"});
     y += 72;
   }
-  s.list().text(x, y + 4, tr("File to write"), small);
-  const std::string before = state.path;
-  const bool entered = input(s, "export.path", {x, y + 12, w, 32}, state.path,
-                             {.hint = tr("path"), .focus = dialog.fresh});
-  if (state.path != before) state.overwrite.clear();
+  // The desktop asks for the file when all else is chosen.
+  const bool asks_later = c.state.desktop_chooses;
+  bool entered = false;
+  if (!asks_later) {
+    s.list().text(x, y + 4, tr("File to write"), small);
+    const std::string before = state.path;
+    entered =
+        draw_path_field(c, s, "export.path", {x, y + 12, w, 32}, state.path, Writing::kExport);
+    if (state.path != before) state.overwrite.clear();
+  }
   if (!dialog.error.empty()) {
     const auto lines = wrapped(s.list().measure(), dialog.error, w, {.size = 13});
     for (std::size_t i = 0; i < lines.size() && i < 3; ++i)
       s.list().text(x, y + 66 + 18 * static_cast<float>(i), lines[i],
                     {.size = 13, .color = t.danger});
   }
-  const bool over = !state.overwrite.empty() && state.overwrite == state.path;
-  const std::string yes = tr(over ? "Overwrite" : "Export"), no = tr("Cancel");
+  const bool over = !asks_later && !state.overwrite.empty() && state.overwrite == state.path;
+  const std::string yes = tr(asks_later ? "Export…"
+                             : over     ? "Overwrite"
+                                        : "Export"),
+                    no = tr("Cancel");
   const float yes_w = button_width(s, yes, over ? "" : "Enter"), no_w = button_width(s, no, "Esc");
   const float foot = box.bottom() - 50;
   const bool pressed = button(s, "dialog.yes", {box.right() - 24 - yes_w, foot, yes_w, 30},
@@ -160,7 +168,8 @@ void draw_export(PanelContext& c, Surface& s, const Box& box) {
              {.label = no, .key = "Esc"}))
     c.out.emplace_back(Action::kEscape);
   // Enter confirms nothing that loses a file.
-  if (pressed || (!over && (entered || enter_is_free(c.gui)))) c.out.emplace_back(StartExport{});
+  if (!pressed && (over || (!entered && !enter_is_free(c.gui)))) return;
+  c.out.push_back(asks_later ? Request(BrowseFor{Writing::kExport}) : StartExport{});
 }
 
 }  // namespace ui

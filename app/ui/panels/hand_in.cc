@@ -16,7 +16,8 @@ void draw_hand_in(PanelContext& c, Surface& s, const scene::Box& box) {
   bool entered = input(s, "hand_in.name", {x, y + 20, w, 32}, dialog.name,
                        {.hint = tr("no name"), .focus = dialog.fresh, .mono = false});
   s.list().text(x, y + 78, tr("File to write (.json)"), small);
-  entered |= input(s, "dialog.path", {x, y + 88, w, 32}, dialog.path, {.hint = tr("path")});
+  entered |=
+      draw_path_field(c, s, "dialog.path", {x, y + 88, w, 32}, dialog.path, Writing::kAnswers);
   if (!dialog.error.empty())
     paragraph(s, x, y + 142, dialog.error, w, {.size = 13, .color = t.danger}, 18);
   const bool again = dialog.overwrite == dialog.path && !dialog.path.empty();

@@ -11,9 +11,9 @@ namespace {
 
 using scene::Box;
 
-constexpr float kLine = 20, kGap = 10;    // between lines; above a heading
-constexpr float kHead = 76, kFoot = 58;   // of the dialog
-constexpr float kSide = 24, kApart = 20;  // beside the columns, and between them
+constexpr float kKeyLine = 20, kAboveHeading = 10;  // between lines; above a heading
+constexpr float kKeysHead = 76, kFoot = 58;         // of the dialog
+constexpr float kSide = 24, kApart = 20;            // beside the columns, and between them
 constexpr scene::Style kWords{.size = 14};
 
 struct Line {
@@ -101,7 +101,7 @@ struct Columns {
     for (const Group& group : groups) {
       std::size_t lines = 0;
       for (const Line& line : group) lines += words_of(measure, line).size();
-      heights.push_back(kGap + kLine * static_cast<float>(lines));
+      heights.push_back(kAboveHeading + kKeyLine * static_cast<float>(lines));
     }
     height = height_in(heights, count);
   }
@@ -121,49 +121,50 @@ struct Column {
   float moved = 0;  // so far it is scrolled
 
   void draw(const Group& group, float& y) const {
-    y += kGap;
+    y += kAboveHeading;
     for (const Line& line : group) {
       const bool heading = line.keys.empty();
       put(0, y, line.keys, {.size = 14, .color = s.t().ink, .face = scene::Face::kMono});
       for (const std::string& part : layout.words_of(s.list().measure(), line)) {
         put(layout.indent(line), y, part,
             {.size = 14, .color = heading ? s.t().ink : s.t().ink2, .weight = heading ? 600 : 400});
-        y += kLine;
+        y += kKeyLine;
       }
     }
   }
 
   void put(float x, float y, const std::string& text, const scene::Style& style) const {
     const float at = box.y + y - moved;
-    if (at >= box.y && at + kLine <= box.bottom() && !text.empty())
+    if (at >= box.y && at + kKeyLine <= box.bottom() && !text.empty())
       s.list().text(box.x + x, at + 14, text, style);
   }
 };
 
 // By wheel and keys, whole lines at a time. Returns how far.
 float scrolled(DialogState& dialog, const Box& box, float height) {
-  const int most = static_cast<int>(std::ceil(std::max(0.0f, height - box.h) / kLine));
-  const int page = std::max(1, static_cast<int>(box.h / kLine) - 2);
+  const int most = static_cast<int>(std::ceil(std::max(0.0f, height - box.h) / kKeyLine));
+  const int page = std::max(1, static_cast<int>(box.h / kKeyLine) - 2);
   if (dialog.fresh) dialog.first = 0;
-  if (ImGui::IsKeyPressed(key::kDown)) ++dialog.first;
-  if (ImGui::IsKeyPressed(key::kUp)) --dialog.first;
-  if (ImGui::IsKeyPressed(key::kPageDown)) dialog.first += page;
-  if (ImGui::IsKeyPressed(key::kPageUp)) dialog.first -= page;
+  if (key_pressed(key::kDown)) ++dialog.first;
+  if (key_pressed(key::kUp)) --dialog.first;
+  if (key_pressed(key::kPageDown)) dialog.first += page;
+  if (key_pressed(key::kPageUp)) dialog.first -= page;
   dialog.first -= static_cast<int>(ImGui::GetIO().MouseWheel * 3);
   dialog.first = std::clamp(dialog.first, 0, most);
-  return kLine * static_cast<float>(dialog.first);
+  return kKeyLine * static_cast<float>(dialog.first);
 }
 
 }  // namespace
 
 scene::Point keys_dialog_size(const scene::TextMeasure& measure, float room) {
   const float w = std::min(room, 1160.0f);
-  return {w, kHead - kLine + Columns(measure, w).height + kFoot};
+  return {w, kKeysHead - kKeyLine + Columns(measure, w).height + kFoot};
 }
 
 void draw_keys(PanelContext& c, Surface& s, const Box& box) {
   const Columns layout(s.list().measure(), box.w);
-  const Box seen{box.x + kSide, box.y + kHead - kLine, layout.w, box.h - kHead - kFoot + kLine};
+  const Box seen{box.x + kSide, box.y + kKeysHead - kKeyLine, layout.w,
+                 box.h - kKeysHead - kFoot + kKeyLine};
   const float moved = scrolled(c.state.dialog, seen, layout.height);
   Column column{s, layout, seen, moved};
   float y = 0;

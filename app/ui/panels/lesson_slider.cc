@@ -30,7 +30,7 @@ struct Piece {
   float room = 0;  // for the widest number that may stand there, so that no line ends elsewhere
   bool value = false;
 };
-using Glued = std::vector<Piece>;  // what stays together in a line
+using GluedPieces = std::vector<Piece>;  // what stays together in a line
 
 class SliderView {
  public:
@@ -93,8 +93,8 @@ class SliderView {
     return piece;
   }
 
-  std::vector<Glued> glued() const {
-    std::vector<Glued> out;
+  std::vector<GluedPieces> glued() const {
+    std::vector<GluedPieces> out;
     const auto add = [&out](Piece piece) {
       if (out.empty() || lesson::breaks_between(out.back().back().text, piece.text)) {
         out.emplace_back();
@@ -119,7 +119,7 @@ class SliderView {
 
   float draw_sentence(float y) {
     float x = 0, taken = 0;  // with the widest numbers
-    for (const Glued& word : glued()) {
+    for (const GluedPieces& word : glued()) {
       float room = 0, blank = 0;
       for (const Piece& piece : word) {
         const std::string seen = piece.text.substr(0, piece.text.find_last_not_of(' ') + 1);
@@ -226,10 +226,10 @@ class SliderView {
 
   void take_keys() {
     const auto at = static_cast<float>(now_.at);
-    if (ImGui::IsKeyPressed(key::kRight) || ImGui::IsKeyPressed(key::kUp)) go_to(at + 1);
-    if (ImGui::IsKeyPressed(key::kLeft) || ImGui::IsKeyPressed(key::kDown)) go_to(at - 1);
-    if (ImGui::IsKeyPressed(key::kHome)) go_to(0);
-    if (ImGui::IsKeyPressed(key::kEnd)) go_to(static_cast<float>(slider_.values.size()));
+    if (key_pressed(key::kRight) || key_pressed(key::kUp)) go_to(at + 1);
+    if (key_pressed(key::kLeft) || key_pressed(key::kDown)) go_to(at - 1);
+    if (key_pressed(key::kHome)) go_to(0);
+    if (key_pressed(key::kEnd)) go_to(static_cast<float>(slider_.values.size()));
   }
 
   void draw_strip(std::size_t measure, float top) {

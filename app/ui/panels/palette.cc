@@ -117,8 +117,8 @@ void draw_palette(PanelContext& c, Surface& s, const scene::Box& box) {
   const int count = static_cast<int>(items.size());
   constexpr float kRow = 32;
   const int rows = std::max(1, static_cast<int>((box.h - 100) / kRow));
-  if (ImGui::IsKeyPressed(key::kDown)) dialog.chosen = std::min(dialog.chosen + 1, count - 1);
-  if (ImGui::IsKeyPressed(key::kUp)) dialog.chosen = dialog.chosen - 1;
+  if (key_pressed(key::kDown)) dialog.chosen = std::min(dialog.chosen + 1, count - 1);
+  if (key_pressed(key::kUp)) dialog.chosen = dialog.chosen - 1;
   dialog.chosen = std::clamp(dialog.chosen, 0, std::max(0, count - 1));
   const int first = std::clamp(dialog.chosen - rows / 2, 0, std::max(0, count - rows));
   float y = box.y + 64;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/ui/app_layout.h"
+#include "app/ui/input.h"
 #include "app/ui/panels/panel_context.h"
 #include "app/ui/shown_run.h"
 #include "app/ui/ui_state.h"
@@ -67,6 +68,8 @@ void draw_right_pane(PanelContext& c);
 void draw_faults_pane(PanelContext& c);
 float draw_mistake_switches(PanelContext& c, Surface& s, float x, float y, float w);
 void draw_time(PanelContext& c);
+// Write, Crash, Partition and Compact, from the left of `room` on. Returns where they end.
+float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room);
 // The room that the card of the first start needs below the ring, where no logs are.
 inline constexpr float kWelcomeFoot = 192;
 void draw_welcome(PanelContext& c);
@@ -75,14 +78,13 @@ void draw_tour(PanelContext& c);
 void draw_settings(PanelContext& c, Surface& s, const scene::Box& box);
 void draw_context_menu(PanelContext& c);
 void draw_dialogs(PanelContext& c);
-// The field of a path and what lies there. `taken`: Enter, or a click on a row.
-struct OpenChoice {
-  std::string path;
-  bool taken = false;
-};
-OpenChoice draw_open_list(PanelContext& c, Surface& s, const scene::Box& box);
-// Into a folder, or opens a file. REQUIRES: `path` is not empty.
-void take_path(PanelContext& c, const std::string& path);
+// Open or Save: a path to type and what lies there, or what is waited for on the desktop.
+scene::Point file_dialog_size(const DialogState& dialog);
+void draw_file_dialog(PanelContext& c, Surface& s, const scene::Box& box);
+// In another dialog: the path of a file to write, and a button that leads to the list. Returns true
+// on Enter.
+bool draw_path_field(PanelContext& c, Surface& s, const std::string& name, scene::Box box,
+                     std::string& path, Writing what);
 // Width and height, where there is so much room beside it.
 scene::Point keys_dialog_size(const scene::TextMeasure& measure, float room);
 void draw_keys(PanelContext& c, Surface& s, const scene::Box& box);
@@ -146,6 +148,12 @@ float draw_chain(PanelContext& c, Surface& s, const std::string& name, float x, 
 // Two buttons at the foot of a dialog. Returns 1 for the first (primary), 2 for the second.
 int draw_dialog_buttons(Surface& s, const scene::Box& box, const std::string& yes,
                         const std::string& no, bool dangerous = false);
+
+// The same, and Enter presses the first wherever the keyboard is, unless it is dangerous.
+int draw_dialog_foot(Surface& s, const scene::Box& box, const std::string& yes, bool dangerous,
+                     const std::string& no = tr("Cancel"));
+// At most three lines, from the baseline `y` on.
+void draw_dialog_error(Surface& s, const scene::Box& box, float y, const std::string& error);
 
 // What panes and lists in the lesson's place share.
 // The left and right margin.

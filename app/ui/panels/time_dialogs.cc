@@ -9,7 +9,7 @@
 namespace ui {
 namespace {
 
-constexpr float kRow = 34;
+constexpr float kStopRow = 34;
 
 std::string branch_story(const session::Session& session, std::size_t number) {
   const session::Branch& branch = session.branch(number);
@@ -55,7 +55,8 @@ void draw_stops(PanelContext& c, Surface& s, const scene::Box& box) {
     y += 44;
   }
   const auto& stops = c.run.session()->breakpoints();
-  for (std::size_t i = 0; i < stops.size() && y + kRow < box.bottom() - 56; ++i, y += kRow) {
+  for (std::size_t i = 0; i < stops.size() && y + kStopRow < box.bottom() - 56;
+       ++i, y += kStopRow) {
     s.list().text_within(box.x + 24, y + 21, scenario::print(stops[i]), box.w - 150,
                          {.size = 14, .color = t.ink, .face = scene::Face::kMono});
     if (button(s, "dialog.forget" + std::to_string(i), {box.right() - 24 - 84, y + 3, 84, 28},
@@ -76,17 +77,16 @@ void draw_branches(PanelContext& c, Surface& s, const scene::Box& box) {
   if (dialog.fresh) choose_branch(c, static_cast<int>(session.active_branch()));
   if (dialog.chosen >= count) choose_branch(c, count - 1);
   const bool typing = ImGui::GetIO().WantTextInput;
-  if (!typing && ImGui::IsKeyPressed(key::kDown) && dialog.chosen + 1 < count)
+  if (!typing && key_pressed(key::kDown) && dialog.chosen + 1 < count)
     choose_branch(c, dialog.chosen + 1);
-  if (!typing && ImGui::IsKeyPressed(key::kUp) && dialog.chosen > 0)
-    choose_branch(c, dialog.chosen - 1);
+  if (!typing && key_pressed(key::kUp) && dialog.chosen > 0) choose_branch(c, dialog.chosen - 1);
   const float foot = box.bottom() - 50, name_y = foot - 84;
-  const int rows = std::max(1, static_cast<int>((name_y - 30 - (box.y + 58)) / kRow));
+  const int rows = std::max(1, static_cast<int>((name_y - 30 - (box.y + 58)) / kStopRow));
   const int first = std::clamp(dialog.chosen - rows / 2, 0, std::max(0, count - rows));
   float y = box.y + 58;
-  for (int i = first; i < std::min(count, first + rows); ++i, y += kRow) {
+  for (int i = first; i < std::min(count, first + rows); ++i, y += kStopRow) {
     const auto number = static_cast<std::size_t>(i);
-    const scene::Box row{box.x + 12, y, box.w - 24, kRow};
+    const scene::Box row{box.x + 12, y, box.w - 24, kStopRow};
     const Touch touch = s.touch("dialog.branch" + std::to_string(i), row);
     const bool on = i == dialog.chosen;
     if (on || touch.hovered) {
@@ -118,7 +118,7 @@ void draw_branches(PanelContext& c, Surface& s, const scene::Box& box) {
   float x = box.right() - 24 - open_w;
   const bool pressed = button(s, "dialog.yes", {x, foot, open_w, 30},
                               {.label = tr("Open"), .key = "Enter", .kind = ButtonKind::kPrimary});
-  if (pressed || (!typing && c.gui.focus.empty() && ImGui::IsKeyPressed(key::kEnter, false))) {
+  if (pressed || (!typing && c.gui.focus.empty() && key_pressed(key::kEnter, false))) {
     c.out.emplace_back(OpenBranch{chosen});
     dialog.open = Dialog::kNone;
   }

@@ -83,7 +83,7 @@ float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
   const scene::Theme& t = s.t();
   UiState& state = c.state;
   s.list().text(x, cy + 5, tr("speed"), {.size = 13, .color = t.ink2});
-  const float slide = c.layout.w < 380 ? 40 : c.layout.tabbed ? 64 : 110;
+  const float slide = c.layout.w < 380 ? 40 : c.layout.w < 1500 ? 64 : 110;
   const float steps = static_cast<float>(kSpeeds.size() - 1);
   const float value =
       slider(s, "speed", x + 50, cy, slide, static_cast<float>(state.speed) / steps);
@@ -171,13 +171,15 @@ void draw_time(PanelContext& c) {
   Pane s(c.gui, "###time", c.layout.time, c.gui.theme->panel);
   const scene::Theme& t = s.t();
   const bool small = c.layout.small;
-  const float pad = c.layout.tabbed ? 16 : 24, cy = small ? 23 : 24;
+  const float pad = c.layout.tabbed ? 16 : 24, cy = c.layout.quick_above + (small ? 23.0f : 24.0f);
   s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = t.divider, .width = 1});
 
   float x = draw_steps(c, s, pad, cy) + 14;
   x = draw_speed(c, s, x, cy);
   s.list().line({x, cy - 12}, {x, cy + 12}, {.stroke = t.divider, .width = 1});
   x += 14;
+  if (c.layout.quick_beside) x = draw_quick_row(c, s, {x, cy - 15, s.w() - x, 30}) + 14;
+  if (c.layout.quick_above > 0) draw_quick_row(c, s, {pad, 8, s.w() - 2 * pad, 30});
   const float event_w = draw_moment(c, s, pad, cy);
   const float right = c.layout.narrow ? s.w() - pad : s.w() - pad - std::max(event_w, 90.0f) - 18;
   const scene::Box line{x, cy - 15, right - x, 30};
@@ -188,7 +190,7 @@ void draw_time(PanelContext& c) {
   }
 
   scene::TapeInput& input = c.tape.input;
-  input.box = {pad, small ? 41.0f : 46.0f, s.w() - 2 * pad, 72};
+  input.box = {pad, c.layout.quick_above + (small ? 41.0f : 46.0f), s.w() - 2 * pad, 72};
   scene::build_tape(input, t, s.list());
   const scene::TapeScale scale = scene::tape_scale(input);
   const Touch tape = s.touch("tape", {scale.x0 - 6, input.box.y + 4, scale.x1 - scale.x0 + 12, 44});

@@ -1,0 +1,107 @@
+# Finds every library of the desktop program and of its tests, before anything is compiled.
+include(${CMAKE_CURRENT_LIST_DIR}/foreign.cmake)
+include(${CMAKE_CURRENT_LIST_DIR}/missing.cmake)
+
+set(RAFTARIUM_SOURCES ${PROJECT_SOURCE_DIR}/build/sources CACHE PATH "Where scripts/setup has unpacked what has no package")
+
+option(RAFTARIUM_CXX_FROM_SOURCES "Compile RE2 and protobuf from RAFTARIUM_SOURCES, as another standard library needs" OFF)
+
+# need_package(NAME APT_PACKAGE arguments of find_package...)
+macro(need_package name apt_package cmake_package)
+  find_package(${cmake_package} ${ARGN} QUIET)
+  if(NOT ${cmake_package}_FOUND)
+    missing("${name}" ${apt_package})
+  endif()
+endmacro()
+
+# need_module(NAME APT_PACKAGE PREFIX modules of pkg-config...) makes the target PkgConfig::PREFIX.
+macro(need_module name apt_package prefix)
+  if(PKG_CONFIG_FOUND)
+    pkg_check_modules(${prefix} QUIET IMPORTED_TARGET GLOBAL ${ARGN})
+    if(NOT TARGET PkgConfig::${prefix})
+      missing("${name}" ${apt_package})
+    endif()
+  endif()
+endmacro()
+
+if((CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 12) OR
+   (CMAKE_CXX_COMPILER_ID MATCHES "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 14))
+  missing("g++ 12 or clang++ 14, or a later one (this is ${CMAKE_CXX_COMPILER_VERSION}; the variable CXX names another)" g++)
+endif()
+
+need_package(pkg-config pkg-config PkgConfig)
+need_package("Python 3" python3 Python3 COMPONENTS Interpreter)
+need_package(SQLite libsqlite3-dev SQLite3)
+need_package(zlib zlib1g-dev ZLIB)
+need_package("JSON for Modern C++" nlohmann-json3-dev nlohmann_json)
+need_module(Cairo libcairo2-dev CAIRO cairo cairo-ft cairo-pdf cairo-svg freetype2)
+need_module(fontconfig libfontconfig-dev FONTCONFIG fontconfig)
+# Debian's CMake files of md4c ask for its HTML library, too, which libmd4c-dev does not bring.
+need_module(md4c libmd4c-dev MD4C md4c)
+if(PKG_CONFIG_FOUND AND NOT APPLE)
+  pkg_check_modules(DBUS QUIET IMPORTED_TARGET GLOBAL dbus-1)
+endif()
+# CMake 4.3 has renamed the target.
+if(SQLite3_FOUND AND NOT TARGET SQLite3::SQLite3)
+  add_library(SQLite3::SQLite3 ALIAS SQLite::SQLite3)
+endif()
+
+if(RAFTARIUM_CXX_FROM_SOURCES)
+  re2_from_sources(${RAFTARIUM_SOURCES}/re2)
+  protobuf_from_sources(${RAFTARIUM_SOURCES}/protobuf)
+else()
+  need_module(RE2 libre2-dev RE2 re2)
+  # Only protobuf's own CMake files know the parts of Abseil that its later versions need. Debian has no such files.
+  find_package(Protobuf CONFIG QUIET)
+  if(NOT Protobuf_FOUND)
+    need_package(protobuf libprotobuf-dev Protobuf MODULE)
+  endif()
+  if(NOT TARGET protobuf::protoc)
+    missing(protoc protobuf-compiler)
+  endif()
+endif()
+
+find_path(XXHASH_FOLDER xxhash.h)
+if(XXHASH_FOLDER)
+  add_library(raftarium::xxhash INTERFACE IMPORTED)
+  target_include_directories(raftarium::xxhash INTERFACE ${XXHASH_FOLDER})
+else()
+  missing(xxHash libxxhash-dev)
+endif()
+
+find_path(STB_FOLDER stb/stb_image.h PATHS ${RAFTARIUM_SOURCES})
+find_library(STB_LIBRARY stb)
+if(NOT STB_FOLDER)
+  missing(stb libstb-dev)
+elseif(STB_LIBRARY)
+  add_library(raftarium::stb INTERFACE IMPORTED)
+  target_include_directories(raftarium::stb INTERFACE ${STB_FOLDER})
+  target_link_libraries(raftarium::stb INTERFACE ${STB_LIBRARY})
+else()
+  stb_from_headers(${STB_FOLDER})
+endif()
+
+include(${CMAKE_CURRENT_LIST_DIR}/imgui.cmake)
+
+if(RAFTARIUM_UI)
+  need_package("GLFW 3.3 or later" libglfw3-dev glfw3 3.3)
+  if(NOT APPLE)
+    find_package(X11 QUIET)
+    find_program(GLAD_EXECUTABLE NAMES glad glad2)
+    if(NOT GLAD_EXECUTABLE)
+      missing("glad 2" python3-glad)
+    endif()
+  endif()
+endif()
+
+if(RAFTARIUM_TESTS)
+  need_package(GoogleTest libgtest-dev GTest)
+  # Homebrew has none: there the two files of property tests are left out.
+  if(APPLE)
+    find_package(rapidcheck QUIET)
+  else()
+    need_package(RapidCheck librapidcheck-dev rapidcheck)
+  endif()
+endif()
+
+stop_if_anything_is_missing()

@@ -1,7 +1,0 @@
-include(${CMAKE_CURRENT_LIST_DIR}/sources.cmake)
-set(files adler32 compress crc32 deflate infback inffast inflate inftrees trees uncompr zutil)
-list(TRANSFORM files PREPEND ${WEB_SOURCES}/zlib/)
-list(TRANSFORM files APPEND .c)
-web_library(zlib ZLIB::ZLIB ${files})
-target_include_directories(zlib SYSTEM PUBLIC ${WEB_SOURCES}/zlib)
-set(ZLIB_FOUND TRUE)

@@ -1,0 +1,44 @@
+// The desktop's own dialog for choosing a file. It runs in another program, so nothing here waits
+// for it.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace os {
+
+struct FileQuestion {
+  bool saving = false;  // the dialog then asks before it names a file that exists
+  std::string title;
+  std::string folder;                // absolute
+  std::string name;                  // what is proposed when saving
+  std::string kind;                  // what the files are called, such as "Recordings"
+  std::vector<std::string> endings;  // theirs, without the dot
+  std::string all;                   // what the filter for all files is called
+  std::uint64_t x_window = 0;        // the X11 window that the dialog belongs to; 0: none
+};
+
+struct FileAnswer {
+  enum class Kind : std::uint8_t { kNotYet, kChosen, kCancelled, kFailed };
+  Kind kind = Kind::kNotYet;
+  std::string path{};  // of kChosen
+};
+
+// An open dialog. Destroying the object closes it.
+class Chooser {
+ public:
+  virtual ~Chooser() = default;
+  // REQUIRES: no earlier call has returned anything but kNotYet.
+  virtual FileAnswer poll() = 0;
+};
+
+// Whether ask_desktop() has anything to try.
+bool desktop_has_chooser();
+
+// Tries the XDG portal, then zenity and kdialog, or osascript on macOS, until one shows a dialog.
+// The variable RAFTARIUM_CHOOSER names the only one to try; any other word there means none.
+std::unique_ptr<Chooser> ask_desktop(const FileQuestion& question);
+
+}  // namespace os

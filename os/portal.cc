@@ -1,0 +1,254 @@
+// The file dialog of the XDG desktop portal, org.freedesktop.portal.FileChooser. A call returns the
+// path of a request at once; a signal on that path brings the answer.
+#include <dbus/dbus.h>
+#include <unistd.h>
+
+#include <charconv>
+#include <cstdlib>
+#include <functional>
+#include <optional>
+
+#include "os/choosers.h"
+
+namespace os {
+namespace {
+
+constexpr const char* kService = "org.freedesktop.portal.Desktop";
+constexpr const char* kRequest = "org.freedesktop.portal.Request";
+
+// Empty: there is none. Left to itself libdbus would start a bus.
+std::string bus_address() {
+  const char* const named = std::getenv("DBUS_SESSION_BUS_ADDRESS");
+  if (named != nullptr) return std::string_view(named).starts_with("autolaunch:") ? "" : named;
+  const char* const folder = std::getenv("XDG_RUNTIME_DIR");
+  if (folder == nullptr) return "";
+  const std::string socket = std::string(folder) + "/bus";
+  if (::access(socket.c_str(), F_OK) != 0) return "";
+  char* const escaped = dbus_address_escape_value(socket.c_str());
+  std::string address = escaped == nullptr ? "" : std::string("unix:path=") + escaped;
+  dbus_free(escaped);
+  return address;
+}
+
+// Writes the arguments of a message.
+class Arguments {
+ public:
+  using Fill = std::function<void(Arguments&)>;
+
+  explicit Arguments(DBusMessage* message) { dbus_message_iter_init_append(message, &at_); }
+
+  // libdbus ends the program at a text that is not UTF-8, as a file's name may be.
+  void text(const std::string& value) {
+    const char* const chars = dbus_validate_utf8(value.c_str(), nullptr) != 0 ? value.c_str() : "";
+    dbus_message_iter_append_basic(&at_, DBUS_TYPE_STRING, &chars);
+  }
+  void number(dbus_uint32_t value) {
+    dbus_message_iter_append_basic(&at_, DBUS_TYPE_UINT32, &value);
+  }
+  void path_as_bytes(const std::string& value) {
+    within(DBUS_TYPE_ARRAY, "y", [&](Arguments& bytes) {
+      const char* const chars = value.c_str();
+      dbus_message_iter_append_fixed_array(&bytes.at_, DBUS_TYPE_BYTE, &chars,
+                                           static_cast<int>(value.size() + 1));
+    });
+  }
+  void within(int type, const char* signature, const Fill& fill) {
+    Arguments inner;
+    dbus_message_iter_open_container(&at_, type, signature, &inner.at_);
+    fill(inner);
+    dbus_message_iter_close_container(&at_, &inner.at_);
+  }
+  void option(const std::string& name, const char* signature, const Fill& fill) {
+    within(DBUS_TYPE_DICT_ENTRY, nullptr, [&](Arguments& entry) {
+      entry.text(name);
+      entry.within(DBUS_TYPE_VARIANT, signature, fill);
+    });
+  }
+
+ private:
+  Arguments() = default;
+  DBusMessageIter at_{};
+};
+
+void add_filter(Arguments& filters, const std::string& name,
+                const std::vector<std::string>& patterns) {
+  filters.within(DBUS_TYPE_STRUCT, nullptr, [&](Arguments& filter) {
+    filter.text(name);
+    filter.within(DBUS_TYPE_ARRAY, "(us)", [&](Arguments& all) {
+      for (const std::string& pattern : patterns) {
+        all.within(DBUS_TYPE_STRUCT, nullptr, [&](Arguments& one) {
+          one.number(0);  // a pattern, not a media type
+          one.text(pattern);
+        });
+      }
+    });
+  });
+}
+
+void add_options(Arguments& options, const FileQuestion& question) {
+  options.option("current_folder", "ay",
+                 [&](Arguments& value) { value.path_as_bytes(question.folder); });
+  if (question.saving)
+    options.option("current_name", "s", [&](Arguments& value) { value.text(question.name); });
+  std::vector<std::string> patterns;
+  patterns.reserve(question.endings.size());
+  for (const std::string& ending : question.endings) patterns.push_back("*." + ending);
+  options.option("filters", "a(sa(us))", [&](Arguments& value) {
+    value.within(DBUS_TYPE_ARRAY, "(sa(us))", [&](Arguments& filters) {
+      add_filter(filters, question.kind, patterns);
+      add_filter(filters, question.all, {"*"});
+    });
+  });
+}
+
+std::string parent_of(const FileQuestion& question) {
+  if (question.x_window == 0) return "";
+  char digits[16];
+  char* const end = std::to_chars(digits, digits + sizeof digits, question.x_window, 16).ptr;
+  return "x11:" + std::string(digits, end);
+}
+
+// Nullopt: it names no file of this computer.
+std::optional<std::string> path_of_uri(std::string_view uri) {
+  constexpr std::string_view kScheme = "file://";
+  if (!uri.starts_with(kScheme) || uri.substr(kScheme.size(), 1) != "/") return std::nullopt;
+  std::string path;
+  for (std::size_t at = kScheme.size(); at < uri.size(); ++at) {
+    auto byte = static_cast<unsigned char>(uri[at]);
+    if (byte == '%') {
+      if (at + 2 >= uri.size()) return std::nullopt;
+      const char* const digits = &uri[at + 1];
+      if (std::from_chars(digits, digits + 2, byte, 16).ptr != digits + 2 || byte == 0)
+        return std::nullopt;
+      at += 2;
+    }
+    path += static_cast<char>(byte);
+  }
+  return path;
+}
+
+// The first of "uris" among the results, whose type is a{sv}. Empty: there is none.
+std::string_view first_uri(DBusMessageIter& results) {
+  DBusMessageIter entries, entry, value, uris;
+  dbus_message_iter_recurse(&results, &entries);
+  for (; dbus_message_iter_get_arg_type(&entries) == DBUS_TYPE_DICT_ENTRY;
+       dbus_message_iter_next(&entries)) {
+    const char* text = nullptr;
+    dbus_message_iter_recurse(&entries, &entry);
+    dbus_message_iter_get_basic(&entry, &text);
+    if (std::string_view(text) != "uris") continue;
+    dbus_message_iter_next(&entry);
+    dbus_message_iter_recurse(&entry, &value);
+    if (dbus_message_iter_get_arg_type(&value) != DBUS_TYPE_ARRAY) break;
+    dbus_message_iter_recurse(&value, &uris);
+    if (dbus_message_iter_get_arg_type(&uris) != DBUS_TYPE_STRING) break;
+    dbus_message_iter_get_basic(&uris, &text);
+    return text;
+  }
+  return "";
+}
+
+FileAnswer read_response(DBusMessage* signal) {
+  if (dbus_message_has_signature(signal, "ua{sv}") == 0) return {FileAnswer::Kind::kFailed};
+  DBusMessageIter at;
+  dbus_message_iter_init(signal, &at);
+  dbus_uint32_t response = 0;
+  dbus_message_iter_get_basic(&at, &response);
+  dbus_message_iter_next(&at);
+  // 2 is any other end. GTK's portal sends it for a dialog that was closed by its frame or by Esc.
+  if (response != 0) return {FileAnswer::Kind::kCancelled};
+  const auto path = path_of_uri(first_uri(at));
+  return path ? FileAnswer{FileAnswer::Kind::kChosen, *path}
+              : FileAnswer{FileAnswer::Kind::kFailed};
+}
+
+class PortalChooser final : public Chooser {
+ public:
+  // Takes a private connection that has not said Hello yet.
+  PortalChooser(DBusConnection* bus, const FileQuestion& question) : bus_(bus) {
+    // Nothing waits for the bus's answers: it takes messages in their order.
+    send(to_bus("Hello"));
+    watch("interface='org.freedesktop.portal.Request',member='Response'");
+    watch("member='NameOwnerChanged',arg0='org.freedesktop.portal.Desktop',arg2=''");
+    DBusMessage* const call = dbus_message_new_method_call(
+        kService, "/org/freedesktop/portal/desktop", "org.freedesktop.portal.FileChooser",
+        question.saving ? "SaveFile" : "OpenFile");
+    Arguments arguments(call);
+    arguments.text(parent_of(question));
+    arguments.text(question.title);
+    arguments.within(DBUS_TYPE_ARRAY, "{sv}",
+                     [&](Arguments& options) { add_options(options, question); });
+    call_ = send(call);
+  }
+  ~PortalChooser() override {
+    if (!request_.empty()) {
+      send(dbus_message_new_method_call(kService, request_.c_str(), kRequest, "Close"));
+      dbus_connection_flush(bus_);
+    }
+    dbus_connection_close(bus_);
+    dbus_connection_unref(bus_);
+  }
+  PortalChooser(const PortalChooser&) = delete;
+  PortalChooser& operator=(const PortalChooser&) = delete;
+
+  FileAnswer poll() override {
+    const bool connected = dbus_connection_read_write(bus_, 0) != 0;
+    while (DBusMessage* const message = dbus_connection_pop_message(bus_)) {
+      FileAnswer answer = read(message);
+      dbus_message_unref(message);
+      if (answer.kind == FileAnswer::Kind::kNotYet) continue;
+      request_.clear();
+      return answer;
+    }
+    return {connected ? FileAnswer::Kind::kNotYet : FileAnswer::Kind::kFailed};
+  }
+
+ private:
+  static DBusMessage* to_bus(const char* method) {
+    return dbus_message_new_method_call(DBUS_SERVICE_DBUS, DBUS_PATH_DBUS, DBUS_INTERFACE_DBUS,
+                                        method);
+  }
+  void watch(const std::string& signals) {
+    DBusMessage* const call = to_bus("AddMatch");
+    Arguments(call).text("type='signal'," + signals);
+    send(call);
+  }
+  dbus_uint32_t send(DBusMessage* message) {
+    dbus_uint32_t serial = 0;
+    dbus_connection_send(bus_, message, &serial);
+    dbus_message_unref(message);
+    return serial;
+  }
+
+  FileAnswer read(DBusMessage* message) {
+    if (dbus_message_get_reply_serial(message) == call_) {
+      const char* path = nullptr;
+      if (dbus_message_get_args(message, nullptr, DBUS_TYPE_OBJECT_PATH, &path,
+                                DBUS_TYPE_INVALID) == 0)
+        return {FileAnswer::Kind::kFailed};
+      request_ = path;
+    } else if (dbus_message_is_signal(message, DBUS_INTERFACE_DBUS, "NameOwnerChanged") != 0) {
+      return {FileAnswer::Kind::kFailed};  // the portal has ended
+    } else if (dbus_message_is_signal(message, kRequest, "Response") != 0) {
+      // The portal sends it to the one who asked, and this connection has asked once.
+      if (dbus_message_get_destination(message) != nullptr) return read_response(message);
+    }
+    return {};
+  }
+
+  DBusConnection* bus_;
+  dbus_uint32_t call_ = 0;
+  std::string request_;  // its path, while the dialog is open
+};
+
+}  // namespace
+
+bool may_have_portal() { return !bus_address().empty(); }
+
+std::unique_ptr<Chooser> ask_portal(const FileQuestion& question) {
+  DBusConnection* const bus = dbus_connection_open_private(bus_address().c_str(), nullptr);
+  if (bus == nullptr) return nullptr;
+  return std::make_unique<PortalChooser>(bus, question);
+}
+
+}  // namespace os

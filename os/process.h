@@ -1,0 +1,40 @@
+// Starting other programs, and the pipes that lead to them. No program inherits a descriptor that
+// is made here, unless it is named in Streams.
+#pragma once
+
+#include <sys/types.h>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/result.h"
+
+namespace os {
+
+struct Pipe {
+  int read = -1;
+  int write = -1;
+};
+// Errors: kIo.
+Result<Pipe> make_pipe();
+// A pipe for send_some(): writing raises no signal when its reader is gone. Errors: kIo.
+Result<Pipe> make_quiet_pipe();
+// Writes what fits without waiting. Returns as write() does.
+ssize_t send_some(int quiet_pipe, std::string_view bytes);
+
+// An empty file without a name, which goes when it is closed. -1: there is no place for it.
+int scratch_file();
+
+// The descriptors that a program gets. -1: /dev/null.
+struct Streams {
+  int in = -1, out = -1, errors = -1;
+};
+// Starts words[0], which is looked for in PATH. It gets a process group of its own, so Ctrl+C in
+// the terminal reaches us alone. Errors: kNotFound or kIo, with the system's words for it.
+Result<pid_t> spawn(const std::vector<std::string>& words, const Streams& streams);
+
+// Whether PATH has a program of this name.
+bool has_program(std::string_view name);
+
+}  // namespace os

@@ -1,0 +1,1 @@
+raftarium_test(os_tests chooser_test.cc process_test.cc LIBS os)

@@ -1,0 +1,27 @@
+"""What Linux has and macOS lacks: such calls stand in `os` alone, and such commands in no script of the README's two commands."""
+
+import re
+
+from sources import Problem, code_only, files, read
+
+CALLS = re.compile(
+    r"\b(pipe2|accept4|memfd_create|fdatasync|posix_fallocate|fallocate|ppoll|prctl|eventfd|inotify_init1?|epoll_create1?)\s*\("
+    r"|\b(SOCK_CLOEXEC|SOCK_NONBLOCK|MSG_NOSIGNAL|O_TMPFILE|F_OFD_\w+|st_[acm]tim|ru_maxrss)\b")
+NAMES = re.compile(r'"(/proc/|xdg-open")')
+SCRIPTS = ("scripts/run", "scripts/test", "scripts/build", "scripts/setup", "scripts/lib.sh", "scripts/packages.sh")
+# macOS has bash 3.2, and no nproc.
+COMMANDS = re.compile(r"\b(mapfile|readarray|declare -A|local -A)\b|\$\(nproc\)|\$\{\w+(,,|\^\^)")
+
+
+def check(root):
+    problems = []
+    for path in files(root, ".h", ".cc", below=("raft", "kv", "storage", "app")):
+        text = read(root, path)
+        for number, (code, line) in enumerate(zip(code_only(text).split("\n"), text.split("\n")), 1):
+            if match := CALLS.search(code) or NAMES.search(line):
+                problems.append(Problem(path, number, f"{match.group()} is not portable: use os/"))
+    for path in set(SCRIPTS) & set(files(root)):
+        for number, line in enumerate(read(root, path).split("\n"), 1):
+            if not line.lstrip().startswith("#") and (match := COMMANDS.search(line)):
+                problems.append(Problem(path, number, f"macOS has no {match.group()}"))
+    return problems
