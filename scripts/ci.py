@@ -42,6 +42,11 @@ def tests(preset: str, budget: int, *arguments: str, environment: dict[str, str]
     return Part(f"tests {preset}", budget, command, [f"build {preset}"], junit, environment or {})
 
 
+def where_possible(command: str, needs: str) -> list[str]:
+    """For a command that ends with 2 where what it needs cannot be had."""
+    return ["bash", "-c", f"{command} || {{ s=$?; ((s == 2)) || exit $s; echo 'skipped: {needs} cannot be had here'; }}"]
+
+
 # The smoke test drives the real window: once is enough, and Mesa's own leaks are none of ours.
 # The tests of the tree read sources, which no compiler changes.
 ONCE = ["--label-exclude", "smoke|tidy"]
@@ -54,12 +59,12 @@ SLOW_UNDER_SANITIZERS = [r"^scenario\.", "ClusterChecks", "Lab/", "RandomCluster
 
 PARTS = [
     Part("format", 30, ["scripts/format", "--check"]),
-    Part("shell", 30, ["bash", "-c", "shellcheck -x -P SCRIPTDIR scripts/lib.sh "
+    Part("shell", 30, ["bash", "-c", "shellcheck -x -P SCRIPTDIR scripts/*.sh "
                         "$(grep -d skip -lE '^#!.*bash' scripts/* .ci/* tests/*/*.sh)"]),
     # New are the lines since a commit, which a checkout without history does not have.
     Part("lint", 340, ["bash", "-c", "if git cat-file -e '35ada65^{commit}'; then scripts/lint; "
                                      "else echo 'not linted: this checkout lacks the history'; fi"]),
-    Part("build dev", 480, build("dev")),
+    Part("build dev", 420, build("dev")),
     tests("dev", 240),
     Part("kills", 90, ["scripts/kills", "20"], ["build dev"]),
     Part("crash points", 60, ["scripts/crash-points", "4"], ["build dev"]),
@@ -68,11 +73,10 @@ PARTS = [
     Part("kill window", 60, ["scripts/kill-window", "5"], ["build dev"]),
     # ccache has its objects from the build dev, whose flags are the same.
     Part("build release", 90, ["scripts/build"]),
-    # Exit 2: a package or the sources of a library cannot be had here.
-    Part("browser", 900, ["bash", "-c", "scripts/web-test || { s=$?; ((s == 2)) || exit $s; "
-                                         "echo 'skipped: the sources for the browser cannot be had here'; }"],
-         ["build dev"]),
-    # The tests under clang++ and the sanitizers in one build.
+    Part("browser", 600, where_possible("scripts/web-test", "the sources for the browser"), ["build dev"]),
+    Part("newest", 360, where_possible("scripts/newest", "the packages of conda-forge")),
+    Part("debian 13", 480, where_possible("scripts/systems --quick trixie", "a bare system")),
+    # The tests under clang++ and the sanitizers in one build. It is no unity build, so each file must compile alone.
     Part("build asan", 760, build("asan", "all", "fuzzers")),
     tests("asan", 480, *ONCE, "--exclude-regex", "|".join(SLOW_UNDER_SANITIZERS),
           environment={"UBSAN_OPTIONS": "print_stacktrace=1"}),
