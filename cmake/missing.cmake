@@ -1,4 +1,4 @@
-# What is missing is collected, and told at once with the command that installs it.
+# Collects what is missing, and reports all of it with the command that installs it.
 
 # missing(NAME PACKAGE): PACKAGE is apt's name of it in scripts/packages.txt.
 function(missing name package)

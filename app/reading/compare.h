@@ -69,7 +69,7 @@ class Comparison {
   std::size_t a_branch_ = 0, other_ = 0;
   std::string name_a_, name_b_;
   sim::Position fork_;
-  bool ended_ = false, looked_ = false, scouts_there_ = false;
+  bool ended_ = false, looked_ = false;
   std::optional<First> first_;
 };
 

@@ -50,7 +50,7 @@ void take_over_rights(int descriptor, const struct stat& old) {
   const bool owned = now.st_uid == old.st_uid || ::fchown(descriptor, old.st_uid, kAsItIs) == 0;
   const bool grouped = now.st_gid == old.st_gid || ::fchown(descriptor, kAsItIs, old.st_gid) == 0;
   // What another group might do this one may not, unless all may.
-  if (!grouped) mode = (mode & ~static_cast<mode_t>(02070)) | (mode & 07) << 3;
+  if (!grouped) mode = static_cast<mode_t>((mode & ~02070u) | (mode & 07u) << 3);
   if (!owned) mode &= ~static_cast<mode_t>(04000);
   (void)::fchmod(descriptor, mode);
 }

@@ -1,6 +1,6 @@
-// What a key means on the keyboard that is there. X tells it where x_keyboard.h can listen. Else,
-// as under Wayland and macOS, GLFW tells what the key prints alone, and the character that follows
-// it tells the rest.
+// What a key means on the user's keyboard. X reports it where x_keyboard.h can listen. Elsewhere,
+// as under Wayland and macOS, GLFW reports what the key prints without Shift, and the character
+// that follows the key corrects that.
 #pragma once
 
 #include "app/ui/x_keyboard.h"
@@ -10,7 +10,7 @@ namespace ui {
 // REQUIRES: called by GLFW's key callback, with its arguments.
 x_keyboard::AtHand key_at_hand(int place, int scancode);
 
-// Menus and the list of keys tell how this keyboard has the signs among them.
+// Lets menus and the list of keys show which keys of this keyboard type the signs.
 void name_signs();
 
 }  // namespace ui

@@ -2,12 +2,39 @@
 
 #include <GLFW/glfw3.h>
 #include <dlfcn.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <csignal>
+#include <string_view>
 
 #include "app/ui/opengl.h"
 
 namespace ui {
+
+bool start_glfw() {
+  struct sigaction explain {};
+  struct sigaction before {};
+  explain.sa_handler = [](int) {
+    constexpr std::string_view kWhy =
+        "raftarium: no window: GLFW crashed at its start, as 3.4 does under Wayland without a "
+        "keyboard or a mouse; `raftarium shot` draws without a display\n";
+    [[maybe_unused]] const ssize_t written = ::write(STDERR_FILENO, kWhy.data(), kWhy.size());
+    ::_exit(2);
+  };
+  ::sigaction(SIGSEGV, &explain, &before);
+  const bool started = glfwInit() == GLFW_TRUE;
+  ::sigaction(SIGSEGV, &before, nullptr);
+  return started;
+}
+
+bool is_wayland() {
+#ifdef GLFW_PLATFORM_WAYLAND
+  return glfwGetPlatform() == GLFW_PLATFORM_WAYLAND;
+#else
+  return false;
+#endif
+}
 
 std::string glfw_error() {
   const char* description = nullptr;

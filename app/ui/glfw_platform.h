@@ -15,14 +15,19 @@ struct GLFWcursor;
 
 namespace ui {
 
+// glfwInit(). If GLFW crashes in it, the program ends with a sentence and exit code 2.
+bool start_glfw();
+
+bool is_wayland();
+
 // GLFW's words for what went wrong last.
 std::string glfw_error();
 
-// A window with a current context of OpenGL 3.3. REQUIRES: glfwInit(). Errors: kUnavailable.
+// A window with a current context of OpenGL 3.3. REQUIRES: start_glfw(). Errors: kUnavailable.
 Result<GLFWwindow*> open_gl_window(int width, int height);
 
 ImVec2 pixels_of(GLFWwindow* window);
-// A place as GLFW tells it, in pixels.
+// Converts a position from GLFW's units to pixels.
 ImVec2 in_pixels(GLFWwindow* window, double x, double y);
 
 // 0: it is no window of X11.

@@ -1,4 +1,4 @@
-// The window: GLFW makes it and tells of its input, OpenGL 3.3 draws it.
+// The window: GLFW makes it and reports its input, OpenGL 3.3 draws it.
 #include <GLFW/glfw3.h>
 #include <imgui_impl_opengl3.h>
 
@@ -37,7 +37,7 @@ int fail(const std::string& sentence) {
 }
 
 struct Glfw {
-  bool running = glfwInit() == GLFW_TRUE;
+  bool running = start_glfw();
   ~Glfw() {
     if (running) glfwTerminate();
   }
@@ -57,6 +57,8 @@ struct Listener {
   // A program is waited for: whatever comes in is meant for nobody, but Esc gives up.
   bool waiting = false;
   bool gave_up = false;
+  // Under Wayland GLFW crashes if it is asked about keys before a keyboard has been there.
+  bool has_keyboard = !is_wayland();
 };
 
 Listener& listener_of(GLFWwindow* window) {
@@ -68,6 +70,7 @@ void listen_for_keys(GLFWwindow* window) {
   glfwSetKeyCallback(window, [](GLFWwindow* at, int place, int scancode, int action, int mods) {
     Listener& listener = listener_of(at);
     ++listener.heard;
+    listener.has_keyboard = true;
     const x_keyboard::AtHand pressed = key_at_hand(place, scancode);
     const int key = meant_key(place, pressed.gives);
     if (listener.waiting && action != GLFW_RELEASE) {
@@ -153,7 +156,7 @@ void follow_scale(GLFWwindow* window, App& app) {
   app.look().follow_screen(static_cast<int>(std::lround(std::clamp(scale, 0.75f, 3.0f) * 100)));
 }
 
-// An input method shows its words below the field. `told`: the place that it knows.
+// An input method shows its words below the field. `told`: the last position it got.
 void follow_caret(ImVec2& told, float pixels_per_unit) {
   const ImVec2 now = imgui::caret().value_or(told);
   if (now.x == told.x && now.y == told.y) return;
@@ -211,7 +214,7 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
     const double now = glfwGetTime();
     // The layout may change at any time, and GLFW does not tell.
     constexpr double kLayoutStays = 0.5;
-    if (now - named > kLayoutStays) {
+    if (listener.has_keyboard && now - named > kLayoutStays) {
       name_signs();
       named = now;
     }
@@ -244,14 +247,6 @@ struct Size {
   int width = 0, height = 0;
 };
 
-bool is_wayland() {
-#ifdef GLFW_PLATFORM_WAYLAND
-  return glfwGetPlatform() == GLFW_PLATFORM_WAYLAND;
-#else
-  return false;
-#endif
-}
-
 // As large as it was, as far as this screen has room.
 Size fit_to_screen(const Settings& kept) {
   int width = 1600, height = 900;
@@ -261,7 +256,7 @@ Size fit_to_screen(const Settings& kept) {
   glfwGetMonitorContentScale(monitor, &scale, nullptr);
   int x = 0, y = 0, w = 0, h = 0;
   glfwGetMonitorWorkarea(monitor, &x, &y, &w, &h);
-  // Wayland tells the screen in pixels, but wants the window in its larger units, as macOS does.
+  // Wayland reports the screen in pixels, but wants the window in its larger units, as macOS does.
   if (is_wayland()) {
     w = static_cast<int>(static_cast<float>(w) / scale);
     h = static_cast<int>(static_cast<float>(h) / scale);

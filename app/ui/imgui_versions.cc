@@ -130,6 +130,15 @@ void add_wheel(ImVec2 by) {
 
 #endif
 
+void focus_next_field() {
+  ImGui::SetKeyboardFocusHere();
+#if IMGUI_VERSION_NUM >= 18990 && IMGUI_VERSION_NUM < 19100
+  // Some of these versions look for the field only in the window that was clicked last.
+  ImGuiContext& context = *ImGui::GetCurrentContext();
+  context.NavFocusScopeId = context.CurrentFocusScopeId;
+#endif
+}
+
 std::optional<ImVec2> caret() {
   const ImGuiContext& context = *ImGui::GetCurrentContext();
 #if IMGUI_VERSION_NUM >= 18700

@@ -27,6 +27,8 @@ void add_modifiers(int mods);
 void add_pointer(ImVec2 at);
 void add_button(int button, bool down);
 void add_wheel(ImVec2 by);
+// The next field takes the keyboard.
+void focus_next_field();
 // Where a field drew its caret in the last frame. Nullopt: none did.
 std::optional<ImVec2> caret();
 

@@ -8,7 +8,7 @@
 namespace ui {
 namespace {
 
-// With the key of a modifier itself, X tells how the modifiers were before it.
+// For a modifier key, X reports the modifiers as they were before the event.
 int modifiers_after(const Keyboard::Event& event) {
   if (event.code < key::kFirstModifier || event.code > key::kLastModifier) return event.mods;
   // Left and right Shift, Ctrl, Alt and Super, in the order of their bits.

@@ -57,7 +57,7 @@ struct StartRun {
 struct OpenFile {
   std::string path;
 };
-// Where what DialogState::writing names shall go.
+// Writes the run, the export or the answers, as DialogState::writing says.
 struct SaveFile {
   std::string path;
   bool may_overwrite = false;
@@ -67,7 +67,7 @@ struct LeaveRun {
   bool save = false;
 };
 struct StartExport {};
-// Opens the dialog that asks where it shall go.
+// Opens the file dialog from another dialog.
 struct BrowseFor {
   Writing what;
 };

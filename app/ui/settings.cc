@@ -82,7 +82,7 @@ bool read_value(std::string_view section, std::string_view key, std::string_view
   return false;
 }
 
-// The name of a folder may hold any bytes. Those behind a line break would be read as settings.
+// The name of a folder may hold any bytes. Those after a line break would be read as settings.
 bool is_one_line(std::string_view text) {
   for (std::size_t at = 0; at < text.size();) {
     const characters::Character one = characters::character_at(text, at);

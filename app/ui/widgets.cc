@@ -204,7 +204,7 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
   Gui& gui = s.gui();
   gui.order.push_back(name);
   const bool reached = gui.focus == name && gui.focus_moved;
-  if (options.focus || reached) ImGui::SetKeyboardFocusHere();
+  if (options.focus || reached) imgui::focus_next_field();
   const std::string id = "##" + name;
   FieldText shown = for_field(text);
   if (!shown.whole) flags |= ImGuiInputTextFlags_ReadOnly;

@@ -13,10 +13,17 @@ import tempfile
 import time
 import unittest
 import xml.etree.ElementTree
+import zlib
 
 import export_case as case
 
 ADDRESS = "http://localhost:1"
+
+
+def with_objects_unpacked(pdf):
+    """From version 1.18 on Cairo compresses the objects of a PDF."""
+    packed = re.finditer(rb"/Type /ObjStm.*?stream\r?\n", pdf, re.DOTALL)
+    return pdf + b"".join(zlib.decompressobj().decompress(pdf[one.end():]) for one in packed)
 
 
 class FilesTest(unittest.TestCase):
@@ -75,8 +82,8 @@ class FilesTest(unittest.TestCase):
     def test_pdf(self):
         data = self.export("a.pdf", "--at", "bookmark:partition")
         self.assertEqual(data[:5], b"%PDF-")
-        self.assertIn(b"/MediaBox [ 0 0 842.25 595.5 ]", data)
-        self.assertNotIn(b"/JavaScript", self.export("b.pdf", recording=self.hostile))
+        self.assertIn(b"/MediaBox [ 0 0 842.25 595.5 ]", with_objects_unpacked(data))
+        self.assertNotIn(b"/JavaScript", with_objects_unpacked(self.export("b.pdf", recording=self.hostile)))
         if shutil.which("pdftotext"):
             words = subprocess.run(["pdftotext", self.path("a.pdf"), "-"], capture_output=True, check=True).stdout.decode()
             self.assertIn("partition {n1 n2} {n3 n4 n5}", words)

@@ -76,7 +76,7 @@ TEST(Wire, TheStateHasTheBytesOfEachMessageBetweenNodes) {
     if (!message.contains("wire")) continue;
     const auto read = raft::decode_message(bytes_of(message["wire"]));
     ASSERT_TRUE(read) << read.error().message;
-    EXPECT_EQ(raft::scenario_name(read->type), message["type"]);
+    EXPECT_EQ(raft::scenario_name(read->type), message["type"].get<std::string>());
     EXPECT_EQ(read->to.value, message["to"]);
     EXPECT_EQ(read->term.value, message["term"]);
   }

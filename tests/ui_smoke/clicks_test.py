@@ -78,7 +78,7 @@ def ask_where_to_save(window):
     (window.folder / "A lecture").mkdir()
     window.click("menu:File")
     window.click("file.save")
-    window.click("dialog.file:1")  # behind ".."
+    window.click("dialog.file:1")  # after ".."
 
 
 def save(window):

@@ -16,16 +16,27 @@ from clicks_test import leader, press
 from window import HEIGHT, SECONDS, WIDTH, Display, Failure, Window, environment_in, glfw_is_3_3, node, scratch, take_steps
 
 SKIPPED = 77
+# A module that gives headless Weston a seat with no devices in it. GLFW 3.4 cannot start without one.
+SEAT = """
+void weston_seat_init(void* seat, void* compositor, const char* name);
+int wet_module_init(void* compositor, int* count, char** words) {
+  static _Alignas(16) char seat[65536];
+  weston_seat_init(seat, compositor, "test");
+  return 0;
+}"""
 
 
 @contextlib.contextmanager
-def window_in_weston(program, backend, scale):
+def window_in_weston(program, backend, scale, seat=False):
     with Display() as display, scratch() as folder:
         environment = {**environment_in(display, folder), "XDG_RUNTIME_DIR": folder}
         subprocess.run(["setxkbmap", "de"], env=environment, check=True)
         (Path(folder) / "weston.ini").write_text("[keyboard]\nkeymap_layout=de\n", encoding="utf-8")
         command = ["weston", f"--backend={backend}", "--renderer=pixman", "--shell=kiosk", "--socket=wayland-test",
                    f"--width={WIDTH // scale}", f"--height={HEIGHT // scale}", f"--scale={scale}"]
+        if seat:
+            subprocess.run(["cc", "-shared", "-fPIC", "-x", "c", "-", "-o", f"{folder}/seat.so"], input=SEAT, text=True, check=True)
+            command.append(f"--modules={folder}/seat.so")
         with subprocess.Popen(command, env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as weston:
             try:
                 end = time.monotonic() + SECONDS
@@ -34,6 +45,8 @@ def window_in_weston(program, backend, scale):
                         raise Failure("Weston does not start")
                     time.sleep(0.05)
                 more = {"XDG_RUNTIME_DIR": folder, "WAYLAND_DISPLAY": "wayland-test", "XDG_SESSION_TYPE": "wayland"}
+                if backend == "x11":
+                    more["LIBDECOR_PLUGIN_DIR"] = folder  # no frame: the window's corner must be the screen's
                 yield Window("env", ["-u", "DISPLAY", program], display, folder, more)
             finally:
                 weston.terminate()
@@ -41,6 +54,14 @@ def window_in_weston(program, backend, scale):
 
 def elects(window):
     window.wait_for("a leader", leader)
+
+
+def runs_or_says_why(window):
+    try:
+        elects(window)
+    except Failure:
+        if window.process.poll() != 2 or "keyboard" not in (window.folder / "messages.txt").read_text(encoding="utf-8"):
+            raise
 
 
 def has_its_scale(window, scale):
@@ -70,10 +91,11 @@ def main(program, failures):
         steps = {"elects": elects, "has its scale": lambda window, wanted=scale: has_its_scale(window, wanted)}
         if backend == "x11":
             steps["is used"] = use
-        with window_in_weston(str(Path(program).resolve()), backend, scale) as window:
+        with window_in_weston(str(Path(program).resolve()), backend, scale, seat=backend == "headless") as window:
             if take_steps(window, {f"{backend}, scale {scale}: {name}": step for name, step in steps.items()}, failures):
                 return 1
-    return 0
+    with window_in_weston(str(Path(program).resolve()), "headless", 1) as window:
+        return take_steps(window, {"without a seat": runs_or_says_why}, failures)
 
 
 if __name__ == "__main__":

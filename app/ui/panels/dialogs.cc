@@ -275,7 +275,7 @@ void draw_dialogs(PanelContext& c) {
       case Dialog::kNone:
         break;
     }
-    // The list of files asks for its field anew.
+    // The file dialog clears the flag itself, and sets it again when it enters a folder.
     if (was_fresh && dialog.open != Dialog::kOpen && dialog.open != Dialog::kSave)
       dialog.fresh = false;
     s.flush();

@@ -50,7 +50,7 @@ std::vector<FileRow> rows_of(DialogState& dialog) {
     dialog.entries = openable_in(typed.folder, dialog.ending);
     dialog.listed = true;
   }
-  // Whoever has begun the name of a file to open wants what goes on so.
+  // When opening, the beginning of a name filters the list.
   const std::string begun = dialog.open == Dialog::kOpen ? typed.rest : "";
   std::vector<FileRow> rows;
   const std::string above = begun.empty() ? folder_above(typed.folder) : "";
@@ -63,7 +63,7 @@ std::vector<FileRow> rows_of(DialogState& dialog) {
   return rows;
 }
 
-// What is typed replaces the name, and the folder stays. A path that begins anew replaces both.
+// What is typed replaces the name, and the folder stays. "/" or "~/" replaces both.
 int follow_typing(ImGuiInputTextCallbackData* data) {
   DialogState& dialog = *static_cast<DialogState*>(data->UserData);
   const std::string_view shown(data->Buf, static_cast<std::size_t>(data->BufTextLen));
