@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <charconv>
+#include <chrono>
 #include <cstdlib>
 #include <functional>
 #include <optional>
@@ -148,14 +149,16 @@ std::string_view first_uri(DBusMessageIter& results) {
   return "";
 }
 
-FileAnswer read_response(DBusMessage* signal) {
+// `at_once`: nobody can have seen a dialog.
+FileAnswer read_response(DBusMessage* signal, bool at_once) {
   if (dbus_message_has_signature(signal, "ua{sv}") == 0) return {FileAnswer::Kind::kFailed};
   DBusMessageIter at;
   dbus_message_iter_init(signal, &at);
   dbus_uint32_t response = 0;
   dbus_message_iter_get_basic(&at, &response);
   dbus_message_iter_next(&at);
-  // 2 is any other end. GTK's portal sends it for a dialog that was closed by its frame or by Esc.
+  // 1 is Cancel, 2 any other end: GTK's dialog was closed with Esc, or no dialog could be shown.
+  if (response == 2 && at_once) return {FileAnswer::Kind::kFailed};
   if (response != 0) return {FileAnswer::Kind::kCancelled};
   const auto path = path_of_uri(first_uri(at));
   return path ? FileAnswer{FileAnswer::Kind::kChosen, *path}
@@ -192,6 +195,7 @@ class PortalChooser final : public Chooser {
   PortalChooser& operator=(const PortalChooser&) = delete;
 
   FileAnswer poll() override {
+    ++polls_;
     const bool connected = dbus_connection_read_write(bus_, 0) != 0;
     while (DBusMessage* const message = dbus_connection_pop_message(bus_)) {
       FileAnswer answer = read(message);
@@ -220,6 +224,11 @@ class PortalChooser final : public Chooser {
     return serial;
   }
 
+  // One slow frame must not make it look as if the dialog had been open.
+  bool just_opened() const {
+    return polls_ < 2 || std::chrono::steady_clock::now() - opened_ < std::chrono::seconds(1);
+  }
+
   FileAnswer read(DBusMessage* message) {
     if (dbus_message_get_reply_serial(message) == call_) {
       const char* path = nullptr;
@@ -227,17 +236,21 @@ class PortalChooser final : public Chooser {
                                 DBUS_TYPE_INVALID) == 0)
         return {FileAnswer::Kind::kFailed};
       request_ = path;
+      opened_ = std::chrono::steady_clock::now();
+      polls_ = 0;
     } else if (dbus_message_is_signal(message, DBUS_INTERFACE_DBUS, "NameOwnerChanged") != 0) {
       return {FileAnswer::Kind::kFailed};  // the portal has ended
     } else if (dbus_message_is_signal(message, kRequest, "Response") != 0) {
       // The portal sends it to the one who asked, and this connection has asked once.
-      if (dbus_message_get_destination(message) != nullptr) return read_response(message);
+      if (dbus_message_get_destination(message) != nullptr) return read_response(message, just_opened());
     }
     return {};
   }
 
   DBusConnection* bus_;
   dbus_uint32_t call_ = 0;
+  std::chrono::steady_clock::time_point opened_;
+  std::uint64_t polls_ = 0;  // since then
   std::string request_;  // its path, while the dialog is open
 };
 

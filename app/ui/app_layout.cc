@@ -54,7 +54,8 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
     l.quick_above = kQuickRow;
   const float time_h = (l.small ? 126.0f : 140.0f) + l.quick_above +
                        static_cast<float>(wishes.lanes) * scene::kKeptLane;
-  float logs_h = l.small ? 222 : wishes.story ? 312 : 276;
+  // In a small window the ring has no height to spare for that row: the logs' legend gives way.
+  float logs_h = l.small ? 222 - l.quick_above : wishes.story ? 312 : 276;
   l.header = {0, 0, w, kHead};
   const float time_y = std::max(kHead, h - time_h);
   l.time = {0, time_y, w, std::max(1.0f, h - time_y)};

@@ -64,7 +64,8 @@ struct Handler {
   void operator()(const SaveFile& ask) {
     DialogState& dialog = app.state().dialog;
     dialog.path = ask.path;
-    if (!ask.may_overwrite && std::filesystem::exists(ask.path, ignored)) {
+    const bool exists = std::filesystem::exists(ask.path, ignored);
+    if (exists && !ask.may_overwrite) {
       dialog.open = Dialog::kOverwrite;
       return;
     }
@@ -73,11 +74,12 @@ struct Handler {
         return app.files().save_from_dialog(ask.path);
       case Writing::kExport:
         dialog.open = Dialog::kExport;
-        app.state().exporting.path = app.state().exporting.overwrite = ask.path;
+        app.state().exporting.path = ask.path;
+        app.state().exporting.overwrite = exists ? ask.path : "";
         return (*this)(StartExport{});
       case Writing::kAnswers:
         dialog.open = Dialog::kHandIn;
-        dialog.overwrite = ask.path;
+        dialog.overwrite = exists ? ask.path : "";
         return (*this)(HandIn{ask.path, dialog.name});
     }
   }

@@ -134,6 +134,17 @@ TEST_F(QuickRow, EachLogRowHasItsCommitAndAppliedIndex) {
   EXPECT_EQ(indexes_of(follower()), "2 2");
 }
 
+TEST(QuickRowSizes, AnErrorIsWholeBesideAShortConsole) {
+  Harness h(with_leader(), 1280, 720);
+  ASSERT_TRUE(h.click("console"));
+  h.type("partition {n1 n2} {n3 n4 n5");
+  h.key(key::kEnter);
+  std::string seen;
+  for (const Fonts::Drawn& one : h.drawn()) seen += one.text + " ";
+  ASSERT_NE(h.state().console.error, "");
+  EXPECT_NE(seen.find(h.state().console.error), std::string::npos) << seen;
+}
+
 TEST(QuickRowSizes, ItIsWholeAndCoversNoWord) {
   for (const ImVec2 size : {ImVec2{1440, 900}, {1240, 720}, {1024, 768}, {800, 540}, {390, 664}}) {
     for (const words::Language language : {words::Language::kChinese, words::Language::kEnglish}) {

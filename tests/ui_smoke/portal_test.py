@@ -79,6 +79,14 @@ def not_a_local_file(window):
     wait_for_no_dialog(window)
 
 
+def portal_cannot_show_it(window):
+    answer(window, 2)  # it comes at once
+    asked(window, "ctrl+o")
+    window.wait_for("the window's own list", lambda dump: "dialog.path" in dump["widgets"])
+    window.click("dialog.no")
+    wait_for_no_dialog(window)
+
+
 def portal_ends(window, portal):
     asked(window, "ctrl+o")
     portal.kill()
@@ -102,7 +110,7 @@ def main(program, failures):
                 if not portal.stdout.readline():
                     raise Failure("the portal of the test does not start")
                 steps = {step.__name__.replace("_", " "): step
-                         for step in (cancel, give_up_in_the_window, save, open_again, not_a_local_file)}
+                         for step in (cancel, give_up_in_the_window, save, open_again, not_a_local_file, portal_cannot_show_it)}
                 steps["portal ends"] = partial(portal_ends, portal=portal)
                 return take_steps(Window(str(Path(program).resolve()), [], display, folder, more), steps, failures)
             finally:

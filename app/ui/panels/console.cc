@@ -109,6 +109,31 @@ void draw_help(PanelContext& c, Surface& s, const scene::Box& box) {
   draw(list, *ImGui::GetForegroundDrawList(), s.at(0, 0), *c.gui.fonts);
 }
 
+// While the console has the keyboard, the hint shows more commands.
+std::string console_hint(Surface& s, bool active, float room) {
+  const std::string all =
+      active ? tr("put KEY VALUE, get KEY, crash n2, …   Tab completes, Esc leaves")
+             : tr("put x 1      Tab completes, Up recalls");
+  if (s.list().width(all, {.size = 15, .face = scene::Face::kMono}) <= room) return all;
+  return active ? tr("put KEY VALUE") : "put x 1";
+}
+
+// For an error that has no room beside the line.
+void draw_above(PanelContext& c, Surface& s, const scene::Box& box, const std::string& words,
+                const scene::Style& style) {
+  constexpr float kLead = 18;
+  constexpr std::size_t kMost = 4;
+  std::vector<std::string> lines = wrapped(*c.gui.fonts, words, box.w - 28, style);
+  lines.resize(std::min(lines.size(), kMost));
+  scene::DisplayList list(*c.gui.fonts);
+  const float h = kLead * static_cast<float>(lines.size()) + 16;
+  const scene::Box pane{box.x, box.y - h - 8, box.w, h};
+  draw_floating({list, s.t()}, pane, 6);
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    list.text(pane.x + 14, pane.y + 22 + kLead * static_cast<float>(i), lines[i], style);
+  draw(list, *ImGui::GetForegroundDrawList(), s.at(0, 0), *c.gui.fonts);
+}
+
 }  // namespace
 
 void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
@@ -116,13 +141,7 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   const scene::Theme& t = s.t();
   InputOptions options;
   options.focus = console.focus;
-  options.hint = c.layout.tabbed ? "put x 1" : tr("put x 1      Tab completes, Up recalls");
-  // Whoever is about to type is told what there is.
-  if (console.active) {
-    options.hint = c.layout.tabbed
-                       ? tr("put KEY VALUE")
-                       : tr("put KEY VALUE, get KEY, crash n2, …   Tab completes, Esc leaves");
-  }
+  options.hint = console_hint(s, console.active, box.w - 44);
   // What the last action was, or what went wrong, stands in the same line, at the right.
   std::string note = !console.error.empty()    ? console.error
                      : !c.state.notice.empty() ? c.state.notice
@@ -170,6 +189,8 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
           : s.list().width(console.text.substr(0, 400), {.size = 15, .face = scene::Face::kMono}) +
                 46;
   const float room = box.w - typed - 14;
+  if (wrong && active && s.list().width(note, style) > room)
+    return draw_above(c, s, box, note, style);
   if (room < 40) return;
   const std::string shown = scene::shortened(s.list().measure(), note, room, style);
   const float w = s.list().width(shown, style);
