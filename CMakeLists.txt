@@ -13,6 +13,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 option(RAFTARIUM_TESTS "Build the tests" ON)
 option(RAFTARIUM_UI "Build the window" ON)
 option(RAFTARIUM_SANITIZE "Build with ASan and UBSan; with clang++ the fuzzers, too" OFF)
+option(RAFTARIUM_BUNDLES "In a unity build without tests, compile several folders as one file" OFF)
 option(RAFTARIUM_WERROR "Stop at warnings, as developers and CI do" OFF)
 
 # Paths count from the root of the tree and the state of a precompiled header is taken as it is, so
@@ -100,6 +101,9 @@ add_subdirectory(storage)
 add_subdirectory(app)
 if(EMSCRIPTEN)
   return()
+endif()
+if(RAFTARIUM_BUNDLES AND CMAKE_UNITY_BUILD AND NOT RAFTARIUM_TESTS)
+  include(cmake/bundles.cmake)
 endif()
 
 add_subdirectory(assets/desktop)

@@ -71,8 +71,7 @@ PARTS = [
     Part("kill files", 60, ["scripts/kill-files", "3"], ["build dev"]),
     Part("kill runs", 60, ["scripts/kill-runs", "20"], ["build dev"]),
     Part("kill window", 60, ["scripts/kill-window", "5"], ["build dev"]),
-    # ccache has its objects from the build dev, whose flags are the same.
-    Part("build release", 90, ["scripts/build"]),
+    Part("build release", 210, ["scripts/build"]),
     Part("browser", 600, where_possible("scripts/web-test", "the sources for the browser"), ["build dev"]),
     Part("newest", 360, where_possible("scripts/newest", "the packages of conda-forge")),
     Part("debian 13", 480, where_possible("scripts/systems --quick trixie", "a bare system")),

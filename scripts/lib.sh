@@ -18,14 +18,14 @@ source "$root/scripts/packages.sh"
 
 core_count() { nproc 2>/dev/null || getconf _NPROCESSORS_ONLN; }
 
-# How many compilers at once: one a core, and about 1.5 GB of memory each.
+# How many compilers at once: one a core, and up to 2 GB of memory each.
 job_count() {
   local cores fit
   cores=$(core_count)
   if [[ -r /proc/meminfo ]]; then
-    fit=$(awk '/^MemAvailable/ {print int($2 / 1500000)}' /proc/meminfo)
+    fit=$(awk '/^MemAvailable/ {print int($2 / 2000000)}' /proc/meminfo)
   else
-    fit=$(($(sysctl -n hw.memsize) / 2000000000))
+    fit=$(($(sysctl -n hw.memsize) / 2500000000))
   fi
   ((fit < 1)) && fit=1
   echo $((cores < fit ? cores : fit))

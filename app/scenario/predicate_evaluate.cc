@@ -33,7 +33,7 @@ bool output_matches(const ExpectedOutput& expected, const sim::RequestView& requ
   return !boolean && *request.output == std::get<std::string>(expected);
 }
 
-bool is_member(const raft::ConfState& config, NodeId id) {
+bool is_named_in(const raft::ConfState& config, NodeId id) {
   const auto has = [id](const std::vector<NodeId>& list) {
     return std::find(list.begin(), list.end(), id) != list.end();
   };
@@ -49,7 +49,7 @@ bool has_converged(const sim::ClusterView& view) {
   }
   for (const sim::NodeView& node : view.nodes) {
     const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
-    if (!runs || !is_member(leader->config, node.id)) continue;
+    if (!runs || !is_named_in(leader->config, node.id)) continue;
     if (node.leader != leader->id || node.last != leader->last) return false;
     if (node.last != node.commit || node.commit != node.applied) return false;
     if (*node.rows != *leader->rows) return false;
