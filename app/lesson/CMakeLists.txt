@@ -1,4 +1,4 @@
-raftarium_library(lesson COLD
+raftarium_library(lesson
   blocks.cc
   compare.cc
   cover.cc

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/session/recording.h"
+#include "app/ui/imgui_versions.h"
 #include "app/ui/window.h"
 
 namespace ui {
@@ -53,6 +54,16 @@ const Pictures::Shown& Pictures::find(const std::string& path) {
     entry.shown = {nullptr, image.error().message};
   }
   return entry.shown;
+}
+
+ImTextureID texture_of(const Image& image) {
+  return imgui::texture_id(reinterpret_cast<std::uintptr_t>(&image));
+}
+
+const Image* image_of(const ImDrawCmd& command) {
+  if (command.UserCallback != nullptr) return nullptr;
+  // NOLINTNEXTLINE(performance-no-int-to-ptr): ImGui knows textures as numbers
+  return reinterpret_cast<const Image*>(imgui::texture_of(command));
 }
 
 }  // namespace ui

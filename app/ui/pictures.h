@@ -37,4 +37,9 @@ class Pictures {
   std::vector<std::unique_ptr<const Image>> images_;
 };
 
+// How an image is named to ImGui.
+ImTextureID texture_of(const Image& image);
+// The image that a command draws. Null: it draws from the font atlas, or nothing.
+const Image* image_of(const ImDrawCmd& command);
+
 }  // namespace ui

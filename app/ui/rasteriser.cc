@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "app/ui/imgui_versions.h"
+#include "app/ui/pictures.h"
 
 namespace ui {
 namespace {
@@ -143,16 +144,6 @@ class Triangles {
 };
 
 }  // namespace
-
-ImTextureID texture_of(const Image& image) {
-  return imgui::texture_id(reinterpret_cast<std::uintptr_t>(&image));
-}
-
-const Image* image_of(const ImDrawCmd& command) {
-  if (command.UserCallback != nullptr) return nullptr;
-  // NOLINTNEXTLINE(performance-no-int-to-ptr): ImGui knows textures as numbers
-  return reinterpret_cast<const Image*>(imgui::texture_of(command));
-}
 
 Image rasterise(const ImDrawData& data, ImFontAtlas& atlas, ImU32 background) {
   Image image;

@@ -18,11 +18,6 @@ struct Image {
   }
 };
 
-// How an image is named to ImGui.
-ImTextureID texture_of(const Image& image);
-// The image that a command draws. Null: it draws from the font atlas, or nothing.
-const Image* image_of(const ImDrawCmd& command);
-
 // Draws over `background` (opaque). Textures are the font atlas, as alpha, and images.
 Image rasterise(const ImDrawData& data, ImFontAtlas& atlas, ImU32 background);
 
