@@ -33,10 +33,6 @@ function(bundle name)
   endif()
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(${name} PRIVATE raftarium_warnings recording_generated $<TARGET_NAME_IF_EXISTS:glad>)
-  # With these g++ takes a quarter less time: they leave out the passes of -O2 that gain least in this code.
-  target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=early-inlining-insns=2
-    --param=max-inline-insns-single=30 -fno-devirtualize-speculatively -fno-thread-jumps -fno-tree-pre -fno-code-hoisting
-    -fno-gcse -fno-schedule-insns2 -fno-ipa-icf>)
   if(arg_COLD)
     target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-O1>)
   endif()
@@ -49,6 +45,6 @@ file(CONFIGURE OUTPUT nothing.cc CONTENT "")
 
 bundle(simulation_bundle characters words sim scenario check)
 bundle(session_bundle own session explore bench)
-bundle(pictures_bundle scene reading exporter lesson)
+bundle(pictures_bundle scene reading exporter)
 bundle(window_bundle ui)
-bundle(cold_bundle COLD os interact behaviours campaign memory puzzle ui_window raftarium_cli)
+bundle(cold_bundle COLD os interact behaviours campaign lesson memory puzzle ui_window raftarium_cli)

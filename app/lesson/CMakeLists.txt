@@ -1,4 +1,4 @@
-raftarium_library(lesson
+raftarium_library(lesson COLD
   blocks.cc
   compare.cc
   cover.cc
