@@ -149,7 +149,8 @@ bool is_typing(const UiState& state) {
          state.console.awaited || state.dialog.fresh;
 }
 
-// The window may have moved to another screen. Under Wayland its scale is known only by now.
+// The window may have moved to another screen. Under Wayland its scale is known only once it is
+// shown.
 void follow_scale(GLFWwindow* window, App& app) {
   float scale = 1;
   glfwGetWindowContentScale(window, &scale, nullptr);

@@ -100,6 +100,25 @@ TEST_F(ChoosingTest, AClickOnAFileDoesNotWriteOverIt) {
   EXPECT_NE(old(), "mine");
 }
 
+TEST_F(ChoosingTest, SaveListsOnlyFilesOfItsKind) {
+  std::ofstream(folder + "mine.scenario") << "tick\n";
+  perform(Action::kSave);
+  EXPECT_TRUE(h.draws("old.raftrec"));
+  EXPECT_FALSE(h.draws("mine.scenario"));
+}
+
+TEST_F(ChoosingTest, TheNameIsInSightInALongFolder) {
+  h.state().folder = folder + std::string(100, 'x');
+  std::filesystem::create_directories(h.state().folder);
+  perform(Action::kSave);
+  h.frame(2);
+  const std::optional<ImVec2> caret = imgui::caret();
+  ASSERT_TRUE(caret);
+  EXPECT_LT(caret->x, h.app().gui().widgets.find("dialog.path")->max.x);
+  h.type("mine");
+  EXPECT_EQ(h.state().dialog.path, h.state().folder + "/mine");
+}
+
 TEST_F(ChoosingTest, AFolderThatIsGoneIsForgotten) {
   h.state().folder = folder + "gone";
   perform(Action::kSave);

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "app/session/text_file.h"
 #include "app/ui/choosing.h"
 #include "app/ui/outside.h"
 #include "app/ui/panels/panels.h"
@@ -57,6 +58,8 @@ std::vector<FileRow> rows_of(DialogState& dialog) {
   if (!above.empty()) rows.push_back({"..", above, FileKind::kFolder});
   for (const FolderEntry& entry : that_go_on(dialog.entries, begun)) {
     const bool folder = entry.kind == FileKind::kFolder;
+    if (!folder && !dialog.ending.empty() && session::ending_of(entry.name) != dialog.ending)
+      continue;
     const std::string slash = folder ? "/" : "";
     rows.push_back({entry.name + slash, typed.folder + entry.name + slash, entry.kind});
   }
@@ -67,10 +70,13 @@ std::vector<FileRow> rows_of(DialogState& dialog) {
 int follow_typing(ImGuiInputTextCallbackData* data) {
   DialogState& dialog = *static_cast<DialogState*>(data->UserData);
   const std::string_view shown(data->Buf, static_cast<std::size_t>(data->BufTextLen));
-  if (std::exchange(dialog.select_name, false)) {
+  if (dialog.select_name) {
     dialog.proposed = split_path(std::string(shown)).folder;
     data->SelectionStart = static_cast<int>(dialog.proposed.size());
-    data->CursorPos = data->SelectionEnd = data->BufTextLen;
+    data->SelectionEnd = data->BufTextLen;
+    // ImGui scrolls only to a caret that moves. One that is at the end goes there again next frame.
+    dialog.select_name = data->CursorPos == data->BufTextLen && data->BufTextLen > 0;
+    data->CursorPos = dialog.select_name ? 0 : data->BufTextLen;
   } else if (!dialog.proposed.empty() && (shown.starts_with(dialog.proposed + "/") ||
                                           shown.starts_with(dialog.proposed + "~/"))) {
     data->DeleteChars(0, static_cast<int>(std::exchange(dialog.proposed, {}).size()));
@@ -126,7 +132,7 @@ void take_path(PanelContext& c, const std::string& path) {
                        std::filesystem::is_directory(path, ignored))) {
     dialog.error = saving ? tr("type a name for the file") : tr("choose a file, or type its path");
   } else if (std::filesystem::is_directory(path, ignored)) {
-    // The name that is to be written goes along, unless it was that of the folder.
+    // Keep the file's name, unless the name that was typed is this folder's.
     propose(dialog, path.ends_with('/') ? path + name : path + "/");
     dialog.first = 0;
   } else if (saving) {
@@ -138,7 +144,7 @@ void take_path(PanelContext& c, const std::string& path) {
   }
 }
 
-// What is above or below the rows that have room; a click turns to it.
+// Counts the rows that are out of sight. A click turns the page.
 void draw_more(Surface& s, DialogState& dialog, const Box& list, int count, int shown) {
   const scene::Style style{.size = 13, .color = s.t().ink2};
   const auto link = [&](const char* name, const std::string& words, bool at_right, int rows) {
@@ -200,7 +206,7 @@ void draw_waiting_for_desktop(PanelContext& c, Surface& s, const Box& box) {
     c.out.emplace_back(Action::kEscape);
 }
 
-// What stands above the field. A long folder loses its beginning: the end says most.
+// The line above the field. A long folder is shortened from the left.
 std::string hint_of(const DialogState& dialog, Surface& s, float room, const scene::Style& style) {
   if (dialog.open == Dialog::kOpen)
     return tr("Recording (.raftrec), scenario (.scenario), trace (.jsonl), lesson (.md), playlist");
