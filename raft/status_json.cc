@@ -3,14 +3,14 @@
 namespace raft {
 namespace {
 
-std::string quoted(const std::string& text) { return '"' + text + '"'; }
+std::string in_quotes(const std::string& text) { return '"' + text + '"'; }
 
 std::string hex(NodeId id) {
   std::string digits;
   for (std::uint64_t rest = id.value; rest > 0; rest /= 16) {
     digits.insert(digits.begin(), "0123456789abcdef"[rest % 16]);
   }
-  return quoted(digits.empty() ? "0" : digits);
+  return in_quotes(digits.empty() ? "0" : digits);
 }
 
 std::string state_name(Role role) {
@@ -47,13 +47,13 @@ std::string status_json(const NodeStatus& status) {
     if (!progress.empty()) progress += ',';
     progress += hex(id) + ":{\"match\":" + std::to_string(peer.match.value) +
                 ",\"next\":" + std::to_string(peer.next.value) +
-                ",\"state\":" + quoted(state_name(peer.state)) + '}';
+                ",\"state\":" + in_quotes(state_name(peer.state)) + '}';
   }
   return "{\"id\":" + hex(status.id) + ",\"term\":" + std::to_string(status.hard_state.term.value) +
          ",\"vote\":" + hex(status.hard_state.vote) +
          ",\"commit\":" + std::to_string(status.hard_state.commit.value) +
          ",\"lead\":" + hex(status.soft_state.leader) +
-         ",\"raftState\":" + quoted(state_name(status.soft_state.role)) +
+         ",\"raftState\":" + in_quotes(state_name(status.soft_state.role)) +
          ",\"applied\":" + std::to_string(status.applied.value) + ",\"progress\":{" + progress +
          "},\"leadtransferee\":" + hex(status.transferee) + '}';
 }

@@ -223,7 +223,7 @@ Result<std::vector<raft::ConfChangeSingle>> parse_changes(std::string_view input
     }
     const auto id = read_number(std::string_view(word).substr(1));
     if (!id) {
-      return error("strconv.ParseUint: parsing " + quoted(word.substr(1)) + ": invalid syntax");
+      return error("strconv.ParseUint: parsing " + go_quoted(word.substr(1)) + ": invalid syntax");
     }
     single.node = {*id};
     changes.push_back(single);

@@ -72,7 +72,7 @@ std::string hex(std::uint64_t value) {
   return text;
 }
 
-std::string quoted(std::string_view data) {
+std::string go_quoted(std::string_view data) {
   constexpr std::string_view kDigits = "0123456789abcdef";
   constexpr std::string_view kEscapes = "\a\b\f\n\r\t\v\\\"";
   constexpr std::string_view kLetters = "abfnrtv\\\"";
@@ -102,11 +102,11 @@ std::string changes_text(const raft::ConfChange& change) {
 std::string entry_text(const raft::Entry& entry) {
   std::string data;
   if (entry.type == EntryType::kNormal) {
-    data = quoted(entry.data);
+    data = go_quoted(entry.data);
   } else if (const auto change = raft::decode_conf_change(entry.type, entry.data)) {
     data = changes_text(*change);
   } else {
-    data = quoted(entry.data);
+    data = go_quoted(entry.data);
   }
   return number(entry.term.value) + "/" + number(entry.index.value) + " " +
          std::string(type_text(entry.type)) + (data.empty() ? "" : " " + data);

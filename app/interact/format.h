@@ -28,7 +28,7 @@ struct Envelope {
 
 std::string hex(std::uint64_t value);
 // As Go's %q writes it.
-std::string quoted(std::string_view data);
+std::string go_quoted(std::string_view data);
 std::string entry_text(const raft::Entry& entry);
 // Each on its own line, behind `indent`.
 std::string entries_text(const std::vector<raft::EntryPtr>& entries, std::string_view indent = "");

@@ -39,7 +39,7 @@ std::string shortened(std::string_view text) {
 }
 
 std::string described(const Token& token) {
-  if (token.kind == TokenKind::kQuoted) return quoted(shortened(token.text));
+  if (token.kind == TokenKind::kQuoted) return in_quotes(shortened(token.text));
   return "'" + shortened(token.text) + "'";
 }
 

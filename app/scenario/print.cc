@@ -296,8 +296,8 @@ struct StatementPrinter {
     return std::string(s.first ? "expect first violation " : "expect violation ") +
            std::string(check::property_name(s.property));
   }
-  std::string operator()(const Bookmark& s) const { return "bookmark " + quoted(s.text); }
-  std::string operator()(const Say& s) const { return "say " + quoted(s.text); }
+  std::string operator()(const Bookmark& s) const { return "bookmark " + in_quotes(s.text); }
+  std::string operator()(const Say& s) const { return "say " + in_quotes(s.text); }
   std::string operator()(const Seed& s) const { return "seed " + number(s.seed); }
   std::string operator()(const Nodes& s) const { return "nodes " + number(s.nodes); }
   std::string operator()(const Rules& s) const { return "rules " + number(s.rules); }

@@ -106,7 +106,7 @@ std::string printable_but(std::string_view text, std::string_view kept) {
 
 }  // namespace
 
-std::string quoted(std::string_view text) { return quoted_but(text, characters::is_unseen); }
+std::string in_quotes(std::string_view text) { return quoted_but(text, characters::is_unseen); }
 
 std::string printable(std::string_view text) { return printable_but(text, ""); }
 

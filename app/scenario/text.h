@@ -13,7 +13,7 @@ namespace scenario {
 bool stands_in_quotes(char32_t code);
 
 // `text` between quotes, with the escapes of the language. Always UTF-8.
-std::string quoted(std::string_view text);
+std::string in_quotes(std::string_view text);
 
 // For terminals: control characters and bytes outside UTF-8 as \xHH, what else nobody sees as
 // \uHHHH, everything else as it is.

@@ -23,18 +23,18 @@ Error no_bookmark(const Recording& recording, const Line& on, const std::string&
   };
   const std::vector<Mark> here = on.marks();
   for (const Mark& mark : here) {
-    if (mark.kind == MarkKind::kBookmark) add(known, scenario::quoted(mark.text));
+    if (mark.kind == MarkKind::kBookmark) add(known, scenario::in_quotes(mark.text));
   }
   for (std::size_t i = 0; i < recording.branches(); ++i) {
     const Branch& branch = recording.branch(i);
     for (const Mark& mark : branch.marks) {
       if (mark.kind != MarkKind::kBookmark) continue;
       if (std::find(here.begin(), here.end(), mark) != here.end()) continue;
-      add(known, scenario::quoted(mark.text) + " (branch " + branch.name + ")");
+      add(known, scenario::in_quotes(mark.text) + " (branch " + branch.name + ")");
       if (mark.text == text) add(elsewhere, branch.name);
     }
   }
-  const std::string what = "there is no bookmark " + scenario::quoted(text);
+  const std::string what = "there is no bookmark " + scenario::in_quotes(text);
   if (!elsewhere.empty())
     return {Code::kNotFound, what + " on branch " + recording.branch(on.branch()).name +
                                  "; there is one on " + elsewhere};

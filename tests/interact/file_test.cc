@@ -111,7 +111,7 @@ TEST(FormatTest, AMessageReadBackIsTheSame) {
   }
 }
 
-TEST(FormatTest, QuotesAsGoDoes) { EXPECT_EQ(quoted("a\"b\\\n\x01"), "\"a\\\"b\\\\\\n\\x01\""); }
+TEST(FormatTest, QuotesAsGoDoes) { EXPECT_EQ(go_quoted("a\"b\\\n\x01"), "\"a\\\"b\\\\\\n\\x01\""); }
 
 }  // namespace
 }  // namespace interact

@@ -16,7 +16,7 @@ std::string shown(std::string_view line) {
   std::string out;
   for (const Token& token : lexed.tokens) {
     if (!out.empty()) out += "|";
-    out += token.kind == TokenKind::kQuoted ? scenario::quoted(token.text) : token.text;
+    out += token.kind == TokenKind::kQuoted ? scenario::in_quotes(token.text) : token.text;
   }
   return out;
 }
@@ -174,7 +174,7 @@ TEST(Text, NothingUnseenIsPrinted) {
   EXPECT_EQ(printable("a\u009Bb\u202Ec\u2066d\u2028e\uFEFF"),
             "a\\u009bb\\u202ec\\u2066d\\u2028e\\ufeff");
   EXPECT_EQ(printable_lines("a\n\tb\r\u0085\n"), "a\n\tb\\x0d\\u0085\n");
-  EXPECT_EQ(quoted("\u202E"), "\"\\xe2\\x80\\xae\"");
+  EXPECT_EQ(in_quotes("\u202E"), "\"\\xe2\\x80\\xae\"");
   EXPECT_EQ(printable("语 “” – 😀"), "语 “” – 😀");
 }
 
