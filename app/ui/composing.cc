@@ -1,26 +1,11 @@
 #include "app/ui/composing.h"
 
 #include <algorithm>
-#include <array>
-#include <vector>
-
-#include "app/ui/actions.h"
 
 namespace ui {
 namespace {
 
 constexpr int kFirstPress = 1;  // GLFW's name of it; 2 is a repetition
-
-// The bit of each in `mods`, and its keys at the left and at the right.
-struct Modifier {
-  int bit, left, right;
-};
-constexpr std::array<Modifier, 2> kModifiers = {{
-    {mod::kShift, key::kFirstModifier, key::kFirstModifier + 4},
-    {mod::kControl, key::kFirstModifier + 1, key::kFirstModifier + 5},
-}};
-
-bool is_modifier(int code) { return code >= key::kFirstModifier && code <= key::kLastModifier; }
 
 }  // namespace
 
@@ -53,32 +38,30 @@ void Composing::given_back(int scancode, std::uint64_t time) {
   const bool late = waited.press.action != kFirstPress && told_.count(scancode) != 0 &&
                     down_.count(scancode) == 0;
   // Of a modifier that came and went only what was pressed meanwhile matters, and brings it along.
-  if (late || (is_modifier(waited.press.code) && waited.release)) return;
+  if (late || (modifier_of(waited.press.code) != 0 && waited.release)) return;
   hand_on(waited.press);
-  if (waited.release) hand_on(*waited.release);
+  if (!waited.release) return;
+  // Ctrl may have come up since. The window would go on believing that it is down.
+  Keyboard::Event release = *waited.release;
+  release.mods = held_modifiers();
+  hand_on(release);
 }
 
-// A key that is held down from a composition on is pressed, for the window, when it first hears of
-// it. The window knows Ctrl by its key, and a method that gives back the A of Ctrl+A may do so when
-// both are up: so Ctrl goes down with it once more.
+int Composing::held_modifiers() const {
+  int mods = 0;
+  for (const auto& [scancode, code] : down_) mods |= modifier_of(code);
+  return mods;
+}
+
+// A key may be held from before a composition ends. Its first repetition then counts as the press.
 void Composing::hand_on(Keyboard::Event event) {
-  if (!event.down) {
+  if (event.down) {
+    if (down_.insert({event.scancode, event.code}).second) event.action = kFirstPress;
+    told_.insert(event.scancode);
+  } else {
     down_.erase(event.scancode);
-    return take_(event);
   }
-  if (down_.insert({event.scancode, event.code}).second) event.action = kFirstPress;
-  told_.insert(event.scancode);
-  std::vector<int> missing;
-  for (const Modifier& one : kModifiers) {
-    const bool known = std::any_of(down_.begin(), down_.end(), [&one](const auto& held) {
-      return held.second == one.left || held.second == one.right;
-    });
-    if (!is_modifier(event.code) && (event.mods & one.bit) != 0 && !known)
-      missing.push_back(one.left);
-  }
-  for (const int code : missing) take_({.down = true, .code = code, .action = kFirstPress});
   take_(event);
-  for (const int code : missing) take_({.code = code});
 }
 
 }  // namespace ui

@@ -30,6 +30,7 @@ class Composing {
     Keyboard::Event press;
     std::optional<Keyboard::Event> release;
   };
+  int held_modifiers() const;
   void hand_on(Keyboard::Event event);
 
   std::function<void(const Keyboard::Event&)> take_;

@@ -10,9 +10,7 @@ namespace {
 
 // For a modifier key, X reports the modifiers as they were before the event.
 int modifiers_after(const Keyboard::Event& event) {
-  if (event.code < key::kFirstModifier || event.code > key::kLastModifier) return event.mods;
-  // Left and right Shift, Ctrl, Alt and Super, in the order of their bits.
-  const int own = 1 << ((event.code - key::kFirstModifier) % 4);
+  const int own = modifier_of(event.code);
   return event.down ? event.mods | own : event.mods & ~own;
 }
 

@@ -1,6 +1,7 @@
 #include "app/ui/keyboard.h"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <string_view>
 
@@ -37,6 +38,12 @@ bool opens_field(const Keyboard::Event& event) {
 }
 
 }  // namespace
+
+int modifier_of(int code) {
+  if (code < key::kFirstModifier || code > key::kLastModifier) return 0;
+  // Left and right Shift, Ctrl, Alt and Super, in the order of their bits.
+  return 1 << ((code - key::kFirstModifier) % 4);
+}
 
 int meant_key(int place, const KeyGives& gives) {
   if (gives.named != 0) return gives.named;
@@ -90,7 +97,7 @@ void Keyboard::feed(const UiState& state, bool typing,
   rest_ = std::max(0, rest_ - 1);
   if (waits) return let_go(take);
   std::set<int> touched;
-  bool pressed = false;
+  std::optional<int> pressed_with;  // the modifiers of the key that went down in this frame
   while (!events_.empty()) {
     Event event = events_.front();
     if (event.click) {
@@ -106,14 +113,14 @@ void Keyboard::feed(const UiState& state, bool typing,
       skip_ = false;
       continue;
     }
-    const bool modifier = event.code >= key::kFirstModifier && event.code <= key::kLastModifier;
-    // Ctrl that comes up in the same frame as A goes down would make a letter of Ctrl+A.
-    if (modifier && pressed) return;
+    const bool modifier = modifier_of(event.code) != 0;
+    // ImGui has one set of modifiers a frame. Changing it now would make a plain A of Ctrl+A.
+    if (pressed_with && (modifier || event.mods != *pressed_with)) return;
     if (!touched.insert(event.code).second) return;
     events_.pop_front();
     take(event);
     if (!event.down) continue;
-    pressed = pressed || !modifier;
+    if (!modifier) pressed_with = event.mods;
     // No character follows a key with Ctrl; the next one may come from an input method, without
     // any.
     const bool prints =

@@ -15,6 +15,8 @@ namespace ui {
 namespace mod {
 inline constexpr int kShift = 1, kControl = 2, kAlt = 4, kSuper = 8;
 }
+// The bit that a key sets in `mods`, or 0 if it is no modifier.
+int modifier_of(int code);
 
 // What a key gives on the keyboard that is there, with Shift and the like but as if Ctrl were up.
 struct KeyGives {

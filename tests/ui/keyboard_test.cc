@@ -159,6 +159,22 @@ TEST(Keyboard, ControlASelectsAllHoweverFastControlIsLetGo) {
   }
 }
 
+// An input method gives keys back late, so one from before Ctrl went down may follow the A.
+TEST(Keyboard, ALateKeyDoesNotTakeControlAwayFromA) {
+  Harness h(with_leader());
+  Keyboard keyboard;
+  ASSERT_TRUE(h.click("console"));
+  type(keyboard, "crash n1");
+  play(h, keyboard);
+  keyboard.add({.down = true, .code = 'A', .mods = mod::kControl});
+  keyboard.add({.down = false, .code = 'X'});
+  keyboard.add({.down = false, .code = 'A'});
+  play(h, keyboard);
+  type(keyboard, "y");
+  play(h, keyboard);
+  EXPECT_EQ(h.state().console.text, "y");
+}
+
 // What keys of some layouts print without Shift, by their place on a US keyboard.
 const std::map<int, std::string> kFrench = {{'Q', "a"}, {'A', "q"},        {'W', "z"}, {'Z', "w"},
                                             {';', "m"}, {'M', ","},        {'1', "&"}, {'6', "-"},
@@ -304,8 +320,8 @@ struct Composed {
                   taken, ++time);
     return time;
   }
-  void release(int code, bool taken) {
-    composing.key({.down = false, .code = code, .scancode = code}, taken, ++time);
+  void release(int code, bool taken, int mods = 0) {
+    composing.key({.down = false, .code = code, .scancode = code, .mods = mods}, taken, ++time);
   }
 };
 
@@ -380,12 +396,12 @@ TEST(Keyboard, ControlALetGoBeforeItIsGivenBackIsControlA) {
   Composed c;
   const std::uint64_t control = c.press(kControl, true);
   const std::uint64_t letter = c.press('A', true, 1, mod::kControl);
-  c.release('A', true);
-  c.release(kControl, true);
+  c.release('A', true, mod::kControl);
+  c.release(kControl, true, mod::kControl);
   c.composing.given_back(kControl, control);
   c.composing.given_back('A', letter);
   for (const Keyboard::Event& event : c.got) keyboard.add(event);
-  type(keyboard, "x");
+  keyboard.add({.character = true, .value = 'x'});  // composed text comes without a key
   play(h, keyboard);
   EXPECT_EQ(h.state().console.text, "x");
 }
