@@ -39,7 +39,7 @@ need_module(fontconfig libfontconfig-dev FONTCONFIG fontconfig)
 # Debian's CMake files of md4c ask for its HTML library, too, which libmd4c-dev does not bring.
 need_module(md4c libmd4c-dev MD4C md4c)
 if(PKG_CONFIG_FOUND AND NOT APPLE)
-  pkg_check_modules(DBUS QUIET IMPORTED_TARGET GLOBAL dbus-1)
+  pkg_check_modules(DBUS QUIET dbus-1)
 endif()
 # CMake 4.3 has renamed the target.
 if(SQLite3_FOUND AND NOT TARGET SQLite3::SQLite3)

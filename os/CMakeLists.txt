@@ -4,7 +4,7 @@ if(EMSCRIPTEN)
   return()
 endif()
 
-if(TARGET PkgConfig::DBUS)
+if(DBUS_FOUND)
   set(portal portal.cc)
 else()
   set(portal portal_none.cc)
@@ -17,4 +17,5 @@ raftarium_library(os COLD
   system.cc
   system_fonts.cc
   ${portal})
-target_link_libraries(os PRIVATE PkgConfig::FONTCONFIG $<TARGET_NAME_IF_EXISTS:PkgConfig::DBUS>)
+target_link_libraries(os PRIVATE PkgConfig::FONTCONFIG ${CMAKE_DL_LIBS})
+target_include_directories(os SYSTEM PRIVATE ${DBUS_INCLUDE_DIRS})

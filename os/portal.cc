@@ -1,6 +1,7 @@
 // The file dialog of the XDG desktop portal, org.freedesktop.portal.FileChooser. A call returns the
 // path of a request at once; a signal on that path brings the answer.
 #include <dbus/dbus.h>
+#include <dlfcn.h>
 #include <unistd.h>
 
 #include <charconv>
@@ -17,17 +18,26 @@ namespace {
 constexpr const char* kService = "org.freedesktop.portal.Desktop";
 constexpr const char* kRequest = "org.freedesktop.portal.Request";
 
+// libdbus is loaded on first use. Linking it would add a fifth to the start-up of every command.
+void* libdbus() {
+  static void* const library = ::dlopen("libdbus-1.so.3", RTLD_LAZY);
+  return library;
+}
+// DBUS(free) is dbus_free in that library.
+#define DBUS(name) reinterpret_cast<decltype(&dbus_##name)>(::dlsym(libdbus(), "dbus_" #name))
+
 // Empty: there is none. Left to itself libdbus would start a bus.
 std::string bus_address() {
+  if (libdbus() == nullptr) return "";
   const char* const named = std::getenv("DBUS_SESSION_BUS_ADDRESS");
   if (named != nullptr) return std::string_view(named).starts_with("autolaunch:") ? "" : named;
   const char* const folder = std::getenv("XDG_RUNTIME_DIR");
   if (folder == nullptr) return "";
   const std::string socket = std::string(folder) + "/bus";
   if (::access(socket.c_str(), F_OK) != 0) return "";
-  char* const escaped = dbus_address_escape_value(socket.c_str());
+  char* const escaped = DBUS(address_escape_value)(socket.c_str());
   std::string address = escaped == nullptr ? "" : std::string("unix:path=") + escaped;
-  dbus_free(escaped);
+  DBUS(free)(escaped);
   return address;
 }
 
@@ -36,28 +46,28 @@ class Arguments {
  public:
   using Fill = std::function<void(Arguments&)>;
 
-  explicit Arguments(DBusMessage* message) { dbus_message_iter_init_append(message, &at_); }
+  explicit Arguments(DBusMessage* message) { DBUS(message_iter_init_append)(message, &at_); }
 
   // libdbus ends the program at a text that is not UTF-8, as a file's name may be.
   void text(const std::string& value) {
-    const char* const chars = dbus_validate_utf8(value.c_str(), nullptr) != 0 ? value.c_str() : "";
-    dbus_message_iter_append_basic(&at_, DBUS_TYPE_STRING, &chars);
+    const char* const chars = DBUS(validate_utf8)(value.c_str(), nullptr) != 0 ? value.c_str() : "";
+    DBUS(message_iter_append_basic)(&at_, DBUS_TYPE_STRING, &chars);
   }
   void number(dbus_uint32_t value) {
-    dbus_message_iter_append_basic(&at_, DBUS_TYPE_UINT32, &value);
+    DBUS(message_iter_append_basic)(&at_, DBUS_TYPE_UINT32, &value);
   }
   void path_as_bytes(const std::string& value) {
     within(DBUS_TYPE_ARRAY, "y", [&](Arguments& bytes) {
       const char* const chars = value.c_str();
-      dbus_message_iter_append_fixed_array(&bytes.at_, DBUS_TYPE_BYTE, &chars,
+      DBUS(message_iter_append_fixed_array)(&bytes.at_, DBUS_TYPE_BYTE, &chars,
                                            static_cast<int>(value.size() + 1));
     });
   }
   void within(int type, const char* signature, const Fill& fill) {
     Arguments inner;
-    dbus_message_iter_open_container(&at_, type, signature, &inner.at_);
+    DBUS(message_iter_open_container)(&at_, type, signature, &inner.at_);
     fill(inner);
-    dbus_message_iter_close_container(&at_, &inner.at_);
+    DBUS(message_iter_close_container)(&at_, &inner.at_);
   }
   void option(const std::string& name, const char* signature, const Fill& fill) {
     within(DBUS_TYPE_DICT_ENTRY, nullptr, [&](Arguments& entry) {
@@ -131,19 +141,19 @@ std::optional<std::string> path_of_uri(std::string_view uri) {
 // The first of "uris" among the results, whose type is a{sv}. Empty: there is none.
 std::string_view first_uri(DBusMessageIter& results) {
   DBusMessageIter entries, entry, value, uris;
-  dbus_message_iter_recurse(&results, &entries);
-  for (; dbus_message_iter_get_arg_type(&entries) == DBUS_TYPE_DICT_ENTRY;
-       dbus_message_iter_next(&entries)) {
+  DBUS(message_iter_recurse)(&results, &entries);
+  for (; DBUS(message_iter_get_arg_type)(&entries) == DBUS_TYPE_DICT_ENTRY;
+       DBUS(message_iter_next)(&entries)) {
     const char* text = nullptr;
-    dbus_message_iter_recurse(&entries, &entry);
-    dbus_message_iter_get_basic(&entry, &text);
+    DBUS(message_iter_recurse)(&entries, &entry);
+    DBUS(message_iter_get_basic)(&entry, &text);
     if (std::string_view(text) != "uris") continue;
-    dbus_message_iter_next(&entry);
-    dbus_message_iter_recurse(&entry, &value);
-    if (dbus_message_iter_get_arg_type(&value) != DBUS_TYPE_ARRAY) break;
-    dbus_message_iter_recurse(&value, &uris);
-    if (dbus_message_iter_get_arg_type(&uris) != DBUS_TYPE_STRING) break;
-    dbus_message_iter_get_basic(&uris, &text);
+    DBUS(message_iter_next)(&entry);
+    DBUS(message_iter_recurse)(&entry, &value);
+    if (DBUS(message_iter_get_arg_type)(&value) != DBUS_TYPE_ARRAY) break;
+    DBUS(message_iter_recurse)(&value, &uris);
+    if (DBUS(message_iter_get_arg_type)(&uris) != DBUS_TYPE_STRING) break;
+    DBUS(message_iter_get_basic)(&uris, &text);
     return text;
   }
   return "";
@@ -151,12 +161,12 @@ std::string_view first_uri(DBusMessageIter& results) {
 
 // `at_once`: nobody can have seen a dialog.
 FileAnswer read_response(DBusMessage* signal, bool at_once) {
-  if (dbus_message_has_signature(signal, "ua{sv}") == 0) return {FileAnswer::Kind::kFailed};
+  if (DBUS(message_has_signature)(signal, "ua{sv}") == 0) return {FileAnswer::Kind::kFailed};
   DBusMessageIter at;
-  dbus_message_iter_init(signal, &at);
+  DBUS(message_iter_init)(signal, &at);
   dbus_uint32_t response = 0;
-  dbus_message_iter_get_basic(&at, &response);
-  dbus_message_iter_next(&at);
+  DBUS(message_iter_get_basic)(&at, &response);
+  DBUS(message_iter_next)(&at);
   // 1 is Cancel, 2 any other end: GTK's dialog was closed with Esc, or no dialog could be shown.
   if (response == 2 && at_once) return {FileAnswer::Kind::kFailed};
   if (response != 0) return {FileAnswer::Kind::kCancelled};
@@ -173,7 +183,7 @@ class PortalChooser final : public Chooser {
     send(to_bus("Hello"));
     watch("interface='org.freedesktop.portal.Request',member='Response'");
     watch("member='NameOwnerChanged',arg0='org.freedesktop.portal.Desktop',arg2=''");
-    DBusMessage* const call = dbus_message_new_method_call(
+    DBusMessage* const call = DBUS(message_new_method_call)(
         kService, "/org/freedesktop/portal/desktop", "org.freedesktop.portal.FileChooser",
         question.saving ? "SaveFile" : "OpenFile");
     Arguments arguments(call);
@@ -185,21 +195,21 @@ class PortalChooser final : public Chooser {
   }
   ~PortalChooser() override {
     if (!request_.empty()) {
-      send(dbus_message_new_method_call(kService, request_.c_str(), kRequest, "Close"));
-      dbus_connection_flush(bus_);
+      send(DBUS(message_new_method_call)(kService, request_.c_str(), kRequest, "Close"));
+      DBUS(connection_flush)(bus_);
     }
-    dbus_connection_close(bus_);
-    dbus_connection_unref(bus_);
+    DBUS(connection_close)(bus_);
+    DBUS(connection_unref)(bus_);
   }
   PortalChooser(const PortalChooser&) = delete;
   PortalChooser& operator=(const PortalChooser&) = delete;
 
   FileAnswer poll() override {
     ++polls_;
-    const bool connected = dbus_connection_read_write(bus_, 0) != 0;
-    while (DBusMessage* const message = dbus_connection_pop_message(bus_)) {
+    const bool connected = DBUS(connection_read_write)(bus_, 0) != 0;
+    while (DBusMessage* const message = DBUS(connection_pop_message)(bus_)) {
       FileAnswer answer = read(message);
-      dbus_message_unref(message);
+      DBUS(message_unref)(message);
       if (answer.kind == FileAnswer::Kind::kNotYet) continue;
       request_.clear();
       return answer;
@@ -209,7 +219,7 @@ class PortalChooser final : public Chooser {
 
  private:
   static DBusMessage* to_bus(const char* method) {
-    return dbus_message_new_method_call(DBUS_SERVICE_DBUS, DBUS_PATH_DBUS, DBUS_INTERFACE_DBUS,
+    return DBUS(message_new_method_call)(DBUS_SERVICE_DBUS, DBUS_PATH_DBUS, DBUS_INTERFACE_DBUS,
                                         method);
   }
   void watch(const std::string& signals) {
@@ -219,8 +229,8 @@ class PortalChooser final : public Chooser {
   }
   dbus_uint32_t send(DBusMessage* message) {
     dbus_uint32_t serial = 0;
-    dbus_connection_send(bus_, message, &serial);
-    dbus_message_unref(message);
+    DBUS(connection_send)(bus_, message, &serial);
+    DBUS(message_unref)(message);
     return serial;
   }
 
@@ -230,19 +240,19 @@ class PortalChooser final : public Chooser {
   }
 
   FileAnswer read(DBusMessage* message) {
-    if (dbus_message_get_reply_serial(message) == call_) {
+    if (DBUS(message_get_reply_serial)(message) == call_) {
       const char* path = nullptr;
-      if (dbus_message_get_args(message, nullptr, DBUS_TYPE_OBJECT_PATH, &path,
+      if (DBUS(message_get_args)(message, nullptr, DBUS_TYPE_OBJECT_PATH, &path,
                                 DBUS_TYPE_INVALID) == 0)
         return {FileAnswer::Kind::kFailed};
       request_ = path;
       opened_ = std::chrono::steady_clock::now();
       polls_ = 0;
-    } else if (dbus_message_is_signal(message, DBUS_INTERFACE_DBUS, "NameOwnerChanged") != 0) {
+    } else if (DBUS(message_is_signal)(message, DBUS_INTERFACE_DBUS, "NameOwnerChanged") != 0) {
       return {FileAnswer::Kind::kFailed};  // the portal has ended
-    } else if (dbus_message_is_signal(message, kRequest, "Response") != 0) {
+    } else if (DBUS(message_is_signal)(message, kRequest, "Response") != 0) {
       // The portal sends it to the one who asked, and this connection has asked once.
-      if (dbus_message_get_destination(message) != nullptr) return read_response(message, just_opened());
+      if (DBUS(message_get_destination)(message) != nullptr) return read_response(message, just_opened());
     }
     return {};
   }
@@ -259,7 +269,9 @@ class PortalChooser final : public Chooser {
 bool may_have_portal() { return !bus_address().empty(); }
 
 std::unique_ptr<Chooser> ask_portal(const FileQuestion& question) {
-  DBusConnection* const bus = dbus_connection_open_private(bus_address().c_str(), nullptr);
+  const std::string address = bus_address();
+  if (address.empty()) return nullptr;
+  DBusConnection* const bus = DBUS(connection_open_private)(address.c_str(), nullptr);
   if (bus == nullptr) return nullptr;
   return std::make_unique<PortalChooser>(bus, question);
 }

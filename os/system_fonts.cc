@@ -2,8 +2,13 @@
 
 #include <fontconfig/fontconfig.h>
 
+#include <memory>
+
 namespace os {
 namespace {
+
+template <typename T>
+using Owned = std::unique_ptr<T, void (*)(T*)>;
 
 bool can_draw(FcPattern* font, char32_t character) {
   FcBool outline = FcFalse;
@@ -17,14 +22,17 @@ bool can_draw(FcPattern* font, char32_t character) {
 
 std::vector<FontFile> fonts_like(const char* pattern, char32_t must_have) {
   std::vector<FontFile> found;
-  FcPattern* const wanted = FcNameParse(reinterpret_cast<const FcChar8*>(pattern));
-  if (wanted == nullptr) return found;
-  FcConfigSubstitute(nullptr, wanted, FcMatchPattern);
-  FcDefaultSubstitute(wanted);
+  // The default configuration would stay in memory until the program ends.
+  const Owned<FcConfig> config(FcInitLoadConfigAndFonts(), FcConfigDestroy);
+  const Owned<FcPattern> wanted(FcNameParse(reinterpret_cast<const FcChar8*>(pattern)),
+                                FcPatternDestroy);
+  if (!config || !wanted) return found;
+  FcConfigSubstitute(config.get(), wanted.get(), FcMatchPattern);
+  FcDefaultSubstitute(wanted.get());
   FcResult result = FcResultMatch;
-  FcFontSet* const fonts = FcFontSort(nullptr, wanted, FcFalse, nullptr, &result);
-  FcPatternDestroy(wanted);
-  if (fonts == nullptr) return found;
+  const Owned<FcFontSet> fonts(FcFontSort(config.get(), wanted.get(), FcFalse, nullptr, &result),
+                               FcFontSetDestroy);
+  if (!fonts) return found;
   for (int i = 0; i < fonts->nfont; ++i) {
     FcChar8* path = nullptr;
     int index = 0;
@@ -35,7 +43,6 @@ std::vector<FontFile> fonts_like(const char* pattern, char32_t must_have) {
     constexpr int kFace = 0xFFFF;
     found.push_back({reinterpret_cast<const char*>(path), index & kFace});
   }
-  FcFontSetDestroy(fonts);
   return found;
 }
 
