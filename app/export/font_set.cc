@@ -5,8 +5,8 @@
 #include FT_FREETYPE_H
 
 #include <array>
-#include <map>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "app/export/faces.h"
@@ -28,10 +28,10 @@ struct FontSet::Faces {
   FT_Library library = nullptr;
   std::array<FT_Face, kFaceFiles.size() + 1> ft{};
   std::array<cairo_font_face_t*, kFaceFiles.size() + 1> cairo{};
-  mutable std::map<std::pair<std::size_t, char32_t>, Glyph> known;
+  mutable std::array<std::unordered_map<char32_t, Glyph>, kFaceFiles.size() + 1> known;
 
   const Glyph& glyph(std::size_t face, char32_t character) const {
-    const auto [place, fresh] = known.try_emplace({face, character});
+    const auto [place, fresh] = known[face].try_emplace(character);
     Glyph& out = place->second;
     if (!fresh) return out;
     for (const auto& [where, what] :

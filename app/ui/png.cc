@@ -7,6 +7,8 @@
 namespace ui {
 
 Status write_png(const Image& image, const std::string& path) {
+  // For flat colours, no filter gives the smallest file, in half the time.
+  stbi_write_force_png_filter = 0;
   std::string bytes;
   const auto append = [](void* context, void* data, int size) {
     static_cast<std::string*>(context)->append(static_cast<const char*>(data),
