@@ -1,10 +1,10 @@
 # For a user's first build, several folders of `app` are compiled as one file. Each file that is saved saves reading the
 # standard library's headers, and optimising the same templates, once more. `raft`, `kv` and `storage` stay libraries.
 
-# bundle(NAME [COLD] libraries...): moves their sources into one unity build, which is linked into the program.
+# bundle(NAME [HOT|COLD] libraries...): moves their sources into one unity build, which is linked into the program.
 # A library keeps what is generated or has options of its own, and goes on naming what it depends on.
 function(bundle name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "COLD" "" "")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "HOT;COLD" "" "")
   add_library(${name} OBJECT)
   foreach(library ${arg_UNPARSED_ARGUMENTS})
     if(NOT TARGET ${library})
@@ -33,6 +33,12 @@ function(bundle name)
   endif()
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(${name} PRIVATE raftarium_warnings recording_generated $<TARGET_NAME_IF_EXISTS:glad>)
+  # With these g++ takes a quarter less time. The simulation would lose an eighth of its speed, so it keeps all of -O2.
+  if(NOT arg_HOT)
+    target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:--param=early-inlining-insns=2
+      --param=max-inline-insns-single=30 -fno-devirtualize-speculatively -fno-thread-jumps -fno-tree-pre -fno-code-hoisting
+      -fno-gcse -fno-schedule-insns2 -fno-ipa-icf>)
+  endif()
   if(arg_COLD)
     target_compile_options(${name} PRIVATE $<$<CONFIG:Release>:-O1>)
   endif()
@@ -43,8 +49,8 @@ endfunction()
 string(REGEX REPLACE "[^A-Za-z0-9/]" "." root_pattern "${PROJECT_SOURCE_DIR}")
 file(CONFIGURE OUTPUT nothing.cc CONTENT "")
 
-bundle(simulation_bundle characters words sim scenario check)
-bundle(session_bundle own session explore bench)
-bundle(pictures_bundle scene reading exporter)
+bundle(simulation_bundle HOT characters sim check)
+bundle(session_bundle HOT session explore bench)
+bundle(pictures_bundle words scene reading exporter lesson)
 bundle(window_bundle ui)
-bundle(cold_bundle COLD os interact behaviours campaign lesson memory puzzle ui_window raftarium_cli)
+bundle(cold_bundle COLD os own scenario interact behaviours campaign memory puzzle ui_window raftarium_cli)
