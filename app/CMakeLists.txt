@@ -1,14 +1,18 @@
-set(folders characters interact own sim words check scenario session behaviours campaign explore lesson memory puzzle scene reading export ui bench cli)
+set(folders
+  support/characters support/files support/words
+  simulation/own_core simulation/cluster simulation/scenario simulation/session simulation/bench
+  checking/checks checking/readers checking/interact checking/explore checking/fuzz checking/core_check
+  teaching/lesson teaching/progress teaching/puzzle
+  pictures/scene pictures/explain pictures/export
+  front_ends/window front_ends/cli)
 if(EMSCRIPTEN)
-  # What starts other programs stays on the desktop.
-  list(REMOVE_ITEM folders behaviours campaign bench cli)
-  list(APPEND folders web)
+  # A browser cannot start other programs.
+  list(REMOVE_ITEM folders simulation/bench checking/fuzz checking/core_check front_ends/cli)
+  list(APPEND folders front_ends/web)
 elseif(NOT TARGET raftarium::imgui)
-  # Then the command line goes without pictures of the window.
-  list(REMOVE_ITEM folders ui)
+  # The command line then has no pictures of the window.
+  list(REMOVE_ITEM folders front_ends/window)
 endif()
 foreach(folder ${folders})
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-    add_subdirectory(${folder})
-  endif()
+  add_subdirectory(${folder})
 endforeach()

@@ -1,6 +1,6 @@
 // The consensus core under a server, of which there are two kinds: the built-in one (raft::RawNode,
-// whose contract this is) and a program of the user's own behind a pipe (app/own). What only the
-// built-in one can do has a refusal as its answer here.
+// whose contract this is) and a program of the user's own behind a pipe (app/simulation/own_core).
+// What only the built-in one can do has a refusal as its answer here.
 #pragma once
 
 #include <cstdint>

@@ -42,7 +42,8 @@ enum class NoteKind : std::uint8_t {
   kHasNoCall,     // what it was asked for is not part of the protocol
 };
 
-// Where a program of the user's own does something else than Raft's rules (app/own/difference.h).
+// Where a program of the user's own does something else than Raft's rules
+// (app/simulation/own_core/difference.h).
 struct Difference;
 
 struct Note {

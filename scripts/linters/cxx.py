@@ -17,7 +17,7 @@ from finding import CannotLint, Finding, run_linter
 
 SOURCES_AT_ONCE = 40
 COMPILER_ERROR = "[clang-diagnostic-error]"
-# What app/web includes, last of all: the headers of libraries are this machine's.
+# What app/front_ends/web includes, last of all: the headers of libraries are this machine's.
 EMSCRIPTEN = Path("/usr/share/emscripten/cache/sysroot/include")
 
 
@@ -70,7 +70,7 @@ def lint(root: Path, files: Sequence[str], compile_commands: Path) -> list[Findi
     """Lints sources and headers. They may bring findings about other files that they include."""
     options = [*_includes_and_definitions(compile_commands), "-idirafter", str(EMSCRIPTEN)]
     found: set[Finding] = set()
-    waiting = sorted(file for file in files if EMSCRIPTEN.exists() or not file.startswith("app/web/"))
+    waiting = sorted(file for file in files if EMSCRIPTEN.exists() or not file.startswith("app/front_ends/web/"))
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         while waiting:
             groups = [waiting[at:at + SOURCES_AT_ONCE] for at in range(0, len(waiting), SOURCES_AT_ONCE)]

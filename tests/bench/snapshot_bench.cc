@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "app/sim/cluster.h"
+#include "app/simulation/cluster/cluster.h"
 #include "kv/snapshot.h"
 #include "storage/node_store.h"
 

@@ -1,4 +1,4 @@
-#include "app/characters/meant.h"
+#include "app/support/characters/meant.h"
 
 #include <gtest/gtest.h>
 

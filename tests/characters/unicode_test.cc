@@ -1,4 +1,4 @@
-#include "app/characters/unicode.h"
+#include "app/support/characters/unicode.h"
 
 #include <gtest/gtest.h>
 

@@ -18,4 +18,4 @@ raftarium_test(check_tests
   trace_own_vote_test.cc
   trace_runs_test.cc
   trace_test.cc
-  LIBS check sim)
+  LIBS check readers sim)

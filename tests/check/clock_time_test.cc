@@ -1,5 +1,6 @@
-#include "app/check/clock_time.h"
+#include "app/checking/readers/clock_time.h"
 
+#include "app/checking/readers/trace_file.h"
 #include "tests/check/told.h"
 
 namespace check_test {

@@ -1,4 +1,4 @@
-#include "app/check/fingerprint.h"
+#include "app/checking/checks/fingerprint.h"
 
 #include <gtest/gtest.h>
 

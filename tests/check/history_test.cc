@@ -1,4 +1,5 @@
-#include "app/check/history.h"
+#include "app/checking/checks/history.h"
+#include "app/checking/readers/history_file.h"
 
 #include <gtest/gtest.h>
 

@@ -3,8 +3,9 @@
 
 #include <algorithm>
 
-#include "app/check/history_watch.h"
-#include "app/check/linearizability.h"
+#include "app/checking/checks/history_watch.h"
+#include "app/checking/checks/linearizability.h"
+#include "app/checking/readers/history_file.h"
 #include "raft/rng.h"
 
 namespace {

@@ -1,6 +1,7 @@
-#include "app/check/jepsen_history.h"
+#include "app/checking/readers/jepsen_history.h"
 
-#include "app/check/linearizability.h"
+#include "app/checking/checks/linearizability.h"
+#include "app/checking/readers/history_file.h"
 #include "tests/check/told.h"
 
 namespace check_test {

@@ -1,4 +1,4 @@
-#include "app/check/linearizability.h"
+#include "app/checking/checks/linearizability.h"
 
 #include <gtest/gtest.h>
 
@@ -6,6 +6,7 @@
 #include <chrono>
 #include <functional>
 
+#include "app/checking/readers/history_file.h"
 #include "raft/rng.h"
 
 namespace {

@@ -3,8 +3,8 @@
 
 #include <utility>
 
-#include "app/check/checker_set.h"
-#include "app/check/liveness.h"
+#include "app/checking/checks/checker_set.h"
+#include "app/checking/checks/liveness.h"
 
 namespace check_test {
 namespace {

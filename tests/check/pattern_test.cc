@@ -1,4 +1,4 @@
-#include "app/check/pattern.h"
+#include "app/checking/readers/pattern.h"
 
 #include <gtest/gtest.h>
 

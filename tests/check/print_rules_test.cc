@@ -1,4 +1,4 @@
-#include "app/check/print_rules.h"
+#include "app/checking/readers/print_rules.h"
 
 #include "tests/check/told.h"
 

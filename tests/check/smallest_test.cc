@@ -1,4 +1,4 @@
-#include "app/check/smallest.h"
+#include "app/checking/checks/smallest.h"
 
 #include <gtest/gtest.h>
 

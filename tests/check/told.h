@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "app/check/trace_runs.h"
+#include "app/checking/readers/trace_runs.h"
 #include "tests/source_tree.h"
 
 namespace check_test {

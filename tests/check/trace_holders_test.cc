@@ -1,4 +1,4 @@
-#include "app/check/trace_holders.h"
+#include "app/checking/checks/trace_holders.h"
 
 #include "tests/check/told.h"
 

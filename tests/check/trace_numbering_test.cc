@@ -1,4 +1,5 @@
 // Names of servers, logs that begin at index 0, and groups.
+#include "app/checking/readers/trace_file.h"
 #include "tests/check/told.h"
 
 namespace check_test {

@@ -1,5 +1,5 @@
 // A candidate or leader has voted for itself, whether a line says so or not.
-#include "app/check/print_rules.h"
+#include "app/checking/readers/print_rules.h"
 #include "tests/check/told.h"
 
 namespace check_test {

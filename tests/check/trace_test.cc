@@ -1,7 +1,8 @@
-#include "app/check/trace.h"
+#include "app/checking/checks/trace.h"
 
 #include <gtest/gtest.h>
 
+#include "app/checking/readers/trace_file.h"
 #include "tests/check/story.h"
 
 namespace check_test {

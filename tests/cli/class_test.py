@@ -31,7 +31,7 @@ Q: And {}?
 ```
 """
 
-# What its two questions are known by (app/memory/question.h).
+# What its two questions are known by (app/teaching/progress/question.h).
 MARKS = ["12d77c0e30692b3a", "0e795b1e5d176754"]
 
 

@@ -1,11 +1,11 @@
 // What breaks on bare cores alone is written as an interaction file, and that file breaks the same.
-#include "app/explore/interaction.h"
+#include "app/checking/explore/interaction.h"
 
 #include <gtest/gtest.h>
 
-#include "app/explore/schedule.h"
-#include "app/interact/file.h"
-#include "app/interact/run.h"
+#include "app/checking/explore/schedule.h"
+#include "app/checking/interact/file.h"
+#include "app/checking/interact/run.h"
 
 namespace explore {
 namespace {

@@ -1,11 +1,12 @@
 // An interaction file becomes a trace that the checks understand.
-#include "app/explore/interaction_trace.h"
+#include "app/checking/explore/interaction_trace.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "app/check/trace.h"
+#include "app/checking/checks/trace.h"
+#include "app/checking/readers/trace_file.h"
 
 namespace explore {
 namespace {

@@ -5,8 +5,8 @@
 #include <ostream>
 #include <string>
 
-#include "app/explore/schedule.h"
-#include "app/explore/search.h"
+#include "app/checking/explore/schedule.h"
+#include "app/checking/explore/search.h"
 
 namespace explore {
 namespace {

@@ -1,10 +1,10 @@
 // What a search finds, and that it is the same however it is made.
 #include <gtest/gtest.h>
 
-#include "app/explore/schedule.h"
-#include "app/explore/search.h"
-#include "app/scenario/parser.h"
-#include "app/session/run_scenario.h"
+#include "app/checking/explore/schedule.h"
+#include "app/checking/explore/search.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/run_scenario.h"
 
 namespace explore {
 namespace {

@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "app/explore/world.h"
+#include "app/checking/explore/world.h"
 
 namespace explore {
 namespace {

@@ -1,9 +1,9 @@
-#include "app/interact/file.h"
+#include "app/checking/interact/file.h"
 
 #include <gtest/gtest.h>
 
-#include "app/interact/format.h"
-#include "app/interact/run.h"
+#include "app/checking/interact/format.h"
+#include "app/checking/interact/run.h"
 
 namespace interact {
 namespace {

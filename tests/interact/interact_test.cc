@@ -1,6 +1,6 @@
 // Each interaction file, played with its outputs taken out, must come out as it stands. The files
 // in tests/conformance are etcd's recordings, those in tests/interact our own.
-#include "app/interact/run.h"
+#include "app/checking/interact/run.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "app/interact/file.h"
+#include "app/checking/interact/file.h"
 #include "tests/source_tree.h"
 
 namespace interact {

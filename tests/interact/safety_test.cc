@@ -1,5 +1,5 @@
 // check-safety must see what it is for: states that no correct core reaches, made by hand.
-#include "app/interact/safety.h"
+#include "app/checking/interact/safety.h"
 
 #include <gtest/gtest.h>
 

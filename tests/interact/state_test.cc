@@ -1,5 +1,5 @@
 // Copies of a state machine share their text until they part.
-#include "app/interact/state.h"
+#include "app/checking/interact/state.h"
 
 #include <gtest/gtest.h>
 

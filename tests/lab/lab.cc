@@ -1,7 +1,7 @@
 #include "tests/lab/lab.h"
 
-#include "app/check/history.h"
-#include "app/check/linearizability.h"
+#include "app/checking/checks/history.h"
+#include "app/checking/checks/linearizability.h"
 
 namespace lab {
 

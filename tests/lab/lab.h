@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "app/check/checker_set.h"
-#include "app/sim/cluster.h"
+#include "app/checking/checks/checker_set.h"
+#include "app/simulation/cluster/cluster.h"
 #include "raft/rng.h"
 
 namespace lab {

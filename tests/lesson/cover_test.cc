@@ -1,12 +1,12 @@
 // What a question keeps covered, and questions that the screen answers.
-#include "app/lesson/cover.h"
+#include "app/teaching/lesson/cover.h"
 
 #include <gtest/gtest.h>
 
-#include "app/lesson/library.h"
-#include "app/lesson/play.h"
-#include "app/lesson/walkthrough.h"
-#include "app/scenario/parser.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/walkthrough.h"
 #include "tests/source_tree.h"
 
 namespace lesson {

@@ -1,19 +1,20 @@
 // Lessons as files: what is read, what is refused and where, what is found to be untrue.
 #include <gtest/gtest.h>
 
-#include "app/lesson/library.h"
-#include "app/lesson/play.h"
-#include "app/lesson/skeleton.h"
-#include "app/lesson/wrap.h"
-#include "app/scenario/parser.h"
-#include "app/session/session.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/session.h"
+#include "app/support/files/whole_file.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/skeleton.h"
+#include "app/teaching/lesson/wrap.h"
 #include "tests/source_tree.h"
 
 namespace lesson {
 namespace {
 
 std::string read(const std::string& name) {
-  const auto text = session::read_file(in_source_tree("tests/lesson/lessons/") + name, 1 << 20);
+  const auto text = files::read_file(in_source_tree("tests/lesson/lessons/") + name, 1 << 20);
   return text ? *text : text.error().message;
 }
 

@@ -1,8 +1,8 @@
-#include "app/lesson/playlist.h"
+#include "app/teaching/lesson/playlist.h"
 
 #include <gtest/gtest.h>
 
-#include "app/lesson/lesson.h"
+#include "app/teaching/lesson/lesson.h"
 
 namespace lesson {
 namespace {

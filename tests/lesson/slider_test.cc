@@ -1,13 +1,14 @@
 // Sliders: what is read, what is refused and where, and that their results are those of the
 // cluster.
-#include "app/lesson/slider.h"
+#include "app/teaching/lesson/slider.h"
 
 #include <gtest/gtest.h>
 
-#include "app/lesson/lesson.h"
-#include "app/lesson/play.h"
-#include "app/lesson/slider_work.h"
-#include "app/session/run_scenario.h"
+#include "app/simulation/session/run_scenario.h"
+#include "app/support/files/whole_file.h"
+#include "app/teaching/lesson/lesson.h"
+#include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/slider_work.h"
 #include "tests/source_tree.h"
 
 namespace lesson {
@@ -183,7 +184,7 @@ TEST(Slider, TheCheckTestsWhatIsSaid) {
 }
 
 TEST(Slider, TheManualsExampleIsTrue) {
-  const auto manual = session::read_file(in_source_tree("docs/lessons.md"), 1 << 20);
+  const auto manual = files::read_file(in_source_tree("docs/lessons.md"), 1 << 20);
   ASSERT_TRUE(manual);
   const std::string fence = "```slider\n";
   const std::size_t begin = manual->find(fence) + fence.size();

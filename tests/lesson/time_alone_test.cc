@@ -1,11 +1,11 @@
 // Whether a goal is reached if nobody does anything more.
-#include "app/lesson/time_alone.h"
+#include "app/teaching/lesson/time_alone.h"
 
 #include <gtest/gtest.h>
 
-#include "app/lesson/lesson.h"
-#include "app/scenario/parser.h"
-#include "app/session/session.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/session.h"
+#include "app/teaching/lesson/lesson.h"
 
 namespace lesson {
 namespace {

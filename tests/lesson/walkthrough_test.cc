@@ -1,14 +1,15 @@
 // A learner's way through a lesson: answers, tasks, going back, wandering off.
-#include "app/lesson/walkthrough.h"
+#include "app/teaching/lesson/walkthrough.h"
 
 #include <gtest/gtest.h>
 
 #include <sstream>
 
-#include "app/lesson/play.h"
-#include "app/lesson/text_play.h"
-#include "app/lesson/typed.h"
-#include "app/scenario/parser.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/support/files/whole_file.h"
+#include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/text_play.h"
+#include "app/teaching/lesson/typed.h"
 #include "tests/source_tree.h"
 
 namespace lesson {
@@ -16,7 +17,7 @@ namespace {
 
 Lesson tiny_lesson() {
   const std::string path = in_source_tree("tests/lesson/lessons/01-tiny.md");
-  const auto text = session::read_file(path, 1 << 20);
+  const auto text = files::read_file(path, 1 << 20);
   return *parse_lesson(*text, "01-tiny.md").lesson;
 }
 

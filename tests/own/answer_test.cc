@@ -1,8 +1,8 @@
-#include "app/own/answer.h"
+#include "app/simulation/own_core/answer.h"
 
 #include <gtest/gtest.h>
 
-#include "app/own/process.h"
+#include "app/simulation/own_core/process.h"
 
 namespace own {
 namespace {

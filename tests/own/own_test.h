@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "app/session/run_scenario.h"
+#include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"
 
 namespace own {

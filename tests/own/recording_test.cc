@@ -1,9 +1,9 @@
 // Time travel with a program that may not be there any more.
-#include "app/own/program.h"
-#include "app/scenario/parser.h"
-#include "app/session/answers.h"
-#include "app/session/deflate.h"
-#include "app/session/own_program.h"
+#include "app/simulation/own_core/program.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/answers.h"
+#include "app/simulation/session/own_program.h"
+#include "app/support/files/deflate.h"
 #include "recording.pb.h"
 #include "tests/own/own_test.h"
 
@@ -115,7 +115,7 @@ TEST(OwnRecording, EmptyCallsAndLinesCountToo) {
   const auto read = [](std::string_view calls, std::uint64_t left) {
     recording::Answers answers;
     answers.set_command("true");
-    answers.set_calls(session::deflated(calls));
+    answers.set_calls(files::deflated(calls));
     std::shared_ptr<Program> program;
     std::uint64_t bytes = session::kMaxAnswerBytes - left;
     return session::decode_answers(answers.SerializeAsString(), program, bytes).error().message;

@@ -1,6 +1,6 @@
 // Whole runs of the small core in Python: what every core has to stand.
-#include "app/own/program.h"
-#include "app/session/own_program.h"
+#include "app/simulation/own_core/program.h"
+#include "app/simulation/session/own_program.h"
 #include "tests/own/own_test.h"
 
 namespace own {

@@ -1,7 +1,7 @@
 // What the check of a puzzle finds.
-#include "app/puzzle/check.h"
+#include "app/teaching/puzzle/check.h"
 
-#include "app/puzzle/game.h"
+#include "app/teaching/puzzle/game.h"
 #include "tests/puzzle/puzzles.h"
 
 namespace puzzle {

@@ -1,10 +1,10 @@
 // A puzzle that is played: which moves there are, what they cost, and when it is solved.
-#include "app/puzzle/game.h"
+#include "app/teaching/puzzle/game.h"
 
 #include <fstream>
 #include <sstream>
 
-#include "app/scenario/parser.h"
+#include "app/simulation/scenario/parser.h"
 #include "tests/puzzle/puzzles.h"
 #include "tests/source_tree.h"
 

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "app/puzzle/puzzle.h"
+#include "app/teaching/puzzle/puzzle.h"
 
 namespace puzzle {
 

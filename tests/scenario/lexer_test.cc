@@ -1,8 +1,8 @@
-#include "app/scenario/lexer.h"
+#include "app/simulation/scenario/lexer.h"
 
 #include <gtest/gtest.h>
 
-#include "app/scenario/text.h"
+#include "app/simulation/scenario/text.h"
 
 namespace scenario {
 namespace {

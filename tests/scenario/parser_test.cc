@@ -1,8 +1,8 @@
-#include "app/scenario/parser.h"
+#include "app/simulation/scenario/parser.h"
 
 #include <gtest/gtest.h>
 
-#include "app/scenario/print.h"
+#include "app/simulation/scenario/print.h"
 
 namespace scenario {
 namespace {

@@ -1,8 +1,8 @@
-#include "app/scenario/predicate.h"
+#include "app/simulation/scenario/predicate.h"
 
 #include <gtest/gtest.h>
 
-#include "app/scenario/parser.h"
+#include "app/simulation/scenario/parser.h"
 
 namespace scenario {
 namespace {

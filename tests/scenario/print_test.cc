@@ -1,9 +1,9 @@
 // For all commands: what is printed parses back to the same command.
-#include "app/scenario/print.h"
+#include "app/simulation/scenario/print.h"
 
 #include <gtest/gtest.h>
 
-#include "app/scenario/parser.h"
+#include "app/simulation/scenario/parser.h"
 #include "raft/rng.h"
 
 namespace scenario {

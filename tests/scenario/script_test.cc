@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "app/scenario/parser.h"
-#include "app/scenario/print.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/print.h"
 
 namespace scenario {
 namespace {

@@ -1,4 +1,4 @@
-#include "app/scene/chart.h"
+#include "app/pictures/scene/chart.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "app/scene/history.h"
+#include "app/pictures/scene/history.h"
 
 #include <gtest/gtest.h>
 

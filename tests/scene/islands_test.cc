@@ -1,9 +1,9 @@
 // A cut network as islands, on stages of every width.
-#include "app/scene/islands.h"
+#include "app/pictures/scene/islands.h"
 
 #include <gtest/gtest.h>
 
-#include "app/scene/ring.h"
+#include "app/pictures/scene/ring.h"
 #include "tests/scene/sample_view.h"
 
 namespace scene {

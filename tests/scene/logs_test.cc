@@ -1,8 +1,8 @@
 #include <gtest/gtest.h>
 
-#include "app/scene/logs.h"
+#include "app/pictures/scene/logs.h"
 
-#include "app/scene/log_cells.h"
+#include "app/pictures/scene/log_cells.h"
 #include "tests/scene/sample_view.h"
 
 namespace scene {

@@ -1,10 +1,10 @@
 #include <gtest/gtest.h>
 
-#include "app/scene/ring.h"
+#include "app/pictures/scene/ring.h"
 
 #include <cmath>
 
-#include "app/own/program.h"
+#include "app/simulation/own_core/program.h"
 #include "tests/scene/sample_view.h"
 
 namespace scene {

@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "app/sim/view.h"
+#include "app/simulation/cluster/view.h"
 
 namespace scene {
 

@@ -1,12 +1,12 @@
 // The space-time picture: its model, its axis, and what of it answers to the mouse.
-#include "app/scene/sequence.h"
+#include "app/pictures/scene/sequence.h"
 
 #include <gtest/gtest.h>
 
 #include <chrono>
 #include <memory>
 
-#include "app/scene/fact_sign.h"
+#include "app/pictures/scene/fact_sign.h"
 #include "tests/scene/sample_view.h"
 
 namespace scene {

@@ -1,5 +1,5 @@
 // What stands for entries that have no card of their own.
-#include "app/scene/story_columns.h"
+#include "app/pictures/scene/story_columns.h"
 
 #include <gtest/gtest.h>
 

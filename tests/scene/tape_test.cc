@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/scene/tape.h"
+#include "app/pictures/scene/tape.h"
 
 namespace scene {
 namespace {

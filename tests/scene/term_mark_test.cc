@@ -1,12 +1,12 @@
-#include "app/scene/term_mark.h"
+#include "app/pictures/scene/term_mark.h"
 
 #include <gtest/gtest.h>
 
 #include <cmath>
 #include <functional>
 
-#include "app/scene/log_cells.h"
-#include "app/scene/node_glyph.h"
+#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/node_glyph.h"
 
 namespace scene {
 namespace {

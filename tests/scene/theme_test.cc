@@ -1,7 +1,7 @@
 // The palettes by computation: text and marks stand out, and terms keep apart for every kind of
 // colour vision. Distances are of OKLab; dichromacies after Machado 2009 (protanopia,
 // deuteranopia) and Brettel 1997 (tritanopia), full severity.
-#include "app/scene/theme.h"
+#include "app/pictures/scene/theme.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "app/session/difference.h"
+#include "app/simulation/session/difference.h"
 
 #include "tests/session/session_test.h"
 

@@ -1,7 +1,9 @@
-#include "app/session/disk_images.h"
+#include "app/simulation/session/disk_images.h"
 
 #include <filesystem>
 
+#include "app/checking/readers/history_file.h"
+#include "app/support/files/whole_file.h"
 #include "tests/session/session_test.h"
 
 namespace session {
@@ -26,7 +28,7 @@ class DiskImagesTest : public testing::Test {
   void TearDown() override { std::filesystem::remove_all(folder_); }
 
   void write(const std::string& name, const std::string& bytes) {
-    ASSERT_TRUE(write_file(folder_ + "/disks/" + name, bytes).has_value());
+    ASSERT_TRUE(files::write_file(folder_ + "/disks/" + name, bytes).has_value());
   }
   RunOutcome run(std::string_view text) const {
     return run_scenario_text(text, folder_ + "/a.scenario", {});

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <set>
 
+#include "app/support/files/whole_file.h"
 #include "tests/session/session_test.h"
 #include "tests/source_tree.h"
 
@@ -29,7 +30,7 @@ std::vector<Example> examples(const std::string& document, const std::string& fo
 }
 
 TEST(Documentation, EveryExampleRunsAndEveryCommandHasOne) {
-  const auto document = read_file(in_source_tree("docs/scenario.md"), 1 << 20);
+  const auto document = files::read_file(in_source_tree("docs/scenario.md"), 1 << 20);
   ASSERT_TRUE(document.has_value()) << document.error().message;
   // What the example of `disk-images` starts from.
   const std::string folder = testing::TempDir() + "raftarium_docs";
@@ -39,7 +40,7 @@ TEST(Documentation, EveryExampleRunsAndEveryCommandHasOne) {
     const auto database = donor.cluster().database({id});
     ASSERT_TRUE(database.has_value()) << database.error().message;
     const std::string name = folder + "/databases/n" + std::to_string(id) + ".sqlite";
-    ASSERT_TRUE(write_file(name, *database).has_value());
+    ASSERT_TRUE(files::write_file(name, *database).has_value());
   }
   std::set<std::string> used;
   for (const Example& example : examples(*document, folder)) {

@@ -1,10 +1,10 @@
 // The window of facts keeps most of them in another form: what comes out must be what went in.
-#include "app/session/fact_window.h"
+#include "app/simulation/session/fact_window.h"
 
 #include <deque>
 #include <tuple>
 
-#include "app/words/narrate.h"
+#include "app/support/words/narrate.h"
 #include "tests/session/jumps.h"
 #include "tests/session/session_test.h"
 

@@ -1,5 +1,5 @@
 // A recording that is there while its run goes on.
-#include "app/session/growing_recording.h"
+#include "app/simulation/session/growing_recording.h"
 
 #include <sys/resource.h>
 #include <unistd.h>
@@ -7,6 +7,7 @@
 #include <csignal>
 #include <filesystem>
 
+#include "app/support/files/whole_file.h"
 #include "tests/session/session_test.h"
 
 namespace session {
@@ -72,25 +73,25 @@ TEST_F(GrowingRecordingTest, WhatWasToldOpensWhileTheRunGoesOn) {
 
   // In the end it is the file that it would be without all this.
   ASSERT_TRUE(growing->finish(*session).has_value());
-  EXPECT_EQ(*read_file(path_, 1 << 20), *encode_storable(session->recording()));
+  EXPECT_EQ(*files::read_file(path_, 1 << 20), *encode_storable(session->recording()));
   EXPECT_EQ(files(), 1u);
 }
 
 TEST_F(GrowingRecordingTest, WithoutARunNothingChanges) {
-  ASSERT_TRUE(write_file(path_, "old").has_value());
+  ASSERT_TRUE(files::write_file(path_, "old").has_value());
   begin();
-  EXPECT_EQ(*read_file(path_, 10), "old");
+  EXPECT_EQ(*files::read_file(path_, 10), "old");
   EXPECT_EQ(files(), 1u);
 }
 
 TEST_F(GrowingRecordingTest, WhatWasThereStaysUntilTheNewOneIsWhole) {
-  ASSERT_TRUE(write_file(path_, "old").has_value());
+  ASSERT_TRUE(files::write_file(path_, "old").has_value());
   {
     const auto killed = begin();
     auto session = Session::start({});
     ASSERT_TRUE(killed->follow(*session).has_value());
     play(*session, {"tick 5"});
-    EXPECT_EQ(*read_file(before_, 10), "old");
+    EXPECT_EQ(*files::read_file(before_, 10), "old");
     session->set_journal(nullptr);
   }
   // A second run replaces the part of the first, and leaves alone what neither has finished.
@@ -100,7 +101,7 @@ TEST_F(GrowingRecordingTest, WhatWasThereStaysUntilTheNewOneIsWhole) {
   EXPECT_EQ(files(), 2u);
   ASSERT_TRUE(growing->finish(*session).has_value());
   EXPECT_EQ(read_recording(path_)->note, "");
-  EXPECT_EQ(*read_file(before_, 10), "old");
+  EXPECT_EQ(*files::read_file(before_, 10), "old");
   // Now a whole one is there: it goes once the next is whole.
   const auto last = begin();
   ASSERT_TRUE(last->follow(*session).has_value());
@@ -110,13 +111,13 @@ TEST_F(GrowingRecordingTest, WhatWasThereStaysUntilTheNewOneIsWhole) {
 }
 
 TEST_F(GrowingRecordingTest, AllNamesOfAFileHaveTheNewOne) {
-  ASSERT_TRUE(write_file(path_, "old").has_value());
+  ASSERT_TRUE(files::write_file(path_, "old").has_value());
   std::filesystem::create_hard_link(path_, folder_ + "/other");
   const auto growing = begin();
   auto session = Session::start({});
   ASSERT_TRUE(growing->follow(*session).has_value());
   ASSERT_TRUE(growing->finish(*session).has_value());
-  EXPECT_EQ(*read_file(folder_ + "/other", 1 << 20), *encode_storable(session->recording()));
+  EXPECT_EQ(*files::read_file(folder_ + "/other", 1 << 20), *encode_storable(session->recording()));
   EXPECT_EQ(files(), 2u);
 }
 
@@ -136,7 +137,7 @@ class GrowingOnAFullDisk : public GrowingRecordingTest {
 };
 
 TEST_F(GrowingOnAFullDisk, WhatWasThereComesBack) {
-  ASSERT_TRUE(write_file(path_, "old").has_value());
+  ASSERT_TRUE(files::write_file(path_, "old").has_value());
   const auto growing = begin();
   auto session = Session::start({});
   ASSERT_TRUE(growing->follow(*session).has_value());
@@ -147,7 +148,7 @@ TEST_F(GrowingOnAFullDisk, WhatWasThereComesBack) {
   allow(limit_.rlim_cur);
   ASSERT_FALSE(finished.has_value());
   EXPECT_NE(finished.error().message.find("nothing was changed"), std::string::npos);
-  EXPECT_EQ(*read_file(path_, 10), "old");
+  EXPECT_EQ(*files::read_file(path_, 10), "old");
   EXPECT_EQ(files(), 1u);
 }
 
@@ -168,14 +169,14 @@ TEST_F(GrowingOnAFullDisk, TheBeginningOfTheRunStaysIfNothingWasThere) {
 }
 
 TEST_F(GrowingOnAFullDisk, ARunThatCannotBeKeptDoesNotBegin) {
-  ASSERT_TRUE(write_file(path_, "old").has_value());
+  ASSERT_TRUE(files::write_file(path_, "old").has_value());
   const auto growing = begin();
   auto session = Session::start({});
   allow(10);
   const Status follows = growing->follow(*session);
   allow(limit_.rlim_cur);
   ASSERT_FALSE(follows.has_value());
-  EXPECT_EQ(*read_file(path_, 10), "old");
+  EXPECT_EQ(*files::read_file(path_, 10), "old");
 }
 
 }  // namespace

@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <iostream>
 
-#include "app/session/journal.h"
+#include "app/simulation/session/journal.h"
 #include "tests/session/jumps.h"
 
 namespace {

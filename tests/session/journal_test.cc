@@ -1,4 +1,4 @@
-#include "app/session/journal.h"
+#include "app/simulation/session/journal.h"
 
 #include <sys/resource.h>
 #include <sys/stat.h>
@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "app/support/files/whole_file.h"
 #include "tests/session/session_test.h"
 
 namespace session {
@@ -185,8 +186,8 @@ TEST_F(JournalTest, FoldersThatCannotBeAreSaid) {
 TEST_F(JournalTest, WhatIsDamagedIsSaidAndKept) {
   std::filesystem::create_directories(folder_);
   const std::string path = folder_ + "/session-000000.raftrec";
-  ASSERT_TRUE(write_file(path, "no recording").has_value());
-  ASSERT_TRUE(write_file(folder_ + "/session-000001.raftrec", "").has_value());
+  ASSERT_TRUE(files::write_file(path, "no recording").has_value());
+  ASSERT_TRUE(files::write_file(folder_ + "/session-000001.raftrec", "").has_value());
   const auto found = left_behind(folder_);
   ASSERT_EQ(found.size(), 1u);
   EXPECT_NE(found[0].problem.find("is not a recording"), std::string::npos);

@@ -5,8 +5,9 @@
 
 #include <filesystem>
 
-#include "app/session/journal.h"
-#include "app/session/records.h"
+#include "app/simulation/session/journal.h"
+#include "app/simulation/session/records.h"
+#include "app/support/files/whole_file.h"
 #include "tests/session/session_test.h"
 
 namespace session {
@@ -35,13 +36,13 @@ class LimitsTest : public testing::Test {
   }
 
   void expect_refused(const Recording& recording, const std::string& words) {
-    ASSERT_TRUE(write_file(path_, "what was there").has_value());
+    ASSERT_TRUE(files::write_file(path_, "what was there").has_value());
     const Status written = write_recording(path_, recording);
     ASSERT_FALSE(written.has_value());
     EXPECT_EQ(written.error().message.rfind(path_ + ": was not written: ", 0), 0u)
         << written.error().message;
     EXPECT_NE(written.error().message.find(words), std::string::npos) << written.error().message;
-    EXPECT_EQ(*read_file(path_, 100), "what was there");
+    EXPECT_EQ(*files::read_file(path_, 100), "what was there");
     const std::filesystem::directory_iterator all(folder_);
     EXPECT_EQ(std::distance(begin(all), end(all)), 1) << "something was left beside it";
   }

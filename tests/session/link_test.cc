@@ -1,7 +1,7 @@
-#include "app/session/link.h"
+#include "app/simulation/session/link.h"
 
-#include "app/own/base64.h"
-#include "app/session/state_json.h"
+#include "app/simulation/own_core/base64.h"
+#include "app/simulation/session/state_json.h"
 #include "raft/rng.h"
 #include "tests/session/session_test.h"
 

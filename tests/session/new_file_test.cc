@@ -1,11 +1,12 @@
 // What becomes of the file that was there.
-#include "app/session/new_file.h"
+#include "app/support/files/new_file.h"
 
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <filesystem>
 
+#include "app/support/files/whole_file.h"
 #include "tests/session/session_test.h"
 
 namespace session {
@@ -26,7 +27,7 @@ class NewFileTest : public testing::Test {
         std::distance(fs::directory_iterator(folder_), fs::directory_iterator()));
   }
   void save(const std::string& path, std::string_view bytes) const {
-    const Status saved = write_file(path, bytes);
+    const Status saved = files::write_file(path, bytes);
     ASSERT_TRUE(saved.has_value()) << saved.error().message;
   }
   static mode_t mode_of(const std::string& path) {
@@ -43,13 +44,13 @@ TEST_F(NewFileTest, ALinkStaysOneAndItsTargetIsWritten) {
   fs::create_symlink("there/f", folder_ + "/link");
   fs::create_symlink(folder_ + "/link", folder_ + "/second");
   save(folder_ + "/second", "new");
-  EXPECT_EQ(*read_file(folder_ + "/there/f", 10), "new");
+  EXPECT_EQ(*files::read_file(folder_ + "/there/f", 10), "new");
   EXPECT_TRUE(fs::is_symlink(folder_ + "/link"));
   EXPECT_TRUE(fs::is_symlink(folder_ + "/second"));
   // One that leads to nothing yet.
   fs::create_symlink("there/later", folder_ + "/early");
   save(folder_ + "/early", "made");
-  EXPECT_EQ(*read_file(folder_ + "/there/later", 10), "made");
+  EXPECT_EQ(*files::read_file(folder_ + "/there/later", 10), "made");
   EXPECT_TRUE(fs::is_symlink(folder_ + "/early"));
 }
 
@@ -58,7 +59,7 @@ TEST_F(NewFileTest, AllNamesOfAFileHaveWhatWasSaved) {
   fs::create_hard_link(folder_ + "/f", folder_ + "/there/g");
   for (const std::string& text : {std::string("short"), std::string(200000, 'x')}) {
     save(folder_ + "/f", text);
-    EXPECT_EQ(*read_file(folder_ + "/there/g", 1 << 20), text);
+    EXPECT_EQ(*files::read_file(folder_ + "/there/g", 1 << 20), text);
   }
   EXPECT_EQ(fs::hard_link_count(folder_ + "/f"), 2u);
   EXPECT_EQ(files(), 2u);
@@ -67,7 +68,7 @@ TEST_F(NewFileTest, AllNamesOfAFileHaveWhatWasSaved) {
 TEST_F(NewFileTest, ARingOfLinksIsRefusedAndStays) {
   fs::create_symlink("b", folder_ + "/a");
   fs::create_symlink("a", folder_ + "/b");
-  EXPECT_FALSE(write_file(folder_ + "/a", "x").has_value());
+  EXPECT_FALSE(files::write_file(folder_ + "/a", "x").has_value());
   EXPECT_TRUE(fs::is_symlink(folder_ + "/a"));
   EXPECT_EQ(files(), 3u);
 }
@@ -92,29 +93,29 @@ TEST_F(NewFileTest, ANameMayBeAsLongAsTheFileSystemAllows) {
   for (const std::string& long_name : {name + "x", "x" + name}) {
     save(folder_ + "/" + long_name, "1");
     save(folder_ + "/" + long_name, "2");
-    EXPECT_EQ(*read_file(folder_ + "/" + long_name, 10), "2");
+    EXPECT_EQ(*files::read_file(folder_ + "/" + long_name, 10), "2");
   }
   EXPECT_EQ(files(), 3u);
-  EXPECT_LE(with_mark(name + ".raftrec", ".before").size(), 255u);
+  EXPECT_LE(files::with_mark(name + ".raftrec", ".before").size(), 255u);
 }
 
 TEST_F(NewFileTest, NamesBesideAnother) {
-  EXPECT_EQ(with_tail("a.b/c.raftrec", ".tmp"), "a.b/c.raftrec.tmp");
-  EXPECT_EQ(with_mark("a.b/c.raftrec", ".before"), "a.b/c.before.raftrec");
-  EXPECT_EQ(with_mark("a.b/c", ".before"), "a.b/c.before");
-  EXPECT_EQ(with_mark("a.b/.c", ".before"), "a.b/.c.before");
+  EXPECT_EQ(files::with_tail("a.b/c.raftrec", ".tmp"), "a.b/c.raftrec.tmp");
+  EXPECT_EQ(files::with_mark("a.b/c.raftrec", ".before"), "a.b/c.before.raftrec");
+  EXPECT_EQ(files::with_mark("a.b/c", ".before"), "a.b/c.before");
+  EXPECT_EQ(files::with_mark("a.b/.c", ".before"), "a.b/.c.before");
 }
 
 TEST_F(NewFileTest, WhatCannotBeWrittenIsKnownBeforeThereIsAnythingToWrite) {
-  EXPECT_TRUE(check_can_write(folder_ + "/f").has_value());
-  EXPECT_EQ(check_can_write(folder_ + "/no/f").error().code, Code::kNotFound);
-  EXPECT_FALSE(check_can_write(folder_).has_value());
+  EXPECT_TRUE(files::check_can_write(folder_ + "/f").has_value());
+  EXPECT_EQ(files::check_can_write(folder_ + "/no/f").error().code, Code::kNotFound);
+  EXPECT_FALSE(files::check_can_write(folder_).has_value());
   save(folder_ + "/f", "x");
-  EXPECT_FALSE(check_can_write(folder_ + "/f/g").has_value());
+  EXPECT_FALSE(files::check_can_write(folder_ + "/f/g").has_value());
   EXPECT_EQ(files(), 2u);
   if (::geteuid() == 0) GTEST_SKIP() << "root may write everywhere";
   ASSERT_EQ(::chmod((folder_ + "/f").c_str(), 0444), 0);
-  const Status refused = check_can_write(folder_ + "/f");
+  const Status refused = files::check_can_write(folder_ + "/f");
   ASSERT_FALSE(refused.has_value());
   EXPECT_EQ(refused.error().message,
             folder_ + "/f: is protected against writing; nothing was written");
@@ -122,15 +123,15 @@ TEST_F(NewFileTest, WhatCannotBeWrittenIsKnownBeforeThereIsAnythingToWrite) {
 
 TEST_F(NewFileTest, PrivateFoldersAreForTheUserAlone) {
   const mode_t before = ::umask(0);
-  ASSERT_TRUE(make_private_folder(folder_ + "/state/raftarium/sessions").has_value());
+  ASSERT_TRUE(files::make_private_folder(folder_ + "/state/raftarium/sessions").has_value());
   ::umask(before);
   EXPECT_EQ(mode_of(folder_ + "/state"), 0700u);
   EXPECT_EQ(mode_of(folder_ + "/state/raftarium/sessions"), 0700u);
   ASSERT_EQ(::chmod((folder_ + "/state").c_str(), 0755), 0);
-  ASSERT_TRUE(make_private_folder(folder_ + "/state").has_value());
+  ASSERT_TRUE(files::make_private_folder(folder_ + "/state").has_value());
   EXPECT_EQ(mode_of(folder_ + "/state"), 0755u) << "what is there is the user's";
   save(folder_ + "/f", "x");
-  EXPECT_FALSE(make_private_folder(folder_ + "/f/g").has_value());
+  EXPECT_FALSE(files::make_private_folder(folder_ + "/f/g").has_value());
 }
 
 }  // namespace

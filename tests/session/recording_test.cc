@@ -1,4 +1,4 @@
-#include "app/session/recording.h"
+#include "app/simulation/session/recording.h"
 
 #include <zlib.h>
 

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/support/files/whole_file.h"
 #include "tests/session/session_test.h"
 #include "tests/source_tree.h"
 
@@ -45,7 +46,7 @@ inline std::string joined(const std::vector<std::string>& lines) {
 }
 
 inline std::string read_scenario(std::string_view folder, std::string_view name) {
-  const auto text = read_file(scenario_path(folder, name).string(), 1 << 20);
+  const auto text = files::read_file(scenario_path(folder, name).string(), 1 << 20);
   EXPECT_TRUE(text.has_value()) << text.error().message;
   return text.has_value() ? *text : "";
 }

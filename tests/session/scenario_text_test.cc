@@ -1,4 +1,4 @@
-#include "app/session/scenario_text.h"
+#include "app/simulation/session/scenario_text.h"
 
 #include "tests/session/scenario_files.h"
 #include "tests/session/session_test.h"

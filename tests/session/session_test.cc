@@ -1,4 +1,4 @@
-#include "app/session/session.h"
+#include "app/simulation/session/session.h"
 
 #include "tests/session/session_test.h"
 

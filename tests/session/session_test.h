@@ -5,8 +5,8 @@
 
 #include <string_view>
 
-#include "app/scenario/parser.h"
-#include "app/session/run_scenario.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/run_scenario.h"
 
 namespace session {
 

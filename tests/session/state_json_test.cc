@@ -1,8 +1,9 @@
-#include "app/session/state_json.h"
+#include "app/simulation/session/state_json.h"
 
 #include <nlohmann/json.hpp>
 
-#include "app/check/history.h"
+#include "app/checking/checks/history.h"
+#include "app/checking/readers/history_file.h"
 #include "tests/session/session_test.h"
 
 namespace session {

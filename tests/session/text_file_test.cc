@@ -1,4 +1,4 @@
-#include "app/session/text_file.h"
+#include "app/support/files/text_file.h"
 
 #include <sys/stat.h>
 #include <unistd.h>
@@ -6,7 +6,8 @@
 #include <filesystem>
 #include <thread>
 
-#include "app/session/link_file.h"
+#include "app/simulation/session/link_file.h"
+#include "app/support/files/whole_file.h"
 #include "tests/session/session_test.h"
 
 namespace session {
@@ -15,7 +16,7 @@ namespace {
 using std::string_literals::operator""s;
 
 std::string read(std::string bytes) {
-  const auto text = plain_text(std::move(bytes));
+  const auto text = files::plain_text(std::move(bytes));
   return text ? *text : "refused: " + text.error().message;
 }
 
@@ -101,14 +102,14 @@ class TextFileTest : public testing::Test {
 
 TEST_F(TextFileTest, ErrorsNameTheFile) {
   const std::string path = folder_ + "/f";
-  ASSERT_TRUE(write_file(path, "\xEF\xBB\xBFtick\r\n").has_value());
-  EXPECT_EQ(*read_text_file(path, 100), "tick\n");
-  EXPECT_FALSE(read_text_file(path, 3).has_value());
-  ASSERT_TRUE(write_file(path, "%PDF-1.7").has_value());
-  EXPECT_EQ(read_text_file(path, 100).error().message,
+  ASSERT_TRUE(files::write_file(path, "\xEF\xBB\xBFtick\r\n").has_value());
+  EXPECT_EQ(*files::read_text_file(path, 100), "tick\n");
+  EXPECT_FALSE(files::read_text_file(path, 3).has_value());
+  ASSERT_TRUE(files::write_file(path, "%PDF-1.7").has_value());
+  EXPECT_EQ(files::read_text_file(path, 100).error().message,
             path + ": is a PDF document; save the text itself in a file");
-  EXPECT_EQ(read_text_file(folder_ + "/no", 10).error().code, Code::kNotFound);
-  EXPECT_FALSE(read_text_file("/dev/zero", 10).has_value());
+  EXPECT_EQ(files::read_text_file(folder_ + "/no", 10).error().code, Code::kNotFound);
+  EXPECT_FALSE(files::read_text_file("/dev/zero", 10).has_value());
 }
 
 TEST_F(TextFileTest, APipeIsReadToItsEnd) {
@@ -121,7 +122,7 @@ TEST_F(TextFileTest, APipeIsReadToItsEnd) {
     std::fclose(pipe);
   };
   std::thread writer(write);
-  EXPECT_EQ(read_text_file(path, 1 << 20)->size(), 300'001u);
+  EXPECT_EQ(files::read_text_file(path, 1 << 20)->size(), 300'001u);
   writer.join();
 }
 
@@ -138,15 +139,16 @@ TEST(LinkFile, HoldsALinkHoweverItGotThere) {
 }
 
 TEST(EndingOf, IsInSmallLetters) {
-  EXPECT_EQ(ending_of("a.b/RUN.SCENARIO"), ".scenario");
-  EXPECT_EQ(ending_of("x.RaftRec"), ".raftrec");
-  EXPECT_EQ(ending_of("run.Scenario.TXT"), ".scenario");
-  EXPECT_EQ(ending_of("ana.json.txt"), ".json");
-  EXPECT_EQ(ending_of("cores.v2.txt"), ".txt");
-  EXPECT_EQ(ending_of(".scenario"), "");
-  EXPECT_EQ(ending_of("a.b/none"), "");
-  EXPECT_EQ(ending_of("LEÇON.MD"), ".md");
-  EXPECT_TRUE(names_lesson("a.RaftLesson") && names_lesson("a.MD") && !names_lesson("a.mdx"));
+  EXPECT_EQ(files::ending_of("a.b/RUN.SCENARIO"), ".scenario");
+  EXPECT_EQ(files::ending_of("x.RaftRec"), ".raftrec");
+  EXPECT_EQ(files::ending_of("run.Scenario.TXT"), ".scenario");
+  EXPECT_EQ(files::ending_of("ana.json.txt"), ".json");
+  EXPECT_EQ(files::ending_of("cores.v2.txt"), ".txt");
+  EXPECT_EQ(files::ending_of(".scenario"), "");
+  EXPECT_EQ(files::ending_of("a.b/none"), "");
+  EXPECT_EQ(files::ending_of("LEÇON.MD"), ".md");
+  EXPECT_TRUE(files::names_lesson("a.RaftLesson") && files::names_lesson("a.MD") &&
+              !files::names_lesson("a.mdx"));
 }
 
 }  // namespace

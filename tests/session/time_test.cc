@@ -1,9 +1,9 @@
 // Going through time: seeks, steps back, branches, undo, searches, and comparisons of runs.
 #include <set>
 
-#include "app/session/difference.h"
-#include "app/session/position_text.h"
-#include "app/session/timeline.h"
+#include "app/simulation/session/difference.h"
+#include "app/simulation/session/position_text.h"
+#include "app/simulation/session/timeline.h"
 #include "tests/session/jumps.h"
 #include "tests/session/session_test.h"
 

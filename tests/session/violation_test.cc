@@ -1,7 +1,7 @@
 // What the checkers find in a run, how the run ends by it, and what a recording keeps of it.
 #include <nlohmann/json.hpp>
 
-#include "app/session/state_json.h"
+#include "app/simulation/session/state_json.h"
 #include "tests/session/session_test.h"
 
 namespace session {

@@ -1,10 +1,11 @@
 // `set wire on`: messages travel as bytes, and nothing else changes.
 #include <nlohmann/json.hpp>
 
-#include "app/session/difference.h"
-#include "app/session/recording.h"
-#include "app/session/scenario_text.h"
-#include "app/session/state_json.h"
+#include "app/simulation/session/difference.h"
+#include "app/simulation/session/recording.h"
+#include "app/simulation/session/scenario_text.h"
+#include "app/simulation/session/state_json.h"
+#include "app/support/files/whole_file.h"
 #include "raft/wire.h"
 #include "tests/session/scenario_files.h"
 
@@ -13,7 +14,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-std::string demo() { return *read_file(in_source_tree("assets/demo.scenario"), 1 << 20); }
+std::string demo() { return *files::read_file(in_source_tree("assets/demo.scenario"), 1 << 20); }
 
 std::string bytes_of(const std::string& hex) {
   std::string out;

@@ -1,4 +1,4 @@
-#include "app/sim/cluster.h"
+#include "app/simulation/cluster/cluster.h"
 
 #include "tests/sim/sim_test.h"
 

@@ -1,4 +1,4 @@
-#include "app/sim/config.h"
+#include "app/simulation/cluster/config.h"
 
 #include <gtest/gtest.h>
 

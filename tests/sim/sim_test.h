@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "app/sim/cluster.h"
+#include "app/simulation/cluster/cluster.h"
 
 namespace sim_test {
 

@@ -5,11 +5,12 @@
 
 #include <filesystem>
 
-#include "app/scenario/parser.h"
-#include "app/session/journal.h"
-#include "app/session/run_scenario.h"
-#include "app/session/scenario_text.h"
-#include "app/ui/settings.h"
+#include "app/front_ends/window/state/settings.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/journal.h"
+#include "app/simulation/session/run_scenario.h"
+#include "app/simulation/session/scenario_text.h"
+#include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
 
 namespace {
@@ -33,7 +34,7 @@ class Stored : public testing::Test {
 };
 
 TEST_F(Stored, Settings) {
-  const auto text = session::read_file(kept_ + "settings.ini", 65536);
+  const auto text = files::read_file(kept_ + "settings.ini", 65536);
   ASSERT_TRUE(text) << text.error().message;
   std::vector<std::string> remarks;
   const ui::Settings settings = ui::parse_settings(*text, {}, remarks);

@@ -1,4 +1,4 @@
-"""Same seed, same commands, same bytes: what could break that is forbidden below app/session.
+"""Same seed, same commands, same bytes: what could break that is forbidden below app/simulation/session.
 
 A line that needs such a thing for another reason, such as a signature that SQLite prescribes, says so:
 `// tidy: allow double (SQLite's signature)`.
@@ -8,7 +8,8 @@ import re
 
 from sources import Problem, code_only, files, read
 
-FOLDERS = ("raft", "kv", "storage", "app/sim", "app/check", "app/scenario")
+FOLDERS = ("raft", "kv", "storage", "app/simulation/cluster", "app/checking/checks", "app/checking/readers",
+           "app/simulation/scenario")
 
 # Word, pattern, why.
 FORBIDDEN = [

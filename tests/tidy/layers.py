@@ -4,59 +4,70 @@ import re
 
 from sources import Problem, code_only, files, read
 
+# The folders of `app` by group. A folder is known by its last name.
+GROUPS = {
+    "support": ("characters", "files", "words"),
+    "simulation": ("own_core", "cluster", "scenario", "session", "bench"),
+    "checking": ("checks", "readers", "interact", "explore", "fuzz", "core_check"),
+    "teaching": ("lesson", "progress", "puzzle"),
+    "pictures": ("scene", "explain", "export"),
+    "front_ends": ("window", "cli", "web"),
+}
 CORE = ("raft", "kv", "storage", "os")
-SIM = (*CORE, "app/characters", "app/own", "app/sim")
-# What an observer of the simulation sees: values, never the cluster that makes them.
-SIM_VALUES = {"app/sim/" + name for name in (
-    "chunked.h", "command.h", "config.h", "digest.h", "fact.h", "fact_names.h", "names.h", "time.h", "view.h")}
-SESSION = (*SIM, "app/words", "app/check", "app/scenario", "app/session")
+PATH = {name: name for name in CORE} | {name: f"app/{group}/{name}" for group, names in GROUPS.items() for name in names}
 
+CLUSTER = (*CORE, "characters", "own_core", "cluster")
+SESSION = (*CLUSTER, "files", "words", "checks", "readers", "scenario", "session")
+WINDOW = (*SESSION, "explore", "lesson", "progress", "puzzle", "scene", "explain", "export", "window")
 # Each folder sees itself and these.
-MAY_SEE = {
+SEES = {
     "raft": (),
     "kv": ("raft",),
     "os": ("raft",),
     "storage": ("raft", "kv", "os"),
-    "app/characters": (),
-    "app/interact": ("raft", "app/characters"),
-    "app/own": ("raft", "kv", "os", "app/characters"),
-    "app/sim": (*CORE, "app/own"),
-    "app/words": SIM,
-    "app/check": (*SIM, "app/words"),
-    "app/scenario": (*SIM, "app/words", "app/check"),
-    "app/session": SESSION,
-    "app/behaviours": (*SESSION, "app/own"),
-    "app/campaign": SESSION,
-    "app/explore": (*SESSION, "app/interact"),
-    "app/lesson": SESSION,
-    "app/memory": (*SESSION, "app/lesson"),
-    "app/puzzle": (*SESSION, "app/explore", "app/lesson"),
-    "app/scene": (*SIM, "app/words"),
-    "app/reading": (*SESSION, "app/scene"),
-    "app/export": (*SESSION, "app/scene", "app/reading"),
-    "app/ui": (*SESSION, "app/explore", "app/lesson", "app/memory", "app/puzzle", "app/scene", "app/reading",
-               "app/export"),
-    "app/bench": SESSION,
-    "app/web": (*SESSION, "app/lesson", "app/memory", "app/scene", "app/reading", "app/ui"),
-    "app/cli": (*SESSION, "app/bench", "app/interact", "app/behaviours", "app/campaign", "app/explore", "app/lesson", "app/memory", "app/puzzle",
-                "app/scene", "app/reading", "app/export", "app/ui"),
+    "characters": (),
+    "files": ("raft", "os", "characters"),
+    "interact": ("raft", "characters"),
+    "own_core": ("raft", "kv", "os", "characters"),
+    "cluster": (*CORE, "own_core"),
+    "words": CLUSTER,
+    "checks": (*CLUSTER, "words"),
+    "readers": (*CLUSTER, "words", "checks"),
+    "scenario": (*CLUSTER, "words", "checks"),
+    "session": SESSION,
+    "bench": SESSION,
+    "core_check": SESSION,
+    "fuzz": SESSION,
+    "explore": (*SESSION, "interact"),
+    "lesson": SESSION,
+    "progress": (*SESSION, "lesson"),
+    "puzzle": (*SESSION, "explore", "lesson"),
+    "scene": (*CLUSTER, "words"),
+    "explain": (*SESSION, "scene"),
+    "export": (*SESSION, "scene", "explain"),
+    "window": WINDOW,
+    "web": (*SESSION, "lesson", "progress", "scene", "explain", "window"),
+    "cli": (*WINDOW, "bench", "interact", "core_check", "fuzz"),
 }
+MAY_SEE = {PATH[name]: {PATH[other] for other in others} for name, others in SEES.items()}
 
-# Of app/sim these folders see the values alone.
-VALUES_ONLY = ("app/words", "app/check", "app/scene")
+# These folders observe the simulation. They see its values, never the cluster that makes them.
+VALUES_ONLY = {PATH[name] for name in ("words", "checks", "readers", "scene")}
+SIM_VALUES = {f"{PATH['cluster']}/{name}" for name in (
+    "chunked.h", "command.h", "config.h", "digest.h", "fact.h", "fact_names.h", "names.h", "time.h", "view.h")}
 
-# The command line asks the window for pictures, and to open. What is behind that is the window's own.
-DOORS = {("app/cli", "app/ui"): {"app/ui/window.h"}}
+# The command line only asks the window to open, or for a picture.
+DOORS = {(PATH["cli"], PATH["window"]): {PATH["window"] + "/window.h"}}
 
 # Libraries that one part of the tree has to itself.
 LIBRARIES = [
     (re.compile(r"(^|/)(imgui|imgui_internal|imgui_stdlib|imgui_freetype|imgui_impl_\w+|imconfig)\.h$"),
-     "Dear ImGui", ("app/ui", "app/web", "tests/ui")),
-    (re.compile(r"^GLFW/"), "GLFW", ("app/ui", "tests/ui")),
-    (re.compile(r"^(glad|KHR|GL)/"), "OpenGL", ("app/ui", "tests/ui")),
+     "Dear ImGui", ("app/front_ends/window", "app/front_ends/web", "tests/ui")),
+    (re.compile(r"^GLFW/"), "GLFW", ("app/front_ends/window", "tests/ui")),
+    (re.compile(r"^(glad|KHR|GL)/"), "OpenGL", ("app/front_ends/window", "tests/ui")),
     (re.compile(r"^(dbus/|fontconfig/|spawn\.h$|linux/|mach-o/)"), "the system's own libraries", ("os",)),
-    (re.compile(r"^re2/"), "RE2", ("app/check",)),
-    (re.compile(r"^md4c"), "md4c", ("app/lesson",)),
+    (re.compile(r"^re2/"), "RE2", ("app/checking/readers",)),
+    (re.compile(r"^md4c"), "md4c", ("app/teaching/lesson",)),
     (re.compile(r"^sqlite3\.h$"), "SQLite", ("storage", "tests/storage", "tests/bench")),
     (re.compile(r"^(gtest|gmock|rapidcheck)(/|\.h$)"), "a test library", ("tests",)),
 ]
@@ -65,10 +76,10 @@ INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 
 
 def folder_of(path):
-    """The layer that a file belongs to: `app/sim` of app/sim/view.h, `raft` of raft/types.h."""
+    """The layer that a file belongs to: `app/simulation/cluster` of app/simulation/cluster/view.h, `raft` of raft/types.h."""
     parts = path.split("/")
     if parts[0] == "app":
-        return "/".join(parts[:2]) if len(parts) > 2 else None
+        return "/".join(parts[:3]) if len(parts) > 3 else None
     return parts[0] if len(parts) > 1 else None
 
 
@@ -91,8 +102,8 @@ def check_include(path, name):
         return f"{target} has no place in the picture of layers" if target.startswith("app/") else None
     if target not in MAY_SEE[source]:
         return f"{source} must not see {target}: {name}"
-    if source in VALUES_ONLY and target == "app/sim" and name not in SIM_VALUES:
-        return f"{source} sees only the values of app/sim, not {name}"
+    if source in VALUES_ONLY and target == "app/simulation/cluster" and name not in SIM_VALUES:
+        return f"{source} sees only the values of app/simulation/cluster, not {name}"
     doors = DOORS.get((source, target))
     if doors and name not in doors:
         return f"{source} sees of {target} only {' '.join(sorted(doors))}, not {name}"

@@ -7,7 +7,7 @@ from sources import Problem, files, read
 
 LINK = re.compile(r"\]\(([^)\s]+)\)")
 FENCE = re.compile(r"^(```+|~~~+)")
-# A file or folder of the tree, named in code; one with capitals stands for many, such as tests/fuzz/corpus/TARGET.
+# A file or folder of the tree, named in code; one with capitals stands for many, such as tests/fuzzers/corpus/TARGET.
 NAMED = re.compile(r"`((?:app|assets|docs|kv|lessons|raft|scripts|storage|tests)/[a-z0-9_./-]*(?:README\.md)?)`")
 PAGE = re.compile(r"\bdocs/[\w/-]+\.md\b")
 HOLDERS = (".md", ".h", ".cc", ".py", ".txt", ".proto", ".jsonl", "")
@@ -51,7 +51,7 @@ def broken(root: Path, page: str, link: str) -> str | None:
 def check(root: Path) -> list[Problem]:
     problems = []
     for path in files(root, *HOLDERS):
-        if path.startswith(("tests/tidy/", "tests/fuzz/corpus/", "tests/lesson/")):
+        if path.startswith(("tests/tidy/", "tests/fuzzers/corpus/", "tests/lesson/")):
             continue
         text = read(root, path)
         if path.endswith(".md"):

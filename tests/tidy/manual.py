@@ -12,7 +12,7 @@ from pathlib import Path
 import words
 from sources import Problem, files, read
 
-COMMANDS = "app/cli/options.cc"
+COMMANDS = "app/front_ends/cli/options.cc"
 OPTION_LIST = re.compile(r"std::array (k\w+) = \{(.*?)\n\};", re.S)
 OPTION = re.compile(r'OptionSpec\{\s*"(--[\w-]+)"')
 COMMAND = re.compile(r'CommandSpec\{\s*"([a-z -]*)",(.*?)(?=CommandSpec\{|\n\};)', re.S)
@@ -167,7 +167,7 @@ def check(root: Path) -> list[Problem]:
         return unread
     if not commands.options or not shown.keys:
         return [Problem(COMMANDS if shown.keys else words.ACTIONS, 1, "tests/tidy/manual.py finds no table here")]
-    pages = [path for path in files(root, ".md") if not path.startswith(("tests/fuzz/", "tests/lesson/"))]
+    pages = [path for path in files(root, ".md") if not path.startswith(("tests/fuzzers/", "tests/lesson/"))]
     problems = [problem for path in pages for problem in check_commands(root, path, commands)]
     for path in pages:
         if path.startswith("docs/") or "/" not in path:

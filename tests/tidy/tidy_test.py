@@ -53,8 +53,8 @@ class TreeTest(unittest.TestCase):
 class Portable(TreeTest):
     def test_calls_of_linux_stand_in_os(self):
         self.assert_good(portable, "os/files.cc", "int a = ::fdatasync(file);\n")
-        self.assert_good(portable, "app/session/a.cc", "int a = os::sync_data(file);  // not fdatasync()\n")
-        self.assert_bad(portable, "app/session/a.cc", "\nint a = ::pipe2(ends, 0);\n", "app/session/a.cc:2", "pipe2")
+        self.assert_good(portable, "app/simulation/session/a.cc", "int a = os::sync_data(file);  // not fdatasync()\n")
+        self.assert_bad(portable, "app/simulation/session/a.cc", "\nint a = ::pipe2(ends, 0);\n", "app/simulation/session/a.cc:2", "pipe2")
         self.assert_bad(portable, "storage/a.cc", 'auto a = "/proc/self/exe";\n', "storage/a.cc:1", "/proc/")
 
     def test_the_two_commands_run_in_an_old_bash(self):
@@ -111,7 +111,7 @@ class Manual(TreeTest):
 
     def setUp(self):
         super().setUp()
-        self.write("app/cli/options.cc", """
+        self.write("app/front_ends/cli/options.cc", """
 constexpr std::array kWindowOptions = {
     OptionSpec{"--at", "POS", "where to stand"},
 };
@@ -126,13 +126,13 @@ constexpr std::array kCommands = {
     CommandSpec{"lesson list", "", "list", "raftarium lesson list", {}, 0, 0, lesson_list_command},
 };
 """)
-        self.write("app/ui/actions.cc", """
+        self.write("app/front_ends/window/actions/actions.cc", """
     {Action::kOpen, Menu::kFile, "file.open", "Open…", "Ctrl+O", 'O', true, "Open a file", "",
      OnWindow{.act = open}},
     {Action::kCrash, Menu::kNone, "node.crash", "Crash the chosen node", "C", 'C', false, "It crashes", "",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Crash it"), tr_later("Crash {1}")}, .command = crash}, kBehindLine},
 """)
-        self.write("app/words/zh.txt", "File\n\t文件\nOpen…\n\t打开…\nCheck now\n\t现在检查\nWrite {1} through it\n\t由它写 {1}\n")
+        self.write("app/support/words/zh.txt", "File\n\t文件\nOpen…\n\t打开…\nCheck now\n\t现在检查\nWrite {1} through it\n\t由它写 {1}\n")
         self.write("scripts/seeds", "#!/bin/sh\n# --compare N\n")
 
     def test_each_thing_that_is_not_there(self):
@@ -162,52 +162,52 @@ raftarium walk
 """)
 
     def test_a_table_that_has_moved(self):
-        self.assert_bad(manual, "app/ui/actions.cc", "\n", "app/ui/actions.cc:1", "no table")
+        self.assert_bad(manual, "app/front_ends/window/actions/actions.cc", "\n", "app/front_ends/window/actions/actions.cc:1", "no table")
         row = """    {Action::kOpen, Menu::kFile, "file.open", "Open…", "Ctrl+O", 'O', true, "Open a file", "", OnWindow{open}},\n"""
-        self.assert_bad(manual, "app/ui/actions.cc", "\n" + row, "app/ui/actions.cc:2", "cannot read this action")
+        self.assert_bad(manual, "app/front_ends/window/actions/actions.cc", "\n" + row, "app/front_ends/window/actions/actions.cc:2", "cannot read this action")
 
 
 class Layers(TreeTest):
     def test_an_include_against_the_arrows(self):
         for path, name in [
-                ("raft/a.cc", "kv/server.h"), ("raft/a.cc", "app/sim/view.h"), ("kv/a.h", "storage/sim_disk.h"),
-                ("storage/a.cc", "app/sim/cluster.h"), ("app/sim/a.cc", "app/check/check.h"),
-                ("app/scenario/a.cc", "app/session/session.h"), ("app/check/a.cc", "app/scenario/parser.h"),
-                ("app/lesson/a.cc", "app/ui/window.h"), ("app/scene/a.cc", "app/session/session.h"),
-                ("app/export/a.cc", "app/ui/window.h"), ("app/ui/a.cc", "app/cli/main.h"),
+                ("raft/a.cc", "kv/server.h"), ("raft/a.cc", "app/simulation/cluster/view.h"), ("kv/a.h", "storage/sim_disk.h"),
+                ("storage/a.cc", "app/simulation/cluster/cluster.h"), ("app/simulation/cluster/a.cc", "app/checking/checks/check.h"),
+                ("app/simulation/scenario/a.cc", "app/simulation/session/session.h"), ("app/checking/checks/a.cc", "app/simulation/scenario/parser.h"),
+                ("app/teaching/lesson/a.cc", "app/front_ends/window/window.h"), ("app/pictures/scene/a.cc", "app/simulation/session/session.h"),
+                ("app/pictures/export/a.cc", "app/front_ends/window/window.h"), ("app/front_ends/window/a.cc", "app/front_ends/cli/main.h"),
                 ("raft/a.cc", "tests/raft/cluster.h")]:
             with self.subTest(path=path, name=name):
                 self.assert_bad(layers, path, f'// x\n#include "{name}"\n', f"{path}:2", name)
 
     def test_observers_see_values_not_the_cluster(self):
-        for path in ("app/check/a.cc", "app/scene/a.cc"):
-            self.assert_bad(layers, path, '#include "app/sim/cluster.h"\n', f"{path}:1", "app/sim/cluster.h")
-            self.assert_good(layers, path, '#include "app/sim/view.h"\n')
+        for path in ("app/checking/checks/a.cc", "app/pictures/scene/a.cc"):
+            self.assert_bad(layers, path, '#include "app/simulation/cluster/cluster.h"\n', f"{path}:1", "app/simulation/cluster/cluster.h")
+            self.assert_good(layers, path, '#include "app/simulation/cluster/view.h"\n')
 
     def test_the_command_line_sees_only_the_door_of_the_window(self):
-        self.assert_bad(layers, "app/cli/a.cc", '#include "app/ui/panels/ring.h"\n', "app/cli/a.cc:1", "ring.h")
-        self.assert_good(layers, "app/cli/a.cc", '#include "app/ui/window.h"\n')
+        self.assert_bad(layers, "app/front_ends/cli/a.cc", '#include "app/front_ends/window/panels/ring.h"\n', "app/front_ends/cli/a.cc:1", "ring.h")
+        self.assert_good(layers, "app/front_ends/cli/a.cc", '#include "app/front_ends/window/window.h"\n')
 
     def test_libraries_have_one_owner(self):
-        for path, name in [("app/cli/a.cc", "imgui.h"), ("app/scene/a.cc", "backends/imgui_impl_glfw.h"),
-                           ("app/export/a.cc", "GLFW/glfw3.h"), ("app/scene/a.h", "glad/gl.h"),
-                           ("app/sim/a.cc", "sqlite3.h"), ("raft/a.cc", "gtest/gtest.h")]:
+        for path, name in [("app/front_ends/cli/a.cc", "imgui.h"), ("app/pictures/scene/a.cc", "backends/imgui_impl_glfw.h"),
+                           ("app/pictures/export/a.cc", "GLFW/glfw3.h"), ("app/pictures/scene/a.h", "glad/gl.h"),
+                           ("app/simulation/cluster/a.cc", "sqlite3.h"), ("raft/a.cc", "gtest/gtest.h")]:
             with self.subTest(path=path, name=name):
                 self.assert_bad(layers, path, f"#include <{name}>\n", f"{path}:1", name)
-        self.assert_good(layers, "app/ui/a.cc", "#include <imgui.h>\n#include <GLFW/glfw3.h>\n")
+        self.assert_good(layers, "app/front_ends/window/a.cc", "#include <imgui.h>\n#include <GLFW/glfw3.h>\n")
         self.assert_good(layers, "storage/a.cc", "#include <sqlite3.h>\n")
 
     def test_paths_start_at_the_root(self):
-        self.assert_bad(layers, "app/sim/a.cc", '#include "view.h"\n', "app/sim/a.cc:1", "view.h")
-        self.assert_bad(layers, "app/sim/a.cc", '#include "../sim/view.h"\n', "app/sim/a.cc:1", "root")
+        self.assert_bad(layers, "app/simulation/cluster/a.cc", '#include "view.h"\n', "app/simulation/cluster/a.cc:1", "view.h")
+        self.assert_bad(layers, "app/simulation/cluster/a.cc", '#include "../sim/view.h"\n', "app/simulation/cluster/a.cc:1", "root")
 
     def test_a_folder_that_the_picture_does_not_know(self):
         self.assert_bad(layers, "app/misc/a.cc", "\n", "app/misc/a.cc:1", "app/misc")
 
     def test_good_ones(self):
-        for path, name in [("kv/a.cc", "raft/types.h"), ("storage/a.cc", "kv/store.h"), ("app/sim/a.cc", "storage/sim_disk.h"),
-                           ("app/session/a.cc", "app/scenario/parser.h"), ("app/export/a.cc", "app/scene/display_list.h"),
-                           ("tests/ui/a_test.cc", "app/sim/cluster.h"), ("app/cli/a.cc", "app/campaign/fuzz.h")]:
+        for path, name in [("kv/a.cc", "raft/types.h"), ("storage/a.cc", "kv/store.h"), ("app/simulation/cluster/a.cc", "storage/sim_disk.h"),
+                           ("app/simulation/session/a.cc", "app/simulation/scenario/parser.h"), ("app/pictures/export/a.cc", "app/pictures/scene/display_list.h"),
+                           ("tests/ui/a_test.cc", "app/simulation/cluster/cluster.h"), ("app/front_ends/cli/a.cc", "app/checking/fuzz/fuzz.h")]:
             with self.subTest(path=path, name=name):
                 self.assert_good(layers, path, f'#include "{name}"\n')
         self.assert_good(layers, "raft/a.cc", '#include <sys/stat.h>\n// #include "kv/server.h"\n')
@@ -222,10 +222,10 @@ class Listed(TreeTest):
         self.assert_bad(listed, "raft/c.cc", "", "raft/c.cc:1", "no CMakeLists.txt")
 
     def test_a_list_of_a_folder_above(self):
-        self.write("app/ui/CMakeLists.txt", "raftarium_library(ui window.cc panels/ring.cc)\n")
-        self.write("app/ui/panels/ring.cc", "")
+        self.write("app/front_ends/window/CMakeLists.txt", "raftarium_library(ui window.cc panels/ring.cc)\n")
+        self.write("app/front_ends/window/panels/ring.cc", "")
         self.assertEqual(listed.check(self.root), [])
-        self.assert_bad(listed, "app/ui/panels/window.cc", "", "app/ui/panels/window.cc:1", "no CMakeLists.txt")
+        self.assert_bad(listed, "app/front_ends/window/panels/window.cc", "", "app/front_ends/window/panels/window.cc:1", "no CMakeLists.txt")
 
     def test_generated_files_are_left_alone(self):
         self.assert_good(listed, "build/dev/generated/x.pb.cc", "")
@@ -247,11 +247,11 @@ class Determinism(TreeTest):
     def test_each_folder(self):
         for folder in determinism.FOLDERS:
             self.assert_bad(determinism, f"{folder}/a.h", "double x;\n", f"{folder}/a.h:1", "floating point")
-        for folder in ("app/session", "app/ui", "app/cli", "tests/raft"):
+        for folder in ("app/simulation/session", "app/front_ends/window", "app/front_ends/cli", "tests/raft"):
             self.assert_good(determinism, f"{folder}/a.h", "double x;\n#include <chrono>\n")
 
     def test_what_a_browser_lacks_is_nowhere_in_the_program(self):
-        self.assert_bad(determinism, "app/ui/a.cc", "std::ranges::sort(v);\n", "app/ui/a.cc:1", "browser")
+        self.assert_bad(determinism, "app/front_ends/window/a.cc", "std::ranges::sort(v);\n", "app/front_ends/window/a.cc:1", "browser")
         self.assert_good(determinism, "tests/ui/a.cc", "std::ranges::sort(v);\n")
 
     def test_comments_and_text_are_no_code(self):
@@ -269,12 +269,12 @@ class Determinism(TreeTest):
                         "storage/a.cc:1", "double")
 
     def test_two_draws_in_one_expression(self):
-        self.assert_bad(determinism, "app/sim/a.cc", "int f() {\n  return g(rng.below(3),\n           rng.below(4));\n}\n",
-                        "app/sim/a.cc:2", "two random draws")
-        self.assert_bad(determinism, "app/sim/a.cc", "x = rng_.between(1, 2) + streams.rng(3).next();\n",
-                        "app/sim/a.cc:1", "two random draws")
-        self.assert_good(determinism, "app/sim/a.cc", "auto a = rng.below(3);\nauto b = rng.below(4);\n")
-        self.assert_good(determinism, "app/sim/a.cc", "progress.next(1); f(it.next(), it.next());\n")
+        self.assert_bad(determinism, "app/simulation/cluster/a.cc", "int f() {\n  return g(rng.below(3),\n           rng.below(4));\n}\n",
+                        "app/simulation/cluster/a.cc:2", "two random draws")
+        self.assert_bad(determinism, "app/simulation/cluster/a.cc", "x = rng_.between(1, 2) + streams.rng(3).next();\n",
+                        "app/simulation/cluster/a.cc:1", "two random draws")
+        self.assert_good(determinism, "app/simulation/cluster/a.cc", "auto a = rng.below(3);\nauto b = rng.below(4);\n")
+        self.assert_good(determinism, "app/simulation/cluster/a.cc", "progress.next(1); f(it.next(), it.next());\n")
 
 
 class Places(TreeTest):
@@ -354,13 +354,13 @@ class Words(TreeTest):
     """A text of the window has its Chinese, with the same places for figures."""
 
     def found(self, source, table):
-        return self.messages(words, {"app/ui/panels/a.cc": source, "app/words/zh.txt": table})
+        return self.messages(words, {"app/front_ends/window/panels/a.cc": source, "app/support/words/zh.txt": table})
 
     def test_every_text_has_its_chinese(self):
         self.assertEqual(self.found('f(tr("Cut off {1}", name));\n', "Cut off {1}\n\t隔离 {1}\n"), [])
         missing = self.found('f(tr("Cut off {1}", name));\nf(tr(one ? "{1} key" : "{1} keys", n));\n', "{1} key\n\t{1} 个键\n")
         self.assertEqual(len(missing), 2, missing)
-        self.assertTrue(missing[0].startswith("app/ui/panels/a.cc:1:"), missing[0])
+        self.assertTrue(missing[0].startswith("app/front_ends/window/panels/a.cc:1:"), missing[0])
         self.assertIn("{1} keys", missing[1])
 
     def test_texts_of_several_lines_are_one(self):
@@ -370,10 +370,10 @@ class Words(TreeTest):
         self.assertIn("Later", self.found('f(tr_later("Later"));\n', "")[0])
 
     def test_sentences_and_reasons_to_halt_need_chinese_wherever_they_are_made(self):
-        for path, source in (("app/check/a.cc", 'f(phrase("{1} is lost", m));\n'),
+        for path, source in (("app/checking/checks/a.cc", 'f(phrase("{1} is lost", m));\n'),
                              ("raft/a.cc", 'return halt("it is lost");\n')):
             with self.subTest(path=path):
-                found = self.messages(words, {path: source, "app/words/zh.txt": ""})
+                found = self.messages(words, {path: source, "app/support/words/zh.txt": ""})
                 self.assertIn("is lost", "".join(one for one in found if one.startswith(path)))
 
     def test_nobody_decides_by_a_sentence(self):
@@ -386,7 +386,7 @@ class Words(TreeTest):
             with self.subTest(chinese=chinese):
                 found = self.found("", "{1} of {2}\n\t" + chinese + "\n")
                 self.assertEqual(len(found), 1, found)
-                self.assertTrue(found[0].startswith("app/words/zh.txt:2:"), found[0])
+                self.assertTrue(found[0].startswith("app/support/words/zh.txt:2:"), found[0])
 
     def test_a_table_that_is_out_of_step(self):
         self.assertIn("no Chinese for: one", self.found("", "one\ntwo\n\t二\n")[0])

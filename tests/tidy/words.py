@@ -1,15 +1,15 @@
 """The texts of the window: each has its Chinese, with the same places for figures, and none stands outside tr()
 or phrase().
 
-app/words/zh.txt has two lines an entry: English at the margin, Chinese behind a tab.
+app/support/words/zh.txt has two lines an entry: English at the margin, Chinese behind a tab.
 """
 
 import re
 
 from sources import Problem, code_only, files, read
 
-TABLE = "app/words/zh.txt"
-FOLDERS = ("app/reading", "app/scene", "app/ui", "app/web")
+TABLE = "app/support/words/zh.txt"
+FOLDERS = ("app/pictures/explain", "app/pictures/scene", "app/front_ends/window", "app/front_ends/web")
 CALL = re.compile(r"\b(?:tr|tr_later|phrase)\(")
 # Sentences are made wherever somebody knows what to say. Why a node halts is kept as it is, and is a key.
 SENTENCES = re.compile(r"\bphrase\(")
@@ -19,7 +19,7 @@ PLACE = re.compile(r"{([1-9])}")
 
 # Texts of a table that is handed to tr() row by row. The first line of an action has the name of its widget, label, keys,
 # and the two texts of its tooltip; the second what it does, where tr_later() marks what is to be translated.
-ACTIONS = "app/ui/actions.cc"
+ACTIONS = "app/front_ends/window/actions/actions.cc"
 ACTION_ROW = re.compile(r"^ *\{Action::k\w+, Menu::k(\w+), (.*),\n(.*\}),$", re.M)
 
 # The rules of a table that a panel hands to tr().
@@ -99,7 +99,7 @@ def used(root):
 # What pictures and panels write past tr(): keys, the program's name, commands.
 BARE = {"Tab", "Enter", "Esc", "Ctrl+O", "Raftarium", "links only",
         "leader any    applied n3 >= 5    halted n2"}
-BARE_FOLDERS = ("app/scene/", "app/ui/panels/")
+BARE_FOLDERS = ("app/pictures/scene/", "app/front_ends/window/panels/")
 SENTENCE = re.compile(r"^[A-Z][a-z]+|[a-z]{2,} [a-z]{2,}")
 
 
@@ -165,7 +165,7 @@ def check_places(entries):
 
 
 def check(root):
-    if not files(root, below=("app/words",)):
+    if not files(root, below=("app/support/words",)):
         return []
     entries, problems = table(root)
     problems += check_places(entries)

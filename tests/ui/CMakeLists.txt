@@ -37,8 +37,8 @@ raftarium_test(ui_test
   unsaved_test.cc
   web_keys_test.cc
   wire_test.cc
-  ${PROJECT_SOURCE_DIR}/app/web/input.cc
-  ${PROJECT_SOURCE_DIR}/app/web/story.cc
+  ${PROJECT_SOURCE_DIR}/app/front_ends/web/input.cc
+  ${PROJECT_SOURCE_DIR}/app/front_ends/web/story.cc
   LIBS ui session sim)
 
 # Pictures of the window at a moment of a scenario, for looking at: ui_shots SCENARIO OUT.png [WxH] [SCALE] [THEME].

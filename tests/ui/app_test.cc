@@ -6,8 +6,8 @@
 #include <fstream>
 #include <set>
 
-#include "app/scenario/parser.h"
-#include "app/ui/completion.h"
+#include "app/front_ends/window/actions/completion.h"
+#include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -332,7 +332,7 @@ TEST(Window, APausedNodeDoesNotSaySinceWhen) {
 
 TEST(Window, TheTapeIsTheSameHoweverTimeWasPassed) {
   Harness slow(with_leader()), fast(with_leader());
-  reading::TapeBuilder one, two;
+  explain::TapeBuilder one, two;
   const auto partition = [](session::Session& session) {
     const sim::Command command = sim::Partition{{{session.view().leader}}};
     return static_cast<bool>(session.act(command));
@@ -365,7 +365,7 @@ TEST(Window, ABandOnTheTapeEndsWhereItsLeaderStepsDown) {
   session.tick(sim::ticks(80));
   ASSERT_TRUE(session.act(sim::Heal{}).has_value());
   session.tick(sim::ticks(80));
-  reading::TapeBuilder tape;
+  explain::TapeBuilder tape;
   tape.update(session.milestones(), session.position().at);
   const auto down = std::find_if(
       session.milestones().begin(), session.milestones().end(), [&](const auto& milestone) {
@@ -446,23 +446,23 @@ TEST(Window, EventsAreListedByNodeTermAndKindAndCanBeChosen) {
   ASSERT_TRUE(h.click("events.node:n2"));
   EXPECT_EQ(h.state().event_filter.text, "n2");
   ASSERT_TRUE(h.click("events.group"));
-  EXPECT_EQ(h.state().event_filter.group, reading::EventGroup::kDecisions);
+  EXPECT_EQ(h.state().event_filter.group, explain::EventGroup::kDecisions);
   h.frame(2);
-  reading::EventLog log;
-  const reading::Words words = [](const sim::Fact& fact) { return words::narrate(fact); };
+  explain::EventLog log;
+  const explain::Words words = [](const sim::Fact& fact) { return words::narrate(fact); };
   log.update(h.session().facts(), h.state().event_filter, words);
   ASSERT_FALSE(log.lines().empty());
-  for (const reading::EventLine& line : log.lines()) EXPECT_EQ(line.node.value, 2u);
+  for (const explain::EventLine& line : log.lines()) EXPECT_EQ(line.node.value, 2u);
   const std::size_t all = log.lines().size();
   std::size_t told = 0, filled = 0;
   const std::uint64_t terms = h.view().node({2})->term.value;
   ASSERT_GE(terms, 2u);
   for (std::uint64_t term = 0; term <= terms; ++term) {
     log.update(h.session().facts(),
-               {"n2 t" + std::to_string(term), reading::EventGroup::kDecisions}, words);
+               {"n2 t" + std::to_string(term), explain::EventGroup::kDecisions}, words);
     EXPECT_LT(log.lines().size(), all) << term;
     filled += !log.lines().empty();
-    for (const reading::EventLine& line : log.lines()) {
+    for (const explain::EventLine& line : log.lines()) {
       EXPECT_EQ(line.node.value, 2u);
       EXPECT_EQ(line.term.value, term);
     }
@@ -470,7 +470,7 @@ TEST(Window, EventsAreListedByNodeTermAndKindAndCanBeChosen) {
   }
   EXPECT_EQ(told, all);  // each is of one term
   EXPECT_GE(filled, 2u);
-  log.update(h.session().facts(), {"n2 no such word", reading::EventGroup::kAll}, words);
+  log.update(h.session().facts(), {"n2 no such word", explain::EventGroup::kAll}, words);
   EXPECT_TRUE(log.lines().empty());
   log.update(h.session().facts(), h.state().event_filter, words);
   const std::uint64_t newest = log.lines().back().id;

@@ -1,5 +1,5 @@
 // What the back end makes of shapes, measured on the pixels: as much is covered as there should be.
-#include "app/ui/imgui_back_end.h"
+#include "app/front_ends/window/widgets/imgui_back_end.h"
 
 #include <gtest/gtest.h>
 
@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "app/ui/face_for.h"
-#include "app/ui/fonts.h"
-#include "app/ui/kept_drawings.h"
-#include "app/ui/rasteriser.h"
-#include "app/ui/stand_ins.h"
+#include "app/front_ends/window/platform/rasteriser.h"
+#include "app/front_ends/window/widgets/face_for.h"
+#include "app/front_ends/window/widgets/fonts.h"
+#include "app/front_ends/window/widgets/kept_drawings.h"
+#include "app/front_ends/window/widgets/stand_ins.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

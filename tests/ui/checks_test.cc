@@ -3,9 +3,9 @@
 
 #include <set>
 
-#include "app/check/checker_set.h"
-#include "app/reading/causes.h"
-#include "app/session/run_scenario.h"
+#include "app/checking/checks/checker_set.h"
+#include "app/pictures/explain/causes.h"
+#include "app/simulation/session/run_scenario.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -36,7 +36,7 @@ session::Session played(const std::string& text) {
 TEST(Checks, EveryPropertyHasWordsOfItsOwn) {
   std::set<std::string_view> titles;
   for (std::uint64_t i = 0; i < check::kProperties; ++i) {
-    const reading::PropertyWords words = reading::words_of(static_cast<check::Property>(i));
+    const explain::PropertyWords words = explain::words_of(static_cast<check::Property>(i));
     EXPECT_FALSE(words.title.empty());
     EXPECT_EQ(words.sentence.back(), '.');
     EXPECT_FALSE(words.rule.empty());
@@ -46,13 +46,13 @@ TEST(Checks, EveryPropertyHasWordsOfItsOwn) {
 
 TEST(Checks, AHealthyRunHoldsAndSaysWhatItDoesNotCheck) {
   Harness h(with_leader());
-  const reading::ChecksView checks = reading::checks_of(h.session(), std::nullopt);
+  const explain::ChecksView checks = explain::checks_of(h.session(), std::nullopt);
   EXPECT_EQ(checks.broken, 0u);
   std::size_t covered = 0;
-  for (const reading::CheckRow& row : checks.rows) {
+  for (const explain::CheckRow& row : checks.rows) {
     const bool covers = check::CheckerSet::covers(row.property);
     covered += covers;
-    EXPECT_EQ(row.state, reading::CheckState::kHeld) << check::property_name(row.property);
+    EXPECT_EQ(row.state, explain::CheckState::kHeld) << check::property_name(row.property);
     EXPECT_TRUE(row.why.empty());
   }
   // What clients heard is checked all along.
@@ -65,10 +65,10 @@ TEST(Checks, AHealthyRunHoldsAndSaysWhatItDoesNotCheck) {
   EXPECT_FALSE(h.has("checks.history"));  // nothing is left to be asked
   // What happens before the next frame it does not speak of.
   h.session().tick(sim::ticks(1));
-  const reading::ChecksView later = reading::checks_of(h.session(), std::nullopt);
+  const explain::ChecksView later = explain::checks_of(h.session(), std::nullopt);
   EXPECT_EQ(later.held, covered);
   EXPECT_TRUE(later.checking);
-  EXPECT_EQ(reading::held_words(later, false).english(), "checking what clients heard …");
+  EXPECT_EQ(explain::held_words(later, false).english(), "checking what clients heard …");
 }
 
 TEST(Checks, AViolationShowsItselfWithItsTwoFacts) {
@@ -84,7 +84,7 @@ TEST(Checks, AViolationShowsItselfWithItsTwoFacts) {
   ASSERT_TRUE(h.click("check.earlier"));
   EXPECT_EQ(h.state().selected.fact, violation.earlier.id);
   // The chain: each row a cause of the one above.
-  const auto chain = reading::causes_of(h.session().facts(), violation.later.id, 12);
+  const auto chain = explain::causes_of(h.session().facts(), violation.later.id, 12);
   ASSERT_GE(chain.size(), 4u);
   for (std::size_t i = 1; i < chain.size(); ++i) EXPECT_LT(chain[i]->id, chain[i - 1]->id);
   const std::uint64_t third = chain[2]->id;
@@ -101,7 +101,7 @@ TEST(Checks, WhatWasExpectedRaisesNoAlarm) {
   std::string text = kLostDisk;
   text.append("expect first violation leader-completeness\n");
   Harness h(played(text));
-  const reading::ChecksView checks = reading::checks_of(h.session(), std::nullopt);
+  const explain::ChecksView checks = explain::checks_of(h.session(), std::nullopt);
   ASSERT_GT(checks.broken, 0u);
   ASSERT_NE(checks.row(check::Property::kLeaderCompleteness), nullptr);
   EXPECT_TRUE(checks.row(check::Property::kLeaderCompleteness)->expected);

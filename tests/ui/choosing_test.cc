@@ -5,7 +5,8 @@
 #include <fstream>
 #include <thread>
 
-#include "app/session/recording.h"
+#include "app/simulation/session/recording.h"
+#include "app/support/files/whole_file.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -55,7 +56,7 @@ class ChoosingTest : public testing::Test {
     }
   }
   bool there(const std::string& name) const { return std::filesystem::exists(folder + name); }
-  std::string old() const { return *session::read_file(folder + "old.raftrec", 1 << 20); }
+  std::string old() const { return *files::read_file(folder + "old.raftrec", 1 << 20); }
   Dialog dialog() { return h.state().dialog.open; }
 
   std::string folder = testing::TempDir() + "choosing/";

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <string>
 
-#include "app/scenario/parser.h"
+#include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -19,10 +19,10 @@ bool found(Harness& h) {
 
 TEST(Differences, NameTheNodeAndWhatIsThereInEach) {
   session::Session a = with_leader(), b = with_leader();
-  EXPECT_TRUE(reading::differences(a.view(), b.view()).fields.empty());
-  EXPECT_GT(reading::differences(a.view(), b.view()).equal, 30u);
+  EXPECT_TRUE(explain::differences(a.view(), b.view()).fields.empty());
+  EXPECT_GT(explain::differences(a.view(), b.view()).equal, 30u);
   ASSERT_TRUE(b.act(sim::Crash{{3}}));
-  const reading::Differences all = reading::differences(a.view(), b.view());
+  const explain::Differences all = explain::differences(a.view(), b.view());
   ASSERT_FALSE(all.fields.empty());
   EXPECT_TRUE(all.at({3}));
   EXPECT_FALSE(all.at({1}));
@@ -34,7 +34,7 @@ TEST(Differences, TellOfTimersButMarkNoNodeForThem) {
   session::Session a = with_leader(), b = with_leader();
   const raft::NodeId follower{a.view().leader.value == 1 ? 2u : 1u};
   ASSERT_TRUE(b.act(sim::SetTimer{follower, 3}));
-  const reading::Differences all = reading::differences(a.view(), b.view());
+  const explain::Differences all = explain::differences(a.view(), b.view());
   ASSERT_EQ(all.fields.size(), 1u);
   EXPECT_EQ(all.fields.front().what.english(), scene::node_name(follower) + " timer");
   EXPECT_FALSE(all.fields.front().a == all.fields.front().b);
@@ -45,7 +45,7 @@ TEST(Differences, FindTheEntryThatOnlyOneHolds) {
   session::Session a = with_leader(), b = with_leader();
   ASSERT_TRUE(b.execute(*scenario::parse_statement("put x 1", "test")));
   for (session::Session* session : {&a, &b}) session->tick(sim::ticks(6));
-  const reading::Differences all = reading::differences(a.view(), b.view());
+  const explain::Differences all = explain::differences(a.view(), b.view());
   ASSERT_FALSE(all.entries.empty());
   EXPECT_EQ(all.entries.front().index, 2u);
 }
@@ -55,7 +55,7 @@ TEST(Compare, ShowsBothAtTheSameTickAndWhereTheyPart) {
   h.key('V');
   ASSERT_TRUE(found(h));
   ASSERT_TRUE(h.app().playback().comparison()->first());
-  const reading::Comparison::First& first = *h.app().playback().comparison()->first();
+  const explain::Comparison::First& first = *h.app().playback().comparison()->first();
   EXPECT_EQ(first.a.english(), "crash n2");  // the open branch is the one with the crash
   EXPECT_EQ(first.node, raft::NodeId{2});
   EXPECT_EQ(first.in_a.english(), "down");

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <set>
 
-#include "app/scenario/parser.h"
+#include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

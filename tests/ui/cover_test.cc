@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/ui/lesson_run.h"
-#include "app/web/story.h"
+#include "app/front_ends/web/story.h"
+#include "app/front_ends/window/learning/lesson_run.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

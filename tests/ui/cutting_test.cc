@@ -3,7 +3,7 @@
 
 #include <cmath>
 
-#include "app/ui/drift.h"
+#include "app/front_ends/window/state/drift.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "app/scenario/parser.h"
+#include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -8,7 +8,8 @@
 #include <fstream>
 #include <thread>
 
-#include "app/ui/widgets.h"
+#include "app/front_ends/window/widgets/widgets.h"
+#include "app/support/files/whole_file.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -53,7 +54,7 @@ TEST_F(ExportDialog, WritesAPageInTwoClicks) {
   ASSERT_EQ(h.state().dialog.error, "");
   ASSERT_TRUE(wait(h));
   EXPECT_EQ(h.state().exporting.written, path("a.html"));
-  const auto page = session::read_file(path("a.html"), 10u << 20);
+  const auto page = files::read_file(path("a.html"), 10u << 20);
   ASSERT_TRUE(page.has_value());
   EXPECT_NE(page->find("Content-Security-Policy"), std::string::npos);
   EXPECT_EQ(files(), 1u);
@@ -69,7 +70,7 @@ TEST_F(ExportDialog, WritesAPageInTwoClicks) {
   EXPECT_EQ(h.state().dialog.error, "");
   for (int i = 0; i < 1000 && !std::filesystem::exists(got); ++i) ::usleep(10'000);
   ::setenv("PATH", before.c_str(), 1);
-  const auto told = session::read_file(got, 4096);
+  const auto told = files::read_file(got, 4096);
   ASSERT_TRUE(told.has_value());
   EXPECT_EQ(*told, path("a.html"));
   h.click("dialog.no");
@@ -95,7 +96,7 @@ TEST_F(ExportDialog, APictureIsOfTheMomentWhereTimeStands) {
 
 TEST_F(ExportDialog, AsksBeforeItOverwrites) {
   Harness h(with_leader());
-  ASSERT_TRUE(session::write_file(path("a.json"), "mine").has_value());
+  ASSERT_TRUE(files::write_file(path("a.json"), "mine").has_value());
   h.app().perform(Action::kExport);
   h.state().exporting.format = exporter::Format::kJson;
   h.frame(3);
@@ -104,7 +105,7 @@ TEST_F(ExportDialog, AsksBeforeItOverwrites) {
   ASSERT_TRUE(h.click("dialog.yes"));
   EXPECT_FALSE(h.state().exporting.running);
   EXPECT_NE(h.state().dialog.error.find("is there already"), std::string::npos);
-  EXPECT_EQ(*session::read_file(path("a.json"), 100), "mine");
+  EXPECT_EQ(*files::read_file(path("a.json"), 100), "mine");
   h.frame(2);
   ASSERT_TRUE(h.click("dialog.yes"));
   ASSERT_TRUE(wait(h));

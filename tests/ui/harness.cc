@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/ui/stand_ins.h"
+#include "app/front_ends/window/widgets/stand_ins.h"
 
 namespace ui {
 

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "app/session/session.h"
-#include "app/ui/app.h"
-#include "app/ui/imgui_back_end.h"
-#include "app/ui/input.h"
-#include "app/ui/rasteriser.h"
+#include "app/front_ends/window/app.h"
+#include "app/front_ends/window/platform/input.h"
+#include "app/front_ends/window/platform/rasteriser.h"
+#include "app/front_ends/window/widgets/imgui_back_end.h"
+#include "app/simulation/session/session.h"
 
 namespace ui {
 

@@ -5,9 +5,9 @@
 #include <cmath>
 #include <set>
 
-#include "app/reading/run_figures.h"
-#include "app/scenario/parser.h"
-#include "app/session/run_scenario.h"
+#include "app/pictures/explain/run_figures.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 
@@ -26,7 +26,7 @@ void play(session::Session& session, std::initializer_list<std::string> lines) {
 TEST(RunFigures, WritesTakeEffectBetweenCallAndReturn) {
   session::Session session = with_leader();
   play(session, {"put x 1", "tick 6", "get x", "tick 6", "put x 2 as c2", "tick 6"});
-  reading::RunFigures figures;
+  explain::RunFigures figures;
   figures.update(session.facts(), session.view());
   const sim::Requests& requests = session.view().requests;
   ASSERT_EQ(requests.size(), 3u);
@@ -53,7 +53,7 @@ TEST(HistoryView, TheValueOfAKeyIsThatOfTheLastEntry) {
        {"partition {" + here + "}", "hold c1->" + here, "put x 1 as c1 via " + here,
         "delete x as c2 via " + here, "tick 2", "release c1->" + here, "tick 2", "heal", "tick 6"});
   ASSERT_EQ(session.view().node({leader})->rows->at("x").value, "1");
-  reading::RunFigures figures;
+  explain::RunFigures figures;
   figures.update(session.facts(), session.view());
   const auto put = figures.effect_of(session.view().requests[0]);
   const auto removal = figures.effect_of(session.view().requests[1]);
@@ -85,7 +85,7 @@ TEST(RunFigures, WhatWasReplacedHasNoCommitLatency) {
   ASSERT_NE("n" + std::to_string(session.view().leader.value), old);
   play(session, {"put x 2 as c2 via n" + std::to_string(session.view().leader.value), "tick 20",
                  "heal", "tick 60"});
-  reading::RunFigures figures;
+  explain::RunFigures figures;
   figures.update(session.facts(), session.view());
   ASSERT_EQ(figures.latencies().size(), 1u);
   EXPECT_LT(figures.latencies()[0].millis, 6000u);
@@ -95,7 +95,7 @@ TEST(RunFigures, WhatWasReplacedHasNoCommitLatency) {
 TEST(RunFigures, FollowStepByStepAsAllAtOnce) {
   session::Session session = with_leader();
   play(session, {"put x 1", "tick 3"});
-  reading::RunFigures steps, once;
+  explain::RunFigures steps, once;
   for (int i = 0; i < 200; ++i) {
     ASSERT_TRUE(session.step_event());
     steps.update(session.facts(), session.view());
@@ -115,7 +115,7 @@ TEST(RunFigures, ACompactionShortensTheLog) {
   const std::string leader = "n" + std::to_string(session.view().leader.value);
   play(session,
        {"put x 1", "tick 3", "put x 2", "tick 3", ("compact " + leader).c_str(), "tick 6"});
-  reading::RunFigures figures;
+  explain::RunFigures figures;
   figures.update(session.facts(), session.view());
   for (const sim::NodeView& node : session.view().nodes) {
     EXPECT_GT(node.first.value, 1u);

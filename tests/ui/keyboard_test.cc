@@ -1,5 +1,5 @@
 // What is typed faster than frames come.
-#include "app/ui/keyboard.h"
+#include "app/front_ends/window/platform/keyboard.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-#include "app/ui/composing.h"
+#include "app/front_ends/window/platform/composing.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

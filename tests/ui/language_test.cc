@@ -6,11 +6,11 @@
 #include <regex>
 #include <set>
 
-#include "app/reading/plain_words.h"
-#include "app/scenario/parser.h"
-#include "app/scenario/print.h"
-#include "app/session/run_scenario.h"
-#include "app/ui/widgets.h"
+#include "app/front_ends/window/widgets/widgets.h"
+#include "app/pictures/explain/plain_words.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/print.h"
+#include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 
@@ -277,7 +277,7 @@ TEST(Language, FactsAndTheirReasonsAreToldInChinese) {
         violations.read(where, violation.later.text);
       }
       for (const sim::Fact& fact : outcome.session->facts()) {
-        const words::Narration words = reading::plain_words(fact);
+        const words::Narration words = explain::plain_words(fact);
         const bool typed = fact.kind == sim::FactKind::kRequest &&
                            !std::holds_alternative<sim::Ending>(fact.detail);
         if (!typed) facts.read(where, words.what);

@@ -1,17 +1,17 @@
 // The window remembers how a lesson goes, shows it in the list, and asks again after days.
-#include "app/ui/learning.h"
+#include "app/front_ends/window/learning/learning.h"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 #include <fstream>
 
-#include "app/lesson/library.h"
-#include "app/memory/file_store.h"
-#include "app/memory/hand_in.h"
-#include "app/memory/text.h"
-#include "app/ui/lesson_run.h"
-#include "app/ui/puzzling.h"
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/learning/puzzling.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/progress/file_store.h"
+#include "app/teaching/progress/hand_in.h"
+#include "app/teaching/progress/text.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 
@@ -20,7 +20,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr memory::Seconds kDay = 86400;
+constexpr progress::Seconds kDay = 86400;
 constexpr const char* kFirst = "01-first-election";
 
 class LearningTest : public testing::Test {
@@ -31,19 +31,19 @@ class LearningTest : public testing::Test {
         h(started(), width, height) {
     fs::remove_all(folder);
     fs::create_directories(folder);
-    h.app().learning().memory().keep_in(std::make_unique<memory::FileStore>(file()));
+    h.app().learning().memory().keep_in(std::make_unique<progress::FileStore>(file()));
     h.frame();
   }
   ~LearningTest() override { fs::remove_all(folder); }
 
   std::string file() const { return folder + "/learning.jsonl"; }
-  const memory::Learnt& learnt() { return h.app().learning().memory().learnt(); }
+  const progress::Learnt& learnt() { return h.app().learning().memory().learnt(); }
   const lesson::Walkthrough& walk() { return h.app().guide().lesson()->walk(); }
   static std::string path_of(const std::string& name) {
     return in_source_tree("lessons/" + name + ".md");
   }
-  static std::vector<memory::QuestionPlace> questions(const lesson::Lesson& lesson) {
-    return memory::questions_of(lesson);
+  static std::vector<progress::QuestionPlace> questions(const lesson::Lesson& lesson) {
+    return progress::questions_of(lesson);
   }
   void open(const std::string& path) {
     const Status opened = h.app().open_file(path);
@@ -58,17 +58,17 @@ class LearningTest : public testing::Test {
   void remember_wrong(const std::string& name, const std::vector<std::size_t>& numbers) {
     const lesson::Loaded loaded = lesson::load_lesson(path_of(name));
     ASSERT_TRUE(loaded.parsed.lesson);
-    memory::Learnt all = learnt();
-    memory::LessonLearnt& lesson = all.lessons[name];
+    progress::Learnt all = learnt();
+    progress::LessonLearnt& lesson = all.lessons[name];
     lesson.step = 7;
     lesson.steps = 7;
     lesson.finished = true;
-    const memory::Seconds then = memory::wall_clock() - 2 * kDay;
+    const progress::Seconds then = progress::wall_clock() - 2 * kDay;
     for (const std::size_t number : numbers) {
       const auto question = questions(*loaded.parsed.lesson)[number];
       lesson.questions[question.marks] = {question.step, question.number, {{then, 1, false}}};
     }
-    std::ofstream(file()) << memory::print_learnt(all);
+    std::ofstream(file()) << progress::print_learnt(all);
     h.app().learning().memory().refresh();
   }
 
@@ -82,10 +82,10 @@ TEST_F(LearningTest, AnAnswerIsRememberedOnceWithWhatWasWrong) {
   press("lesson.next");
   press("lesson.choice:1");
   ASSERT_TRUE(learnt().lessons.contains(kFirst));
-  const memory::LessonLearnt& lesson = learnt().lessons.at(kFirst);
+  const progress::LessonLearnt& lesson = learnt().lessons.at(kFirst);
   const std::string marks = questions(walk().lesson())[0].marks;
   ASSERT_EQ(lesson.questions.size(), 1u);
-  const memory::Question& question = lesson.questions.at(marks);
+  const progress::Question& question = lesson.questions.at(marks);
   ASSERT_EQ(question.answers.size(), 1u);
   EXPECT_EQ(question.answers[0].choice, 1u);
   EXPECT_FALSE(question.answers[0].right);
@@ -226,9 +226,9 @@ TEST_F(LearningTest, WhatIsPassedIsAskedAnotherTime) {
 }
 
 TEST_F(LearningTest, AQuestionThatWasRewrittenIsNotAskedAgain) {
-  memory::Learnt all;
+  progress::Learnt all;
   all.lessons[kFirst].questions["0000000000000000"] = {2, 1, {{5, 1, false}}};
-  std::ofstream(file()) << memory::print_learnt(all);
+  std::ofstream(file()) << progress::print_learnt(all);
   h.app().learning().memory().refresh();
   EXPECT_TRUE(h.app().learning().to_ask_again().empty());
   EXPECT_EQ(h.app().why_off(Action::kAskAgain), "Nothing is to be asked again today");
@@ -274,7 +274,7 @@ TEST_F(LearningTest, IsHandedInWithANameOnlyIfOneWasTyped) {
     }
     EXPECT_EQ(h.state().dialog.open, Dialog::kNone) << h.state().dialog.error;
     std::ifstream in(out);
-    const auto read = memory::read_handed_in(std::string(std::istreambuf_iterator<char>(in), {}));
+    const auto read = progress::read_handed_in(std::string(std::istreambuf_iterator<char>(in), {}));
     ASSERT_TRUE(read) << read.error().message;
     EXPECT_EQ(read->name, name);
     EXPECT_EQ(read->lessons.at(kFirst).questions.size(), 1u);

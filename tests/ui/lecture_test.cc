@@ -1,5 +1,5 @@
 // A lecture: the notes, what the class sees, one scene after the other, the way back.
-#include "app/ui/lecture.h"
+#include "app/front_ends/window/learning/lecture.h"
 
 #include <gtest/gtest.h>
 
@@ -8,8 +8,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/lesson/library.h"
-#include "app/ui/panels/hands.h"
+#include "app/front_ends/window/panels/lessons/hands.h"
+#include "app/teaching/lesson/library.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

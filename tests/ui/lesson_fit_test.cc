@@ -5,8 +5,9 @@
 #include <filesystem>
 #include <vector>
 
-#include "app/session/recording.h"
-#include "app/ui/lesson_run.h"
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/simulation/session/recording.h"
+#include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 
@@ -37,7 +38,7 @@ TEST_P(LessonFits, EachStepWithoutScrollingAt1920x1080) {
   h.state().language = GetParam();
   // All characters at once: the atlas is made anew for those that are missing.
   for (const std::string& path : lessons) {
-    const auto text = session::read_file(path, 1u << 20);
+    const auto text = files::read_file(path, 1u << 20);
     ASSERT_TRUE(text.has_value());
     h.app().gui().fonts->note_drawn(*text);
   }

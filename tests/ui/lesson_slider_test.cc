@@ -1,12 +1,12 @@
 // A slider in a lesson: results come while the window draws, and mouse and arrow keys move it.
-#include "app/ui/panels/lesson_slider.h"
+#include "app/front_ends/window/panels/lessons/lesson_slider.h"
 
 #include <gtest/gtest.h>
 
 #include <fstream>
 #include <set>
 
-#include "app/ui/lesson_run.h"
+#include "app/front_ends/window/learning/lesson_run.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/lesson/library.h"
-#include "app/ui/lesson_run.h"
-#include "app/ui/png.h"
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/platform/png.h"
+#include "app/teaching/lesson/library.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 

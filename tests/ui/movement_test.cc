@@ -7,9 +7,9 @@
 #include <fstream>
 #include <set>
 
-#include "app/lesson/library.h"
-#include "app/reading/pace.h"
-#include "app/ui/lesson_run.h"
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/pictures/explain/pace.h"
+#include "app/teaching/lesson/library.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 
@@ -70,8 +70,8 @@ TEST_F(MovingLesson, NextPlaysWhatHappensAndTheQuestionComesBehindIt) {
   EXPECT_FALSE(h.has("lesson.return")) << "nobody has gone astray";
   EXPECT_FALSE(h.has("past")) << "what is on its way is not the past";
   const int frames = watched();
-  EXPECT_GE(frames, reading::Pace::kLeast * kFrames - 10);
-  EXPECT_LE(frames, reading::Pace::kMost * kFrames);
+  EXPECT_GE(frames, explain::Pace::kLeast * kFrames - 10);
+  EXPECT_LE(frames, explain::Pace::kMost * kFrames);
   EXPECT_TRUE(at_end());
   EXPECT_FALSE(run().movement);
   EXPECT_FALSE(h.state().playing);

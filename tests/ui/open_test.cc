@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/ui/folder.h"
+#include "app/front_ends/window/state/folder.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -4,11 +4,11 @@
 
 #include <filesystem>
 
-#include "app/own/program.h"
-#include "app/reading/forecast.h"
-#include "app/reading/moments.h"
-#include "app/session/own_program.h"
-#include "app/session/run_scenario.h"
+#include "app/pictures/explain/forecast.h"
+#include "app/pictures/explain/moments.h"
+#include "app/simulation/own_core/program.h"
+#include "app/simulation/session/own_program.h"
+#include "app/simulation/session/run_scenario.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 
@@ -172,7 +172,7 @@ TEST(OwnCore, WhatWasPrintedLeadsToItsEvent) {
 TEST(OwnCore, TheFirstDifferenceIsSaidAndReached) {
   Harness h(with_difference());
   h.frame(3);
-  const session::Milestone* first = reading::first_difference(h.session().milestones());
+  const session::Milestone* first = explain::first_difference(h.session().milestones());
   ASSERT_NE(first, nullptr);
   const sim::Position at = first->at;
   ASSERT_TRUE(h.has("core.sentence"));
@@ -207,7 +207,7 @@ TEST(OwnCore, ABuildThatIsRightDiffersNoMore) {
   Harness h(
       played("seed 1\ncampaign n1\ncampaign n2\ntick 5\n", "python3 '" + core.string() + "'"));
   h.frame(3);
-  const session::Milestone* first = reading::first_difference(h.session().milestones());
+  const session::Milestone* first = explain::first_difference(h.session().milestones());
   ASSERT_NE(first, nullptr);
   const sim::Position at = first->at;
   build("assets/cores/raft.py");
@@ -220,7 +220,7 @@ TEST(OwnCore, ABuildThatIsRightDiffersNoMore) {
     ASSERT_TRUE(h.click("dialog.discard"));
   }
   h.frame(3);
-  EXPECT_EQ(reading::first_difference(h.session().milestones()), nullptr);
+  EXPECT_EQ(explain::first_difference(h.session().milestones()), nullptr);
   EXPECT_EQ(h.view().position.at, at.at);
   EXPECT_NE(h.state().notice.find("nothing differs"), std::string::npos) << h.state().notice;
 }
@@ -281,8 +281,8 @@ TEST(OwnCore, WhatOnlyTheBuiltInCoreCanDoIsOff) {
   ASSERT_FALSE(h.view().messages.empty());
   const std::size_t before = session::program_of(h.session())->steps().size();
   EXPECT_GE(before, calls);
-  const reading::Forecast told =
-      reading::forecast(h.session().cluster(), h.view().messages.front());
+  const explain::Forecast told =
+      explain::forecast(h.session().cluster(), h.view().messages.front());
   EXPECT_FALSE(told.sure);
   EXPECT_EQ(session::program_of(h.session())->steps().size(), before);
 }

@@ -3,10 +3,10 @@
 
 #include <cmath>
 
-#include "app/lesson/library.h"
-#include "app/puzzle/library.h"
-#include "app/scenario/print.h"
-#include "app/ui/puzzling.h"
+#include "app/front_ends/window/learning/puzzling.h"
+#include "app/simulation/scenario/print.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/puzzle/library.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "app/scene/ring.h"
+#include "app/pictures/scene/ring.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -1,11 +1,11 @@
-#include "app/ui/rasteriser.h"
+#include "app/front_ends/window/platform/rasteriser.h"
 
 #include <gtest/gtest.h>
 
 #include <cstdlib>
 #include <filesystem>
 
-#include "app/ui/window.h"
+#include "app/front_ends/window/window.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

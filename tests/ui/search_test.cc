@@ -4,7 +4,7 @@
 #include <chrono>
 #include <thread>
 
-#include "app/ui/widgets.h"
+#include "app/front_ends/window/widgets/widgets.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

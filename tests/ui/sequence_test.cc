@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/reading/causes.h"
-#include "app/scene/fact_sign.h"
+#include "app/pictures/explain/causes.h"
+#include "app/pictures/scene/fact_sign.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -146,7 +146,7 @@ TEST(SequenceView, AFactChosenElsewhereComesIntoSight) {
   const sim::Fact won = *election(h.session().facts());
   h.key('S');
   EXPECT_FALSE(h.has("fact:" + std::to_string(won.id)));
-  h.state().selected = reading::target_of(won);
+  h.state().selected = explain::target_of(won);
   h.frame(2);
   EXPECT_TRUE(h.has("fact:" + std::to_string(won.id)));
 }

@@ -1,5 +1,5 @@
 // What a person chose is there at the next start, and nothing that stands in a file does harm.
-#include "app/ui/settings.h"
+#include "app/front_ends/window/state/settings.h"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -9,9 +9,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/scenario/parser.h"
-#include "app/ui/app_layout.h"
-#include "app/ui/lesson_run.h"
+#include "app/front_ends/window/app_layout.h"
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -5,8 +5,8 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "app/scenario/parser.h"
-#include "app/ui/png.h"
+#include "app/front_ends/window/platform/png.h"
+#include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 
 int main(int argc, char** argv) {

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "app/scenario/parser.h"
-#include "app/scene/logs.h"
-#include "app/ui/app_layout.h"
-#include "app/ui/node_actions.h"
+#include "app/front_ends/window/actions/node_actions.h"
+#include "app/front_ends/window/app_layout.h"
+#include "app/pictures/scene/logs.h"
+#include "app/simulation/scenario/parser.h"
 #include "kv/server.h"
 #include "tests/ui/harness.h"
 
@@ -358,7 +358,7 @@ TEST(Caption, SaysInPlainWordsHowARequestEnded) {
     fact.client = 1;
     fact.message = 2;
     fact.detail = ending;
-    const words::Narration words = reading::plain_words(fact);
+    const words::Narration words = explain::plain_words(fact);
     const std::string what = words.what.english(), why = words.reason.english();
     EXPECT_EQ(what.rfind("c1's request r2 ", 0), 0u) << what;
     EXPECT_EQ((what + why).find('-'), std::string::npos) << what << why;
@@ -369,7 +369,7 @@ TEST(Caption, SaysInPlainWordsHowARequestEnded) {
   call.client = 1;
   call.message = 2;
   call.text = "put x ok";
-  EXPECT_EQ(reading::plain_words(call).what.english(), "c1: r2 put x ok");
+  EXPECT_EQ(explain::plain_words(call).what.english(), "c1: r2 put x ok");
 }
 
 }  // namespace

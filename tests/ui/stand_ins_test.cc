@@ -1,14 +1,14 @@
 // Text that a field of Debian's ImGui cannot hold comes out of it as it went in.
-#include "app/ui/stand_ins.h"
+#include "app/front_ends/window/widgets/stand_ins.h"
 
 #include <gtest/gtest.h>
 
 #include <cmath>
 #include <filesystem>
 
-#include "app/ui/complete_frame.h"
-#include "app/ui/face_for.h"
-#include "app/ui/keyboard.h"
+#include "app/front_ends/window/platform/complete_frame.h"
+#include "app/front_ends/window/platform/keyboard.h"
+#include "app/front_ends/window/widgets/face_for.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

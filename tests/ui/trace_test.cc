@@ -5,8 +5,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/check/trace.h"
-#include "app/reading/trace_run.h"
+#include "app/checking/checks/trace.h"
+#include "app/checking/readers/trace_file.h"
+#include "app/pictures/explain/trace_run.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -24,14 +25,14 @@ constexpr const char* kSparse = R"({"tick":1,"node":1,"kind":"role","term":1,"ro
 {"tick":10,"node":1,"kind":"role","term":2,"role":"leader"}
 )";
 
-reading::TraceRun sparse() {
-  auto run = reading::TraceRun::read(kSparse, "sparse.jsonl");
+explain::TraceRun sparse() {
+  auto run = explain::TraceRun::read(kSparse, "sparse.jsonl");
   if (!run) std::abort();
   return *std::move(run);
 }
 
 TEST(Trace, WhatIsNotToldIsUnknown) {
-  reading::TraceRun run = sparse();
+  explain::TraceRun run = sparse();
   EXPECT_EQ(run.lines(), 9u);
   run.seek(3);
   const sim::NodeView& one = *run.view().node({1});
@@ -55,10 +56,10 @@ TEST(Trace, WhatIsNotToldIsUnknown) {
 }
 
 TEST(Trace, GoingBackShowsWhatWasThereBefore) {
-  reading::TraceRun run = sparse();
+  explain::TraceRun run = sparse();
   for (std::size_t line = run.lines() + 1; line-- > 0;) {
     run.seek(line);
-    reading::TraceRun fresh = sparse();
+    explain::TraceRun fresh = sparse();
     fresh.seek(0);
     for (std::size_t i = 1; i <= line; ++i) fresh.seek(i);
     ASSERT_EQ(run.facts().size(), line);
@@ -75,7 +76,7 @@ TEST(Trace, GoingBackShowsWhatWasThereBefore) {
 }
 
 TEST(Trace, GoesToATickALineAndItsEnd) {
-  reading::TraceRun run = sparse();
+  explain::TraceRun run = sparse();
   ASSERT_TRUE(run.go_to(session::AtTick{{2000}}));
   EXPECT_EQ(run.position(), 5u);
   ASSERT_TRUE(run.go_to(session::AtEvent{3}));
@@ -96,7 +97,7 @@ TEST(Trace, ALongOneSeeksToEveryPlace) {
         .append(R"(,"node":1,"kind":"append","term":1,)");
     text.append("\"entries\":[[").append(std::to_string(i)).append(",1,\"x\"]]}\n");
   }
-  auto run = reading::TraceRun::read(text, "long");
+  auto run = explain::TraceRun::read(text, "long");
   ASSERT_TRUE(run);
   for (const std::size_t line : {5000u, 17u, 1000u, 4999u, 1001u, 999u, 3000u, 0u, 2500u}) {
     run->seek(line);
@@ -107,7 +108,7 @@ TEST(Trace, ALongOneSeeksToEveryPlace) {
 }
 
 TEST(Trace, AFactOfAnyKindHasWordsThatInventNothing) {
-  reading::TraceRun run = sparse();
+  explain::TraceRun run = sparse();
   EXPECT_EQ(run.words(run.facts()[5]).what.english(), "n2: my own kind");
   EXPECT_NE(run.words(run.facts()[5]).reason.english().find("blue"), std::string::npos);
   EXPECT_EQ(run.words(run.facts()[3]).what.english(), "n2 receives append m7 from n1");
@@ -115,10 +116,10 @@ TEST(Trace, AFactOfAnyKindHasWordsThatInventNothing) {
 }
 
 TEST(Trace, OfAFileWithoutALineThereIsNoPicture) {
-  const auto empty = reading::TraceRun::read("\n# nothing\n", "empty.jsonl");
+  const auto empty = explain::TraceRun::read("\n# nothing\n", "empty.jsonl");
   ASSERT_FALSE(empty);
   EXPECT_NE(empty.error().message.find("empty.jsonl"), std::string::npos);
-  const auto broken = reading::TraceRun::read("{\"tick\":1}\n", "broken.jsonl");
+  const auto broken = explain::TraceRun::read("{\"tick\":1}\n", "broken.jsonl");
   ASSERT_FALSE(broken);
   EXPECT_NE(broken.error().message.find("line 1"), std::string::npos);
 }
@@ -222,7 +223,7 @@ TEST_F(TraceWindow, OfARunOfOursShowsTheSameFigures) {
   session.tick(sim::ticks(8));
   std::string text;
   for (const sim::Fact& fact : session.facts()) text.append(check::write_trace(fact)).append("\n");
-  auto run = reading::TraceRun::read(text, "own");
+  auto run = explain::TraceRun::read(text, "own");
   ASSERT_TRUE(run) << run.error().message;
   ASSERT_EQ(run->view().nodes.size(), session.view().nodes.size());
   EXPECT_EQ(run->view().leader, session.view().leader);

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/session/journal.h"
+#include "app/simulation/session/journal.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -1,8 +1,8 @@
 // What the window in a browser makes of its KeyboardEvents.
 #include <gtest/gtest.h>
 
-#include "app/ui/actions.h"
-#include "app/web/input.h"
+#include "app/front_ends/web/input.h"
+#include "app/front_ends/window/actions/actions.h"
 
 namespace web {
 namespace {

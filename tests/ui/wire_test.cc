@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "app/reading/wire_fields.h"
-#include "app/scenario/parser.h"
+#include "app/pictures/explain/wire_fields.h"
+#include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -48,15 +48,15 @@ TEST(WireBytes, AreShownOnceMessagesTravelSo) {
   EXPECT_EQ(h->session().recording().main.commands.back().line, "set wire on");
   const std::string& bytes = *append_of(1, h->view())->wire;
   std::size_t seen = 0;
-  std::vector<reading::WireField> inside;  // of the first entry, which is unfolded
-  for (const reading::WireField& field : reading::wire_fields(bytes)) {
+  std::vector<explain::WireField> inside;  // of the first entry, which is unfolded
+  for (const explain::WireField& field : explain::wire_fields(bytes)) {
     EXPECT_TRUE(h->draws(std::string(field.name)));
-    if (inside.empty()) inside = reading::wire_fields(bytes, field);
+    if (inside.empty()) inside = explain::wire_fields(bytes, field);
     seen += h->has("wire:" + std::to_string(field.begin)) ? 1 : 0;
   }
   EXPECT_GT(seen, 5u);
   ASSERT_FALSE(inside.empty());
-  for (const reading::WireField& field : inside)
+  for (const explain::WireField& field : inside)
     EXPECT_TRUE(h->has("wire:" + std::to_string(field.begin))) << field.name;
   EXPECT_TRUE(h->draws("MsgApp"));
   ASSERT_TRUE(h->click("message.wire"));
@@ -71,7 +71,7 @@ TEST(WireBytes, EveryEntryCanBeReached) {
   ASSERT_TRUE(h->click("message.wire"));
   h->frame(3);
   std::vector<std::string> entries;
-  for (const reading::WireField& field : reading::wire_fields(*append_of(14, h->view())->wire)) {
+  for (const explain::WireField& field : explain::wire_fields(*append_of(14, h->view())->wire)) {
     if (field.name == "entries") entries.push_back("wire:" + std::to_string(field.begin));
   }
   ASSERT_GE(entries.size(), 14u);

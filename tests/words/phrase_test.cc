@@ -1,13 +1,13 @@
 // Sentences from values, in each language.
-#include "app/words/phrase.h"
+#include "app/support/words/phrase.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "app/words/narrate.h"
-#include "app/words/note.h"
-#include "app/words/tr.h"
+#include "app/support/words/narrate.h"
+#include "app/support/words/note.h"
+#include "app/support/words/tr.h"
 
 namespace words {
 namespace {

@@ -1,5 +1,5 @@
 // Decisions in words.
-#include "app/words/reason.h"
+#include "app/support/words/reason.h"
 
 #include <gtest/gtest.h>
 

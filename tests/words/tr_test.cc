@@ -1,4 +1,4 @@
-#include "app/words/tr.h"
+#include "app/support/words/tr.h"
 
 #include <gtest/gtest.h>
 

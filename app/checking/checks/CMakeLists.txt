@@ -1,0 +1,33 @@
+raftarium_library(check
+  answers_in_turn.cc
+  checker_set.cc
+  durability.cc
+  elections.cc
+  entry_matcher.cc
+  fingerprint.cc
+  history.cc
+  history_watch.cc
+  key_history.cc
+  key_orders.cc
+  linearizability.cc
+  liveness.cc
+  logs.cc
+  membership.cc
+  model.cc
+  newer.cc
+  order_search.cc
+  outcomes.cc
+  progress.cc
+  register_zones.cc
+  smallest.cc
+  state_machine.cc
+  told_logs.cc
+  trace.cc
+  trace_causes.cc
+  trace_check.cc
+  trace_holders.cc
+  trace_old_leaders.cc
+  trace_seen.cc
+  violation.cc
+)
+target_link_libraries(check PUBLIC words sim kv raft PRIVATE characters)

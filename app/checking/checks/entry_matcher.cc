@@ -1,0 +1,86 @@
+#include "app/checking/checks/entry_matcher.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace check {
+
+using words::phrase;
+using words::Phrase;
+
+void EntryMatcher::seen(const sim::Fact& fact, const std::vector<raft::EntryPtr>& entries,
+                        const NodeLog& log, bool unknown_base, Findings& findings) {
+  if (entries.empty()) return;
+  // What stands before the first one; nothing before index 1.
+  const Index before = raft::previous_index(entries.front()->index);
+  const bool has_previous =
+      before.value == 0 || log.has(before) || (!unknown_base && before == log.base());
+  Term previous = has_previous ? log.term_at(before) : kUnknown;
+  for (const raft::EntryPtr& entry : entries) {
+    match(fact, entry, previous, findings);
+    previous = entry->term;
+  }
+}
+
+// Where the term is, or would be.
+template <class List>
+auto EntryMatcher::place_of(List& list, Term term) {
+  return std::lower_bound(list.begin(), list.end(), term,
+                          [](const Known& known, Term t) { return known.entry->term < t; });
+}
+
+const EntryMatcher::Known* EntryMatcher::find(const raft::Entry& entry) const {
+  const Known* first = first_.find(entry.index.value);
+  if (first == nullptr || first->entry->term == entry.term) return first;
+  const std::vector<Known>* others = others_.find(entry.index.value);
+  if (others == nullptr) return nullptr;
+  const auto found = place_of(*others, entry.term);
+  return found == others->end() || found->entry->term != entry.term ? nullptr : &*found;
+}
+
+void EntryMatcher::match(const sim::Fact& fact, const raft::EntryPtr& entry, Term previous,
+                         Findings& findings) {
+  const Known* found = find(*entry);
+  if (found == nullptr) {
+    const Known known{entry, previous, source_of(fact)};
+    if (first_.find(entry->index.value) == nullptr) {
+      first_.at(entry->index.value) = known;
+    } else {
+      std::vector<Known>& others = others_.at(entry->index.value);
+      others.insert(place_of(others, entry->term), known);
+    }
+    return;
+  }
+  const bool same_content = same_entry(found->entry, entry);
+  const bool same_previous =
+      previous == kUnknown || found->previous == kUnknown || found->previous == previous;
+  if (same_content && same_previous) return;
+  const Known& before = *found;
+  const auto holder = [this](NodeId node) {
+    return on_disks_ ? phrase("the disk of {1}", node) : Phrase::as_is(name(node));
+  };
+  const Phrase what = entry_name(entry->index, entry->term);
+  const Phrase here = holder(fact.node);
+  const Phrase there = holder(before.source.node);
+  Phrase text = phrase("{1} of {2} is not that of {3}", what, here, there);
+  if (same_content) {
+    text = phrase("{1} follows term {2} on {3} and term {4} on {5}", what, before.previous, there,
+                  previous, here);
+  } else if (fact.node == before.source.node) {
+    text = phrase("{1} of {2} has changed", what, here);
+  }
+  findings.add(property_, fact, std::move(text),
+               note_of(before.source,
+                       phrase("{1} holds entry {2} (term {3})", there, entry->index, entry->term)),
+               {before.source.node, fact.node});
+}
+
+void DiskLogChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& findings) {
+  const bool stored = fact.kind == sim::FactKind::kDurable;
+  const bool read_back = fact.kind == sim::FactKind::kStart || fact.kind == sim::FactKind::kRestart;
+  if (stored || read_back) {
+    matcher_.seen(fact, fact.entries, model.node(fact.node).disk, true, findings);
+  }
+}
+
+}  // namespace check

@@ -1,0 +1,185 @@
+#include "app/checking/checks/linearizability.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "app/checking/checks/answers_in_turn.h"
+#include "app/checking/checks/operations.h"
+#include "app/checking/checks/order_search.h"
+#include "app/checking/checks/register_zones.h"
+#include "app/support/characters/meant.h"
+#include "app/support/characters/unicode.h"
+
+namespace check {
+
+using words::phrase;
+using words::Phrase;
+
+namespace {
+
+// A key gets at least so many steps for each of its operations: a long history must not be
+// undecided for its length.
+constexpr std::uint64_t kStepsAnOperation = 16;
+// The steps of who judges answer by answer are shorter.
+constexpr std::uint64_t kShorter = 16;
+
+std::uint64_t steps_of(std::uint64_t steps, std::size_t operations) {
+  return std::max(steps, kStepsAnOperation * operations);
+}
+
+// The place of the first answer that no order explains. What has returned by a moment is
+// linearizable or not whatever comes later, and once it is not, it stays so: so halving finds it.
+// REQUIRES: the whole is not linearizable; up to the moment `explained` it is.
+std::uint64_t first_unexplained(const KeyHistory& key, std::size_t explained, std::uint64_t& steps,
+                                std::uint64_t max_steps) {
+  std::vector<std::size_t> returns;
+  for (std::size_t i = explained; i < key.moments().size(); ++i) {
+    if (key.moments()[i].is_return) returns.push_back(i);
+  }
+  std::size_t low = 0;
+  std::size_t high = returns.size() - 1;
+  while (low < high) {
+    const std::size_t middle = (low + high) / 2;
+    const std::optional<bool> found = OrderSearch(key, returns[middle] + 1).run(steps, max_steps);
+    if (!found) break;  // as near as the steps allow
+    if (*found) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
+  }
+  return key.operations()[key.moments()[returns[high]].subject].place;
+}
+
+std::string shown(const std::string& text) {
+  const std::string_view begin = characters::beginning(text, 40);
+  std::string out = "\"";
+  for (std::size_t at = 0; at < begin.size();) {
+    const char32_t code = characters::character_at(begin, at).code;
+    const std::string_view bytes = characters::bytes_at(begin, at);
+    out += characters::shows_no_difference(code) ? characters::unicode_escape(code)
+                                                 : std::string(bytes);
+    at += bytes.size();
+  }
+  return out + (begin.size() < text.size() ? "…\"" : "\"");
+}
+
+}  // namespace
+
+Phrase unexplained_text(const Operation& op, bool of_process) {
+  const Phrase who =
+      of_process ? phrase("process {1}", op.client) : phrase("client {1}", op.client);
+  const std::string what(history_op_name(op.op));
+  if (!op.has_output) {
+    return phrase(
+        "{1} of {2} by {3} (called {4}, returned {5}); no order of the operations on this "
+        "key up to then explains it",
+        what, shown(op.key), who, op.call, op.returned);
+  }
+  const bool yes_or_no = op.op == HistoryOp::kCas || op.op == HistoryOp::kDelete;
+  const Phrase output = yes_or_no   ? Phrase::as_is(op.truth ? "true" : "false")
+                        : op.output ? Phrase::as_is(shown(*op.output))
+                                    : phrase("nothing");
+  return phrase(
+      "{1} of {2} by {3} (called {4}, returned {5}) gave {6}; no order of the operations on "
+      "this key up to then explains it",
+      what, shown(op.key), who, op.call, op.returned, output);
+}
+
+namespace {
+
+using Keys = std::map<std::string, std::vector<std::uint64_t>>;
+
+struct Decided {
+  bool linearizable = true;
+  std::uint64_t unexplained = 0;  // place in the history
+};
+
+// nullopt: the steps did not suffice.
+std::optional<Decided> decide(const History& history, const std::vector<std::uint64_t>& places,
+                              std::uint64_t limit, std::uint64_t max_steps, std::uint64_t& steps) {
+  const KeyHistory key(history, places);
+  const auto place_at = [&](std::size_t moment) {
+    return key.operations()[key.moments()[moment].subject].place;
+  };
+  if (const auto zones = RegisterZones::of(key)) {
+    steps += key.moments().size();
+    const auto wrong = zones->first_unexplained();
+    return wrong ? Decided{false, place_at(*wrong)} : Decided{};
+  }
+  // If there is an order, it is found soon, as a rule; whether there is none the answers tell.
+  const std::optional<bool> found = OrderSearch(key).run(steps, steps + limit);
+  if (found == true) return Decided{};
+  std::uint64_t short_steps = 0;
+  const Judgement judged = judge_answers(history, key, short_steps, kShorter * limit);
+  steps += short_steps / kShorter;
+  if (judged.fit == Fit::kExplained) return Decided{};
+  if (judged.fit == Fit::kUnexplained) return Decided{false, place_at(judged.moment)};
+  if (!found) return std::nullopt;
+  return Decided{false, first_unexplained(key, judged.moment, steps, steps + max_steps)};
+}
+
+// Decides what so many steps a key suffice for; the others stay in `open`. `tried`: so many did
+// not.
+void decide_keys(const History& history, std::uint64_t tried, std::uint64_t share,
+                 std::uint64_t max_steps, Keys& open, LinearizabilityReport& report) {
+  const std::uint64_t most = 10 * max_steps + 8 * kStepsAnOperation * history.operations.size();
+  for (auto key = open.begin(); key != open.end() && report.steps < most;) {
+    const std::uint64_t limit = steps_of(share, key->second.size());
+    const bool again = tried > 0 && limit == steps_of(tried, key->second.size());
+    const auto decided =
+        again ? std::nullopt : decide(history, key->second, limit, max_steps, report.steps);
+    if (!decided) {
+      ++key;
+      continue;
+    }
+    if (!decided->linearizable) {
+      // Of several keys the one that goes wrong first.
+      const std::uint64_t at = decided->unexplained;
+      const bool first =
+          report.verdict != Verdict::kNotLinearizable ||
+          history.operations[at].returned < history.operations[report.operation].returned;
+      if (first) {
+        report.verdict = Verdict::kNotLinearizable;
+        report.key = key->first;
+        report.operation = at;
+      }
+    }
+    key = open.erase(key);
+  }
+}
+
+}  // namespace
+
+// A key that is hard to decide must not keep others from being looked at: all get a few steps
+// first.
+LinearizabilityReport check_linearizability(const History& history, std::uint64_t max_steps) {
+  LinearizabilityReport report;
+  Keys open;
+  for (std::uint64_t i = 0; i < history.operations.size(); ++i) {
+    const Operation& op = history.operations[i];
+    if (op.effect == Effect::kNever) continue;
+    if (op.effect == Effect::kUnknown && op.op == HistoryOp::kGet) continue;  // says nothing
+    open[op.key].push_back(i);
+  }
+  std::uint64_t tried = 0;
+  for (const std::uint64_t part : {100u, 10u, 1u}) {
+    decide_keys(history, tried, max_steps / part, max_steps, open, report);
+    if (open.empty() || report.verdict == Verdict::kNotLinearizable) break;
+    tried = max_steps / part;
+  }
+  if (report.verdict == Verdict::kNotLinearizable) {
+    report.text = unexplained_text(history.operations[report.operation]);
+  } else if (!open.empty()) {
+    report.steps = std::min(report.steps, max_steps);
+    report.verdict = Verdict::kUnknown;
+    report.key = open.begin()->first;
+    report.text = phrase("undecided after {1} steps at the key {2}",
+                         steps_of(max_steps, open.begin()->second.size()), shown(report.key));
+  }
+  return report;
+}
+
+}  // namespace check

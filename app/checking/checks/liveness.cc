@@ -1,0 +1,399 @@
+#include "app/checking/checks/liveness.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "app/checking/checks/model.h"
+
+namespace check {
+
+using words::phrase;
+
+namespace {
+
+constexpr std::uint64_t kTimeoutsWithoutLeader = 10;
+constexpr std::uint64_t kTimeoutsWithoutOutcome = 12;
+
+std::uint16_t bit(sim::NodeId node) { return static_cast<std::uint16_t>(1u << (node.value - 1)); }
+
+bool more_than_half(const std::vector<sim::NodeId>& of, std::uint16_t nodes) {
+  const auto in = std::count_if(of.begin(), of.end(),
+                                [nodes](sim::NodeId id) { return (nodes & bit(id)) != 0; });
+  return 2 * static_cast<std::uint64_t>(in) > of.size();
+}
+
+std::vector<sim::NodeId> list_of(std::uint16_t nodes) {
+  std::vector<sim::NodeId> out;
+  for (std::uint64_t id = 1; id <= sim::kMaxNodes; ++id) {
+    if ((nodes & bit({id})) != 0) out.push_back({id});
+  }
+  return out;
+}
+
+std::string names_of(std::uint16_t nodes) { return words::names(list_of(nodes)); }
+
+sim::Duration times(sim::Duration timeout, std::uint64_t n) { return {timeout.millis * n}; }
+
+// Elections succeed for sure only where a question and its answer take far less time than an
+// election timeout (paper section 5.6), and both wait for a disk. A disk that was slow stays so
+// until it has finished what it began.
+bool disk_is_quick(const sim::NodeView& node, sim::Instant now) {
+  const sim::Duration most{sim::ticks(node.options.election_tick).millis / 10};
+  return node.options.sync_latency <= most && node.disk_busy_until <= now + most;
+}
+
+bool is_answered(const sim::Fact& request) {
+  const auto* ending = std::get_if<sim::Ending>(&request.detail);
+  return ending != nullptr && ending->outcome != sim::Outcome::kUnknown;
+}
+
+}  // namespace
+
+void LivenessChecks::on_fact(const sim::Fact& fact) {
+  using sim::FactKind;
+  switch (fact.kind) {
+    case FactKind::kReceive:
+      // A client's request; one that asks again is not yet answered.
+      if (fact.from.client != 0 && fact.role == raft::Role::kLeader) {
+        open_.try_emplace({fact.to.node, fact.from.client}, fact.at);
+        overdue_from_ = std::min(overdue_from_, fact.at + shortest_limit());
+      }
+      return;
+    case FactKind::kSend:
+      if (fact.to.client != 0) open_.erase({fact.from.node, fact.to.client});
+      return;
+    case FactKind::kRequest:
+      // A client that gives up, and then asks for something else, is still not served.
+      if (!is_answered(fact)) return;
+      for (std::uint64_t node = 1; node <= sim::kMaxNodes; ++node)
+        open_.erase({{node}, fact.client});
+      return;
+    case FactKind::kDrop: {
+      const auto* loss = std::get_if<sim::Loss>(&fact.detail);
+      if (loss == nullptr || *loss != sim::Loss::kCopyOfEnded) return;
+      const auto open = open_.find({fact.to.node, fact.from.client});
+      if (open != open_.end() && open->second == fact.at) open_.erase(open);  // it asks for nothing
+      return;
+    }
+    case FactKind::kRole:
+    case FactKind::kCrash:
+    case FactKind::kHalt:
+      if (fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader) return;
+      std::erase_if(open_, [&](const auto& open) { return open.first.first == fact.node; });
+      return;
+    case FactKind::kStart:
+    case FactKind::kRestart:
+    case FactKind::kPause:
+    case FactKind::kResume:
+    case FactKind::kTerm:
+    case FactKind::kVote:
+    case FactKind::kAppend:
+    case FactKind::kApply:
+    case FactKind::kTruncate:
+    case FactKind::kCommit:
+    case FactKind::kDurable:
+    case FactKind::kSnapshot:
+    case FactKind::kDuplicate:
+    case FactKind::kConfig:
+    case FactKind::kCommand:
+    case FactKind::kNote:
+      return;
+  }
+}
+
+void LivenessChecks::after_event(const sim::ClusterView& view, Findings& findings) {
+  const bool changed = update_situation(view);
+  if (changed) {
+    look_again(view.position.at);
+    // A receiver that was down may have lost its chunks.
+    for (auto& [leader, nearness] : nearness_) {
+      for (Nearness::Peer& peer : nearness.peers) peer.snapshot = {};
+    }
+  }
+  if (find_outside_leader(view) || changed) overdue_from_ = {};
+  find_leaderless(view.position, findings);
+  if (open_.empty()) return nearness_.clear();
+  see_who_comes_nearer(view);
+  find_unanswered(view.position, findings);
+}
+
+// Where a follower's log joins may take a round trip per entry to find (paper section 5.3, without
+// what it calls an optimization), and as long again to fill what it lacks. Both end: a probe falls
+// no lower than the log's begin, and what is counted of the match index ends at the goal.
+void LivenessChecks::see_who_comes_nearer(const sim::ClusterView& view) {
+  for (auto at = nearness_.begin(); at != nearness_.end();) {
+    const auto owes = open_.lower_bound({at->first, 0});
+    at =
+        owes == open_.end() || owes->first.first != at->first ? nearness_.erase(at) : std::next(at);
+  }
+  // From leader to leader, whatever each of them owes.
+  for (auto open = open_.begin(); open != open_.end();) {
+    const sim::NodeId owes = open->first.first;
+    open = open_.lower_bound({{owes.value + 1}, 0});
+    const sim::NodeView* leader = view.node(owes);
+    if (leader == nullptr) continue;
+    const auto [place, first_look] = nearness_.try_emplace(owes);
+    Nearness& nearness = place->second;
+    if (first_look) {
+      nearness.goal = leader->last;
+      nearness.goal_set = view.position.at;
+    }
+    nearness.peers.resize(view.nodes.back().id.value);
+    see_logs_grow(*leader, view.position.at, nearness);
+    see_chunks_arrive(*leader, view.position.at, nearness);
+  }
+}
+
+void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now,
+                                   Nearness& nearness) const {
+  for (const sim::ProgressView& peer : leader.progress) {
+    const raft::Progress& progress = peer.progress;
+    if (peer.node.value > nearness.peers.size()) continue;
+    Nearness::Peer& known = nearness.peers[peer.node.value - 1];
+    if (!known.known || progress.match < known.match) {  // or it was removed, and is back
+      known.known = true;
+      known.next = progress.next;
+      known.match = progress.match;
+      continue;
+    }
+    const bool grows = progress.match > known.match;
+    // The requests for which the goal was set are answered: now the later ones count.
+    if (grows && known.match >= nearness.goal && !owes_since(leader.id, nearness.goal_set)) {
+      nearness.goal = leader.last;
+      nearness.goal_set = now;
+    }
+    const bool probed = progress.state == raft::ProgressState::kProbe && progress.next < known.next;
+    if (probed || (grows && known.match < nearness.goal)) known.changed = now;
+    if (probed) known.next = progress.next;
+    known.match = progress.match;
+  }
+}
+
+// Each chunk counts once, so a transfer that begins again and again is no progress.
+void LivenessChecks::see_chunks_arrive(const sim::NodeView& leader, sim::Instant now,
+                                       Nearness& nearness) {
+  for (const kv::TransferStatus& transfer : leader.transfers) {
+    if (transfer.to.value > nearness.peers.size()) continue;
+    Nearness::Peer& known = nearness.peers[transfer.to.value - 1];
+    if (std::exchange(known.snapshot, transfer.index) != transfer.index) known.chunks = 0;
+    if (transfer.acked <= known.chunks) continue;
+    known.chunks = transfer.acked;
+    known.changed = now;
+    // Transfers that wait for a free stream come nearer to their turn.
+    for (const kv::TransferStatus& other : leader.transfers) {
+      if (other.waiting && other.to.value <= nearness.peers.size()) {
+        nearness.peers[other.to.value - 1].changed = now;
+      }
+    }
+  }
+}
+
+// Returns true if the leader has a request open that it got at that instant or before.
+bool LivenessChecks::owes_since(sim::NodeId leader, sim::Instant at) const {
+  return std::any_of(open_.lower_bound({leader, 0}), open_.lower_bound({{leader.value + 1}, 0}),
+                     [at](const auto& open) { return open.second <= at; });
+}
+
+// In place: after nearly every event it is what it was.
+bool LivenessChecks::update_situation(const sim::ClusterView& view) {
+  // By id: members that were added may leave gaps. Who is not there is not healthy.
+  const std::size_t places = view.nodes.empty() ? 0 : view.nodes.back().id.value;
+  bool changed = situation_.nodes.size() != places;
+  situation_.nodes.resize(places);
+  const sim::NodeView* newest = nullptr;
+  std::uint64_t next = 1;
+  const auto put = [&](std::uint64_t id, const Situation::Node& now) {
+    Situation::Node& known = situation_.nodes[id - 1];
+    changed = changed || known != now;
+    known = now;
+  };
+  for (const sim::NodeView& node : view.nodes) {
+    for (; next < node.id.value; ++next) put(next, {});
+    next = node.id.value + 1;
+    const bool up = node.state == sim::NodeState::kUp;
+    const bool healthy = up && node.disk_faults.empty() && disk_is_quick(node, view.position.at);
+    put(node.id.value, {healthy, up && node.role == sim::RoleName::kLeader, node.term.value,
+                        node.hears, node.options.election_tick});
+    if (newest == nullptr || node.applied > newest->applied) newest = &node;
+  }
+  // The members: those of the leader of the highest term, else of who has applied most.
+  if (const sim::NodeView* leader = view.node(view.leader)) newest = leader;
+  const raft::ConfState none;
+  const raft::ConfState& members = newest != nullptr ? newest->config : none;
+  if (situation_.config != members) {
+    situation_.config = members;
+    changed = true;
+  }
+  return changed;
+}
+
+bool LivenessChecks::is_majority(const raft::ConfState& config, Nodes nodes) {
+  // In a joint phase, of both (thesis section 4.3).
+  return more_than_half(config.voters, nodes) &&
+         (config.outgoing.empty() || more_than_half(config.outgoing, nodes));
+}
+
+bool LivenessChecks::is_healthy(const Situation& situation, Nodes nodes) {
+  for (const sim::NodeId id : list_of(nodes)) {
+    const Situation::Node& node = situation.nodes[id.value - 1];
+    const Nodes others = static_cast<Nodes>(nodes & ~bit(id));
+    if (!node.healthy || (node.hears & others) != others) return false;
+  }
+  return true;
+}
+
+// Which majorities are healthy now, and who leads them. What held before goes on.
+void LivenessChecks::look_again(sim::Instant now) {
+  Nodes members = 0;
+  for (const auto* list : {&situation_.config.voters, &situation_.config.outgoing}) {
+    for (const sim::NodeId id : *list) {
+      if (id.value <= situation_.nodes.size()) members = static_cast<Nodes>(members | bit(id));
+    }
+  }
+  std::vector<Majority> found;
+  // Every set of members, the largest first.
+  for (Nodes nodes = members; nodes != 0; nodes = static_cast<Nodes>((nodes - 1) & members)) {
+    if (!is_majority(situation_.config, nodes) || !is_healthy(situation_, nodes)) continue;
+    const auto before = std::find_if(majorities_.begin(), majorities_.end(),
+                                     [&](const Majority& m) { return m.nodes == nodes; });
+    Majority majority{nodes, now, {}, {}};
+    std::uint64_t highest = 0;
+    for (const sim::NodeId id : list_of(nodes)) {
+      const Situation::Node& node = situation_.nodes[id.value - 1];
+      highest = std::max(highest, node.term);
+      majority.timeout = std::max(majority.timeout, sim::ticks(node.election_tick));
+    }
+    for (const sim::NodeId id : list_of(nodes)) {
+      const Situation::Node& node = situation_.nodes[id.value - 1];
+      if (node.leads && node.term == highest) majority.leader = id;
+    }
+    if (before != majorities_.end()) majority.healthy_since = before->healthy_since;
+    found.push_back(majority);
+  }
+  majorities_ = std::move(found);
+  const bool led = std::any_of(majorities_.begin(), majorities_.end(),
+                               [](const Majority& m) { return m.leader != raft::kNoNode; });
+  if (led_ && !led) leaderless_since_ = now;
+  led_ = led;
+}
+
+// A slow link or disk, or a disk fault that has not struck, keeps a leader out of every healthy
+// majority. It leads all the same while a majority answers it.
+bool LivenessChecks::find_outside_leader(const sim::ClusterView& view) {
+  const auto before = std::exchange(outside_leader_, raft::kNoNode);
+  const bool owed = outside_leader_owes_;
+  look_for_outside_leader(view);
+  const bool changed = outside_leader_ != before || outside_leader_owes_ != owed;
+  if (changed) outside_since_ = view.position.at;
+  return changed;
+}
+
+void LivenessChecks::look_for_outside_leader(const sim::ClusterView& view) {
+  if (led_ || majorities_.empty()) return;
+  const sim::NodeView* leader = view.node(view.leader);
+  if (leader == nullptr || leader->state != sim::NodeState::kUp) return;
+  const sim::Duration timeout = sim::ticks(leader->options.election_tick);
+  Nodes answer = bit(leader->id);
+  Nodes near = disk_is_quick(*leader, view.position.at) ? answer : Nodes{0};
+  for (const sim::ProgressView& peer : leader->progress) {
+    if (!peer.last_answer || *peer.last_answer + timeout <= view.position.at) continue;
+    answer = static_cast<Nodes>(answer | bit(peer.node));
+    const sim::NodeView* other = view.node(peer.node);
+    const bool both_ways = other != nullptr && disk_is_quick(*other, view.position.at) &&
+                           (other->hears & bit(leader->id)) != 0 &&
+                           (leader->hears & bit(peer.node)) != 0;
+    if (both_ways) near = static_cast<Nodes>(near | bit(peer.node));
+  }
+  if (!is_majority(leader->config, answer)) return;
+  outside_leader_ = leader->id;
+  outside_leader_owes_ = is_majority(leader->config, near);
+  outside_timeout_ = timeout;
+  leaderless_since_ = view.position.at;
+}
+
+void LivenessChecks::find_leaderless(const sim::Position& now, Findings& findings) {
+  if (led_ || outside_leader_ != raft::kNoNode) return;
+  for (const Majority& majority : majorities_) {
+    const sim::Duration limit = times(majority.timeout, kTimeoutsWithoutLeader);
+    const sim::Instant since = std::max(majority.healthy_since, leaderless_since_);
+    if (since + limit > now.at) continue;
+    Violation violation;
+    violation.property = Property::kLiveness;
+    violation.event = now.events;
+    violation.at = now.at;
+    const std::string names = names_of(majority.nodes);
+    violation.text = phrase("for {1} ticks {2}, a majority, heard each other, and none of them led",
+                            sim::short_text(limit), names);
+    violation.earlier = {
+        0, {}, since, phrase("{1} hear each other and nobody of them leads", names)};
+    violation.later = {0, {}, now.at, phrase("still nobody of them leads")};
+    violation.nodes = list_of(majority.nodes);
+    findings.add(std::move(violation));
+    leaderless_since_ = now.at;  // told once for all of them; the next time after as long again
+    return;
+  }
+}
+
+sim::Duration LivenessChecks::shortest_limit() const {
+  sim::Duration shortest;
+  for (const Majority& majority : majorities_) {
+    const sim::Duration limit = times(majority.timeout, kTimeoutsWithoutOutcome);
+    shortest = &majority == &majorities_.front() ? limit : std::min(shortest, limit);
+  }
+  return shortest;
+}
+
+// What a majority has waited for since: for an outcome, and for one of it to come nearer to the
+// leader's log.
+sim::Instant LivenessChecks::waits_since(const Majority& majority, sim::NodeId leader,
+                                         sim::Instant since) const {
+  sim::Instant from = std::max(since, majority.healthy_since);
+  if (leader == outside_leader_) from = std::max(from, outside_since_);
+  const auto nearness = nearness_.find(leader);
+  if (nearness == nearness_.end()) return from;
+  for (const sim::NodeId id : list_of(majority.nodes)) {
+    if (id.value > nearness->second.peers.size()) break;
+    from = std::max(from, nearness->second.peers[id.value - 1].changed);
+  }
+  return from;
+}
+
+void LivenessChecks::find_unanswered(const sim::Position& now, Findings& findings) {
+  if (now.at < overdue_from_ || majorities_.empty()) return;
+  overdue_from_ = {UINT64_MAX};
+  for (auto& [whose, since] : open_) {
+    const auto& [leader, client] = whose;
+    for (const Majority& majority : majorities_) {
+      const bool owes =
+          outside_leader_ == leader ? outside_leader_owes_ : majority.leader == leader;
+      if (!owes) continue;
+      const sim::Duration timeout = outside_leader_ == leader
+                                        ? std::max(majority.timeout, outside_timeout_)
+                                        : majority.timeout;
+      const sim::Duration limit = times(timeout, kTimeoutsWithoutOutcome);
+      const sim::Instant due = waits_since(majority, leader, since) + limit;
+      if (due > now.at) {
+        overdue_from_ = std::min(overdue_from_, due);
+        continue;
+      }
+      Violation violation;
+      violation.property = Property::kLiveness;
+      violation.event = now.events;
+      violation.at = now.at;
+      const std::string who = "c" + std::to_string(client);
+      violation.text = phrase(
+          "for {1} ticks {2} led and heard a majority, {3}, and a request of {4} got no outcome",
+          sim::short_text(limit), leader, names_of(majority.nodes), who);
+      violation.earlier = {0, leader, since, phrase("{1} gets a request of {2}", leader, who)};
+      violation.later = {0, leader, now.at, phrase("it still has no outcome")};
+      violation.nodes = list_of(majority.nodes);
+      findings.add(std::move(violation));
+      since = now.at;  // told once; the next time after as long again
+      overdue_from_ = std::min(overdue_from_, now.at + shortest_limit());
+      break;
+    }
+  }
+}
+
+}  // namespace check

@@ -1,0 +1,196 @@
+#include "app/checking/checks/order_search.h"
+
+#include <utility>
+
+namespace check {
+namespace {
+
+constexpr std::uint64_t mixed(std::uint64_t value) {  // SplitMix64
+  value *= 0x9E3779B97F4A7C15u;
+  value = (value ^ value >> 30) * 0xBF58476D1CE4E5B9u;
+  value = (value ^ value >> 27) * 0x94D049BB133111EBu;
+  return value ^ value >> 31;
+}
+
+constexpr Fingerprint kAbsent{};
+
+// Whenever it takes effect. If it can do so now, nothing is lost by letting it.
+bool changes_nothing(const KeyOperation& answered) {
+  const bool changes_if_true = answered.op == HistoryOp::kCas || answered.op == HistoryOp::kDelete;
+  return answered.op == HistoryOp::kGet ||
+         (changes_if_true && answered.has_output && !answered.truth);
+}
+
+}  // namespace
+
+// ---------------------------------------------------------------- what was tried
+
+std::size_t OrderSearch::Tried::free_place(const Configuration& one) const {
+  const std::size_t mask = places_.size() - 1;
+  std::size_t at = static_cast<std::size_t>(one.first) & mask;
+  while (places_[at] != Configuration{} && places_[at] != one) at = (at + 1) & mask;
+  return at;
+}
+
+bool OrderSearch::Tried::add(const Configuration& one) {
+  if (3 * (size_ + 1) > 2 * places_.size()) {
+    const std::vector<Configuration> before = std::exchange(
+        places_, std::vector<Configuration>(places_.empty() ? 64 : 2 * places_.size()));
+    for (const Configuration& old : before) {
+      if (old != Configuration{}) places_[free_place(old)] = old;
+    }
+  }
+  Configuration& place = places_[free_place(one)];
+  if (place == one) return false;
+  place = one;
+  ++size_;
+  return true;
+}
+
+// ---------------------------------------------------------------- the search
+
+OrderSearch::OrderSearch(const KeyHistory& history, std::size_t moments) : history_(history) {
+  list_.reserve(moments + 1);
+  list_.emplace_back();
+  std::vector<std::uint32_t> calls(history.operations().size());
+  for (std::size_t i = 0; i < moments; ++i) {
+    const KeyMoment& moment = history.moments()[i];
+    const auto at = static_cast<std::uint32_t>(list_.size());
+    list_.back().next = at;
+    list_.push_back({kEnd, at - 1, kEnd, moment.subject, moment.is_return});
+    if (moment.is_return) {
+      list_[calls[moment.subject]].partner = at;
+      ++open_returns_;
+    } else {
+      calls[moment.subject] = at;
+    }
+  }
+  // A read that is still open says nothing.
+  for (std::uint32_t at = 1; at < list_.size(); ++at) {
+    const Item& item = list_[at];
+    const bool open = !item.is_return && item.partner == kEnd;
+    if (open && history.operations()[item.subject].op == HistoryOp::kGet) unlink(at);
+  }
+}
+
+std::optional<bool> OrderSearch::run(std::uint64_t& steps, std::uint64_t max_steps) {
+  bool dead = !place_reads(steps);
+  std::uint32_t at = list_[kHead].next;
+  while (open_returns_ > 0) {
+    if (++steps > max_steps) return std::nullopt;
+    // An operation found no place before its return.
+    if (dead || list_[at].is_return) {
+      while (!stack_.empty() && stack_.back().only_way) take_back();
+      if (stack_.empty()) return false;
+      at = list_[take_back()].next;
+      dead = false;
+      continue;
+    }
+    const Item& item = list_[at];
+    const auto next = step(history_.operations()[item.subject], item.partner != kEnd, state_);
+    if (next && place(at, *next, false)) {
+      dead = !place_reads(steps);
+      at = list_[kHead].next;
+    } else {
+      at = item.next;  // calls alone never end the list: a return is still open
+    }
+  }
+  return true;
+}
+
+// What changes nothing and fits the state takes effect at once: nothing is lost by it. False: all
+// that can follow was tried before.
+bool OrderSearch::place_reads(std::uint64_t& steps) {
+  std::uint32_t before = kHead;
+  while (list_[before].next != kEnd && !list_[list_[before].next].is_return) {
+    ++steps;
+    const std::uint32_t at = list_[before].next;
+    const KeyOperation& op = history_.operations()[list_[at].subject];
+    const bool fits = list_[at].partner != kEnd && changes_nothing(op) && step(op, true, state_);
+    if (!fits) {
+      before = at;
+    } else if (!place(at, state_, true)) {
+      return false;
+    }
+  }
+  return true;
+}
+
+// The state behind the operation; nullopt if its answer contradicts it.
+std::optional<Fingerprint> OrderSearch::step(const KeyOperation& op, bool answered,
+                                             const Fingerprint& state) const {
+  const bool absent = state == kAbsent;
+  const bool has_output = answered && op.has_output;
+  switch (op.op) {
+    case HistoryOp::kGet:
+      return state == op.told ? std::optional(state) : std::nullopt;
+    case HistoryOp::kPut:
+      return op.value;
+    case HistoryOp::kDelete:
+      if (has_output && op.truth == absent) return std::nullopt;
+      return kAbsent;
+    case HistoryOp::kCas: {
+      const bool matches = state == op.told;
+      if (has_output && op.truth != matches) return std::nullopt;
+      return matches ? op.value : state;
+    }
+    case HistoryOp::kAppend: {
+      Fingerprint value = absent ? op.value : joined(state, op.value, op.value_bytes);
+      if (value == history_.nothing()) value = kAbsent;
+      if (has_output && op.told != value) return std::nullopt;
+      return value;
+    }
+  }
+  return std::nullopt;
+}
+
+void OrderSearch::turn(std::uint32_t subject) {
+  placed_.first ^= mixed(2 * std::uint64_t{subject} + 1);
+  placed_.second ^= mixed(2 * std::uint64_t{subject} + 2);
+}
+
+// Gives the operation of the call at `at` the next place. False if that leads to a configuration
+// that was tried before.
+bool OrderSearch::place(std::uint32_t at, const Fingerprint& state, bool only_way) {
+  const std::uint32_t subject = list_[at].subject;
+  turn(subject);
+  if (!tried_.add({placed_.first ^ mixed(state.first), placed_.second ^ mixed(state.second)})) {
+    turn(subject);
+    return false;
+  }
+  stack_.push_back({at, only_way, std::exchange(state_, state)});
+  unlink(at);
+  if (list_[at].partner != kEnd) {
+    unlink(list_[at].partner);
+    --open_returns_;
+  }
+  return true;
+}
+
+// Undoes the last placing; returns its call.
+std::uint32_t OrderSearch::take_back() {
+  const Placed last = stack_.back();
+  stack_.pop_back();
+  turn(list_[last.call].subject);
+  state_ = last.state_before;
+  if (list_[last.call].partner != kEnd) {
+    relink(list_[last.call].partner);
+    ++open_returns_;
+  }
+  relink(last.call);
+  return last.call;
+}
+
+void OrderSearch::unlink(std::uint32_t at) {
+  const Item& item = list_[at];
+  list_[item.previous].next = item.next;
+  if (item.next != kEnd) list_[item.next].previous = item.previous;
+}
+
+void OrderSearch::relink(std::uint32_t at) {
+  const Item& item = list_[at];
+  list_[item.previous].next = at;
+  if (item.next != kEnd) list_[item.next].previous = at;
+}
+
+}  // namespace check

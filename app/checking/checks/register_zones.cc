@@ -1,0 +1,95 @@
+#include "app/checking/checks/register_zones.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace check {
+
+std::optional<RegisterZones> RegisterZones::of(const KeyHistory& key) {
+  RegisterZones out(key);
+  const auto& operations = key.operations();
+  // What was written, by whom.
+  std::vector<std::pair<Fingerprint, std::uint32_t>> written{{Fingerprint{}, 0}};
+  out.writes_.resize(operations.size(), kNobody);
+  for (std::size_t i = 0; i < operations.size(); ++i) {
+    const KeyOperation& op = operations[i];
+    const bool writes = op.op == HistoryOp::kPut || (op.op == HistoryOp::kDelete && !op.has_output);
+    if (!writes && op.op != HistoryOp::kGet) return std::nullopt;
+    if (!writes) continue;
+    out.writes_[i] = out.count_++;
+    written.emplace_back(op.value, out.writes_[i]);
+  }
+  std::sort(written.begin(), written.end());
+  for (std::size_t i = 0; i < operations.size(); ++i) {
+    if (operations[i].op != HistoryOp::kGet) continue;
+    const Fingerprint& value = operations[i].told;
+    const auto found = std::lower_bound(written.begin(), written.end(), std::pair(value, 0u));
+    if (found == written.end() || found->first != value) continue;
+    const auto other = std::next(found);
+    if (other != written.end() && other->first == value) return std::nullopt;
+    out.writes_[i] = found->second;
+  }
+  out.returns_.resize(operations.size(), kNobody);
+  for (std::size_t at = 0; at < key.moments().size(); ++at) {
+    const KeyMoment& moment = key.moments()[at];
+    if (moment.is_return) out.returns_[moment.subject] = static_cast<std::uint32_t>(at);
+  }
+  return out;
+}
+
+// The value of a write has to be there from the first return of those that are about it to their
+// last call. If that is a span, no other span may reach into it; if they have a moment in common,
+// they can all stand there, unless it lies within the span of another value.
+bool RegisterZones::linearizable(std::size_t moments) const {
+  struct Zone {
+    std::uint32_t first_return = kNobody;
+    std::uint32_t last_call = 0;
+    bool written = false;
+  };
+  std::vector<Zone> zones(count_);
+  zones[0] = {0, 0, true};
+  for (std::uint32_t at = 0; at < moments; ++at) {
+    const KeyMoment& moment = key_->moments()[at];
+    const std::uint32_t write = writes_[moment.subject];
+    const bool reads = key_->operations()[moment.subject].op == HistoryOp::kGet;
+    if (reads && returns_[moment.subject] >= moments) continue;  // it says nothing yet
+    if (write == kNobody) return false;
+    Zone& zone = zones[write];
+    // Moments count from 1: before them is the time of the first value.
+    if (moment.is_return) {
+      if (!zone.written) return false;  // it was read before somebody asked to write it
+      zone.first_return = std::min(zone.first_return, at + 1);
+    } else {
+      zone.last_call = at + 1;
+      zone.written = zone.written || !reads;
+    }
+  }
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> spans;
+  for (const Zone& zone : zones) {
+    if (zone.first_return < zone.last_call) spans.emplace_back(zone.first_return, zone.last_call);
+  }
+  std::sort(spans.begin(), spans.end());
+  for (std::size_t i = 1; i < spans.size(); ++i) {
+    if (spans[i].first < spans[i - 1].second) return false;
+  }
+  return std::none_of(zones.begin(), zones.end(), [&](const Zone& zone) {
+    if (zone.first_return < zone.last_call) return false;
+    const auto later =
+        std::lower_bound(spans.begin(), spans.end(), std::pair(zone.last_call, std::uint32_t{0}));
+    return later != spans.begin() && zone.first_return < std::prev(later)->second;
+  });
+}
+
+// What has returned by a moment is linearizable or not whatever comes later, and once it is not, it
+// stays so.
+std::optional<std::size_t> RegisterZones::first_unexplained() const {
+  std::size_t low = 0, high = key_->moments().size();
+  if (linearizable(high)) return std::nullopt;
+  while (low + 1 < high) {
+    const std::size_t middle = (low + high) / 2;
+    (linearizable(middle) ? low : high) = middle;
+  }
+  return high - 1;
+}
+
+}  // namespace check

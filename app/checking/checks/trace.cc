@@ -1,0 +1,16 @@
+#include "app/checking/checks/trace.h"
+
+namespace check {
+
+bool implies_own_vote(const TraceRecord& record) {
+  // A line of another kind may come between the new term and the new role.
+  return record.known == sim::FactKind::kRole && !record.term_guessed && record.term.value > 0 &&
+         (record.role == "candidate" || record.role == "leader");
+}
+
+std::string place_of(const TraceRecord& record) {
+  const std::string line = "line " + std::to_string(record.file_line);
+  return record.file ? *record.file + " " + line : line;
+}
+
+}  // namespace check

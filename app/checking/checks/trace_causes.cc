@@ -1,0 +1,265 @@
+#include "app/checking/checks/trace_causes.h"
+
+#include <algorithm>
+
+namespace check {
+
+using sim::FactKind;
+using words::phrase;
+using words::Phrase;
+
+namespace {
+
+// So often a leader may send the same again: answers cross requests, and both may be doubled. Where
+// nobody tells what has arrived, answers may have been lost.
+constexpr std::uint64_t kMostSeen = 5;
+constexpr std::uint64_t kMostSent = 10;
+// Who commits entry by entry tells those of older terms first, at the same moment.
+constexpr std::uint64_t kSameMoment = 1000;
+
+bool is_append_reply(const TraceRecord& record) {
+  return record.type == "append-reply" && (record.from || record.to);
+}
+
+}  // namespace
+
+TraceCauses::TraceCauses(const std::vector<TraceRecord>& trace, CheckerSet& checkers)
+    : checkers_(checkers),
+      holders_(trace, model_, logs_, checkers),
+      old_leaders_(trace, model_, checkers) {
+  for (const TraceRecord& record : trace) {
+    const bool sends = record.known == FactKind::kSend;
+    answers_arrive_ =
+        answers_arrive_ || (record.known == FactKind::kReceive && is_append_reply(record));
+    told_before_ = told_before_ || (sends && record.type == "append" && record.index);
+    vote_replies_ = vote_replies_ || (sends && record.type == "vote-reply");
+  }
+}
+
+void TraceCauses::look(const TraceRecord& record, const sim::Fact& fact) {
+  settle_commit(fact);
+  settle_vote(fact);
+  logs_.look(record, fact, model_);
+  holders_.look(record, fact);
+  old_leaders_.look(record, fact);
+  if (record.role == "leader") leads_[fact.node] = fact.term;
+  switch (fact.kind) {
+    case FactKind::kStart:
+    case FactKind::kRestart:
+      forget_unstored_votes(fact);
+      return see_restart(record, fact);
+    case FactKind::kRole:
+      see_own_vote(record, fact);
+      return see_candidacy(record, fact);
+    case FactKind::kVote:
+      return see_vote(record, fact);
+    case FactKind::kCommit:
+      return see_commit(fact);
+    case FactKind::kSend:
+      if (record.type == "vote") see_candidacy(record, fact);
+      if (record.type == "append") see_append(record, fact);
+      if (is_append_reply(record)) see_answer(record, fact);
+      return;
+    case FactKind::kReceive:
+      if (is_append_reply(record)) see_answer(record, fact);
+      return;
+    default:
+      return;
+  }
+}
+
+void TraceCauses::finish() {
+  holders_.finish();
+  for (auto& [node, commit] : old_commits_) checkers_.add(std::move(commit.violation));
+  old_commits_.clear();
+  for (const auto& [node, vote] : votes_) checkers_.count_vote(vote);
+  votes_.clear();
+}
+
+// A candidate's log stays as it is until its term is over.
+void TraceCauses::see_candidacy(const TraceRecord& record, const sim::Fact& fact) {
+  if (record.known == FactKind::kSend && record.index && record.entry_term) {
+    const Term term = record.message_term.value_or(fact.term);
+    candidates_[fact.node] = {term, {*record.entry_term, *record.index}};
+    return;
+  }
+  const auto known = candidates_.find(fact.node);
+  if (known != candidates_.end() && known->second.term == fact.term) return;
+  if (fact.role != Role::kCandidate) return;
+  if (const auto end = logs_.end_of(fact.node, model_)) candidates_[fact.node] = {fact.term, *end};
+}
+
+void TraceCauses::see_own_vote(const TraceRecord& record, const sim::Fact& fact) {
+  if (!implies_own_vote(record)) return;
+  sim::Fact vote = fact;
+  vote.core.peer = fact.node;
+  checkers_.count_vote(vote);
+  if (fact.role == Role::kCandidate) {
+    candidacies_[fact.node].insert(fact.term);
+  } else {
+    candidacies_[fact.node].erase(fact.term);
+  }
+}
+
+// A candidate that crashes before its disk has the term may vote for another one in it.
+void TraceCauses::forget_unstored_votes(const sim::Fact& restart) {
+  const NodeModel& node = model_.node(restart.node);
+  for (const Term term : std::exchange(candidacies_[restart.node], {})) {
+    const bool unstored = term > node.durable_term ||
+                          (term == node.durable_term && node.durable_vote == raft::kNoNode);
+    if (unstored) checkers_.forget_vote(restart.node, term);
+  }
+}
+
+void TraceCauses::see_vote(const TraceRecord& record, const sim::Fact& fact) {
+  const NodeId candidate = fact.core.peer;
+  if (!fact.core.granted || record.pre_vote == true) return;
+  if (!vote_replies_) votes_[fact.node] = fact;
+  if (candidate == fact.node) return;
+  const auto asked = candidates_.find(candidate);
+  const auto own = logs_.end_of(fact.node, model_);
+  if (!own || asked == candidates_.end() || asked->second.term != fact.term) return;
+  if (asked->second.end >= *own) return;
+  const LogEnd& theirs = asked->second.end;
+  const Phrase what = entry_name(own->index, own->term);
+  const NodeLog& log = model_.node(fact.node).log;
+  add(Property::kLeaderCompleteness, fact,
+      theirs.index.value == 0
+          ? phrase("{1} votes in term {2} for {3}, whose log is empty; its own ends with {4}",
+                   fact.node, fact.term, candidate, what)
+          : phrase("{1} votes in term {2} for {3}, whose log ends with {4}; its own, which ends "
+                   "with {5}, is newer",
+                   fact.node, fact.term, candidate, entry_name(theirs.index, theirs.term), what),
+      log.has(own->index)
+          ? note_of(log.source(own->index),
+                    phrase("{1} holds entry {2} (term {3})", fact.node, own->index, own->term))
+          : FactNote{},
+      {fact.node, candidate});
+}
+
+void TraceCauses::settle_vote(const sim::Fact& fact) {
+  const auto waiting = votes_.find(fact.node);
+  if (waiting == votes_.end()) return;
+  const bool lives_on = fact.kind != FactKind::kCrash && fact.kind != FactKind::kHalt &&
+                        fact.kind != FactKind::kStart && fact.kind != FactKind::kRestart;
+  if (lives_on) checkers_.count_vote(waiting->second);
+  votes_.erase(waiting);
+}
+
+// Another vote than before is found where votes are counted.
+void TraceCauses::see_restart(const TraceRecord& record, const sim::Fact& fact) {
+  const NodeModel& node = model_.node(fact.node);
+  if (!record.vote || *record.vote != raft::kNoNode || node.durable_vote == raft::kNoNode) return;
+  if (node.durable_term != fact.term) return;
+  add(Property::kMonotonic, fact,
+      phrase("{1} over a restart, though it was on its disk",
+             phrase("the vote of {1} for {2} in term {3} is gone", fact.node, node.durable_vote,
+                    fact.term)),
+      note_of(node.durable_source, phrase("{1}'s vote in term {2} for {3} counts", fact.node,
+                                          fact.term, node.durable_vote)),
+      {fact.node, node.durable_vote});
+}
+
+void TraceCauses::see_commit(const sim::Fact& fact) {
+  const NodeModel& node = model_.node(fact.node);
+  const auto leads = leads_.find(fact.node);
+  if (fact.role != Role::kLeader || leads == leads_.end() || leads->second != fact.term) return;
+  const Term term = node.log.term_at(fact.commit);
+  if (!node.log.has(fact.commit) || term >= fact.term || fact.commit <= node.commit) return;
+  Violation violation;
+  violation.property = Property::kLeaderCompleteness;
+  violation.event = fact.event;
+  violation.at = fact.at;
+  violation.text = phrase(
+      "{1}, leader of term {2}, commits {3} by counting who holds it; that is safe only for "
+      "entries "
+      "of its own term, which commit those before them",
+      fact.node, fact.term, entry_name(fact.commit, term));
+  violation.earlier = note_of(node.log.source(fact.commit), phrase("{1} holds entry {2} (term {3})",
+                                                                   fact.node, fact.commit, term));
+  violation.later = note_of(fact);
+  violation.nodes = {fact.node};
+  old_commits_.try_emplace(fact.node, OldCommit{std::move(violation), fact.term});
+}
+
+void TraceCauses::settle_commit(const sim::Fact& fact) {
+  const auto waiting = old_commits_.find(fact.node);
+  if (waiting == old_commits_.end()) return;
+  OldCommit& commit = waiting->second;
+  const bool same_moment = fact.at.millis <= commit.violation.at.millis + kSameMoment;
+  if (same_moment && (fact.kind == FactKind::kCommit || fact.kind == FactKind::kApply)) {
+    const Term reached = model_.node(fact.node).log.term_at(fact.commit);
+    if (fact.kind != FactKind::kCommit || reached < commit.term) return;
+  } else {
+    checkers_.add(std::move(commit.violation));
+  }
+  old_commits_.erase(waiting);
+}
+
+void TraceCauses::Walk::begin(Term in, std::optional<Index> entry) {
+  *this = {in, entry, false, 0, {}, open, open};
+}
+
+void TraceCauses::see_answer(const TraceRecord& record, const sim::Fact& fact) {
+  const bool arrives = fact.kind == FactKind::kReceive;
+  const bool told = record.reject.has_value();
+  if (!arrives && record.reject == true && record.message) refusals_.insert(*record.message);
+  if (arrives != answers_arrive_) return;
+  const NodeId other = arrives ? record.from.value_or(sim::Endpoint{}).node
+                               : record.to.value_or(sim::Endpoint{}).node;
+  const NodeId leader = arrives ? fact.node : other;
+  const NodeId follower = arrives ? other : fact.node;
+  const bool refuses = told ? *record.reject : refusals_.count(record.message.value_or(0)) > 0;
+  Walk& walk = walks_[{leader, follower}];
+  const bool late = walk.late > 0;
+  if (late) --walk.late;
+  if (walk.open > 0) --walk.open;
+  if (!refuses) {
+    walk.begin({}, {});
+  } else if (told_before_) {
+    const bool of_this = !record.index || record.index == walk.before;
+    walk.refused = walk.refused || (of_this && !late);
+  } else if (record.index) {
+    // The answer itself says which entry is missing.
+    if (walk.before != record.index || walk.term != fact.term) walk.begin(fact.term, record.index);
+    refused_again(walk, leader, follower, *record.index, fact);
+  }
+}
+
+void TraceCauses::see_append(const TraceRecord& record, const sim::Fact& fact) {
+  if (!record.to || !record.index) return;
+  Walk& walk = walks_[{fact.node, record.to->node}];
+  if (walk.before != record.index || walk.term != fact.term) {
+    walk.begin(fact.term, record.index);
+  } else if (std::exchange(walk.refused, false)) {
+    refused_again(walk, fact.node, record.to->node, *record.index, fact);
+  }
+  ++walk.open;
+}
+
+void TraceCauses::refused_again(Walk& walk, NodeId leader, NodeId follower, Index before,
+                                const sim::Fact& fact) {
+  if (walk.times++ == 0) walk.first = source_of(fact);
+  if (walk.times != (answers_arrive_ ? kMostSeen : kMostSent)) return;
+  add(Property::kLiveness, fact,
+      phrase("{1} has refused {2} times what follows entry {3}, and {4}, leader of term {5}, does "
+             "not go back to an earlier one",
+             follower, walk.times, before, leader, fact.term),
+      note_of(walk.first, phrase("{1} refuses what follows entry {2}", follower, before)),
+      {leader, follower});
+}
+
+void TraceCauses::add(Property property, const sim::Fact& now, Phrase text, FactNote earlier,
+                      std::vector<NodeId> nodes) {
+  Violation violation;
+  violation.property = property;
+  violation.event = now.event;
+  violation.at = now.at;
+  violation.text = std::move(text);
+  violation.earlier = std::move(earlier);
+  violation.later = note_of(now);
+  violation.nodes = std::move(nodes);
+  checkers_.add(std::move(violation));
+}
+
+}  // namespace check

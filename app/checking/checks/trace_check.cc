@@ -1,0 +1,356 @@
+// A trace as facts, so that the same checks run over it; what it does not tell is filled in from
+// what it told before.
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <utility>
+
+#include "app/checking/checks/checker_set.h"
+#include "app/checking/checks/trace.h"
+#include "app/checking/checks/trace_causes.h"
+#include "app/checking/checks/trace_seen.h"
+
+namespace check {
+
+using words::phrase;
+
+namespace {
+
+using sim::FactKind;
+
+// An entry that changes members says so in the first word of its content.
+bool changes_members(const std::string& text) { return text.rfind("conf-change", 0) == 0; }
+
+std::optional<Role> role_of(const std::string& word) {
+  if (word == "pre-candidate") return Role::kPreCandidate;
+  if (word == "candidate") return Role::kCandidate;
+  if (word == "leader") return Role::kLeader;
+  if (word == "follower" || word == "learner" || word == "none") return Role::kFollower;
+  return std::nullopt;
+}
+
+class Adapter {
+ public:
+  Adapter(const std::vector<TraceRecord>& trace, const Seen& seen, TraceReport& report)
+      : seen_(seen), report_(report), causes_(trace, checkers_) {
+    checkers_.without_replay();
+  }
+
+  void take(const TraceRecord& record) {
+    if (!record.known || record.node == raft::kNoNode) return;
+    see_whether_it_runs(record);
+    sim::Fact fact = base(record);
+    switch (*record.known) {
+      case FactKind::kCrash:
+        // The vote in memory dies with the node.
+        nodes_[record.node].vote = nodes_[record.node].stored_vote;
+        break;
+      case FactKind::kApply:
+        if (!record.applied && !fact.entries.empty()) fact.applied = fact.entries.back()->index;
+        begin_applying(fact);
+        break;
+      case FactKind::kAppend:
+        if (!check_gap(record, fact)) return;
+        break;
+      case FactKind::kTruncate:
+        if (!record.from_index) return remark_unread(record, "a truncate line without 'from'");
+        fact.core.index = *record.from_index;
+        if (fact.core.index.value > 0) {
+          logs_[record.node] = std::min(logs_[record.node], raft::previous_index(fact.core.index));
+        }
+        break;
+      case FactKind::kSnapshot:
+        if (!record.index) return remark_unread(record, "a snapshot line without 'index'");
+        fact.core.index = *record.index;
+        fact.core.term = record.entry_term.value_or(Term{});
+        // Who says where it stands is believed: log and state machine may take it in one after the
+        // other, ours do.
+        if (!record.commit) fact.commit = std::max(fact.commit, *record.index);
+        if (!record.applied) fact.applied = std::max(fact.applied, *record.index);
+        nodes_[record.node].snapshot = *record.index;
+        logs_[record.node] = std::max(logs_[record.node], *record.index);
+        break;
+      case FactKind::kDurable:
+        make_durable(record, fact);
+        break;
+      case FactKind::kSend:
+        fact.content = message(record, fact);
+        break;
+      case FactKind::kNote:
+        if (!record.counted) break;
+        fact.has_core = true;
+        fact.core.kind = raft::EventKind::kVoteCounted;
+        fact.core.granted = true;
+        fact.core.peer = *record.counted;
+        if (*record.counted == record.node && !(seen_.durable && seen_.vote)) {
+          nodes_[record.node].vote = fact.vote = record.node;
+          suppose_stored(fact);
+        }
+        break;
+      default:
+        break;
+    }
+    causes_.look(record, fact);
+    hand_over(fact);
+    // Whoever does not say when things are stored is taken to store them at once.
+    const bool changes = fact.kind == FactKind::kVote || fact.kind == FactKind::kTerm ||
+                         fact.kind == FactKind::kRole || fact.kind == FactKind::kAppend ||
+                         fact.kind == FactKind::kTruncate || fact.kind == FactKind::kSnapshot;
+    if (!seen_.durable && changes) suppose_stored(fact);
+  }
+
+  const std::vector<Violation>& finish() {
+    causes_.finish();
+    return checkers_.violations();
+  }
+
+ private:
+  struct Node {
+    Term term;
+    Role role = Role::kFollower;
+    NodeId vote, stored_vote;
+    Index commit, applied, stored_last;
+    Index snapshot;  // that took the place of its log
+    bool applies = false;
+    bool known = false;
+    std::string fell;  // the line of the crash behind which it has not started
+  };
+
+  void remark(const TraceRecord& record, const std::string& text) {
+    if (report_.remarks.size() < 100) report_.remarks.push_back(place_of(record) + ": " + text);
+  }
+
+  void remark_unread(const TraceRecord& record, const std::string& text) {
+    remark(record, text);
+    if (report_.unread.empty()) report_.unread = place_of(record) + ": " + text;
+  }
+
+  // Once a crash: a killed server that runs on prints many lines.
+  void see_whether_it_runs(const TraceRecord& record) {
+    std::string& fell = nodes_[record.node].fell;
+    switch (*record.known) {
+      case FactKind::kCrash:
+        fell = place_of(record);
+        return;
+      case FactKind::kStart:
+      case FactKind::kRestart:
+        fell.clear();
+        return;
+      case FactKind::kTerm:
+      case FactKind::kRole:
+      case FactKind::kVote:
+      case FactKind::kAppend:
+      case FactKind::kTruncate:
+      case FactKind::kCommit:
+      case FactKind::kApply:
+      case FactKind::kSnapshot:
+      case FactKind::kSend:
+        if (fell.empty()) return;
+        remark(record, "n" + std::to_string(record.node.value) +
+                           " goes on although it crashed in " + fell +
+                           "; a start or restart is not told, or what was killed still runs");
+        fell.clear();
+        return;
+      default:
+        return;
+    }
+  }
+
+  static sim::Fact kind_only(const TraceRecord& record) {
+    sim::Fact fact;
+    fact.node = record.node;
+    fact.kind = *record.known;
+    return fact;
+  }
+
+  void take_state(const TraceRecord& record, Node& node) {
+    if (record.term != node.term && !record.vote) node.vote = raft::kNoNode;
+    if (record.known == FactKind::kVote && record.candidate && record.granted == true &&
+        record.pre_vote != true) {
+      node.vote = *record.candidate;
+    }
+    if (implies_own_vote(record)) node.vote = record.node;
+    if (record.role) {
+      if (const auto role = role_of(*record.role)) {
+        node.role = *role;
+      } else {
+        remark_unread(record, "'" + record.role->substr(0, 40) + "' is no role");
+      }
+    }
+    // Not everybody tells that a leader has stepped down; in a later term it leads only anew.
+    if (!record.role && record.term > node.term && node.role == Role::kLeader) {
+      node.role = Role::kFollower;
+    }
+    node.term = record.term;
+    node.vote = record.vote.value_or(node.vote);
+    node.commit = record.commit.value_or(node.commit);
+    node.applied = record.applied.value_or(node.applied);
+  }
+
+  sim::Fact base(const TraceRecord& record) {
+    Node& node = nodes_[record.node];
+    const bool starts = record.known == FactKind::kStart || record.known == FactKind::kRestart;
+    if (starts) {
+      node.role = Role::kFollower;
+      node.vote = node.stored_vote;
+      node.commit = {};
+      node.applied = {};
+      node.applies = false;
+      node.snapshot = {};
+      if (seen_.durable) logs_[record.node] = node.stored_last;
+    }
+    if (tells_state(kind_only(record))) take_state(record, node);
+
+    sim::Fact fact;
+    fact.id = record.id.value_or(record.line);
+    fact.cause = record.cause.value_or(0);
+    fact.event = record.event.value_or(record.line);
+    fact.at = record.at;
+    fact.node = record.node;
+    fact.kind = *record.known;
+    fact.term = node.term;
+    fact.role = node.role;
+    fact.core.role = node.role;
+    fact.core.term = node.term;
+    fact.core.granted = record.granted.value_or(false);
+    fact.core.peer = record.candidate.value_or(raft::kNoNode);
+    fact.vote = node.vote;
+    fact.commit = node.commit;
+    fact.applied = node.applied;
+    if (record.config) fact.config = *record.config;
+    fact.core.members = record.holders;
+    // A restart that does not say where its log ends has kept what was stored.
+    fact.last = record.last.value_or(Index{UINT64_MAX / 2});
+    // What a message carries is in nobody's log for that.
+    const auto end =
+        record.known == FactKind::kSend ? record.entries.begin() : record.entries.end();
+    for (auto entry = record.entries.begin(); entry != end; ++entry) {
+      raft::Entry made;
+      made.index = entry->index;
+      made.term = entry->term;
+      made.data = entry->text;
+      if (changes_members(entry->text)) made.type = raft::EntryType::kConfChangeV2;
+      fact.entries.push_back(std::make_shared<const raft::Entry>(std::move(made)));
+    }
+    if (!fact.entries.empty()) {
+      fact.core.index = fact.entries.front()->index;
+      fact.core.other_index = fact.entries.back()->index;
+    }
+    if (starts && !fact.entries.empty()) logs_[record.node] = fact.entries.back()->index;
+    if (starts && record.last) logs_[record.node] = std::min(logs_[record.node], *record.last);
+    fact.message = record.message.value_or(0);
+    if (record.from) fact.from = *record.from;
+    if (record.to) fact.to = *record.to;
+    return fact;
+  }
+
+  // All that the node has is on its disk.
+  void suppose_stored(const sim::Fact& fact) {
+    sim::Fact stored = fact;
+    stored.kind = FactKind::kDurable;
+    stored.entries.clear();
+    stored.has_core = false;
+    stored.core = {};
+    stored.core.index = seen_.durable ? nodes_[fact.node].stored_last : logs_[fact.node];
+    stored.durable_term = fact.term;
+    stored.durable_vote = fact.vote;
+    nodes_[fact.node].stored_vote = fact.vote;
+    hand_over(stored);
+  }
+
+  // A trace may begin in the middle: the first entry that a node applies says where. And what comes
+  // right behind a snapshot says that this is in the state machine, too.
+  void begin_applying(const sim::Fact& fact) {
+    Node& node = nodes_[fact.node];
+    if (fact.entries.empty()) return;
+    const bool behind_snapshot =
+        node.snapshot.value > 0 && fact.entries.front()->index == raft::next_index(node.snapshot);
+    if (node.applies && !behind_snapshot) return;
+    node.applies = true;
+    sim::Fact before = fact;
+    before.kind = FactKind::kNote;
+    before.entries.clear();
+    before.applied = raft::previous_index(fact.entries.front()->index);
+    if (node.known && checkers_applied_[fact.node] >= before.applied) return;
+    hand_over(before);
+  }
+
+  bool check_gap(const TraceRecord& record, const sim::Fact& fact) {
+    if (fact.entries.empty()) return true;
+    Index& last = logs_[record.node];
+    const Index first = fact.entries.front()->index;
+    if (last.value > 0 && first > raft::next_index(last)) {
+      remark(record, "n" + std::to_string(record.node.value) + " appends entry " +
+                         std::to_string(first.value) + ", but its log ended at " +
+                         std::to_string(last.value) + "; the line is left out");
+      return false;
+    }
+    last = fact.entries.back()->index;
+    return true;
+  }
+
+  void make_durable(const TraceRecord& record, sim::Fact& fact) {
+    Node& node = nodes_[record.node];
+    fact.core.index = record.last.value_or(Index{});
+    fact.durable_term = record.stored_term.value_or(fact.term);
+    fact.durable_vote = record.stored_vote.value_or(fact.vote);
+    if (record.stored_term && *record.stored_term != fact.term && !record.stored_vote) {
+      fact.durable_vote = raft::kNoNode;
+    }
+    node.stored_vote = fact.durable_vote;
+    node.stored_last = fact.core.index;
+  }
+
+  std::shared_ptr<const raft::Message> message(const TraceRecord& record, const sim::Fact& fact) {
+    const bool vote = sends(record, "vote-reply");
+    if (!vote && !(sends(record, "append-reply") && record.index)) return nullptr;
+    // Its disk has told of entries that no line has put into its log.
+    const bool untold = !vote && *record.index > logs_[record.node] &&
+                        *record.index <= nodes_[record.node].stored_last;
+    if (untold) return nullptr;
+    raft::Message reply;
+    reply.type = vote ? raft::MessageType::kVoteReply : raft::MessageType::kAppendReply;
+    reply.from = record.node;
+    reply.to = record.to->node;
+    reply.term = record.message_term.value_or(fact.term);
+    reply.index = record.index.value_or(Index{});
+    // A vote reply that does not say what it says grants if the node's vote is its receiver's.
+    const bool grants = fact.vote == reply.to && reply.term == fact.term;
+    reply.reject = record.reject.value_or(vote && !grants);
+    return std::make_shared<const raft::Message>(std::move(reply));
+  }
+
+  void hand_over(const sim::Fact& fact) {
+    Node& node = nodes_[fact.node];
+    node.known = true;
+    node.applied = fact.applied;
+    node.commit = fact.commit;
+    checkers_applied_[fact.node] = fact.applied;
+    checkers_.on_fact(fact);
+    causes_.follow(fact);
+  }
+
+  const Seen& seen_;
+  TraceReport& report_;
+  CheckerSet checkers_;
+  TraceCauses causes_;
+  std::map<NodeId, Node> nodes_;
+  std::map<NodeId, Index> logs_;  // where each log ends
+  std::map<NodeId, Index> checkers_applied_;
+};
+
+}  // namespace
+
+TraceReport check_trace(const std::vector<TraceRecord>& trace) {
+  TraceReport report;
+  const Seen seen = what_is_told(trace);
+  Adapter adapter(trace, seen, report);
+  for (const TraceRecord& record : trace) adapter.take(record);
+  report.violations = adapter.finish();
+  say_what_was_checked(seen, report);
+  if (seen.commit || !seen.server) return report;
+  report.remarks.push_back("no line has 'commit': of monotonic, terms alone were checked");
+  return report;
+}
+
+}  // namespace check

@@ -1,0 +1,154 @@
+#include "app/checking/checks/trace_holders.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace check {
+
+using sim::FactKind;
+using words::phrase;
+
+TraceHolders::TraceHolders(const std::vector<TraceRecord>& trace, const Model& model,
+                           const ToldLogs& logs, CheckerSet& checkers)
+    : model_(model), logs_(logs), checkers_(checkers) {
+  for (const TraceRecord& record : trace) {
+    // Clocks of several machines may put a commit before the appends that it counts.
+    if (record.config || record.file) counts_ = false;
+    const bool to_server = record.known == FactKind::kSend && record.to && record.to->client == 0;
+    if (to_server && (record.type == "append" || record.type == "vote")) {
+      peers_[record.node].insert(record.to->node);
+    }
+  }
+}
+
+void TraceHolders::look(const TraceRecord& record, const sim::Fact& fact) {
+  switch (fact.kind) {
+    case FactKind::kAppend:
+    case FactKind::kTruncate:
+      return see_removal(fact);
+    case FactKind::kSnapshot:
+      return;  // it may hold what was removed
+    case FactKind::kCrash:
+    case FactKind::kStart:
+    case FactKind::kRestart:
+      settle_removal_at_crash(fact.node);
+      promises_.erase(fact.node);
+      return;
+    default:
+      settle_removal(fact.node, record.last);
+  }
+  if (fact.kind == FactKind::kSend) see_answer(record, fact);
+  if (fact.kind == FactKind::kCommit && fact.role == Role::kLeader) see_commit(fact);
+}
+
+void TraceHolders::finish() {
+  while (!removals_.empty()) settle_removal(removals_.begin()->first, std::nullopt);
+}
+
+void TraceHolders::see_answer(const TraceRecord& record, const sim::Fact& fact) {
+  if (record.type != "append-reply" || !record.index || record.reject == true) return;
+  if (record.message_term.value_or(fact.term) != fact.term) return;
+  if (!model_.node(fact.node).log.has(*record.index)) return;
+  Promise& known = promises_[fact.node];
+  if (known.term == fact.term && known.index >= *record.index) return;
+  known = {fact.term, *record.index, source_of(fact)};
+}
+
+// In one term there is one leader, which removes nothing: neither does who follows it.
+void TraceHolders::see_removal(const sim::Fact& fact) {
+  const NodeModel& node = model_.node(fact.node);
+  // A log may be cut off further down than the lines have told of it.
+  const Index first = fact.kind == FactKind::kTruncate
+                          ? std::max(fact.core.index, raft::next_index(node.log.base()))
+                          : fact.core.index;
+  if (!node.log.has(first) || removals_.count(fact.node) > 0) return;
+  const auto given = promises_.find(fact.node);
+  const bool acknowledged =
+      given != promises_.end() && given->second.term == fact.term && given->second.index >= first;
+  // What is applied is committed, also where no line says `commit`.
+  const Index committed = std::min(std::max(node.commit, node.applied), node.log.last());
+  const Index index = acknowledged ? given->second.index : committed;
+  if (index < first || !node.log.has(index)) return;
+  const Term term = node.log.term_at(index);
+  Violation violation;
+  violation.property = Property::kLeaderCompleteness;
+  violation.event = fact.event;
+  violation.at = fact.at;
+  violation.text =
+      acknowledged
+          ? phrase(
+                "{1} removes {2}, which it has acknowledged in term {3}: its leader counts on it",
+                fact.node, entry_name(index, term), fact.term)
+          : phrase("{1} removes {2}, which is committed", fact.node, entry_name(index, term));
+  violation.earlier =
+      acknowledged ? note_of(given->second.source,
+                             phrase("{1} acknowledges entries up to {2}", fact.node, index))
+                   : note_of(node.applied > node.commit ? node.applied_source : node.commit_source,
+                             phrase("{1} has committed up to {2}", fact.node, index));
+  violation.later = note_of(fact);
+  violation.nodes = {fact.node};
+  const Index lost = committed >= first ? committed : Index{};
+  removals_.try_emplace(fact.node,
+                        Removal{index, term, std::move(violation), lost, node.log.term_at(lost)});
+}
+
+// A node that is killed from outside may have been about to put its entries back. But programs
+// panic exactly where they lose a committed one, whatever their disk still holds.
+void TraceHolders::settle_removal_at_crash(NodeId node) {
+  const auto waiting = removals_.find(node);
+  if (waiting == removals_.end()) return;
+  Removal& removal = waiting->second;
+  if (removal.committed.value > 0 &&
+      !model_.node(node).log.holds(removal.committed, removal.committed_term)) {
+    checkers_.add(std::move(removal.violation));
+  }
+  removals_.erase(waiting);
+}
+
+// Some cut their log and put the same entries back before they do anything else.
+void TraceHolders::settle_removal(NodeId node, std::optional<Index> last) {
+  const auto waiting = removals_.find(node);
+  if (waiting == removals_.end()) return;
+  Removal& removal = waiting->second;
+  const bool is_there =
+      model_.node(node).log.holds(removal.index, removal.term) || (last && *last >= removal.index);
+  if (!is_there) checkers_.add(std::move(removal.violation));
+  removals_.erase(waiting);
+  if (!is_there) promises_.erase(node);
+}
+
+void TraceHolders::see_commit(const sim::Fact& fact) {
+  const NodeModel& leader = model_.node(fact.node);
+  const auto peers = peers_.find(fact.node);
+  const bool rises = fact.commit > leader.commit && leader.log.has(fact.commit);
+  if (!counts_ || !rises || peers == peers_.end()) return;
+  const Term term = leader.log.term_at(fact.commit);
+  // Who says nothing of its log may hold everything.
+  const auto lacks = [&](NodeId id) {
+    const NodeLog& log = model_.node(id).log;
+    return id != fact.node && logs_.end_of(id, model_) && fact.commit != log.base() &&
+           !log.holds(fact.commit, term);
+  };
+  const std::size_t servers = peers->second.size() + 1 - peers->second.count(fact.node);
+  const auto lacking =
+      static_cast<std::size_t>(std::count_if(peers->second.begin(), peers->second.end(), lacks));
+  const auto told = told_.find(fact.node);
+  const bool known = told != told_.end() && told->second == fact.term;
+  if (2 * (servers - lacking) > servers || known) return;
+  told_[fact.node] = fact.term;
+  Violation violation;
+  violation.property = Property::kLeaderCompleteness;
+  violation.event = fact.event;
+  violation.at = fact.at;
+  violation.text =
+      phrase("{1}, leader of term {2}, commits {3}, which {4} of {5} servers do not hold",
+             fact.node, fact.term, entry_name(fact.commit, term), lacking, servers);
+  violation.earlier =
+      note_of(leader.log.source(fact.commit),
+              phrase("{1} holds entry {2} (term {3})", fact.node, fact.commit, term));
+  violation.later = note_of(fact);
+  violation.nodes = {fact.node};
+  checkers_.add(std::move(violation));
+}
+
+}  // namespace check

@@ -1,0 +1,123 @@
+#include "app/checking/checks/trace_old_leaders.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace check {
+
+using sim::FactKind;
+using words::phrase;
+
+namespace {
+
+bool is_leaders_request(const std::string& type) {
+  return type == "append" || type == "heartbeat" || type == "snapshot" || type == "snapshot-chunk";
+}
+
+// The term that the line shows its node to lead.
+std::optional<Term> term_led(const TraceRecord& record) {
+  if (record.known == FactKind::kRole && record.role == "leader") return record.term;
+  if (record.known != FactKind::kSend || !is_leaders_request(record.type)) return std::nullopt;
+  return record.message_term.value_or(record.term);
+}
+
+// etcd tells a deposed leader the new term with an append-reply that accepts index 0.
+bool acknowledges(const TraceRecord& reply) {
+  if (reply.type != "append-reply" || reply.reject == true) return false;
+  return reply.index ? reply.index->value > 0 : reply.reject.has_value();
+}
+
+}  // namespace
+
+TraceOldLeaders::TraceOldLeaders(const std::vector<TraceRecord>& trace, const Model& model,
+                                 CheckerSet& checkers)
+    : model_(model), checkers_(checkers) {
+  for (const TraceRecord& record : trace) {
+    if (const auto term = term_led(record)) leaderships_.emplace(record.node, *term);
+  }
+}
+
+void TraceOldLeaders::look(const TraceRecord& record, const sim::Fact& fact) {
+  const NodeModel& node = model_.node(fact.node);
+  std::map<Term, Index>& longest = longest_logs_[fact.node];
+  const Index so_far = longest.empty() ? Index{} : longest.rbegin()->second;
+  longest[node.term] = std::max(so_far, node.log.last());
+  if (const auto term = term_led(record)) {
+    last_led_[fact.node] = std::max(last_led_[fact.node], *term);
+  }
+  if (fact.kind == FactKind::kStart || fact.kind == FactKind::kRestart) requests_.erase(fact.node);
+  if (fact.kind == FactKind::kReceive && is_leaders_request(record.type)) see_request(record, fact);
+  const bool replies = record.type == "append-reply" || record.type == "heartbeat-reply";
+  if (fact.kind == FactKind::kSend && replies) see_reply(record, fact);
+}
+
+std::optional<Term> TraceOldLeaders::deposed_in(NodeId leader, Term term) const {
+  const auto led = last_led_.find(leader);
+  if (led == last_led_.end() || led->second >= term || leaderships_.contains({leader, term})) {
+    return std::nullopt;
+  }
+  return led->second;
+}
+
+void TraceOldLeaders::see_request(const TraceRecord& record, const sim::Fact& fact) {
+  if (!record.from) return;
+  const NodeId leader = record.from->node;
+  const auto term = record.message_term ? record.message_term : deposed_in(leader, fact.term);
+  const bool outdated = term && *term < fact.term;
+  Requests& requests = requests_[fact.node][leader];
+  ++(outdated ? requests.outdated : requests.current);
+  requests.newest_outdated = outdated ? term : std::nullopt;
+}
+
+std::optional<Term> TraceOldLeaders::answer(Requests& requests, bool acknowledges) {
+  // In doubt an acknowledgement answers a current request, and any other reply an outdated one.
+  if (requests.outdated > 0 && (!acknowledges || requests.current == 0)) {
+    --requests.outdated;
+    return requests.newest_outdated;
+  }
+  if (requests.current > 0) --requests.current;
+  return std::nullopt;
+}
+
+void TraceOldLeaders::see_reply(const TraceRecord& record, const sim::Fact& fact) {
+  if (!record.to) return;
+  const NodeId leader = record.to->node;
+  const bool yes = acknowledges(record);
+  const auto outdated = answer(requests_[fact.node][leader], yes);
+  if (!yes) return;
+  if (outdated) return report(fact, leader, *outdated);
+  const Term term = record.message_term.value_or(fact.term);
+  if (term >= fact.term) {
+    if (const auto old_term = deposed_in(leader, term)) report(fact, leader, *old_term);
+  } else if (record.index && took_later(fact.node, term, *record.index)) {
+    report(fact, leader, term);
+  }
+}
+
+// Returns true if the follower's log reached the index only after it had left the term.
+bool TraceOldLeaders::took_later(NodeId follower, Term term, Index index) const {
+  const std::map<Term, Index>& longest = longest_logs_.at(follower);
+  const auto after = longest.upper_bound(term);
+  const Index then = after == longest.begin() ? Index{} : std::prev(after)->second;
+  return index > then && model_.node(follower).log.has(index);
+}
+
+void TraceOldLeaders::report(const sim::Fact& fact, NodeId leader, Term old_term) {
+  if (!reported_.emplace(fact.node, fact.term).second) return;
+  const NodeModel& node = model_.node(fact.node);
+  Violation violation;
+  violation.property = Property::kLeaderCompleteness;
+  violation.event = fact.event;
+  violation.at = fact.at;
+  violation.text = phrase(
+      "{1} is in term {2}, but acknowledges an append of {3}, leader of the older term {4}: it has "
+      "to reject it",
+      fact.node, fact.term, leader, old_term);
+  violation.earlier = note_of(node.term == fact.term ? node.term_source : source_of(fact),
+                              phrase("the term of {1} was {2}", fact.node, fact.term));
+  violation.later = note_of(fact);
+  violation.nodes = {fact.node, leader};
+  checkers_.add(std::move(violation));
+}
+
+}  // namespace check

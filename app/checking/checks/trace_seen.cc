@@ -1,0 +1,88 @@
+#include "app/checking/checks/trace_seen.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace check {
+
+using sim::FactKind;
+using words::phrase;
+
+bool sends(const TraceRecord& record, std::string_view type) {
+  return record.known == FactKind::kSend && record.type == type && record.to.has_value();
+}
+
+Seen what_is_told(const std::vector<TraceRecord>& trace) {
+  Seen seen;
+  for (const TraceRecord& record : trace) {
+    const bool leads = record.role == "leader";
+    seen.leader = seen.leader || (record.known == FactKind::kRole && leads);
+    seen.append = seen.append || (record.known == FactKind::kAppend && !record.entries.empty());
+    seen.apply = seen.apply || (record.known == FactKind::kApply && !record.entries.empty());
+    seen.commit = seen.commit || record.commit.has_value();
+    seen.vote = seen.vote ||
+                (record.known == FactKind::kVote && record.candidate &&
+                 record.granted.has_value() && record.pre_vote != true) ||
+                record.vote.has_value();
+    seen.durable = seen.durable || record.known == FactKind::kDurable;
+    seen.vote_reply = seen.vote_reply || sends(record, "vote-reply");
+    seen.append_reply = seen.append_reply || (sends(record, "append-reply") && record.index);
+    const bool words_only = record.known == FactKind::kNote && record.term.value == 0;
+    seen.server = seen.server || (record.known && record.node != raft::kNoNode && !words_only);
+    seen.config = seen.config || record.config.has_value();
+    seen.leader_commit =
+        seen.leader_commit || (record.known == FactKind::kCommit && record.commit.has_value());
+  }
+  return seen;
+}
+
+namespace {
+
+// Without durable lines nothing is known of the disks, whatever is supposed of them.
+void keep_what_was_checked(const Seen& seen, std::vector<Violation>& violations) {
+  if (seen.durable) return;
+  std::erase_if(violations, [](const Violation& violation) {
+    return violation.property == Property::kDurableBeforeAck;
+  });
+}
+
+}  // namespace
+
+// What broke in a part that can be checked is not called unchecked.
+void say_what_was_checked(const Seen& seen, TraceReport& report) {
+  keep_what_was_checked(seen, report.violations);
+  const auto add = [&](Property property, bool checked, words::Phrase why) {
+    const bool broken =
+        std::any_of(report.violations.begin(), report.violations.end(),
+                    [&](const Violation& violation) { return violation.property == property; });
+    if (checked) {
+      report.checked.push_back(property);
+    } else if (!broken) {
+      report.not_checked.push_back({property, std::move(why)});
+    }
+  };
+  add(Property::kElectionSafety, seen.leader,
+      phrase("no line of kind role says that a node leads"));
+  add(Property::kLeaderAppendOnly, seen.leader && seen.append,
+      phrase("it needs role lines and append lines with entries"));
+  add(Property::kLogMatching, seen.append, phrase("it needs append lines with entries"));
+  add(Property::kLeaderCompleteness, seen.leader && seen.append && seen.leader_commit,
+      phrase("it needs role lines, append lines with entries, and commit lines with 'commit'"));
+  add(Property::kStateMachineSafety, seen.apply, phrase("it needs apply lines with entries"));
+  add(Property::kMonotonic, seen.server, phrase("it needs a line of a server, of a known kind"));
+  add(Property::kVoteOnce, seen.vote,
+      phrase("it needs vote lines with 'candidate' and 'granted', or the field 'vote'"));
+  add(Property::kDurableBeforeAck, seen.durable && (seen.append_reply || seen.vote_reply),
+      phrase(
+          "it needs durable lines, and send lines of vote-reply, or of append-reply with 'index'"));
+  const words::Phrase rows = phrase("the rows of the state machines are not in a trace");
+  add(Property::kDiskLogMatching, false, phrase("the disks are not in a trace"));
+  add(Property::kAppliedEqualsLog, false, rows);
+  add(Property::kOneOutcome, false, phrase("requests are not in a trace"));
+  add(Property::kMembership, seen.config,
+      phrase("no line of kind start, restart or config says who the voters are"));
+  add(Property::kLinearizability, false, phrase("it is checked on a history (raftarium check)"));
+  add(Property::kLiveness, false, phrase("links and delays are not in a trace"));
+}
+
+}  // namespace check

@@ -1,0 +1,109 @@
+#include "app/checking/core_check/play.h"
+
+#include <algorithm>
+
+#include "app/simulation/own_core/program.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/run_scenario.h"
+#include "app/support/words/narrate.h"
+
+namespace core_check {
+namespace {
+
+std::string sentence(const sim::Fact& fact) {
+  const words::Narration told = words::narrate(fact);
+  std::string out = told.what.english();
+  if (!told.reason.empty()) out += ": " + told.reason.english();
+  if (!told.rule.empty()) out += " (" + told.rule + ")";
+  return out;
+}
+
+struct Trouble {
+  std::string why;
+  std::uint64_t event = 0;
+};
+
+// Keeps what the program did wrong, or said no to.
+class Watcher : public session::Listener {
+ public:
+  void on_fact(const sim::Fact& fact) override {
+    const auto* note = std::get_if<kv::Note>(&fact.detail);
+    const bool differs = note != nullptr && note->kind == kv::NoteKind::kDiffers;
+    if (!first && (differs || fact.kind == sim::FactKind::kHalt)) {
+      first = Trouble{sentence(fact), fact.event};
+    }
+    if (note != nullptr && note->kind == kv::NoteKind::kRefuses) refusal = sentence(fact);
+  }
+  // A refusal explains what fails behind it, up to the next command.
+  void on_begin(const scenario::Statement& statement, const sim::Position& /*at*/) override {
+    if (std::holds_alternative<sim::Command>(statement.what)) refusal.clear();
+  }
+  void on_done(const scenario::Statement& /*statement*/, const sim::Position& /*at*/,
+               bool /*done*/) override {}
+
+  std::optional<Trouble> first;
+  std::string refusal;
+};
+
+// The first that is violated before `trouble`: what contradicts the rules may break a property in
+// the same event, and says more.
+std::optional<Trouble> earlier_violation(const session::Session& session,
+                                         const std::optional<Trouble>& trouble) {
+  if (session.violations().empty()) return std::nullopt;
+  const check::Violation& first = session.violations().front();
+  if (trouble && trouble->event <= first.event) return std::nullopt;
+  return Trouble{
+      first.text.english() + " (" + std::string(check::property_name(first.property)) + ")",
+      first.event};
+}
+
+}  // namespace
+
+Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
+                     const own::Patience& patience) {
+  RAFT_TRY_ASSIGN(scenario::Script script,
+                  scenario::parse_script(behaviour.scenario, behaviour.name));
+  RAFT_TRY_ASSIGN(const auto program, own::Program::of_command(command));
+  program->set_patience(patience);
+  script.config.program = program;
+  RAFT_TRY_ASSIGN(session::Session session, session::Session::start(std::move(script.config)));
+  session.set_about(behaviour.title, "");
+
+  Watcher watcher;
+  session.set_listener(&watcher);
+  std::optional<Trouble> failed;
+  for (const scenario::Statement& statement : script.statements) {
+    const Status done = session.execute(statement);
+    if (done) continue;
+    // A command that cannot be carried out has no comment.
+    const std::string_view why = comment(behaviour, statement.place.line);
+    failed =
+        Trouble{why.empty() ? done.error().message : std::string(why), session.position().events};
+    if (!watcher.refusal.empty()) failed->why = watcher.refusal + "; " + failed->why;
+    break;
+  }
+  (void)session::conclude(session, behaviour.name);
+  session.set_listener(nullptr);
+
+  std::optional<Trouble> trouble = watcher.first;
+  if (const auto violated = earlier_violation(session, trouble)) {
+    trouble = violated;
+    // A property says what broke, the comment where to look.
+    if (failed) trouble->why += "; " + failed->why;
+  }
+  if (!trouble) trouble = failed;
+  Outcome out;
+  out.holds = !trouble;
+  out.answers = std::any_of(program->steps().begin(), program->steps().end(),
+                            [](const own::Step& step) { return step.number > 1; });
+  if (trouble) {
+    // A node that halts as it boots tells no fact.
+    out.why = out.answers ? trouble->why : words::trouble(session.view().nodes.front()).english();
+    out.event = trouble->event;
+    session.note(out.why);
+  }
+  out.session = std::move(session);
+  return out;
+}
+
+}  // namespace core_check

@@ -1,0 +1,239 @@
+#include "app/checking/explore/atlas.h"
+
+#define XXH_INLINE_ALL
+#include <xxhash.h>
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+#include "raft/assert.h"
+#include "raft/conduct.h"
+
+namespace explore {
+namespace {
+
+std::vector<raft::NodeNames> all_namings(std::uint64_t nodes) {
+  std::vector<std::uint8_t> order(nodes);
+  std::iota(order.begin(), order.end(), std::uint8_t{1});
+  std::vector<raft::NodeNames> out;
+  do {
+    raft::NodeNames names{};
+    std::copy(order.begin(), order.end(), names.begin() + 1);
+    out.push_back(names);
+  } while (std::next_permutation(order.begin(), order.end()));
+  return out;
+}
+
+std::uint64_t sum_of(const std::string& bytes) { return XXH3_64bits(bytes.data(), bytes.size()); }
+
+// Sees whether a core refuses something for the rule that is looked for.
+class Watch : public raft::Observer {
+ public:
+  explicit Watch(std::optional<Defence> wanted) : wanted_(wanted) {}
+  void observe(const raft::Event& event) override {
+    seen_ = seen_ || (wanted_ && defence_in(event) == wanted_);
+  }
+  bool seen() const { return seen_; }
+
+ private:
+  std::optional<Defence> wanted_;
+  bool seen_ = false;
+};
+
+std::uint8_t small(std::uint64_t value) { return static_cast<std::uint8_t>(value); }
+
+MemberFacts facts_of(const Member& member, const Base& base) {
+  const raft::RawNode& core = member.core();
+  MemberFacts out;
+  out.node = small(core.id().value);
+  out.role = core.role();
+  out.term = base.of(core.term());
+  out.durable_term = base.of(member.durable_term());
+  out.last = base.of(core.last_index());
+  out.applied = base.of(member.applied());
+  out.commit = base.of(core.commit());
+  out.writes = small(member.writes());
+  out.receives_state = member.receives_state();
+  out.answered = base.of(member.answered());
+  const raft::NodeStatus status = core.status();
+  out.halted = status.halted != nullptr;
+  for (const auto& [node, peer] : status.progress) {
+    if (node.value <= kMostNodes) out.match[node.value - 1] = base.of(peer.match);
+  }
+  for (std::uint64_t i = 1; i <= out.last; ++i) {
+    const raft::Term term = member.term_at({base.index.value + i});
+    out.log |= std::uint64_t{base.of(term)} << (4 * (i - 1));
+  }
+  return out;
+}
+
+}  // namespace
+
+Atlas::Atlas(const Bounds& bounds, const Base& base, bool named)
+    : bounds_(bounds),
+      base_(base),
+      nowhere_(raft::MemoryStorage::with_voters({})),
+      names_(all_namings(bounds.nodes)) {
+  if (named) names_.resize(1);
+  stride_ = 8;
+  while (stride_ < names_.size()) stride_ *= 2;
+}
+
+Atlas::Key Atlas::key_of(const std::string& bytes) {
+  const XXH128_hash_t hash = XXH3_128bits(bytes.data(), bytes.size());
+  return {hash.high64, hash.low64};
+}
+
+MemberNumber Atlas::booted(raft::NodeId node) {
+  return number_of(Member(node, bounds_, nowhere_), bounds_.crashes == 0);
+}
+
+MemberNumber Atlas::going_on(const sim::Cluster& cluster, raft::NodeId node) {
+  return number_of(Member(cluster.core(node, nowhere_), bounds_, nowhere_), bounds_.crashes == 0);
+}
+
+MemberNumber Atlas::number_of(Member member, bool settled) {
+  std::string bytes;
+  member.append_conduct(names_.front(), settled, bytes);
+  const Key key = key_of(bytes);
+  {
+    const std::lock_guard lock(mutex_);
+    const auto known = member_numbers_.find(key);
+    if (known != member_numbers_.end()) return known->second;
+  }
+  std::vector<std::uint64_t> sums(stride_);
+  for (std::size_t i = 0; i < names_.size(); ++i) {
+    bytes.clear();
+    member.append_conduct(names_[i], settled, bytes);
+    sums[i] = sum_of(bytes);
+  }
+  const MemberFacts facts = facts_of(member, base_);
+  auto kept = std::make_unique<const Member>(std::move(member));
+  const std::lock_guard lock(mutex_);
+  const auto known = member_numbers_.find(key);  // another thread may have been quicker
+  if (known != member_numbers_.end()) return known->second;
+  const auto number = static_cast<MemberNumber>(members_.add(std::move(kept)));
+  facts_.add(facts);
+  member_sums_.add(sums.data(), sums.size());
+  member_numbers_.emplace(key, number);
+  return number;
+}
+
+LetterNumber Atlas::number_of(const raft::Message& message) {
+  std::string bytes;
+  raft::append_bytes(message, names_.front(), bytes);
+  const Key key = key_of(bytes);
+  const std::lock_guard lock(mutex_);
+  const auto known = letter_numbers_.find(key);
+  if (known != letter_numbers_.end()) return known->second;
+  std::vector<std::uint64_t> sums(stride_);
+  for (std::size_t i = 0; i < names_.size(); ++i) {
+    bytes.clear();
+    raft::append_bytes(message, names_[i], bytes);
+    sums[i] = sum_of(bytes);
+  }
+  LetterFacts facts;
+  facts.type = message.type;
+  facts.from = small(message.from.value);
+  facts.to = small(message.to.value);
+  facts.term = base_.of(message.term);
+  facts.index = base_.of(message.index);
+  facts.reject = message.reject;
+  const auto number = static_cast<LetterNumber>(letters_.add(message));
+  letter_facts_.add(facts);
+  letter_sums_.add(sums.data(), sums.size());
+  letter_numbers_.emplace(key, number);
+  return number;
+}
+
+std::uint32_t Atlas::find_out(MemberNumber number, Act act, std::uint32_t with, bool settled) {
+  Watch watch(bounds_.refused);
+  Member member = members_[number]->clone(bounds_.refused ? &watch : nullptr);
+  Effects effects;
+  effects.heeded = bounds_.ends;
+  bool done = true;
+  switch (act) {
+    case Act::kCampaign:
+      done = member.campaign(effects);
+      break;
+    case Act::kPropose:
+      done = member.propose(effects);
+      break;
+    case Act::kSync:
+      member.sync(effects);
+      break;
+    case Act::kCrash:
+      member.crash(effects);
+      break;
+    case Act::kSettle:
+      break;
+    case Act::kChange:
+      done = member.change({with}, effects);
+      break;
+    case Act::kTransfer:
+      done = member.transfer({with}, effects);
+      break;
+    case Act::kCompact:
+      done = member.compact(effects);
+      break;
+    case Act::kRead:
+      done = member.read(with, effects);
+      break;
+    case Act::kStep:
+      member.step(letters_[with], effects);
+      break;
+  }
+  while ((settled || bounds_.sure_disks) && member.writes() > 0) member.sync(effects);
+  Deed deed;
+  deed.defended = watch.seen();
+  deed.refused = !done;
+  deed.next = number_of(std::move(member), settled);
+  deed.broken = effects.broken ? small(static_cast<std::uint64_t>(*effects.broken) + 1) : 0;
+  for (const raft::ReadState& read : effects.reads) {
+    for (std::uint64_t which = 1; which <= kMostReads; ++which) {
+      if (read.context != read_name(which)) continue;
+      const unsigned answer = base_.of(read.index) + 1u;
+      deed.reads = static_cast<std::uint16_t>(deed.reads | answer << (4 * (which - 1)));
+    }
+  }
+  std::vector<LetterNumber> sent;
+  for (const raft::Message& message : effects.sent) sent.push_back(number_of(message));
+  deed.letters = static_cast<std::uint16_t>(sent.size());
+  const std::lock_guard lock(mutex_);
+  if (!sent.empty()) {
+    deed.first_letter = static_cast<std::uint32_t>(sent_.add(sent.data(), sent.size()));
+  }
+  return static_cast<std::uint32_t>(deeds_.add(deed));
+}
+
+std::uint64_t Atlas::bytes() const {
+  constexpr std::uint64_t kMember = 3000;  // measured
+  return members_.size() * (kMember + stride_ * 8) + letters_.size() * (300 + stride_ * 8) +
+         deeds_.size() * sizeof(Deed) + sent_.size() * 4 + deed_numbers_.bytes();
+}
+
+const Deed& Desk::act(MemberNumber member, Act act, std::uint32_t with, bool settled) {
+  constexpr std::uint64_t kActs = 16;
+  const std::uint64_t what = with * kActs + static_cast<std::uint64_t>(act) + 1;
+  const std::uint64_t key = std::uint64_t{member} << 32 | what << 1 | (settled ? 1 : 0);
+  std::uint32_t number = known_.find(key);
+  if (number != NumberMap::kNone) return atlas_.deeds_[number];
+  {
+    const std::lock_guard lock(atlas_.mutex_);
+    number = atlas_.deed_numbers_.find(key);
+  }
+  if (number == NumberMap::kNone) {
+    const std::uint32_t fresh = atlas_.find_out(member, act, with, settled);
+    const std::lock_guard lock(atlas_.mutex_);
+    number = atlas_.deed_numbers_.find(key);
+    if (number == NumberMap::kNone) {
+      number = fresh;
+      atlas_.deed_numbers_.insert(key, number);
+    }
+  }
+  known_.insert(key, number);
+  return atlas_.deeds_[number];
+}
+
+}  // namespace explore

@@ -1,0 +1,60 @@
+#include "app/checking/explore/base.h"
+
+#include <algorithm>
+
+namespace explore {
+namespace {
+
+using raft::Index;
+using raft::Term;
+
+std::string number(Index index) { return std::to_string(index.value); }
+
+// The term of an entry that the node has, or of the last that it has compacted.
+Term term_at(const sim::NodeView& node, Index index) {
+  if (index.value == 0) return {};
+  return index < node.first ? node.snapshot_term : node.log->entry(index)->term;
+}
+
+}  // namespace
+
+Result<Base> base_of(session::Session& session) {
+  const std::vector<sim::NodeView>& nodes = session.view().nodes;
+  Index least = nodes.front().last;
+  Index gone;  // the most that a node has compacted
+  Index last;
+  for (const sim::NodeView& node : nodes) {
+    least = std::min(least, node.last);
+    gone = std::max(gone, raft::previous_index(node.first));
+    last = std::max(last, node.last);
+  }
+  if (least < gone) {
+    return Error{Code::kInvalidArgument,
+                 "a node lacks entries that others have compacted, up to entry " + number(gone) +
+                     ", and a search sends no snapshots"};
+  }
+  Base base;
+  const auto agree = [&](Index index) {
+    return std::all_of(nodes.begin(), nodes.end(), [&](const sim::NodeView& node) {
+      return term_at(node, index) == term_at(nodes.front(), index);
+    });
+  };
+  for (base.index = least; base.index > gone && !agree(base.index);) {
+    base.index = raft::previous_index(base.index);
+  }
+  Term lowest = nodes.front().term;
+  Term highest;
+  for (const sim::NodeView& node : nodes) {
+    lowest = std::min(lowest, node.term);
+    highest = std::max(highest, node.term);
+    for (Index i = raft::next_index(base.index); i <= node.last; i = raft::next_index(i)) {
+      lowest = std::min(lowest, term_at(node, i));
+    }
+  }
+  base.term = {lowest.value == 0 ? 0 : lowest.value - 1};
+  base.last = last.value - base.index.value;
+  base.highest = highest.value - base.term.value;
+  return base;
+}
+
+}  // namespace explore

@@ -1,0 +1,94 @@
+// Compaction and snapshots of a member, as kv/log_gc.cc and kv/server_snapshot.cc do them. A
+// snapshot says which terms the entries had that it stands for.
+#include <algorithm>
+#include <charconv>
+#include <string_view>
+#include <utility>
+
+#include "app/checking/explore/member.h"
+
+namespace explore {
+
+using raft::Index;
+
+namespace {
+
+// An entry of a search that says up to where the log shall go. What servers have written is left
+// alone.
+constexpr std::string_view kCompaction = "search: compact to ";
+
+}  // namespace
+
+Index Member::compaction_in(const raft::Entry& entry) {
+  if (!entry.data.starts_with(kCompaction)) return {};
+  Index index;
+  const char* end = entry.data.data() + entry.data.size();
+  std::from_chars(entry.data.data() + kCompaction.size(), end, index.value);
+  return index;
+}
+
+bool Member::receives_state() const {
+  return std::any_of(writes_.begin(), writes_.end(),
+                     [](const Write& write) { return write.staged || write.snapshot != nullptr; });
+}
+
+bool Member::compact(Effects& out) {
+  if (applied_ < core_.first_index()) return false;
+  const bool done =
+      core_.propose(std::string(kCompaction) + std::to_string(applied_.value)).has_value();
+  drain(out);
+  return done;
+}
+
+void Member::compact_through(Index index) {
+  const bool first_time = offer_ == nullptr;
+  if (first_time) offer_ = std::make_unique<Offer>();
+  offer_->first = raft::next_index(index);
+  if (first_time) core_ = core_.clone(*offer_, nullptr);
+}
+
+// A server takes what it needs, and its core hears of it once it is on the disk.
+void Member::receive_snapshot(const raft::Message& message) {
+  const Index index = message.snapshot->index;
+  const bool again =
+      bounds_->mistakes.has(raft::Mistake::kSnapshotReplacesLog) && index >= applied_;
+  const Index held = std::min(core_.commit(), core_.last_index());
+  if (message.term < core_.term() || receives_state() || (index <= held && !again)) return;
+  Write write;
+  write.staged = message;
+  write.applied = applied_;
+  write.members = core_.status().config;
+  writes_.push_back(std::move(write));
+}
+
+void Member::install(const raft::Snapshot& snapshot) {
+  applied_ = snapshot.index;
+  history_ = snapshot.data;
+  goal_ = std::max(goal_, snapshot.index);
+  compact_through(snapshot.index);
+  offer_->made = nullptr;
+}
+
+void Member::put_on_disk(const Write& write) {
+  if (write.state) disk_.state = *write.state;
+  raft::EntryList& log = disk_.log;
+  if (write.snapshot != nullptr) {
+    log.reset(raft::next_index(write.snapshot->index));
+    disk_.before = write.snapshot->term;
+  }
+  if (!write.entries.empty()) {
+    const Index first = write.entries.front()->index;
+    if (first <= log.last_index()) log.truncate_from(first);
+    for (const raft::EntryPtr& entry : write.entries) log.push_back(entry);
+  }
+  if (write.compacted >= log.first_index() && write.compacted <= log.last_index()) {
+    disk_.before = log.at(write.compacted)->term;
+    log.compact_through(write.compacted);
+  }
+  if (write.applied > disk_.applied) {
+    disk_.applied = write.applied;
+    disk_.members = write.members;
+  }
+}
+
+}  // namespace explore

@@ -1,0 +1,72 @@
+#include "app/checking/explore/question.h"
+
+#include "app/checking/explore/world.h"
+
+namespace explore {
+namespace {
+
+Error impossible(std::string why) { return {Code::kInvalidArgument, std::move(why)}; }
+
+std::string name(raft::NodeId node) { return "n" + std::to_string(node.value); }
+
+Status start(session::Session& session, const sim::NodeView& node) {
+  if (!node.disk_faults.empty()) {
+    RAFT_TRY(session.act(sim::DiskFault{node.id, sim::DiskFaultKind::kOk}));
+  }
+  switch (node.state) {
+    case sim::NodeState::kUp:
+      return ok();
+    case sim::NodeState::kPaused:
+      return session.act(sim::Resume{node.id});
+    case sim::NodeState::kDown:
+    case sim::NodeState::kHalted:
+      return session.act(sim::Restart{node.id});
+  }
+  return ok();
+}
+
+}  // namespace
+
+Status make_ready(session::Session& session, Bounds& bounds) {
+  if (session.cluster().config().program) {
+    return impossible(
+        "a search knows what the built-in core does, and these nodes run a program of your own");
+  }
+  const std::vector<sim::NodeView> nodes = session.view().nodes;
+  if (nodes.size() > kMostNodes) {
+    return impossible("a search takes " + std::to_string(kMostNodes) + " nodes at most, not " +
+                      std::to_string(nodes.size()));
+  }
+  if (nodes.back().id.value != nodes.size()) {
+    return impossible("a search takes nodes that are numbered without gaps, up to " +
+                      name({nodes.size()}) + "; here is " + name(nodes.back().id));
+  }
+  for (const sim::NodeView& node : nodes) {
+    if (!node.options.check_quorum) continue;
+    return impossible(
+        "in a search no time passes, and with check-quorum nobody is elected before it has: set "
+        "check-quorum off first");
+  }
+  const sim::NodeView& first = nodes.front();
+  bounds.nodes = nodes.size();
+  bounds.pre_vote = first.options.pre_vote;
+  bounds.single_entries = first.options.max_size_per_message == 0;
+  bounds.mistakes = first.mistakes;
+  RAFT_TRY(session.act(sim::Heal{}));
+  RAFT_TRY(session.act(sim::Hold{{}, {}}));
+  for (const sim::NodeView& node : nodes) RAFT_TRY(start(session, node));
+  for (const sim::NodeView& node : nodes) {
+    while (session.act(sim::Sync{node.id})) {
+    }
+    const sim::NodeView* now = session.view().node(node.id);
+    if (now->state != sim::NodeState::kUp) return impossible(name(node.id) + " does not run");
+  }
+  const std::size_t under_way = session.view().messages.size();
+  if (under_way > kMostLetters / 2) {
+    return impossible(std::to_string(under_way) + " messages are under way, and a search takes " +
+                      std::to_string(kMostLetters / 2));
+  }
+  return ok();
+}
+
+}  // namespace explore

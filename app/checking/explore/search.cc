@@ -1,0 +1,431 @@
+#include "app/checking/explore/search.h"
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <memory>
+#include <thread>
+#include <utility>
+
+#include "app/checking/explore/base.h"
+#include "app/checking/explore/goal.h"
+#include "app/checking/explore/same.h"
+#include "app/checking/explore/seen.h"
+
+namespace explore {
+namespace {
+
+// Four bits each, lowest first.
+std::uint32_t packed(const std::array<std::uint8_t, 4>& numbers) {
+  std::uint32_t out = 0;
+  for (std::size_t i = 0; i < numbers.size(); ++i) out |= std::uint32_t{numbers[i]} << (4 * i);
+  return out;
+}
+
+// Worlds one behind the other, as long as each needs to be.
+class Worlds {
+ public:
+  Worlds() = default;
+  explicit Worlds(const Bounds& bounds) : nodes_(bounds.nodes), reads_(bounds.reads > 0) {}
+
+  std::size_t count() const { return count_; }
+  std::size_t end() const { return words_.size(); }
+  std::uint64_t bytes() const { return words_.capacity() * 4; }
+
+  void add(const World& world) {
+    const auto both = [this](std::uint64_t value) {
+      words_.push_back(static_cast<std::uint32_t>(value));
+      words_.push_back(static_cast<std::uint32_t>(value >> 32));
+    };
+    words_.insert(words_.end(), world.members.begin(),
+                  world.members.begin() + static_cast<std::ptrdiff_t>(nodes_));
+    both(world.applied);
+    both(world.commits);
+    words_.push_back(world.leaders | world.compactions);  // no term is 0
+    if (reads_) {
+      words_.push_back(packed({world.reads, 0, world.answered, 0}) |
+                       std::uint32_t{world.answered_before} << 16);
+    }
+    words_.push_back(packed({world.crashes, world.duplicates, world.changes, world.transfers}) |
+                     std::uint32_t{world.letters} << 16 | std::uint32_t{world.writes} << 24 |
+                     std::uint32_t{world.campaigns} << 28);
+    words_.insert(words_.end(), world.under_way.begin(), world.under_way.begin() + world.letters);
+    ++count_;
+  }
+  // The same from another list.
+  void add(const Worlds& other, std::size_t from, std::size_t end) {
+    words_.insert(words_.end(), other.words_.begin() + static_cast<std::ptrdiff_t>(from),
+                  other.words_.begin() + static_cast<std::ptrdiff_t>(end));
+    ++count_;
+  }
+  // The one that begins at `at`, which goes on to the next.
+  void read(std::size_t& at, World& out) const {
+    const auto both = [&] {
+      at += 2;
+      return words_[at - 2] | std::uint64_t{words_[at - 1]} << 32;
+    };
+    for (std::uint64_t i = 0; i < nodes_; ++i) out.members[i] = words_[at++];
+    out.applied = both();
+    out.commits = both();
+    out.leaders = words_[at++];
+    out.compactions = out.leaders & 0xF;
+    out.leaders -= out.compactions;
+    if (reads_) {
+      const std::uint32_t reads = words_[at++];
+      out.reads = reads & 0xF;
+      out.answered = reads >> 8 & 0xF;
+      out.answered_before = static_cast<std::uint16_t>(reads >> 16);
+    }
+    const std::uint32_t counts = words_[at++];
+    out.crashes = counts & 0xF;
+    out.duplicates = counts >> 4 & 0xF;
+    out.changes = counts >> 8 & 0xF;
+    out.transfers = counts >> 12 & 0xF;
+    out.letters = counts >> 16 & 0xFF;
+    out.writes = counts >> 24 & 0xF;
+    out.campaigns = static_cast<std::uint8_t>(counts >> 28);
+    for (std::uint16_t i = 0; i < out.letters; ++i) out.under_way[i] = words_[at++];
+  }
+
+ private:
+  std::uint64_t nodes_ = 0;
+  bool reads_ = false;
+  std::size_t count_ = 0;
+  std::vector<std::uint32_t> words_;
+};
+
+// Where a world comes from: the world before it, by its place in the level before, and the move.
+struct Origins {
+  std::vector<std::uint32_t> before;
+  std::vector<std::uint16_t> move;
+  std::uint64_t bytes() const { return before.capacity() * 4 + move.capacity() * 2; }
+};
+
+constexpr std::size_t kBatch = 1024;  // worlds that one thread takes at a time
+constexpr std::size_t kRound = 32;    // batches until what they found is put together
+
+struct Candidate {
+  std::uint64_t fingerprint = 0;
+  std::size_t begin = 0;  // of its world
+  std::uint32_t before = 0;
+  std::uint16_t move = 0;
+  bool is_new = false;
+};
+
+// What one batch led to.
+struct Findings {
+  Worlds worlds;
+  std::vector<Candidate> candidates;
+  std::uint64_t tried = 0;
+  std::optional<check::Property> broken;
+  bool reached = false;      // what is looked for
+  bool crowded = false;      // there is no room for what is under way
+  std::uint32_t before = 0;  // of either
+  std::uint16_t move = 0;
+};
+
+class Search {
+ public:
+  Search(const Question& question, const Base& base, const Limits& limits)
+      : question_(question),
+        bounds_(question.bounds),
+        limits_(limits),
+        atlas_(bounds_, base, question.until.has_value()) {
+    for (std::uint64_t i = 0; i < std::max<std::uint64_t>(limits.threads, 1); ++i) {
+      rules_.push_back(std::make_unique<Rules>(bounds_, base, atlas_));
+      if (question.until)
+        goals_.push_back(std::make_unique<Goal>(*question.until, atlas_, bounds_.nodes));
+    }
+  }
+
+  Outcome run() {
+    const World first = begin();
+    if (question_.until && goals_.front()->holds(first)) {
+      out_.end = End::kReached;
+      return finish();
+    }
+    seen_.add(rules_.front()->fingerprint(first));
+    level_.emplace_back(bounds_).add(first);
+    out_.survey.states = 1;
+    while (!level_.empty()) {
+      if (!expand()) return finish();
+      ++out_.survey.depth;
+    }
+    out_.end = End::kWhole;
+    return finish();
+  }
+
+ private:
+  World begin() {
+    Rules& rules = *rules_.front();
+    World world = question_.from == nullptr ? rules.begin() : rules.begin(*question_.from);
+    for (const Step& step : question_.made) repeat(step, world);
+    return world;
+  }
+
+  // What could do nothing any more is no move here: nothing comes of it.
+  void repeat(const Step& step, World& world) {
+    Rules& rules = *rules_.front();
+    std::optional<Move> found;
+    rules.moves(world, [&](const Move& move) {
+      if (!found && move.syncs == 0 && is(move, step)) found = move;
+    });
+    Next next;
+    if (found && rules.make(world, *found, next)) world = next.world;
+  }
+
+  bool is(const Move& move, const Step& step) const {
+    if (move.kind != step.kind || move.node + 1u != step.node.value) return false;
+    if (carries(move.kind)) {
+      // What is in a state is the nodes' own.
+      const raft::Message& letter = atlas_.message(move.with);
+      const bool state = letter.type == raft::MessageType::kSnapshot;
+      return state ? step.message.type == letter.type && step.message.from == letter.from
+                   : same(letter, step.message);
+    }
+    return step.other.value == 0 || move.with == step.other.value;
+  }
+
+  static bool carries(MoveKind kind) {
+    return kind == MoveKind::kDeliver || kind == MoveKind::kDuplicate;
+  }
+
+  // One move further. False: it ended on the way.
+  bool expand() {
+    origins_.emplace_back();
+    next_.clear();
+    std::uint32_t place = 0;
+    std::vector<std::uint32_t> first(level_.size());
+    for (std::size_t i = 0; i < level_.size(); ++i) {
+      first[i] = place;
+      place += static_cast<std::uint32_t>(level_[i].count());
+    }
+    std::uint64_t waiting = place;
+    for (std::size_t begin = 0; begin < level_.size(); begin += kRound) {
+      const std::size_t end = std::min(begin + kRound, level_.size());
+      std::vector<Findings> findings(end - begin);
+      in_parallel(findings.size(), [&](std::size_t thread, std::size_t i) {
+        try_all(thread, level_[begin + i], first[begin + i], findings[i]);
+      });
+      for (const Findings& of : findings) {
+        out_.survey.tried += of.tried;
+        if (!of.broken && !of.reached) continue;
+        out_.end = of.broken ? End::kBroken : End::kReached;
+        out_.broken = of.broken;
+        trace(of.before, of.move);
+        return false;
+      }
+      if (std::any_of(findings.begin(), findings.end(),
+                      [](const auto& of) { return of.crowded; })) {
+        out_.end = End::kMemory;
+        return false;
+      }
+      constexpr std::size_t kShares = 16;
+      in_parallel(kShares, [&](std::size_t, std::size_t share) {
+        for (Findings& of : findings) {
+          for (Candidate& candidate : of.candidates) {
+            if (Seen::part_of(candidate.fingerprint) % kShares != share) continue;
+            candidate.is_new = seen_.add(candidate.fingerprint);
+          }
+        }
+      });
+      for (std::size_t i = 0; i < findings.size(); ++i) {
+        waiting -= level_[begin + i].count();
+        level_[begin + i] = Worlds();
+        keep(findings[i]);
+      }
+      if (!may_go_on(waiting)) return false;
+    }
+    level_.swap(next_);
+    return true;
+  }
+
+  void try_all(std::size_t thread, const Worlds& batch, std::uint32_t first, Findings& out) {
+    Rules& rules = *rules_[thread];
+    out.worlds = Worlds(bounds_);
+    World world;
+    // All that comes of one world, before it is looked up: by then the tables are at hand.
+    struct Result {
+      Next next;
+      std::uint64_t fingerprint = 0;
+      std::uint16_t move = 0;
+    };
+    std::vector<Result> results;
+    std::uint32_t before = first;
+    for (std::size_t at = 0; at < batch.end() && !out.broken && !out.reached; ++before) {
+      batch.read(at, world);
+      std::uint16_t number = 0;
+      std::size_t count = 0;
+      rules.moves(world, [&](const Move& move) {
+        const std::uint16_t this_one = number++;
+        if (count == results.size()) results.emplace_back();
+        Result& result = results[count];
+        if (out.broken || out.reached || !rules.make(world, move, result.next)) return;
+        ++out.tried;
+        if (result.next.broken) {
+          out.broken = result.next.broken;
+          out.before = before;
+          out.move = this_one;
+          return;
+        }
+        if (result.next.defended) {
+          out.reached = true;
+          out.before = before;
+          out.move = this_one;
+          return;
+        }
+        out.crowded = out.crowded || result.next.crowded;
+        if (result.next.outside || result.next.crowded) return;
+        result.fingerprint = rules.fingerprint(result.next.world);
+        result.move = this_one;
+        seen_.prepare(result.fingerprint);
+        ++count;
+      });
+      if (out.reached) return;
+      for (std::size_t i = 0; i < count; ++i) {
+        const Result& result = results[i];
+        if (seen_.has(result.fingerprint)) continue;
+        if (question_.until && goals_[thread]->holds(result.next.world)) {
+          out.reached = true;
+          out.before = before;
+          out.move = result.move;
+          return;
+        }
+        out.candidates.push_back(
+            {result.fingerprint, out.worlds.end(), before, result.move, false});
+        out.worlds.add(result.next.world);
+      }
+    }
+  }
+
+  void keep(const Findings& of) {
+    Origins& origins = origins_.back();
+    for (std::size_t i = 0; i < of.candidates.size(); ++i) {
+      const Candidate& candidate = of.candidates[i];
+      if (!candidate.is_new) continue;
+      if (next_.empty() || next_.back().count() == kBatch) next_.emplace_back(bounds_);
+      const bool last = i + 1 == of.candidates.size();
+      next_.back().add(of.worlds, candidate.begin,
+                       last ? of.worlds.end() : of.candidates[i + 1].begin);
+      origins.before.push_back(candidate.before);
+      origins.move.push_back(candidate.move);
+    }
+  }
+
+  bool may_go_on(std::uint64_t waiting) {
+    Survey& survey = out_.survey;
+    survey.states = seen_.size();
+    survey.waiting = waiting;
+    survey.bytes = seen_.bytes() + atlas_.bytes();
+    for (const auto* level : {&level_, &next_}) {
+      for (const Worlds& worlds : *level) {
+        survey.waiting += level == &next_ ? worlds.count() : 0;
+        survey.bytes += worlds.bytes();
+      }
+    }
+    for (const Origins& origins : origins_) survey.bytes += origins.bytes();
+    if (survey.bytes > limits_.bytes) {
+      out_.end = End::kMemory;
+      return false;
+    }
+    if (limits_.more && !limits_.more(survey)) {
+      out_.end = End::kStopped;
+      return false;
+    }
+    return true;
+  }
+
+  Outcome finish() { return std::move(out_); }
+
+  // The way to that move.
+  void trace(std::uint32_t before, std::uint16_t last) {
+    std::vector<std::uint16_t> moves{last};
+    for (std::size_t level = origins_.size() - 1; level > 0; --level) {
+      const Origins& origins = origins_[level - 1];
+      moves.push_back(origins.move[before]);
+      before = origins.before[before];
+    }
+    Rules& rules = *rules_.front();
+    World world = begin();
+    for (auto number = moves.rbegin(); number != moves.rend(); ++number) {
+      Move chosen;
+      std::uint16_t i = 0;
+      rules.moves(world, [&](const Move& move) {
+        if (i++ == *number) chosen = move;
+      });
+      for (std::uint8_t sync = 0; sync < chosen.syncs; ++sync) {
+        out_.schedule.push_back({MoveKind::kSync, {chosen.syncs_at + 1u}, {}, {}});
+      }
+      Step step{chosen.kind, {chosen.node + 1u}, {}, {}};
+      if (carries(chosen.kind)) {
+        step.message = atlas_.message(chosen.with);
+      } else {
+        step.other = {chosen.with};
+      }
+      out_.schedule.push_back(std::move(step));
+      Next next;
+      (void)rules.make(world, chosen, next);
+      world = next.world;
+    }
+  }
+
+  template <class Work>
+  void in_parallel(std::size_t count, const Work& work) {
+    std::atomic<std::size_t> next{0};
+    const auto take = [&](std::size_t thread) {
+      for (std::size_t i = next++; i < count; i = next++) work(thread, i);
+    };
+    // Also if memory ends in this thread: then nobody begins anything more.
+    struct Others {
+      ~Others() {
+        next = count;
+        for (std::thread& other : threads) other.join();
+      }
+      std::atomic<std::size_t>& next;
+      std::size_t count = 0;
+      std::vector<std::thread> threads{};
+    } others{next, count};
+    for (std::size_t thread = 1; thread < std::min(rules_.size(), count); ++thread) {
+      others.threads.emplace_back(take, thread);
+    }
+    take(0);
+  }
+
+  const Question& question_;
+  const Bounds& bounds_;
+  const Limits& limits_;
+  Atlas atlas_;
+  Seen seen_;
+  std::vector<std::unique_ptr<Rules>> rules_;  // one for each thread
+  std::vector<std::unique_ptr<Goal>> goals_;   // likewise
+  std::vector<Worlds> level_;                  // from which it goes on
+  std::vector<Worlds> next_;
+  std::vector<Origins> origins_;  // of the worlds of each level behind the first
+  Outcome out_;
+};
+
+}  // namespace
+
+Result<Outcome> search(const Question& question, const Limits& limits) {
+  Base base;
+  if (question.from != nullptr) {
+    RAFT_TRY_ASSIGN(base, base_of(*question.from));
+  }
+  const auto too_much = [](const std::string& what, std::uint64_t has, std::uint64_t more,
+                           std::uint64_t most) {
+    return Error{Code::kInvalidArgument, "the nodes differ in " + std::to_string(has) + " " + what +
+                                             ", and with " + std::to_string(more) +
+                                             " more that is beyond the " + std::to_string(most) +
+                                             " that a search takes"};
+  };
+  const Bounds& bounds = question.bounds;
+  if (base.last + bounds.entries > kMostEntries) {
+    return too_much("entries", base.last, bounds.entries, kMostEntries);
+  }
+  if (base.highest + bounds.terms > kMostTerms) {
+    return too_much("terms", base.highest, bounds.terms, kMostTerms);
+  }
+  return Search(question, base, limits).run();
+}
+
+}  // namespace explore

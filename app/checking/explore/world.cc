@@ -1,0 +1,307 @@
+#include "app/checking/explore/world.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstring>
+
+namespace explore {
+
+using check::Property;
+using raft::MessageType;
+using raft::Role;
+
+namespace {
+
+std::uint64_t nibble(std::uint64_t packed, std::uint64_t place) {
+  return packed >> (4 * place) & 0xF;
+}
+
+}  // namespace
+
+Rules::Rules(const Bounds& bounds, const Base& base, Atlas& atlas)
+    : bounds_(bounds),
+      atlas_(atlas),
+      desk_(atlas),
+      most_terms_(base.highest + bounds.terms),
+      most_entries_(base.last + bounds.entries) {
+  using raft::Mistake;
+  for (const Mistake mistake : {Mistake::kStaleVoteCounts, Mistake::kStaleAppendReplyCounts,
+                                Mistake::kMatchMayFall, Mistake::kTermLostOnRestart}) {
+    heeds_old_news_ = heeds_old_news_ || bounds.mistakes.has(mistake);
+  }
+  // Who refuses old news is to be seen doing it, and a node without its disk may have forgotten.
+  heeds_old_news_ = heeds_old_news_ || bounds.refused || bounds.lost_disks;
+}
+
+World Rules::begin() {
+  World world;
+  for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
+    world.members[node] = atlas_.booted({std::uint64_t{node} + 1});
+  }
+  return world;
+}
+
+World Rules::begin(session::Session& from) {
+  World world;
+  Next ignored;  // what is broken already is no news
+  for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
+    world.members[node] = atlas_.going_on(from.cluster(), {node + 1u});
+  }
+  for (std::uint8_t node = 0; node < bounds_.nodes; ++node) look_at(world, node, {}, ignored);
+  for (const sim::MessageView& message : from.view().messages) {
+    if (message.message == nullptr || message.unwritten) continue;
+    world.under_way[world.letters++] = atlas_.number_of(*message.message);
+  }
+  drop_spent(world);
+  return world;
+}
+
+namespace {
+
+Act act_of(MoveKind kind) {
+  switch (kind) {
+    case MoveKind::kCampaign:
+      return Act::kCampaign;
+    case MoveKind::kPropose:
+      return Act::kPropose;
+    case MoveKind::kSync:
+      return Act::kSync;
+    case MoveKind::kCrash:
+      return Act::kCrash;
+    case MoveKind::kChange:
+      return Act::kChange;
+    case MoveKind::kTransfer:
+      return Act::kTransfer;
+    case MoveKind::kRead:
+      return Act::kRead;
+    case MoveKind::kCompact:
+      return Act::kCompact;
+    case MoveKind::kDeliver:
+    case MoveKind::kDuplicate:
+      return Act::kStep;
+  }
+  return Act::kStep;
+}
+
+void take_away(World& world, LetterNumber letter) {
+  const auto end = world.under_way.begin() + world.letters;
+  const auto found = std::find(world.under_way.begin(), end, letter);
+  if (found == end) return;
+  std::copy(found + 1, end, found);
+  --world.letters;
+}
+
+void count(World& world, MoveKind kind, const Bounds& bounds) {
+  if (kind == MoveKind::kCampaign && bounds.campaigns > 0) ++world.campaigns;
+  if (kind == MoveKind::kPropose && bounds.writes < kMostEntries) ++world.writes;
+  if (kind == MoveKind::kDuplicate) ++world.duplicates;
+  if (kind == MoveKind::kChange) ++world.changes;
+  if (kind == MoveKind::kTransfer) ++world.transfers;
+  if (kind == MoveKind::kCompact) ++world.compactions;
+  if (kind == MoveKind::kRead) {
+    world.answered_before =
+        static_cast<std::uint16_t>(world.answered_before | world.answered << (4 * world.reads));
+    ++world.reads;
+  }
+}
+
+// Not the letters that are not there.
+void copy(const World& from, World& to) {
+  constexpr std::size_t kHead = offsetof(World, under_way);
+  std::memcpy(static_cast<void*>(&to), &from, kHead + from.letters * sizeof(LetterNumber));
+}
+
+}  // namespace
+
+bool Rules::make(const World& world, const Move& move, Next& out) {
+  const bool is_crash = move.kind == MoveKind::kCrash;
+  const bool last_crash = is_crash && world.crashes + 1u == bounds_.crashes;
+  const bool settled = world.crashes == bounds_.crashes || last_crash;
+  const Act act = act_of(move.kind);
+  if (move.syncs == 0 && move.kind != MoveKind::kDeliver) {
+    const Deed& deed = desk_.act(world.members[move.node], act, move.with, settled);
+    const bool same = deed.next == world.members[move.node] && deed.letters == 0;
+    if (deed.refused || same) return false;
+  }
+  out.broken.reset();
+  out.defended = false;
+  out.outside = false;
+  out.crowded = false;
+  World& next = out.world;
+  copy(world, next);
+  for (std::uint8_t i = 0; i < move.syncs; ++i) {
+    const MemberNumber member = next.members[move.syncs_at];
+    take_over(next, move.syncs_at, desk_.act(member, Act::kSync, 0, false), out);
+  }
+  if (move.kind == MoveKind::kDeliver) take_away(next, move.with);
+  count(next, move.kind, bounds_);
+  take_over(next, move.node, desk_.act(next.members[move.node], act, move.with, settled), out);
+  if (is_crash) ++next.crashes;
+  if (last_crash) {
+    // Nobody will lose anything any more.
+    for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
+      if (node == move.node) continue;
+      take_over(next, node, desk_.act(next.members[node], Act::kSettle, 0, true), out);
+    }
+  }
+  drop_spent(next);
+  return true;
+}
+
+void Rules::take_over(World& world, std::uint8_t node, const Deed& deed, Next& out) {
+  const MemberFacts& before = atlas_.facts(world.members[node]);
+  world.members[node] = deed.next;
+  out.defended = out.defended || deed.defended;
+  if (deed.broken != 0) found(out, static_cast<Property>(deed.broken - 1));
+  out.crowded = out.crowded || world.letters + deed.letters > kMostLetters;
+  const LetterNumber* sent = deed.letters == 0 ? nullptr : atlas_.sent(deed);
+  for (std::uint16_t i = 0; i < deed.letters && !out.crowded; ++i) {
+    // A pre-vote costs no term, so that the same could be asked for ever.
+    const auto end = world.under_way.begin() + world.letters;
+    const bool again = bounds_.pre_vote && std::find(world.under_way.begin(), end, sent[i]) != end;
+    if (!again) world.under_way[world.letters++] = sent[i];
+  }
+  look_at(world, node, before, out);
+  if (deed.reads != 0) look_at_reads(world, deed, out);
+}
+
+// A read sees every write that was answered before it began (thesis section 6.4).
+void Rules::look_at_reads(const World& world, const Deed& deed, Next& out) const {
+  for (std::uint64_t read = 0; read < world.reads; ++read) {
+    const std::uint64_t answer = nibble(deed.reads, read);
+    if (answer != 0 && answer - 1 < nibble(world.answered_before, read)) {
+      found(out, Property::kLinearizability);
+    }
+  }
+}
+
+// What takes two to break. The same questions as in app/checking/checks, asked of what has just
+// changed.
+void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, Next& out) const {
+  const MemberFacts& now = atlas_.facts(world.members[node]);
+  if (now.last > most_entries_) out.outside = true;
+  // With right rules no core refuses to go on.
+  const bool counts = bounds_.mistakes.empty() || bounds_.ends == only(Property::kLiveness);
+  if (now.halted && !before.halted && counts) found(out, Property::kLiveness);
+  const std::uint64_t term = now.term;
+  if (now.role == Role::kLeader && (before.role != Role::kLeader || before.term != now.term)) {
+    const std::uint64_t known = nibble(world.leaders, term);
+    if (known != 0 && known != node + 1u) found(out, Property::kElectionSafety);
+    world.leaders = static_cast<std::uint32_t>((world.leaders & ~(0xFull << (4 * term))) |
+                                               (node + 1ull) << (4 * term));
+    for (std::uint64_t older = 1; older < term; ++older) {
+      const std::uint64_t commit = world.commits >> (8 * older) & 0xFF;
+      const std::uint64_t index = commit & 0xF;
+      if (index != 0 && now.term_at(index) != commit >> 4) {
+        found(out, Property::kLeaderCompleteness);
+      }
+    }
+  }
+  if (bounds_.reads > 0) world.answered = std::max(world.answered, now.answered);
+  if (now.role == Role::kLeader && now.commit > 0) {
+    const std::uint64_t known = world.commits >> (8 * term) & 0xFF;
+    if ((known & 0xF) < now.commit) {
+      for (std::uint8_t other = 0; other < bounds_.nodes; ++other) {
+        const MemberFacts& peer = atlas_.facts(world.members[other]);
+        if (peer.role == Role::kLeader && peer.term > now.term &&
+            peer.term_at(now.commit) != now.term_at(now.commit)) {
+          found(out, Property::kLeaderCompleteness);
+        }
+      }
+      // What older terms have committed up to there says nothing more.
+      for (std::uint64_t older = 1; older <= term; ++older) {
+        if ((world.commits >> (8 * older) & 0xF) <= now.commit) {
+          world.commits &= ~(0xFFull << (8 * older));
+        }
+      }
+      world.commits |= (now.commit | std::uint64_t{now.term_at(now.commit)} << 4) << (8 * term);
+    }
+  }
+  for (std::uint64_t i = 1; i <= now.applied; ++i) {
+    const std::uint64_t known = nibble(world.applied, i - 1);
+    const std::uint64_t own = now.term_at(i);
+    if (known == 0) {
+      world.applied |= own << (4 * (i - 1));
+    } else if (known != own) {
+      found(out, Property::kStateMachineSafety);
+    }
+  }
+}
+
+// Letters that can do nothing any more, whatever comes: the member's term never falls below that on
+// its disk, and it leads or asks in no term twice.
+bool Rules::is_spent(const LetterFacts& letter, const MemberFacts& to) const {
+  if (letter.term > to.durable_term || letter.term == 0) return false;
+  if (letter.term < to.durable_term) {
+    // With pre-vote the answer to these tells who was left behind of the newer term.
+    const bool has_answer = letter.type == MessageType::kAppend ||
+                            letter.type == MessageType::kHeartbeat ||
+                            letter.type == MessageType::kPreVote;
+    return !bounds_.pre_vote || !has_answer;
+  }
+  if (letter.type == MessageType::kVoteReply) return to.role != Role::kCandidate;
+  if (letter.type != MessageType::kAppendReply) return false;
+  if (to.role != Role::kLeader) return to.role == Role::kFollower;
+  return !letter.reject && letter.index < to.match[letter.from - 1];
+}
+
+void Rules::drop_spent(World& world) const {
+  if (heeds_old_news_) return;
+  std::uint16_t kept = 0;
+  for (std::uint16_t i = 0; i < world.letters; ++i) {
+    const LetterNumber letter = world.under_way[i];
+    const LetterFacts& facts = atlas_.letter(letter);
+    if (!is_spent(facts, atlas_.facts(world.members[facts.to - 1]))) {
+      world.under_way[kept++] = letter;
+    }
+  }
+  world.letters = kept;
+}
+
+bool Rules::leads_newest(const World& world, std::uint8_t node) const {
+  const std::uint8_t term = atlas_.facts(world.members[node]).term;
+  for (std::uint8_t other = 0; other < bounds_.nodes; ++other) {
+    const MemberFacts& facts = atlas_.facts(world.members[other]);
+    if (facts.role == Role::kLeader && !facts.halted && facts.term > term) return false;
+  }
+  return true;
+}
+
+std::uint64_t Rules::fingerprint(const World& world) const {
+  // Three nodes have six namings; a fixed number of turns is what compilers make quick.
+  return atlas_.namings() <= 8 ? fingerprint_of<8>(world) : fingerprint_of<128>(world);
+}
+
+template <std::size_t kNamings>
+std::uint64_t Rules::fingerprint_of(const World& world) const {
+  const std::size_t namings = atlas_.namings();
+  std::array<std::uint64_t, kNamings> sums{};
+  const std::size_t turns = kNamings == 8 ? kNamings : namings;
+  const auto add = [&](const std::uint64_t* of) {
+    for (std::size_t i = 0; i < turns; ++i) sums[i] += of[i];
+  };
+  for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
+    add(atlas_.member_sums(world.members[node]));
+  }
+  for (std::uint16_t i = 0; i < world.letters; ++i) add(atlas_.letter_sums(world.under_way[i]));
+  for (std::uint64_t term = 1; term <= most_terms_; ++term) {
+    const std::uint64_t leader = nibble(world.leaders, term);
+    if (leader == 0) continue;
+    for (std::size_t i = 0; i < namings; ++i) {
+      sums[i] += mixed(term << 8 | atlas_.names()[i][leader]);
+    }
+  }
+  std::uint64_t least = sums[0];
+  for (std::size_t i = 1; i < namings; ++i) least = std::min(least, sums[i]);
+  const std::uint64_t counts =
+      std::uint64_t{world.campaigns} << 12 | std::uint64_t{world.compactions} << 4 |
+      std::uint64_t{world.crashes} << 8 | world.duplicates | std::uint64_t{world.changes} << 16 |
+      std::uint64_t{world.writes} << 20 | std::uint64_t{world.transfers} << 24 |
+      std::uint64_t{world.reads} << 32 | std::uint64_t{world.answered} << 40 |
+      std::uint64_t{world.answered_before} << 48;
+  return mixed(least + mixed(world.applied + 1) + mixed(world.commits + 2) * 3 +
+               mixed(counts + 3) * 5) |
+         1;
+}
+
+}  // namespace explore

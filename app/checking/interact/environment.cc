@@ -1,0 +1,557 @@
+#include "app/checking/interact/environment.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "raft/raft.h"
+
+namespace interact {
+namespace {
+
+// Neither to nor from a storage thread, and not to oneself: what a network could lose.
+bool crosses_network(const Envelope& envelope) {
+  const raft::Message& message = envelope.message;
+  return message.from != message.to && !is_thread(message.from) && !is_thread(message.to);
+}
+
+Error invalid(std::string text) { return Error{Code::kInvalidArgument, std::move(text)}; }
+
+}  // namespace
+
+Result<raft::SnapshotPtr> Environment::Storage::snapshot() const {
+  if (newest.index().value == 0) {
+    return Error{Code::kUnavailable, "there is no snapshot yet"};
+  }
+  return newest.snapshot();
+}
+
+void Environment::tell_sent() {
+  if (witness_ == nullptr) return;
+  for (Envelope* envelope : in_flight_.news()) {
+    if (!crosses_network(*envelope)) continue;
+    envelope->number = ++numbers_;
+    witness_->sent(*envelope);
+  }
+}
+
+void Environment::Logger::observe(const raft::Event& event) {
+  const bool changes_log =
+      event.kind == raft::EventKind::kAppended || event.kind == raft::EventKind::kTruncated;
+  if (changes_log || event.kind == raft::EventKind::kSnapshotRestored) {
+    NodeLook& look = environment_->looks_[static_cast<std::size_t>(id_.value - 1)];
+    look.changed = changes_log ? std::min(look.changed, event.index) : raft::Index{};
+  }
+  if (environment_->witness_ != nullptr) {
+    // While a node is being added it has no place yet.
+    const bool there = environment_->exists(id_) && environment_->node(id_).core.has_value();
+    environment_->witness_->decided(id_, there ? &*environment_->node(id_).core : nullptr, event);
+  }
+  if (event.kind == raft::EventKind::kRoleChanged && event.role == raft::Role::kLeader) {
+    environment_->safety_.became_leader(id_, event.term);
+  }
+}
+
+void Environment::Logger::step(const raft::Step& step) {
+  if (step.kind == raft::StepKind::kConflictFound && step.core->role() == raft::Role::kLeader) {
+    environment_->safety_.truncated_while_leading(id_, step.core->term());
+  }
+  environment_->log(log_line(step));
+}
+
+void Environment::write(std::string_view text) {
+  if (level_ != Level::kNone) output_ += text;
+}
+
+void Environment::write_line(std::string_view text) {
+  write(text);
+  write("\n");
+}
+
+void Environment::log(const LogLine& line) {
+  if (line.level < level_) return;
+  write(level_name(line.level));
+  write(" ");
+  write_line(line.text);
+}
+
+Status Environment::find(raft::NodeId id) const {
+  if (!exists(id)) return Error{Code::kNotFound, "there is no node " + hex(id.value)};
+  if (!node(id).core) return Error{Code::kUnavailable, "node " + hex(id.value) + " is down"};
+  return ok();
+}
+
+Status Environment::open(Node& node) {
+  raft::Config config = node.options.core;
+  config.id = node.id;
+  config.rng = raft::Rng(1, 0, node.id.value);
+  if (!node.options.as_server) {
+    config.apply_unstable = !node.options.async_storage_writes;
+    config.coalesce_appends = false;
+    config.narrow_on_refusal = false;
+    config.hand_out_own_messages = true;
+    config.lease_from_answers = false;
+    config.requests_after_sync = false;
+    config.any_term_resets_timer = true;
+  }
+  config.applied = node.storage->newest.index();
+  RAFT_TRY_ASSIGN(raft::RawNode core,
+                  raft::RawNode::create(config, *node.storage, node.logger.get()));
+  node.core = std::move(core);
+  const raft::NodeStatus status = node.core->status();
+  const std::string id = hex(node.id.value);
+  log({Level::kInfo, id + " switched to configuration " + config_text(status.config)});
+  log({Level::kInfo,
+       id + " became follower at term " + std::to_string(status.hard_state.term.value)});
+  log({Level::kInfo, new_core_text(status, *node.core)});
+  return ok();
+}
+
+Status Environment::add_nodes(std::uint64_t count, const NodeOptions& options) {
+  if (count > kMostNodes - nodes_.size()) {
+    return invalid("there can be " + std::to_string(kMostNodes) + " nodes at most");
+  }
+  for (std::uint64_t i = 0; i < count; ++i) {
+    Node added;
+    added.id = {nodes_.size() + 1};
+    added.options = options;
+    added.storage = std::make_unique<Storage>();
+    added.logger = std::make_unique<Logger>(this, added.id);
+    if (options.as_server && options.snapshot.index.value == 0) {
+      added.stored_state = added.storage->newest = State(options.snapshot);
+      added.storage->set_config(options.snapshot.config);
+    } else if (options.bootstrap) {
+      if (options.snapshot.index.value <= 1) {
+        return invalid("index must be specified as > 1 due to bootstrap");
+      }
+      raft::Snapshot snapshot = options.snapshot;
+      snapshot.term = {1};
+      added.stored_state = added.storage->newest = State(snapshot);
+      RAFT_TRY(added.storage->apply_snapshot(
+          std::make_shared<const raft::Snapshot>(std::move(snapshot))));
+    }
+    looks_.resize(nodes_.size());  // one more if the last could not be opened
+    looks_.emplace_back().id = added.id;
+    RAFT_TRY(open(added));
+    nodes_.push_back(std::move(added));
+    if (witness_ != nullptr) witness_->began(*nodes_.back().core, false);
+  }
+  return ok();
+}
+
+Status Environment::write_storage(Node& node, const std::optional<raft::HardState>& hard_state,
+                                  const std::vector<raft::EntryPtr>& entries,
+                                  const raft::SnapshotPtr& snapshot) {
+  if (hard_state) node.storage->set_hard_state(*hard_state);
+  if (snapshot != nullptr) {
+    RAFT_TRY(node.storage->apply_snapshot(snapshot));
+    node.storage->newest = State(*snapshot);
+  }
+  RAFT_TRY(node.storage->append(entries));
+  if (witness_ != nullptr)
+    witness_->stored(node.id, node.storage->hard_state(), node.storage->log().last_index());
+  return ok();
+}
+
+// The state machine appends what it is given to what it has, and is a snapshot after each entry.
+Status Environment::apply(Node& node, const std::vector<raft::EntryPtr>& entries) {
+  const raft::EntryList& log = node.storage->log();
+  if (witness_ != nullptr && !entries.empty()) witness_->applied(node.id, entries);
+  for (const raft::EntryPtr& entry : entries) {
+    safety_.applied(node.id, entry);
+    const bool stored = entry->index < log.first_index() ||
+                        (log.contains(entry->index) && log.at(entry->index)->term == entry->term);
+    if (!stored) safety_.applied_before_durable(node.id, *entry);
+    State& state = node.storage->newest;
+    if (entry->type == raft::EntryType::kNormal) {
+      state.apply(*entry, entry->data);
+      continue;
+    }
+    RAFT_TRY_ASSIGN(const raft::ConfChange change,
+                    raft::decode_conf_change(entry->type, entry->data));
+    const Result<raft::ConfState> changed = node.core->apply_conf_change(change);
+    if (changed) {
+      state.set_config(*changed);
+    } else {
+      write_line(changed.error().message);  // it changes nothing, on any node
+    }
+    state.apply(*entry, change.context);
+  }
+  return ok();
+}
+
+Status Environment::process_ready_sync(Node& node, const raft::Ready& ready) {
+  std::vector<Envelope> messages;
+  for (const raft::Message& message : ready.messages) messages.push_back({message});
+  for (const raft::Message& message : ready.messages_after_sync) {
+    if (message.to != node.id) messages.push_back({message});
+  }
+  write(ready_text(ready, messages));
+  RAFT_TRY(write_storage(node, ready.hard_state, ready.entries, ready.snapshot));
+  RAFT_TRY(apply(node, ready.committed_entries));
+  in_flight_.add(messages);
+  // etcd's Advance: first what the node tells itself, then what is stable, then what is applied.
+  for (const raft::Message& message : ready.messages_after_sync) {
+    if (message.to == node.id) node.core->step_own(message);
+  }
+  node.core->persisted(ready.id);
+  if (!ready.committed_entries.empty()) node.core->applied(ready.committed_entries.back()->index);
+  return ok();
+}
+
+Status Environment::process_ready_async(Node& node, const raft::Ready& ready) {
+  std::vector<Envelope> messages;
+  for (const raft::Message& message : ready.messages) messages.push_back({message});
+  const bool writes = !ready.entries.empty() || ready.hard_state || ready.snapshot != nullptr;
+  if (writes || !ready.messages_after_sync.empty()) {
+    Envelope work{{.type = raft::MessageType::kStorageAppend,
+                   .to = kAppendThread,
+                   .from = node.id,
+                   .entries = ready.entries,
+                   .snapshot = ready.snapshot}};
+    if (ready.hard_state) {
+      work.message.term = ready.hard_state->term;
+      work.message.commit = ready.hard_state->commit;
+      work.vote = ready.hard_state->vote;
+    }
+    for (const raft::Message& message : ready.messages_after_sync) {
+      work.responses.push_back({message});
+    }
+    if (ready.id.last_index.value > 0 || ready.snapshot != nullptr) {
+      Envelope report{{.type = raft::MessageType::kStorageAppendReply,
+                       .to = node.id,
+                       .from = kAppendThread,
+                       .term = ready.id.term,
+                       .log_term = ready.id.last_term,
+                       .index = ready.id.last_index,
+                       .snapshot = ready.snapshot}};
+      report.write = ready.id;
+      work.responses.push_back(std::move(report));
+    }
+    messages.push_back(work);
+    node.append_work.push_back(std::move(work));
+  }
+  if (!ready.committed_entries.empty()) {
+    Envelope work{{.type = raft::MessageType::kStorageApply,
+                   .to = kApplyThread,
+                   .from = node.id,
+                   .entries = ready.committed_entries}};
+    work.responses.push_back({{.type = raft::MessageType::kStorageApplyReply,
+                               .to = node.id,
+                               .from = kApplyThread,
+                               .entries = ready.committed_entries}});
+    messages.push_back(work);
+    node.apply_work.push_back(std::move(work));
+  }
+  write(ready_text(ready, messages));
+  for (const Envelope& message : messages) {
+    if (!is_thread(message.message.to)) in_flight_.add(message);
+  }
+  return ok();
+}
+
+Status Environment::process_ready(raft::NodeId id) {
+  Node& target = node(id);
+  const raft::Ready ready = target.core->ready();
+  if (target.options.as_server) return process_ready_as_server(target, ready);
+  return target.options.async_storage_writes ? process_ready_async(target, ready)
+                                             : process_ready_sync(target, ready);
+}
+
+bool Environment::process_append(raft::NodeId id) {
+  Node& target = node(id);
+  if (target.append_work.empty()) {
+    write("no append work to perform");
+    return false;
+  }
+  Envelope work = std::move(target.append_work.front());
+  target.append_work.pop_front();
+  State state;
+  if (target.options.as_server) {
+    state = std::move(target.states_under_way.front());
+    target.states_under_way.pop_front();
+  }
+  const std::vector<Envelope> responses = std::exchange(work.responses, {});
+  write_line("Processing:");
+  write_line(message_text(work));
+  const raft::Message& message = work.message;
+  std::optional<raft::HardState> hard_state;
+  if (message.term.value > 0 || message.commit.value > 0 || work.vote != raft::kNoNode) {
+    hard_state = raft::HardState{message.term, work.vote, message.commit};
+  }
+  if (Status written = write_storage(target, hard_state, message.entries, message.snapshot);
+      !written) {
+    write_line(written.error().message);
+    return true;
+  }
+  write_line("Responses:");
+  for (const Envelope& response : responses) write_line(message_text(response));
+  in_flight_.add(responses);
+  if (target.options.as_server) finish_write_as_server(target, work, std::move(state));
+  return true;
+}
+
+bool Environment::process_apply(raft::NodeId id) {
+  Node& target = node(id);
+  if (target.apply_work.empty()) {
+    write("no apply work to perform");
+    return false;
+  }
+  Envelope work = std::move(target.apply_work.front());
+  target.apply_work.pop_front();
+  const std::vector<Envelope> responses = std::exchange(work.responses, {});
+  write_line("Processing:");
+  write_line(message_text(work));
+  if (Status applied = apply(target, work.message.entries); !applied) {
+    write_line(applied.error().message);
+    return true;
+  }
+  write_line("Responses:");
+  for (const Envelope& response : responses) write_line(message_text(response));
+  in_flight_.add(responses);
+  return true;
+}
+
+Status Environment::step(Node& target, const Envelope& envelope) {
+  const raft::Message& message = envelope.message;
+  if (message.type == raft::MessageType::kStorageAppendReply && message.from == kAppendThread) {
+    target.core->persisted(envelope.write);
+    return ok();
+  }
+  if (message.type == raft::MessageType::kStorageApplyReply && message.from == kApplyThread) {
+    if (!message.entries.empty()) target.core->applied(message.entries.back()->index);
+    return ok();
+  }
+  if (message.type == raft::MessageType::kForgetLeader) {
+    (void)target.core->forget_leader();
+    return ok();
+  }
+  if (raft::is_local(message.type)) return invalid("raft: cannot step raft local message");
+  Status status = target.core->step(message);
+  if (status) return status;
+  // etcd's words for what it has words for.
+  if (status.error().code == Code::kNotFound) return invalid("raft: cannot step as peer not found");
+  if (status.error().code == Code::kUnavailable) return invalid("raft proposal dropped");
+  return status;
+}
+
+void Environment::hand_over(const Envelope& envelope) {
+  if (witness_ != nullptr && envelope.number != 0) witness_->arrived(envelope, false);
+  if (Status status = step(node(envelope.message.to), envelope); !status) {
+    write_line(status.error().message);
+  }
+}
+
+std::size_t Environment::deliver(const std::vector<Recipient>& recipients,
+                                 std::optional<raft::MessageType> type) {
+  tell_sent();
+  std::size_t count = 0;
+  for (const Recipient& recipient : recipients) {
+    // A message to a node that is not there, or down, waits.
+    if (!recipient.drop && !find(recipient.id)) continue;
+    const std::vector<Envelope> taken =
+        in_flight_.take(recipient.id, [&](const Envelope& envelope) {
+          return (!recipient.drop || crosses_network(envelope)) &&
+                 (!type || envelope.message.type == *type);
+        });
+    count += taken.size();
+    for (const Envelope& envelope : taken) {
+      if (recipient.drop) write("dropped: ");
+      if (recipient.drop && witness_ != nullptr) witness_->arrived(envelope, true);
+      write_line(message_text(envelope));
+      if (!recipient.drop) hand_over(envelope);
+    }
+  }
+  return count;
+}
+
+bool Environment::deliver_nth(raft::NodeId id, std::uint64_t nth) {
+  tell_sent();
+  std::uint64_t seen = 0;
+  const std::vector<Envelope> taken =
+      in_flight_.take(id, [&](const Envelope&) { return ++seen == nth; });
+  if (taken.empty()) return false;
+  write_line(message_text(taken.front()));
+  hand_over(taken.front());
+  return true;
+}
+
+void Environment::duplicate(raft::NodeId id) {
+  std::vector<Envelope> copies;
+  for (const Envelope* envelope : in_flight_.to(id)) {
+    if (!crosses_network(*envelope)) continue;
+    copies.push_back(*envelope);
+    copies.back().number = 0;
+  }
+  in_flight_.add(copies);
+}
+
+void Environment::indent_behind(std::string outer) {
+  std::string_view inner = output_;
+  while (!inner.empty()) {
+    const std::size_t end = inner.find('\n');
+    outer.append("  ").append(inner.substr(0, end)).push_back('\n');
+    inner.remove_prefix(end == std::string_view::npos ? inner.size() : end + 1);
+  }
+  output_ = std::move(outer);
+}
+
+Status Environment::stabilize(const std::vector<raft::NodeId>& ids) {
+  std::vector<raft::NodeId> active = ids;
+  if (active.empty()) {
+    for (const Node& each : nodes_) {
+      if (each.core) active.push_back(each.id);
+    }
+  }
+  const auto heading = [&](raft::NodeId id, const char* what) {
+    write_line("> " + std::to_string(id.value) + " " + what);
+  };
+  bool done = false;
+  while (!done) {
+    done = true;
+    for (const raft::NodeId id : active) {
+      if (!core(id).has_ready()) continue;
+      done = false;
+      heading(id, "handling Ready");
+      RAFT_TRY(indented([&] { return process_ready(id); }));
+    }
+    for (const raft::NodeId id : active) {
+      if (!in_flight_.has_any_to(id)) continue;
+      done = false;
+      heading(id, "receiving messages");
+      indented([&] { return deliver({{id}}, std::nullopt); });
+    }
+    for (const raft::NodeId id : active) {
+      if (node(id).append_work.empty()) continue;
+      done = false;
+      heading(id, "processing append thread");
+      while (!node(id).append_work.empty()) indented([&] { return process_append(id); });
+    }
+    for (const raft::NodeId id : active) {
+      if (node(id).apply_work.empty()) continue;
+      done = false;
+      heading(id, "processing apply thread");
+      while (!node(id).apply_work.empty()) indented([&] { return process_apply(id); });
+    }
+  }
+  return ok();
+}
+
+Status Environment::step_by_hand(raft::NodeId id, std::string_view text) {
+  RAFT_TRY_ASSIGN(raft::Message message, parse_message(text));
+  Envelope envelope{std::move(message)};
+  envelope.write = {
+      0, envelope.message.term, envelope.message.index, envelope.message.log_term, {}};
+  return step(node(id), envelope);
+}
+
+Status Environment::send_snapshot(raft::NodeId from, raft::NodeId to) {
+  RAFT_TRY_ASSIGN(const raft::SnapshotPtr snapshot, node(from).storage->snapshot());
+  Envelope envelope{{.type = raft::MessageType::kSnapshot,
+                     .to = to,
+                     .from = from,
+                     .term = core(from).term(),
+                     .snapshot = snapshot}};
+  write(message_text(envelope));
+  in_flight_.add(std::move(envelope));
+  return ok();
+}
+
+Status Environment::compact(raft::NodeId id, raft::Index index) {
+  RAFT_TRY(node(id).storage->compact(index));
+  print_log(id);
+  return ok();
+}
+
+void Environment::print_log(raft::NodeId id) {
+  const raft::EntryList& log = node(id).storage->log();
+  if (log.empty()) {
+    write("log is empty: first index=" + std::to_string(log.first_index().value) +
+          ", last index=" + std::to_string(log.last_index().value));
+    return;
+  }
+  write(entries_text(log.range(log.first_index(), log.end_index())));
+}
+
+void Environment::print_states() {
+  for (const Node& each : nodes_) {
+    if (!each.core) continue;
+    const raft::NodeStatus status = each.core->status();
+    write_line(std::to_string(each.id.value) + ": " +
+               std::string(role_text(status.soft_state.role)) +
+               (raft::is_voter(status.config, each.id) ? " (Voter)" : " (Non-Voter)") +
+               " Term:" + std::to_string(status.hard_state.term.value) +
+               " Lead:" + std::to_string(status.soft_state.leader.value));
+  }
+}
+
+void Environment::print_status(raft::NodeId id) {
+  for (const auto& [peer, progress] : core(id).status().progress) {
+    write_line(std::to_string(peer.value) + ": " + progress_text(progress, node(id).options.core));
+  }
+}
+
+void Environment::crash(raft::NodeId id) {
+  Node& target = node(id);
+  target.core.reset();
+  looks_[static_cast<std::size_t>(id.value - 1)].changed = {};
+  if (witness_ != nullptr) witness_->crashed(id);
+  if (target.options.as_server) crash_as_server(target);
+  target.append_work.clear();
+  target.apply_work.clear();
+  (void)in_flight_.take(id, [](const Envelope& envelope) { return !crosses_network(envelope); });
+}
+
+Status Environment::restart(raft::NodeId id) {
+  Node& target = node(id);
+  if (target.core) return invalid("node " + hex(id.value) + " is up");
+  target.storage->set_config(target.storage->newest.config());
+  looks_[static_cast<std::size_t>(id.value - 1)].changed = {};
+  RAFT_TRY(open(target));
+  if (witness_ != nullptr) witness_->began(*target.core, true);
+  return ok();
+}
+
+// The log is taken over from where it has changed.
+void Environment::look_at(const Node& node, NodeLook& look) const {
+  look.stored = node.storage->hard_state();
+  look.leads = false;
+  look.commit = {};
+  look.term = {};
+  look.halted.clear();
+  if (!node.core) {
+    if (look.changed != NodeLook::kUnchanged) look.log = node.storage->log();
+    return;
+  }
+  const raft::RawNode& core = *node.core;
+  const raft::Index first = core.first_index();
+  raft::Index next = std::max(look.changed, first);
+  if (look.changed.value == 0 || first < look.log.first_index() || first > look.log.end_index()) {
+    look.changed = {};
+    look.log.reset(first);
+    next = first;
+  } else {
+    look.log.compact_through(raft::previous_index(first));
+    look.log.truncate_from(next);
+    next = look.log.end_index();
+  }
+  for (; next <= core.last_index(); next = raft::next_index(next))
+    look.log.push_back(core.entry(next));
+  look.commit = core.commit();
+  look.term = core.term();
+  look.leads = core.role() == raft::Role::kLeader;
+  if (core.halted() != nullptr) look.halted = core.halted();
+}
+
+void Environment::observe_safety() {
+  looks_.resize(nodes_.size());
+  for (std::size_t i = 0; i < nodes_.size(); ++i) look_at(nodes_[i], looks_[i]);
+  safety_.look(looks_);
+  for (NodeLook& look : looks_) look.changed = NodeLook::kUnchanged;
+}
+
+void Environment::check_safety() {
+  observe_safety();
+  for (const std::string& violation : safety_.violations()) write_line("violated: " + violation);
+}
+
+}  // namespace interact

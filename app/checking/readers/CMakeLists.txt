@@ -1,0 +1,33 @@
+# The shared library has another name in each release of Debian, and the package must install on later ones.
+# RE2 can be linked in by itself as long as it does not need Abseil.
+set(re2 PkgConfig::RE2)
+if(RE2_FOUND AND NOT RE2_LIBRARIES MATCHES "absl")
+  find_library(RE2_ARCHIVE libre2.a HINTS ${RE2_LIBRARY_DIRS})
+  if(RE2_ARCHIVE)
+    set(re2 ${RE2_ARCHIVE})
+  endif()
+endif()
+
+raftarium_library(readers
+  clock_time.cc
+  edn.cc
+  history_file.cc
+  jepsen_history.cc
+  json_lines.cc
+  pattern.cc
+  print_rules.cc
+  printed_trace.cc
+  ready_rules.cc
+  rule_fields.cc
+  server_names.cc
+  trace_clock.cc
+  trace_lines.cc
+  trace_messages.cc
+  trace_numbering.cc
+  trace_record.cc
+  trace_runs.cc
+  trace_split.cc
+  trace_write.cc
+)
+target_link_libraries(readers PUBLIC check PRIVATE characters nlohmann_json::nlohmann_json ${re2})
+target_include_directories(readers SYSTEM PRIVATE ${RE2_INCLUDE_DIRS})

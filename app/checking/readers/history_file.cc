@@ -1,0 +1,131 @@
+#include "app/checking/readers/history_file.h"
+
+#include <utility>
+
+#include "app/checking/checks/operations.h"
+#include "app/checking/readers/jepsen_history.h"
+#include "app/checking/readers/json_lines.h"
+
+namespace check {
+namespace {
+
+using Kind = JsonValue::Kind;
+
+constexpr HistoryOp kOps[] = {HistoryOp::kGet, HistoryOp::kPut, HistoryOp::kDelete, HistoryOp::kCas,
+                              HistoryOp::kAppend};
+
+std::string text_or_null(const std::optional<std::string>& text) {
+  return text ? json_text(*text) : "null";
+}
+
+Result<std::optional<std::string>> bytes_or_null(const JsonValue& value, std::string_view what) {
+  if (value.is(Kind::kNull)) return std::optional<std::string>();
+  if (!value.is(Kind::kText)) {
+    return Error{Code::kCorruption, "'" + std::string(what) + "' must be a text or null"};
+  }
+  RAFT_TRY_ASSIGN(std::string bytes, value.bytes(what));
+  return std::optional<std::string>(std::move(bytes));
+}
+
+Result<Effect> read_effect(const JsonValue& ok) {
+  if (ok.is(Kind::kTrue)) return Effect::kDone;
+  if (ok.is(Kind::kFalse)) return Effect::kNever;
+  if (ok.is(Kind::kText) && ok.text == "unknown") return Effect::kUnknown;
+  return Error{Code::kCorruption, "'ok' must be true, false or \"unknown\""};
+}
+
+Status read_output(const JsonValue& output, Operation& operation) {
+  const std::string op(history_op_name(operation.op));
+  if (output.is(Kind::kAbsent) || operation.effect != Effect::kDone) {
+    if (operation.op == HistoryOp::kGet && operation.effect == Effect::kDone) {
+      return Error{Code::kCorruption, "a get that is ok needs an 'output', a text or null"};
+    }
+    return ok();
+  }
+  if (operation.op == HistoryOp::kPut) return ok();  // it says nothing
+  operation.has_output = true;
+  if (!answers_with_bool(operation.op)) {
+    RAFT_TRY_ASSIGN(operation.output, bytes_or_null(output, "output"));
+    return ok();
+  }
+  if (!output.is(Kind::kTrue) && !output.is(Kind::kFalse)) {
+    return Error{Code::kCorruption, "the 'output' of a " + op + " must be true or false"};
+  }
+  operation.truth = output.is(Kind::kTrue);
+  return ok();
+}
+
+Result<Operation> read_operation(const JsonValue& line) {
+  Operation operation;
+  RAFT_TRY_ASSIGN(operation.client, line["client"].number("client"));
+  bool known = false;
+  const std::string word = line["op"].is(Kind::kText) ? meant_word(line["op"].text) : "";
+  for (const HistoryOp op : kOps) {
+    if (word != history_op_name(op)) continue;
+    operation.op = op;
+    known = true;
+  }
+  if (!known) return Error{Code::kCorruption, "'op' must be get, put, delete, cas or append"};
+  RAFT_TRY_ASSIGN(operation.key, line["key"].bytes("key"));
+  if (has_value(operation.op)) {
+    RAFT_TRY_ASSIGN(operation.value, line["value"].bytes("value"));
+  }
+  if (operation.op == HistoryOp::kCas) {
+    RAFT_TRY_ASSIGN(operation.expect, bytes_or_null(line["expect"], "expect"));
+  }
+  RAFT_TRY_ASSIGN(operation.call, line["call"].number("call"));
+  RAFT_TRY_ASSIGN(operation.effect, read_effect(line["ok"]));
+  if (operation.effect != Effect::kUnknown) {
+    RAFT_TRY_ASSIGN(operation.returned, line["return"].number("return"));
+    if (operation.returned < operation.call) {
+      return Error{Code::kCorruption, "'return' is before 'call'"};
+    }
+  }
+  RAFT_TRY(read_output(line["output"], operation));
+  if (!line["scan"].is(Kind::kAbsent)) {
+    RAFT_TRY_ASSIGN(operation.scan, line["scan"].number("scan"));
+  }
+  return operation;
+}
+
+}  // namespace
+
+std::string write_history(const History& history) {
+  std::string out;
+  for (const Operation& operation : history.operations) {
+    out += "{" + json_number("client", operation.client) + ",\"op\":\"";
+    out += history_op_name(operation.op);
+    out += "\",\"key\":" + json_text(operation.key);
+    if (operation.op == HistoryOp::kCas) out += ",\"expect\":" + text_or_null(operation.expect);
+    if (has_value(operation.op)) out += ",\"value\":" + json_text(operation.value);
+    out += "," + json_number("call", operation.call);
+    if (operation.effect == Effect::kUnknown) {
+      out += ",\"ok\":\"unknown\"";
+    } else {
+      out += "," + json_number("return", operation.returned) + ",\"ok\":";
+      out += operation.effect == Effect::kDone ? "true" : "false";
+    }
+    if (operation.has_output) {
+      out += ",\"output\":";
+      out += answers_with_bool(operation.op) ? (operation.truth ? "true" : "false")
+                                             : text_or_null(operation.output);
+    }
+    if (operation.scan != 0) out += "," + json_number("scan", operation.scan);
+    out += "}\n";
+  }
+  return out;
+}
+
+Result<History> read_history(std::string_view file) {
+  if (is_jepsen_history(file)) return read_jepsen_history(file);
+  History history;
+  RAFT_TRY(for_each_line(file, [&](std::uint64_t, std::string_view line) -> Status {
+    RAFT_TRY_ASSIGN(const JsonValue object, parse_json_object(line));
+    RAFT_TRY_ASSIGN(Operation operation, read_with_any_names(object, read_operation));
+    history.operations.push_back(std::move(operation));
+    return ok();
+  }));
+  return history;
+}
+
+}  // namespace check

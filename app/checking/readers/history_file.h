@@ -1,0 +1,17 @@
+// A history as a file with one operation a line (docs/trace-your-own.md).
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "app/checking/checks/history.h"
+#include "raft/result.h"
+
+namespace check {
+
+std::string write_history(const History& history);
+// Also reads Jepsen's format. Unknown fields are ignored. Errors: kCorruption or kInvalidArgument,
+// "line N: …".
+Result<History> read_history(std::string_view file);
+
+}  // namespace check

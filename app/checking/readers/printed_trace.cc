@@ -1,0 +1,349 @@
+// Applies rules to printed lines, and writes the lines of a trace.
+#include <algorithm>
+#include <set>
+
+#include "app/checking/readers/clock_time.h"
+#include "app/checking/readers/json_lines.h"
+#include "app/checking/readers/print_rules.h"
+#include "app/checking/readers/rule_fields.h"
+#include "app/checking/readers/trace_lines.h"
+#include "app/support/characters/meant.h"
+#include "app/support/characters/unicode.h"
+
+namespace check {
+namespace {
+
+using Values = std::map<std::string, std::string, std::less<>>;
+
+// What a person prints to read it ends long before.
+constexpr std::size_t kMostLooked = 4000;
+constexpr std::size_t kMostDigitsOfNode = 3;
+
+// The line without what colours it in a terminal.
+std::string plain(std::string_view line) {
+  std::string out;
+  line = line.substr(0, kMostLooked);
+  for (std::size_t i = 0; i < line.size(); ++i) {
+    if (line[i] != '\x1b') {
+      out += line[i];
+      continue;
+    }
+    if (i + 1 >= line.size() || line[i + 1] != '[') continue;
+    i += 2;
+    while (i < line.size() && (line[i] < '@' || line[i] > '~')) ++i;
+  }
+  // No pattern asks for a no-break space, and logs that were copied from a page have them.
+  return characters::with_plain_blanks(out);
+}
+
+// StatePreCandidate and the like as a trace has them.
+std::string small_letters(std::string text) {
+  text = characters::in_small_letters(text);
+  return text == "precandidate" ? "pre-candidate" : text;
+}
+
+// JSON has no zeros before a number, and no point at its end.
+std::string plain_number(std::string_view digits) {
+  if (digits.ends_with('.')) digits.remove_suffix(1);
+  const auto first = digits.find_first_not_of('0');
+  if (first == std::string::npos) return "0";
+  return (digits[first] == '.' ? "0" : "") + std::string(digits.substr(first));
+}
+
+// The longest runs of characters that are `part` of an item.
+template <class Part>
+std::vector<std::string> items_of(std::string_view list, const Part& part) {
+  std::vector<std::string> items;
+  bool inside = false;
+  for (const char c : list) {
+    if (part(c) && !inside) items.emplace_back();
+    inside = part(c);
+    if (inside) items.back() += c;
+  }
+  return items;
+}
+
+// nullopt: the pattern does not match.
+std::optional<Values> values_of(const PrintRule& rule, std::string_view text) {
+  const auto caught = rule.pattern.find(text);
+  if (!caught) return std::nullopt;
+  Values values(rule.fields.begin(), rule.fields.end());
+  for (std::size_t i = 0; i < caught->size(); ++i) {
+    if (const auto& group = (*caught)[i]) values.emplace(rule.pattern.names()[i], *group);
+  }
+  return values;
+}
+
+bool is_event_rule(const PrintRule& rule) { return rule.kind != "line" && rule.kind != "file"; }
+
+class Printer {
+ public:
+  // `names`: a word may stand wherever a server does.
+  Printer(const PrintRules& rules, LongNumbers servers, bool names)
+      : rules_(rules), servers_(std::move(servers)), names_(names) {
+    out_.used.resize(rules.rules.size());
+  }
+
+  Status read(std::string_view printed, std::string_view name) {
+    RAFT_TRY(apply_file_rules(printed, name));
+    std::uint64_t last = 0;
+    return for_each_line(printed, [&](std::uint64_t number, std::string_view line) -> Status {
+      for (; last + 1 < number; ++last) out_.text += '\n';
+      last = number;
+      ++out_.lines;
+      keep_unread(number, take(plain(line)));
+      out_.text += '\n';
+      return ok();
+    });
+  }
+
+  // A word stood for a server, though every server that prints has a number.
+  bool took_stray_word() const { return other_is_named_ && !own_is_named_; }
+  PrintedTrace take_trace() { return std::move(out_); }
+  LongNumbers take_servers() { return std::move(servers_); }
+
+ private:
+  struct Server {
+    std::string term;      // the last that it printed in this run; empty: it has printed nothing
+    std::string voted_in;  // the last term in which it granted a vote to another server
+  };
+
+  // What a rule catches. nullopt: it does not match, or a value cannot be read.
+  std::optional<Values> apply(std::size_t place, std::string_view text) {
+    const PrintRule& rule = rules_.rules[place];
+    auto values = values_of(rule, text);
+    if (!values) return values;
+    for (const auto& [field, value] : *values) {
+      const std::string_view expected = expected_instead(form_of(field, rule.kind), value, names_);
+      if (expected.empty()) continue;
+      unread_.push_back({rule.line, 0, 1, field, value, expected, false});
+      return std::nullopt;
+    }
+    out_.used[place] = true;
+    return values;
+  }
+
+  static FieldForm form_of(std::string_view field, std::string_view kind) {
+    return form_of_field(field, kind).value_or(FieldForm::kText);
+  }
+
+  // Each is tried on the file's name, on its path, and on its lines, until it matches.
+  Status apply_file_rules(std::string_view printed, std::string_view path) {
+    const std::string_view name = path.substr(path.find_last_of('/') + 1);
+    for (std::size_t i = 0; i < rules_.rules.size(); ++i) {
+      if (rules_.rules[i].kind != "file") continue;
+      std::optional<Values> values = apply(i, name);
+      if (!values) values = apply(i, path);
+      keep_unread(0, values.has_value());
+      RAFT_TRY(for_each_line(printed, [&](std::uint64_t number, std::string_view line) {
+        if (!values) values = apply(i, plain(line));
+        keep_unread(number, false);
+        return ok();
+      }));
+      if (values) of_file_.merge(*values);
+    }
+    return ok();
+  }
+
+  // Returns true if the values that could not be read in this line cost it nothing.
+  bool take(const std::string& line) {
+    Values common;
+    for (std::size_t i = 0; i < rules_.rules.size(); ++i) {
+      if (rules_.rules[i].kind != "line") continue;
+      if (auto values = apply(i, line)) common.merge(*values);
+    }
+    common.insert(of_file_.begin(), of_file_.end());
+    const std::size_t of_line_rules = unread_.size();
+    const bool common_is_whole = std::all_of(unread_.begin(), unread_.end(), [&](const auto& one) {
+      return common.contains(one.field);
+    });
+    bool is_event = false;
+    for (std::size_t i = 0; i < rules_.rules.size(); ++i) {
+      const PrintRule& rule = rules_.rules[i];
+      auto values = is_event_rule(rule) ? apply(i, line) : std::nullopt;
+      if (!values) continue;
+      if (rule.kind == "skip") return true;
+      is_event = is_event || rule.kind != "note";
+      values->insert(common.begin(), common.end());
+      if (!tell(rule.kind, *std::move(values), line)) continue;
+      ++out_.events;
+      return common_is_whole || rule.kind == kRunKind || rule.kind == "note";
+    }
+    if (is_event) ++out_.without_server;
+    // Its words are shown where they were printed.
+    if (tell("note", std::move(common), line)) ++out_.words;
+    return !is_event && unread_.size() == of_line_rules;
+  }
+
+  void keep_unread(std::uint64_t line, bool harmless) {
+    for (UnreadValue& value : std::exchange(unread_, {})) {
+      const auto known = std::find_if(out_.unread.begin(), out_.unread.end(), [&](const auto& one) {
+        return one.rule_line == value.rule_line && one.harmless == harmless;
+      });
+      if (known != out_.unread.end()) {
+        ++known->lines;
+        continue;
+      }
+      value.line = line;
+      value.harmless = harmless;
+      out_.unread.push_back(std::move(value));
+    }
+  }
+
+  // False if nobody says whose line it is.
+  bool tell(std::string kind, Values values, const std::string& line) {
+    if (kind == kRunKind) values.insert_or_assign("node", "0");
+    const auto node = values.find("node");
+    if (node == values.end()) return false;
+    own_is_named_ = own_is_named_ || !is_digits(node->second) || is_long(node->second);
+    if (const auto tick = values.find("tick"); tick != values.end()) set_tick(tick->second);
+    const auto group = values.find("group");
+    Server& server = known_[{group == values.end() ? "" : group->second, node->second}];
+    const auto told = values.find("term");
+    const bool has_term = told != values.end();
+    // Who prints that it starts does so whenever it comes back. Where lines tell the runs apart,
+    // only the first time begins one.
+    if (kind == "start" && out_.titles > 0 && !server.term.empty() && !has_term) kind = "restart";
+    if (server.term.empty() || kind == "start") server = {"0", ""};
+    if (has_term) server.term = json(FieldForm::kTerm, told->second);
+    std::string& out = out_.text;
+    out += "{\"tick\":" + tick_ + ",\"node\":" + json(FieldForm::kNode, node->second) +
+           ",\"kind\":\"" + kind + "\",\"term\":" + server.term;
+    if (kind == "role" && !is_sure_of_term(server, values)) out += ",\"term_guessed\":true";
+    if (kind == "vote" && values.contains("candidate") && values["candidate"] != node->second) {
+      server.voted_in = server.term;
+    }
+    add_entry(values, server.term);
+    for (const auto& [name, value] : values) {
+      if (name == "tick" || name == "node" || name == "term") continue;
+      const FieldForm form = form_of(name, kind);
+      const bool end = form == FieldForm::kChoice && (name == "from" || name == "to");
+      if (end && is_nobody(value)) continue;
+      out += ",\"" + name + "\":" + json(form, name == "role" ? small_letters(value) : value);
+    }
+    if (!values.contains("reason")) out += ",\"reason\":" + json_text(line);
+    out += '}';
+    if (kind == kRunKind) {
+      ++out_.titles;
+      known_.clear();
+    }
+    return true;
+  }
+
+  // Many print "starts an election" before they raise the term. If the server has voted for
+  // another one in the printed term, that is far more likely than a second vote.
+  static bool is_sure_of_term(const Server& server, const Values& values) {
+    const auto role = values.find("role");
+    const bool candidate = role != values.end() && small_letters(role->second) == "candidate";
+    return values.contains("term") && !(candidate && server.voted_in == server.term);
+  }
+
+  // A file has one clock. A time in another form leaves the line at the time of the one before.
+  void set_tick(const std::string& time) {
+    const auto clock = is_counted_time(time) ? std::nullopt : read_clock_time(time);
+    const auto form = clock ? std::optional(clock->period) : std::nullopt;
+    if (std::exchange(has_tick_, true) && form != tick_form_) return;
+    tick_form_ = form;
+    if (clock) {
+      tick_ = json_text(time);
+    } else {
+      tick_ = plain_number(time);
+      if (rules_.tick_power != 0) tick_ += "e" + std::to_string(rules_.tick_power);
+    }
+  }
+
+  void add_entry(Values& values, const std::string& term) {
+    const auto entry = values.find("entry");
+    if (entry == values.end()) return;
+    const auto own = values.find("entry_term");
+    out_.text += ",\"entries\":[[" + json(FieldForm::kIndex, entry->second) + ',' +
+                 (own == values.end() ? term : json(FieldForm::kTerm, own->second)) + ',' +
+                 json_text(values["content"]) + "]]";
+    values.erase("entry");
+    values.erase("entry_term");
+    values.erase("content");
+  }
+
+  static bool is_nobody(const std::string& value) {
+    return is_negative(value) || means_nobody(value);
+  }
+  static bool is_long(const std::string& digits) {
+    return plain_number(digits).size() > kMostDigitsOfNode;
+  }
+
+  std::string json(FieldForm form, const std::string& value) {
+    switch (form) {
+      case FieldForm::kNode:
+        return server(value);
+      case FieldForm::kChoice:
+        return is_nobody(value) ? "-1" : server(value);
+      case FieldForm::kNodes:
+        return list_of(value);
+      case FieldForm::kIndex:
+        return is_negative(value) ? "-1" : plain_number(value);
+      case FieldForm::kTerm:
+        return is_negative(value) ? "0" : plain_number(value);
+      case FieldForm::kNumber:
+      case FieldForm::kTime:
+        return plain_number(value);
+      case FieldForm::kTruth:
+        return truth_of(value) == true ? "true" : "false";
+      case FieldForm::kText:
+        break;
+    }
+    return json_text(value);
+  }
+
+  // Members of a real cluster have 64 random bits for a number: they are counted as they appear.
+  std::string server(const std::string& name) {
+    if (!is_digits(name)) {
+      other_is_named_ = true;
+      return json_text(name);
+    }
+    std::string number = plain_number(name);
+    if (!is_long(number)) return number;
+    return std::to_string(servers_.try_emplace(number, servers_.size() + 1).first->second);
+  }
+
+  // Where servers have numbers, whatever stands between the digits separates them.
+  std::string list_of(const std::string& value) {
+    constexpr std::string_view kSeparators = " \t,;[](){}\"'";
+    const auto is_part = [&](char c) {
+      return names_ ? kSeparators.find(c) == std::string_view::npos : c >= '0' && c <= '9';
+    };
+    std::string list;
+    for (const std::string& item : items_of(value, is_part)) {
+      list += (list.empty() ? "" : ",") + server(item);
+    }
+    return '[' + list + ']';
+  }
+
+  const PrintRules& rules_;
+  LongNumbers servers_;
+  bool names_;
+  PrintedTrace out_;
+  Values of_file_;
+  std::vector<UnreadValue> unread_;  // in the line at hand
+  std::string tick_ = "0";           // of the line before
+  bool has_tick_ = false;
+  std::optional<ClockPeriod> tick_form_;                         // nullopt: a number
+  std::map<std::pair<std::string, std::string>, Server> known_;  // by group and name
+  bool own_is_named_ = false;
+  bool other_is_named_ = false;
+};
+
+}  // namespace
+
+Result<PrintedTrace> trace_of_print(const PrintRules& rules, std::string_view printed,
+                                    LongNumbers& servers, std::string_view name) {
+  // Whether servers have names shows only at the end of the file.
+  for (bool names = true;; names = false) {
+    Printer printer(rules, servers, names);
+    RAFT_TRY(printer.read(printed, name));
+    if (names && printer.took_stray_word()) continue;
+    servers = printer.take_servers();
+    return printer.take_trace();
+  }
+}
+
+}  // namespace check

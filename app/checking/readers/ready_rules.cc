@@ -1,0 +1,81 @@
+// Rules for what many print already. raftarium view --rules NAME prints them, to begin one's own
+// with.
+#include "app/checking/readers/print_rules.h"
+
+namespace check {
+namespace {
+
+constexpr std::string_view kDslogs =
+    R"RULES(# dslogs: what Debug(topic, "S%d …") of the MIT course's labs prints: time, topic, server, words.
+# The words are everybody's own. What no rule knows is shown and not checked: write a rule for it.
+# Go's own log prefix may stand in front: date, time, and the place in the source.
+line unit=100us : ^(?:(?:\d{4}/\d\d/\d\d )?\d\d:\d\d:\d\d(?:\.\d+)? )?(?:\S+\.go:\d+: )?(?<tick>\d+) +(?:[A-Z][A-Z0-9]{3} +)?S(?<node>\d+)\b
+line : ^(?<tick>(?:\d{4}/\d\d/\d\d )?\d\d:\d\d:\d\d(?:\.\d+)?) +(?:\S+\.go:\d+: )?(?:[A-Z][A-Z0-9]{3} +)?S(?<node>\d+)\b
+
+# What go test prints, for each test.
+run : ^=== RUN +(?<reason>\w+)
+run : ^Test \(\w+\): (?<reason>.+?) *\.\.\.
+
+# What does not happen is no event.
+note : (?:\b[Nn]o|\b[Nn]ot|\b[Nn]ever|n't|\b[Rr]efus\w*|\b[Rr]eject\w*|\b[Dd]en(?:y|ies|ied|ying))\b.*(?:[Vv]ot|[Ll]eader|[Cc]andidate|election|[Cc]ommit)
+
+start : \bS\d+ (?:Follower, )?(?:[Cc]reated|[Ii]nitiali[sz]ed|(?:[Rr]e)?[Ss]tarted(?: && init success)?) *$
+
+# Of itself, not of another server: no S stands between.
+role role=leader : \b[Ee]lected as leader, (?<term>\d+)th term
+role role=leader : ^[\d/:. ]+(?:\S+\.go:[\d: ]+)?(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)\b[^S]*\b(?:[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a |new )*[Ll]eader\b
+role role=leader : ^[\d/:. ]+(?:\S+\.go:[\d: ]+)?(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*\b(?:[Ee]lected as|[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a |new )*[Ll]eader\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)
+role role=candidate : \b[Ss]tart\w* (?:an? |the |new )*election, (?<term>\d+)th term
+role role=candidate : ^[\d/:. ]+(?:\S+\.go:[\d: ]+)?(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*\b(?:[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a )*[Cc]andidate\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)
+role role=follower : ^[\d/:. ]+(?:\S+\.go:[\d: ]+)?(?:[A-Z][A-Z0-9]{3} +)?S\d+\b[^S]*\b(?:[Cc]onvert\w* to|[Bb]ec[oa]m\w*) (?:the |a )*[Ff]ollower\b[^S]*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)
+role role=candidate : \b(?:[Ss]tart|[Cc]all)\w* (?:an? |the |new )*election\b(?: (?:at|for|in|with))?[ ,:.(]*(?:T:?|[Tt]erm[:= ]*)(?<term>\d+)
+
+vote granted=true : \b[Vv]oting for S(?<candidate>\d+), (?<term>\d+)th term
+vote granted=true : \b[Gg]rant\w* (?:its |a |my )?[Vv]ote (?:to|for) S(?<candidate>\d+)\b.*(?:\bT[:(]?|\b[Tt]erm[:= (]*)(?<term>\d+)
+
+send type=vote : \bsending vote request to S(?<to>\d+), (?<message_term>\d+)th term
+receive type=vote-reply : \breceiving reply from S(?<from>\d+), (?<message_term>\d+)th term, true
+
+append : \bStart agreement, index (?<last>\d+)
+append : \bReplicated entry .*index ?\[\d+, (?<last>\d+)\]
+commit : \bCMIT\b.*\b[Cc]ommit ?[Ii]nd(?:e?x)?[:= ]*(?:to )?(?:\d+ *-> *)?(?<commit>\d+)
+commit : \bCMIT\b.*\b[Cc]ommit\w* (?:up )?to (?<commit>\d+)
+apply : \b[Aa]ppl(?:y|ied|ying)\b.*\b[Ii]ndex ?\[\d+, (?<applied>(?<commit>\d+))\]
+)RULES";
+
+constexpr std::string_view kEtcd =
+    R"RULES(# etcd: what etcd's raft writes for its TLA+ model when it is built with the tag with_tla.
+line : "ts":(?<tick>\d+\.\d+)
+line : "nid":"(?<node>\d+)","state":\{"term":(?<term>\d+),"vote":"(?<vote>\d+)","commit":(?<commit>\d+)\},"role":"State(?<role>\w+)","log":(?<last>\d+)
+
+start : "name":"InitState"
+role : "name":"Become(?:Follower|PreCandidate|Candidate|Leader)"
+append : "name":"Replicate"
+commit : "name":"Commit"
+
+send type=vote : "name":"Send.*"type":"MsgVote","term":(?<message_term>\d+),"from":"\d+","to":"(?<to>\d+)","entries":\d+,"logTerm":(?<entry_term>\d+),"index":(?<index>\d+)
+send type=vote-reply : "name":"Send.*"type":"MsgVoteResp","term":(?<message_term>\d+),"from":"\d+","to":"(?<to>\d+)",.*"reject":(?<reject>\w+)
+send type=append : "name":"Send.*"type":"MsgApp","term":(?<message_term>\d+),"from":"\d+","to":"(?<to>\d+)","entries":\d+,"logTerm":(?<entry_term>\d+),"index":(?<index>\d+),"commit":(?<leader_commit>\d+)
+send type=append-reply : "name":"Send.*"type":"MsgAppResp","term":(?<message_term>\d+),"from":"\d+","to":"(?<to>\d+)","entries":\d+,"logTerm":\d+,"index":(?<index>\d+),.*"reject":(?<reject>\w+)
+send type=heartbeat : "name":"Send.*"type":"MsgHeartbeat","term":(?<message_term>\d+),"from":"\d+","to":"(?<to>\d+)",.*"commit":(?<leader_commit>\d+),"vote"
+send type=heartbeat-reply : "name":"Send.*"type":"MsgHeartbeatResp","term":(?<message_term>\d+),"from":"\d+","to":"(?<to>\d+)"
+send type=snapshot : "name":"Send.*"type":"MsgSnap","term":(?<message_term>\d+),"from":"\d+","to":"(?<to>\d+)"
+
+receive type=vote : "name":"Receive.*"type":"MsgVote","term":(?<message_term>\d+),"from":"(?<from>\d+)"
+receive type=vote-reply : "name":"Receive.*"type":"MsgVoteResp","term":(?<message_term>\d+),"from":"(?<from>\d+)",.*"reject":(?<reject>\w+)
+receive type=append : "name":"Receive.*"type":"MsgApp","term":(?<message_term>\d+),"from":"(?<from>\d+)",.*"index":(?<index>\d+)
+receive type=append-reply : "name":"Receive.*"type":"MsgAppResp","term":(?<message_term>\d+),"from":"(?<from>\d+)",.*"index":(?<index>\d+),.*"reject":(?<reject>\w+)
+receive type=heartbeat : "name":"Receive.*"type":"MsgHeartbeat","term":(?<message_term>\d+),"from":"(?<from>\d+)"
+receive type=heartbeat-reply : "name":"Receive.*"type":"MsgHeartbeatResp","term":(?<message_term>\d+),"from":"(?<from>\d+)"
+receive type=snapshot : "name":"Receive.*"type":"MsgSnap","term":(?<message_term>\d+),"from":"(?<from>\d+)"
+)RULES";
+
+}  // namespace
+
+std::optional<std::string_view> ready_rules(std::string_view name) {
+  if (name == "dslogs") return kDslogs;
+  if (name == "etcd") return kEtcd;
+  return std::nullopt;
+}
+
+}  // namespace check

@@ -1,0 +1,19 @@
+// A trace as a file with one JSON object a line (docs/trace-your-own.md).
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/checking/checks/trace.h"
+#include "raft/result.h"
+
+namespace check {
+
+// Returns one line, without a newline.
+std::string write_trace(const sim::Fact& fact);
+// Returns the last run in the file; trace_runs.h returns all. Errors: kCorruption or
+// kInvalidArgument, "line N: …".
+Result<std::vector<TraceRecord>> read_trace(std::string_view file);
+
+}  // namespace check

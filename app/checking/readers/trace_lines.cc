@@ -1,0 +1,356 @@
+#include "app/checking/readers/trace_lines.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "app/checking/readers/json_lines.h"
+
+namespace check {
+namespace {
+
+using Kind = JsonValue::Kind;
+using sim::FactKind;
+
+constexpr FactKind kKinds[] = {
+    FactKind::kStart,   FactKind::kCrash,   FactKind::kRestart,   FactKind::kPause,
+    FactKind::kResume,  FactKind::kHalt,    FactKind::kTerm,      FactKind::kRole,
+    FactKind::kVote,    FactKind::kAppend,  FactKind::kApply,     FactKind::kTruncate,
+    FactKind::kCommit,  FactKind::kDurable, FactKind::kSnapshot,  FactKind::kSend,
+    FactKind::kReceive, FactKind::kDrop,    FactKind::kDuplicate, FactKind::kConfig,
+    FactKind::kNote,
+};
+
+constexpr std::array<std::string_view, 6> kRoles = {"follower", "pre-candidate", "candidate",
+                                                    "leader",   "learner",       "none"};
+constexpr std::array<std::string_view, 7> kTypes = {
+    "vote", "vote-reply", "append", "append-reply", "heartbeat", "heartbeat-reply", "snapshot"};
+
+// Many programs print "Leader". What is none of `words` stays as it is.
+template <std::size_t kCount>
+std::string one_of(const std::array<std::string_view, kCount>& words, std::string text) {
+  const std::string meant = meant_word(text);
+  const bool known = std::find(words.begin(), words.end(), meant) != words.end();
+  return known ? meant : text;
+}
+
+std::optional<FactKind> kind_of(std::string_view word) {
+  for (const FactKind kind : kKinds) {
+    if (word == sim::fact_kind_name(kind)) return kind;
+  }
+  return std::nullopt;
+}
+
+bool is_below_0(const JsonValue& value) {
+  return value.is(Kind::kNumber) && value.text.starts_with('-');
+}
+
+// "c7": 7. nullopt: it is no such word.
+std::optional<std::uint64_t> client_number(const JsonValue& value) {
+  const bool fits = value.is(Kind::kText) && value.text.starts_with('c') &&
+                    value.text.find_first_not_of("0123456789", 1) == std::string::npos;
+  return fits ? scaled_number(std::string_view(value.text).substr(1), 0) : std::nullopt;
+}
+
+// A number, or a name.
+Result<raft::NodeId> read_server(const JsonValue& value, std::string_view key, ServerNames& names) {
+  if (!value.is(Kind::kText)) {
+    RAFT_TRY_ASSIGN(const std::uint64_t number, value.number(key));
+    return raft::NodeId{number};
+  }
+  if (value.text.find_first_not_of("0123456789") == std::string::npos) {
+    const auto number = scaled_number(value.text, 0);
+    if (number && *number <= kMaxTraceNode) return raft::NodeId{*number};
+  }
+  if (is_server_name(value.text)) return names.id_of(value.text);
+  return Error{Code::kCorruption, "'" + std::string(key) +
+                                      "' must be a server's number or one word, found " +
+                                      shown_value(value)};
+}
+
+bool is_too_high(raft::NodeId id) {
+  return id.value > kMaxTraceNode && !ServerNames::is_provisional(id);
+}
+
+// Many logs begin with an entry 0 that is none, so that they are never empty. It may hold anything.
+TraceEntry entry_0(const JsonValue& item) {
+  TraceEntry entry;
+  if (const auto term = item.items[1].number("term")) entry.term.value = *term;
+  if (item.items.size() == 3) entry.text = item.items[2].text;
+  return entry;
+}
+
+// Reads fields of one line; remembers the first that is wrong.
+class Fields {
+ public:
+  Fields(const JsonValue& object, ServerNames& names) : object_(object), names_(names) {}
+
+  template <class T>
+  void number(std::string_view key, std::optional<T>& out) {
+    const JsonValue& value = object_[key];
+    if (value.is(Kind::kAbsent) || value.is(Kind::kNull)) return;
+    const auto read = value.number(key);
+    if (!read) return fail(read.error());
+    out = T{*read};
+  }
+
+  // A place in a log. Before the first entry many say -1.
+  void place(std::string_view key, std::optional<raft::Index>& out) {
+    if (is_below_0(object_[key])) {
+      out = kBeforeLog;
+    } else {
+      number(key, out);
+    }
+  }
+
+  // The term at such a place.
+  void term_of_place(std::string_view key, std::optional<raft::Term>& out) {
+    if (is_below_0(object_[key])) {
+      out = raft::Term{};
+    } else {
+      number(key, out);
+    }
+  }
+
+  // A server, or nobody.
+  void choice(std::string_view key, std::optional<raft::NodeId>& out) {
+    const JsonValue& value = object_[key];
+    if (value.is(Kind::kAbsent) || value.is(Kind::kNull)) return;
+    if (is_below_0(value) || (value.is(Kind::kText) && means_nobody(value.text))) {
+      out = kNobody;
+      return;
+    }
+    const auto read = read_server(value, key, names_);
+    if (!read) return fail(read.error());
+    out = *read;
+  }
+
+  void flag(std::string_view key, std::optional<bool>& out) {
+    const JsonValue& value = object_[key];
+    if (value.is(Kind::kAbsent) || value.is(Kind::kNull)) return;
+    if (!value.is(Kind::kTrue) && !value.is(Kind::kFalse)) {
+      return fail({Code::kCorruption, "'" + std::string(key) + "' must be true or false, found " +
+                                          shown_value(value)});
+    }
+    out = value.is(Kind::kTrue);
+  }
+
+  std::string text(std::string_view key) {
+    const JsonValue& value = object_[key];
+    if (value.is(Kind::kAbsent) || value.is(Kind::kNull)) return {};
+    auto read = value.bytes(key);
+    if (!read) return fail(read.error()), std::string();
+    return *std::move(read);
+  }
+
+  void endpoint(std::string_view key, std::optional<sim::Endpoint>& out) {
+    const JsonValue& value = object_[key];
+    if (value.is(Kind::kAbsent) || value.is(Kind::kNull)) return;
+    // "c7" may yet turn out to be the name of a server.
+    const auto client = client_number(value);
+    if (client && !names_.find(value.text)) {
+      out = sim::Endpoint{{}, *client};
+      return;
+    }
+    const auto server = read_server(value, key, names_);
+    if (!server) return fail(no_endpoint(key, shown_value(value)));
+    out = sim::Endpoint{*server, 0};
+  }
+
+  void entries(std::vector<TraceEntry>& out) {
+    const JsonValue& list = object_["entries"];
+    if (list.is(Kind::kAbsent) || list.is(Kind::kNull)) return;
+    const Error error{Code::kCorruption, "'entries' must be a list of [index, term, content]"};
+    if (!list.is(Kind::kList)) return fail(error);
+    for (const JsonValue& item : list.items) {
+      if (!item.is(Kind::kList) || item.items.size() < 2 || item.items.size() > 3) {
+        return fail(error);
+      }
+      if (is_below_0(item.items[0])) continue;
+      const auto index = item.items[0].number("index");
+      if (index && *index == 0) {
+        if (out.empty()) out.push_back(entry_0(item));
+        continue;
+      }
+      const auto term = item.items[1].number("term");
+      if (!index || !term) {
+        return fail(
+            {error.code, error.message + ", found " + shown_value(item.items[index ? 1 : 0])});
+      }
+      TraceEntry entry{{*index}, {*term}, {}};
+      if (item.items.size() == 3) {
+        const JsonValue& content = item.items[2];
+        if (!content.is(Kind::kText) && !content.is(Kind::kNumber)) return fail(error);
+        entry.text = content.text;
+      }
+      if (out.size() == 1 && out.front().index.value == 0 && entry.index.value != 1) out.clear();
+      if (!out.empty() && entry.index.value != out.back().index.value + 1) {
+        return fail({Code::kCorruption, "the indexes in 'entries' must follow each other"});
+      }
+      out.push_back(std::move(entry));
+    }
+  }
+
+  void nodes(std::string_view key, std::vector<raft::NodeId>& out) {
+    const JsonValue& list = object_[key];
+    if (list.is(Kind::kAbsent) || list.is(Kind::kNull)) return;
+    const Error error{Code::kCorruption, "'" + std::string(key) + "' must be a list of nodes"};
+    if (!list.is(Kind::kList)) return fail(error);
+    for (const JsonValue& item : list.items) {
+      const auto id = read_server(item, key, names_);
+      if (!id || is_too_high(*id)) {
+        return fail({error.code, error.message + ", found " + shown_value(item)});
+      }
+      out.push_back(*id);
+    }
+    std::sort(out.begin(), out.end());
+    out.erase(std::unique(out.begin(), out.end()), out.end());
+  }
+
+  // Only who names voters tells a configuration.
+  void config(std::optional<raft::ConfState>& out) {
+    raft::ConfState config;
+    nodes("voters", config.voters);
+    nodes("outgoing", config.outgoing);
+    nodes("learners", config.learners);
+    nodes("learners_next", config.learners_next);
+    if (!config.voters.empty()) out = std::move(config);
+  }
+
+  void fail(Error error) {
+    if (status_) status_ = std::move(error);
+  }
+  const Status& status() const { return status_; }
+
+ private:
+  const JsonValue& object_;
+  ServerNames& names_;
+  Status status_ = ok();
+};
+
+// What a line of a known kind tells beyond that.
+Status read_fields(const JsonValue& object, ServerNames& names, TraceRecord& record) {
+  Fields fields(object, names);
+  fields.number("id", record.id);
+  fields.number("cause", record.cause);
+  fields.number("event", record.event);
+  record.reason = fields.text("reason");
+  if (object["role"].is(Kind::kText)) record.role = one_of(kRoles, fields.text("role"));
+  fields.choice("vote", record.vote);
+  fields.place("commit", record.commit);
+  fields.place("applied", record.applied);
+  fields.place("last", record.last);
+  fields.choice("candidate", record.candidate);
+  fields.flag("granted", record.granted);
+  fields.flag("pre_vote", record.pre_vote);
+  fields.entries(record.entries);
+  if (record.known == FactKind::kTruncate) fields.place("from", record.from_index);
+  fields.place("index", record.index);
+  fields.term_of_place("entry_term", record.entry_term);
+  fields.place("leader_commit", record.leader_commit);
+  fields.number("message", record.message);
+  record.type = one_of(kTypes, fields.text("type"));
+  if (record.known != FactKind::kTruncate) fields.endpoint("from", record.from);
+  fields.endpoint("to", record.to);
+  fields.flag("reject", record.reject);
+  fields.number("message_term", record.message_term);
+  fields.number("stored_term", record.stored_term);
+  fields.choice("stored_vote", record.stored_vote);
+  fields.config(record.config);
+  fields.nodes("holders", record.holders);
+  fields.choice("counted", record.counted);
+  record.term_guessed = object["term_guessed"].is(Kind::kTrue);
+  return fields.status();
+}
+
+// A kind in other letters counts if its fields are those of that kind; else it is somebody's own.
+Status read_known(const JsonValue& object, ServerNames& names, TraceRecord& record) {
+  record.known = kind_of(record.kind);
+  if (record.known) return read_fields(object, names, record);
+  const std::string meant = meant_word(record.kind);
+  TraceRecord other = record;
+  other.known = kind_of(meant);
+  if (!other.known || !read_fields(object, names, other)) return ok();
+  record = std::move(other);
+  record.kind = meant;
+  return ok();
+}
+
+Result<TraceRecord> read_record(const JsonValue& object, TraceClock& clock, ServerNames& names) {
+  TraceRecord record;
+  RAFT_TRY_ASSIGN(record.at, clock.read(object["tick"]));
+  RAFT_TRY_ASSIGN(record.node, read_server(object["node"], "node", names));
+  if (is_too_high(record.node)) {
+    return Error{Code::kCorruption, "'node' is above " + std::to_string(kMaxTraceNode) +
+                                        "; in quotes, " + shown_value(object["node"]) +
+                                        " is a name"};
+  }
+  RAFT_TRY_ASSIGN(record.kind, object["kind"].bytes("kind"));
+  RAFT_TRY_ASSIGN(record.term.value, object["term"].number("term"));
+  if (record.kind == kRunKind && object["reason"].is(Kind::kText)) {
+    RAFT_TRY_ASSIGN(record.reason, object["reason"].bytes("reason"));
+  }
+  record.group = object["group"].text;
+  RAFT_TRY(read_known(object, names, record));
+  return record;
+}
+
+// Records are large, and a vector that grows moves them all. None has fewer bytes than its four
+// fields.
+std::size_t most_records(std::string_view file) {
+  constexpr std::size_t kShortest =
+      std::string_view(R"({"tick":0,"node":0,"kind":"","term":0})").size();
+  std::size_t lines = file.starts_with('{') ? 1 : 0;
+  for (auto at = file.find("\n{"); at != std::string_view::npos; at = file.find("\n{", at + 1))
+    ++lines;
+  return std::min(lines, file.size() / kShortest);
+}
+
+// Lines before the first one with a time, such as the title of a test, have tick 0.
+void give_time_to_first_lines(std::vector<TraceRecord>& records) {
+  const auto timed = std::find_if(records.begin(), records.end(),
+                                  [](const TraceRecord& record) { return record.at.millis > 0; });
+  if (timed == records.end()) return;
+  for (auto record = records.begin(); record != timed; ++record) record->at = timed->at;
+}
+
+}  // namespace
+
+Error no_endpoint(std::string_view key, const std::string& found) {
+  return {Code::kCorruption, "'" + std::string(key) +
+                                 "' must be a node's number, or a client such as \"c1\", found " +
+                                 found};
+}
+
+Result<TraceLines> read_trace_lines(std::string_view file, ServerNames& names) {
+  TraceLines out;
+  out.records.reserve(most_records(file));
+  RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view text) -> Status {
+    const auto object = parse_json_object(text);
+    if (!object) {
+      // Whoever was killed while it wrote a line leaves the beginning of it at the end.
+      const bool last = text.data() + text.size() == file.data() + file.size();
+      if (!last || text.front() != '{' || out.records.empty() || !is_cut_off(text))
+        return object.error();
+      out.remarks.push_back("line " + std::to_string(number) +
+                            ": the file ends within it; it is left out");
+      return ok();
+    }
+    RAFT_TRY_ASSIGN(TraceRecord record,
+                    read_with_any_names(*object, [&](const JsonValue& one) -> Result<TraceRecord> {
+                      TraceClock trial = out.clock;
+                      RAFT_TRY_ASSIGN(TraceRecord read, read_record(one, trial, names));
+                      out.clock = trial;
+                      read.plain_names = &one != &*object;
+                      return read;
+                    }));
+    record.line = record.file_line = number;
+    record.json = text;
+    out.records.push_back(std::move(record));
+    return ok();
+  }));
+  if (!out.clock.wall_clock().empty()) give_time_to_first_lines(out.records);
+  return out;
+}
+
+}  // namespace check

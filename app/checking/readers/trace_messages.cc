@@ -1,0 +1,104 @@
+#include "app/checking/readers/trace_messages.h"
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <string>
+#include <tuple>
+
+namespace check {
+namespace {
+
+using sim::Endpoint;
+using sim::FactKind;
+
+// Of lost messages nobody tells the end: only so many of the oldest are compared.
+constexpr std::size_t kMostCompared = 64;
+
+bool of_message(const TraceRecord& record) {
+  return record.known == FactKind::kSend || record.known == FactKind::kReceive ||
+         record.known == FactKind::kDrop || record.known == FactKind::kDuplicate;
+}
+
+Endpoint sender(const TraceRecord& record) {
+  const Endpoint here{record.node, 0};
+  return record.from.value_or(record.known == FactKind::kReceive ? Endpoint{} : here);
+}
+
+Endpoint receiver(const TraceRecord& record) {
+  const Endpoint here{record.node, 0};
+  return record.to.value_or(record.known == FactKind::kReceive ? here : Endpoint{});
+}
+
+std::pair<std::uint64_t, std::uint64_t> key(const Endpoint& end) {
+  return {end.node.value, end.client};
+}
+
+// Or so high that no further number would fit.
+bool servers_count_for_themselves(const std::vector<TraceRecord>& run) {
+  std::map<std::uint64_t, Endpoint> senders;
+  for (const TraceRecord& record : run) {
+    if (record.message && *record.message > INT64_MAX / 2) return true;
+    if (record.known != FactKind::kSend || !record.message) continue;
+    const auto [known, added] = senders.try_emplace(*record.message, sender(record));
+    if (!added && !(known->second == sender(record))) return true;
+  }
+  return false;
+}
+
+void number_by_sender(std::vector<TraceRecord>& run) {
+  using Name = std::tuple<std::uint64_t, std::uint64_t, std::uint64_t>;
+  std::map<Name, std::uint64_t> numbers;
+  for (TraceRecord& record : run) {
+    if (!of_message(record) || !record.message) continue;
+    const auto [node, client] = key(sender(record));
+    if (node == 0 && client == 0) {
+      record.message.reset();  // nobody can say whose it is
+    } else {
+      record.message =
+          numbers.try_emplace({node, client, *record.message}, numbers.size() + 1).first->second;
+    }
+  }
+}
+
+template <class T>
+bool agree(const std::optional<T>& a, const std::optional<T>& b) {
+  return !a || !b || *a == *b;
+}
+
+bool fits(const TraceRecord& sent, const TraceRecord& end) {
+  return agree(sent.message_term, end.message_term) && agree(sent.reject, end.reject) &&
+         agree(sent.index, end.index);
+}
+
+void match_the_rest(std::vector<TraceRecord>& run) {
+  using Way = std::tuple<std::pair<std::uint64_t, std::uint64_t>,
+                         std::pair<std::uint64_t, std::uint64_t>, std::string>;
+  std::map<Way, std::deque<TraceRecord*>> open;
+  std::uint64_t last = 0;
+  for (const TraceRecord& record : run) last = std::max(last, record.message.value_or(0));
+  for (TraceRecord& record : run) {
+    if (!of_message(record) || record.message || record.known == FactKind::kDuplicate) continue;
+    auto& sends = open[{key(sender(record)), key(receiver(record)), record.type}];
+    if (record.known == FactKind::kSend) {
+      if (record.to) sends.push_back(&record);
+      continue;
+    }
+    const auto compared =
+        sends.begin() + static_cast<std::ptrdiff_t>(std::min(sends.size(), kMostCompared));
+    const auto found = std::find_if(sends.begin(), compared,
+                                    [&](const TraceRecord* sent) { return fits(*sent, record); });
+    if (found == compared) continue;
+    record.message = (*found)->message = ++last;
+    sends.erase(found);
+  }
+}
+
+}  // namespace
+
+void number_messages(std::vector<TraceRecord>& run) {
+  if (servers_count_for_themselves(run)) number_by_sender(run);
+  match_the_rest(run);
+}
+
+}  // namespace check

@@ -1,0 +1,235 @@
+#include "app/checking/readers/trace_numbering.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace check {
+namespace {
+
+using sim::FactKind;
+using Files = std::vector<TraceFile>;
+using Numbers = std::map<raft::NodeId, raft::NodeId>;
+
+template <class Test>
+bool any_record(const Files& files, const Test& test) {
+  return std::any_of(files.begin(), files.end(), [&](const TraceFile& file) {
+    return std::any_of(file.lines.records.begin(), file.lines.records.end(), test);
+  });
+}
+
+Error at_line(const TraceFile& file, const TraceRecord& record, const std::string& what) {
+  return {Code::kCorruption, file.name + ": line " + std::to_string(record.line) + ": " + what};
+}
+
+// Beyond INT64_MAX a number could not be read again.
+std::uint64_t one_higher(std::uint64_t number) { return number < INT64_MAX ? number + 1 : number; }
+
+// ---------------------------------------------------------------- servers
+
+// What only a server does: a client or the network, which have no number, never do.
+bool deed_of_server(const TraceRecord& record) {
+  if (!record.known) return false;
+  switch (*record.known) {
+    case FactKind::kSend:
+    case FactKind::kReceive:
+    case FactKind::kDrop:
+    case FactKind::kDuplicate:
+    case FactKind::kNote:
+      return false;
+    default:
+      return true;
+  }
+}
+
+template <class Each>
+void each_list(TraceRecord& record, const Each& each) {
+  each("holders", record.holders);
+  if (!record.config) return;
+  each("voters", record.config->voters);
+  each("outgoing", record.config->outgoing);
+  each("learners", record.config->learners);
+  each("learners_next", record.config->learners_next);
+}
+
+template <class Each>
+void each_server(TraceRecord& record, const Each& each) {
+  if (record.kind == kRunKind) return;  // nobody's
+  each("node", record.node);
+  if (record.vote) each("vote", *record.vote);
+  if (record.candidate) each("candidate", *record.candidate);
+  if (record.counted) each("counted", *record.counted);
+  if (record.stored_vote) each("stored_vote", *record.stored_vote);
+  if (record.from && record.from->client == 0) each("from", record.from->node);
+  if (record.to && record.to->client == 0) each("to", record.to->node);
+  each_list(record, [&](std::string_view key, std::vector<raft::NodeId>& list) {
+    for (raft::NodeId& id : list) each(key, id);
+  });
+}
+
+bool lists_node_0(const TraceRecord& record) {
+  const auto has = [](const std::vector<raft::NodeId>& list) {
+    return !list.empty() && list.front().value == 0;
+  };
+  const auto& config = record.config;
+  return has(record.holders) || (config && (has(config->voters) || has(config->outgoing) ||
+                                            has(config->learners) || has(config->learners_next)));
+}
+
+// Where every line has a number as its `node`, a word in another field is a slip.
+Status refuse_names(Files& files, const ServerNames& names) {
+  for (TraceFile& file : files) {
+    for (TraceRecord& record : file.lines.records) {
+      std::string wrong;
+      each_server(record, [&](std::string_view key, raft::NodeId id) {
+        if (!ServerNames::is_provisional(id) || !wrong.empty()) return;
+        const std::string found = '"' + names.name_of(id) + '"';
+        wrong = key == "from" || key == "to"
+                    ? no_endpoint(key, found).message
+                    : "'" + std::string(key) + "' must be a number, as 'node' is, found " + found;
+      });
+      if (!wrong.empty()) return at_line(file, record, wrong);
+    }
+  }
+  return ok();
+}
+
+// A name such as "c7" was taken for a client's until its server printed a line.
+void find_servers_among_clients(TraceRecord& record, const ServerNames& names) {
+  for (auto* end : {&record.from, &record.to}) {
+    if (!*end || (*end)->client == 0) continue;
+    const auto server = names.find("c" + std::to_string((*end)->client));
+    if (server) *end = sim::Endpoint{*server, 0};
+  }
+}
+
+// Returns the number that each name has got.
+Result<Numbers> replace_names(Files& files, const ServerNames& names) {
+  const bool named = any_record(files, [](const TraceRecord& record) {
+    return record.kind != kRunKind && ServerNames::is_provisional(record.node);
+  });
+  if (!named) {
+    RAFT_TRY(refuse_names(files, names));
+    return Numbers();
+  }
+  std::set<raft::NodeId> used;
+  for (TraceFile& file : files) {
+    for (TraceRecord& record : file.lines.records) {
+      find_servers_among_clients(record, names);
+      each_server(record, [&](std::string_view /*key*/, raft::NodeId id) { used.insert(id); });
+    }
+  }
+  Numbers numbers = names.numbers_for(used);
+  for (TraceFile& file : files) {
+    for (TraceRecord& record : file.lines.records) {
+      each_server(record, [&](std::string_view /*key*/, raft::NodeId& id) {
+        if (ServerNames::is_provisional(id)) id = numbers.at(id);
+      });
+      each_list(record, [](std::string_view /*key*/, std::vector<raft::NodeId>& list) {
+        std::sort(list.begin(), list.end());
+      });
+    }
+  }
+  return numbers;
+}
+
+Status number_servers(Files& files, bool from_0) {
+  for (TraceFile& file : files) {
+    for (TraceRecord& record : file.lines.records) {
+      if (!from_0 && lists_node_0(record)) {
+        return at_line(file, record, "a list of nodes has node 0, and no other line does");
+      }
+      if (record.kind == kRunKind && ServerNames::is_provisional(record.node)) record.node = {};
+      each_server(record, [&](std::string_view /*key*/, raft::NodeId& id) {
+        if (id == kNobody) {
+          id.value = 0;
+        } else if (from_0) {
+          id.value = one_higher(id.value);
+        }
+      });
+    }
+  }
+  return ok();
+}
+
+// Empty: each name is what the window shows anyway.
+std::string remark_on_names(const Numbers& numbers, const ServerNames& names, bool from_0) {
+  std::map<std::uint64_t, std::string_view> in_order;
+  for (const auto& [id, number] : numbers) {
+    in_order[number.value + (from_0 ? 1 : 0)] = names.name_of(id);
+  }
+  std::string remark;
+  for (const auto& [number, name] : in_order) {
+    const std::string shown = "n" + std::to_string(number);
+    if (name == shown) continue;
+    remark += remark.empty() ? "server " + std::string(name) + " is shown as " + shown
+                             : ", " + std::string(name) + " as " + shown;
+  }
+  return remark;
+}
+
+// ---------------------------------------------------------------- indexes
+
+bool has_entry_0(const TraceRecord& record) {
+  return !record.entries.empty() && record.entries.front().index.value == 0;
+}
+
+// An entry 0 that only keeps a log from being empty has no term, and is neither committed nor
+// applied.
+bool entry_0_is_real(const Files& files) {
+  return any_record(files, has_entry_0) && any_record(files, [](const TraceRecord& record) {
+           const bool applies = record.known == FactKind::kApply;
+           if (has_entry_0(record) && (applies || record.entries.front().term.value > 0))
+             return true;
+           return (applies && record.applied == raft::Index{0}) ||
+                  (record.known == FactKind::kCommit && record.commit == raft::Index{0});
+         });
+}
+
+void number_entries(TraceRecord& record, bool from_0) {
+  for (auto* place : {&record.commit, &record.applied, &record.last, &record.from_index,
+                      &record.index, &record.leader_commit}) {
+    if (*place == kBeforeLog) {
+      *place = raft::Index{};
+    } else if (*place && from_0) {
+      (*place)->value = one_higher((*place)->value);
+    }
+  }
+  record.indexes_shifted = from_0;
+  if (!from_0 && has_entry_0(record)) record.entries.erase(record.entries.begin());
+  if (!from_0) return;
+  if (!record.entries.empty() && record.entries.back().index.value == INT64_MAX) {
+    record.entries.pop_back();
+  }
+  for (TraceEntry& entry : record.entries) ++entry.index.value;
+}
+
+}  // namespace
+
+Result<std::vector<std::string>> number_from_1(Files& files, const ServerNames& names) {
+  RAFT_TRY_ASSIGN(const Numbers numbers, replace_names(files, names));
+  const bool name_0 = std::any_of(numbers.begin(), numbers.end(),
+                                  [](const auto& named) { return named.second.value == 0; });
+  const bool servers_from_0 = name_0 || any_record(files, [](const TraceRecord& record) {
+                                return record.node.value == 0 && deed_of_server(record);
+                              });
+  RAFT_TRY(number_servers(files, servers_from_0));
+  const bool entries_from_0 = entry_0_is_real(files);
+  for (TraceFile& file : files) {
+    for (TraceRecord& record : file.lines.records) number_entries(record, entries_from_0);
+  }
+  std::vector<std::string> remarks;
+  if (servers_from_0 && !name_0) {
+    remarks.emplace_back("servers count from 0: server 0 is shown as n1, server 1 as n2, …");
+  }
+  if (std::string remark = remark_on_names(numbers, names, servers_from_0); !remark.empty()) {
+    remarks.push_back(std::move(remark));
+  }
+  if (entries_from_0) {
+    remarks.emplace_back(
+        "entries count from 0: entry 0 is shown as entry 1, entry 1 as entry 2, …");
+  }
+  return remarks;
+}
+
+}  // namespace check

@@ -1,0 +1,158 @@
+#include "app/checking/readers/trace_split.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "app/checking/readers/trace_lines.h"
+
+namespace check {
+namespace {
+
+using sim::FactKind;
+using Places = std::vector<std::size_t>;
+
+// Lines of killed servers behind the first start of the next cluster.
+constexpr std::size_t kMostLate = 20;
+// Beyond so many starts nobody looks for further runs.
+constexpr std::size_t kMostStarts = 100000;
+
+struct Told {
+  Places lines, starts;  // starts: those in term 0
+};
+
+std::size_t count_between(const Places& places, std::size_t from, std::size_t to) {
+  const auto begin = std::lower_bound(places.begin(), places.end(), from);
+  return static_cast<std::size_t>(std::lower_bound(begin, places.end(), to) - begin);
+}
+
+class Splitter {
+ public:
+  explicit Splitter(std::vector<TraceRecord> records) : records_(std::move(records)) {
+    for (std::size_t i = 0; i < records_.size(); ++i) {
+      const TraceRecord& record = records_[i];
+      if (record.node.value == 0) continue;
+      Told& told = nodes_[record.node];
+      told.lines.push_back(i);
+      if (starts_anew(record)) told.starts.push_back(i);
+    }
+  }
+
+  std::vector<std::vector<TraceRecord>> split() {
+    if (is_one()) {
+      runs_.push_back(std::move(records_));
+      return std::move(runs_);
+    }
+    runs_.emplace_back();
+    for (std::size_t i = 0; i < records_.size(); ++i) {
+      TraceRecord& record = records_[i];
+      const bool named = record.kind == kRunKind && begun_;
+      const bool starts = starts_anew(record) && record.node.value != 0 &&
+                          starts_++ < kMostStarts && cluster_begins(i);
+      if (starts) find_late(i);
+      if (named) late_.clear();
+      if (named || starts) {
+        runs_.emplace_back();
+        first_ = i;
+        begun_ = false;
+      }
+      if (record.known && record.term.value > 0 && !is_late(record, i)) begun_ = true;
+      runs_[runs_.size() - (is_late(record, i) ? 2 : 1)].push_back(std::move(record));
+    }
+    return std::move(runs_);
+  }
+
+ private:
+  static bool starts_anew(const TraceRecord& record) {
+    return record.known == FactKind::kStart && record.term.value == 0;
+  }
+
+  // Most are, and then nothing is copied.
+  bool is_one() const {
+    const bool again = std::any_of(nodes_.begin(), nodes_.end(),
+                                   [](const auto& node) { return node.second.starts.size() > 1; });
+    return !again && std::none_of(records_.begin(), records_.end(), [](const TraceRecord& record) {
+      return record.kind == kRunKind;
+    });
+  }
+
+  bool cluster_begins(std::size_t at) const {
+    const Told& first = nodes_.at(records_[at].node);
+    if (count_between(first.lines, first_, at) == 0) return false;
+    std::size_t there = 0, again = 0, late = 0;
+    for (const auto& [id, told] : nodes_) {
+      if (count_between(told.lines, first_, at) == 0) continue;
+      ++there;
+      const auto next = std::lower_bound(told.starts.begin(), told.starts.end(), at);
+      const std::size_t until = next == told.starts.end() ? records_.size() : *next;
+      late += count_between(told.lines, at, until);
+      if (late > kMostLate) return false;
+      again += next != told.starts.end();
+    }
+    return again >= 2 && 2 * again >= there;
+  }
+
+  // Until where the lines of each node belong to the run before.
+  void find_late(std::size_t at) {
+    late_.clear();
+    for (const auto& [id, told] : nodes_) {
+      if (count_between(told.lines, first_, at) == 0) continue;
+      const auto next = std::lower_bound(told.starts.begin(), told.starts.end(), at);
+      late_[id] = next == told.starts.end() ? records_.size() : *next;
+    }
+  }
+
+  bool is_late(const TraceRecord& record, std::size_t at) const {
+    const auto found = late_.find(record.node);
+    return found != late_.end() && at < found->second;
+  }
+
+  std::vector<TraceRecord> records_;
+  std::map<raft::NodeId, Told> nodes_;
+  std::vector<std::vector<TraceRecord>> runs_;
+  std::size_t first_ = 0;   // line of the run
+  std::size_t starts_ = 0;  // that were looked at
+  bool begun_ = false;      // more than starts was told of the run
+  std::map<raft::NodeId, std::size_t> late_;
+};
+
+// A line of kind `run` without a group holds for all groups: each gets a copy before its next line.
+std::map<std::string, std::vector<TraceRecord>> by_group(std::vector<TraceRecord> records) {
+  std::map<std::string, std::vector<TraceRecord>> groups;
+  std::optional<TraceRecord> title;
+  for (TraceRecord& record : records) {
+    if (record.kind == kRunKind && record.group.empty()) {
+      title = std::move(record);
+      continue;
+    }
+    std::vector<TraceRecord>& lines = groups[record.group];
+    if (title && (lines.empty() || lines.back().line < title->line)) {
+      lines.push_back(*title);
+      lines.back().group = record.group;
+    }
+    lines.push_back(std::move(record));
+  }
+  return groups;
+}
+
+}  // namespace
+
+std::vector<std::vector<TraceRecord>> split_runs(std::vector<TraceRecord> records) {
+  const bool grouped = std::any_of(records.begin(), records.end(),
+                                   [](const TraceRecord& record) { return !record.group.empty(); });
+  if (!grouped) return Splitter(std::move(records)).split();
+  std::vector<std::vector<TraceRecord>> runs;
+  for (auto& [group, lines] : by_group(std::move(records))) {
+    for (auto& run : Splitter(std::move(lines)).split()) runs.push_back(std::move(run));
+  }
+  const auto begins = [](const std::vector<TraceRecord>& run) {
+    return run[run.size() > 1 && run.front().kind == kRunKind ? 1 : 0].line;
+  };
+  std::stable_sort(runs.begin(), runs.end(),
+                   [&](const auto& a, const auto& b) { return begins(a) < begins(b); });
+  return runs;
+}
+
+}  // namespace check

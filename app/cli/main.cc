@@ -1,8 +1,0 @@
-#include <string>
-#include <vector>
-
-#include "app/cli/cli.h"
-
-int main(int argc, char** argv) {
-  return cli::run(std::vector<std::string>(argv + 1, argv + argc));
-}

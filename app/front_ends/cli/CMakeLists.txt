@@ -1,0 +1,44 @@
+raftarium_library(raftarium_cli COLD
+  PRECOMPILED app/simulation/session/session.h
+  arguments.cc
+  cli.cc
+  cmd_bench.cc
+  cmd_branches.cc
+  cmd_check.cc
+  cmd_class.cc
+  cmd_core.cc
+  cmd_disk.cc
+  cmd_explore.cc
+  cmd_export.cc
+  cmd_fuzz.cc
+  cmd_interact.cc
+  cmd_lesson.cc
+  cmd_link.cc
+  cmd_picture.cc
+  cmd_recover.cc
+  cmd_replay.cc
+  cmd_run.cc
+  cmd_view.cc
+  generate.cc
+  opened.cc
+  options.cc
+  output.cc
+  printed_files.cc
+  run_report.cc
+  trace_report.cc)
+target_link_libraries(raftarium_cli
+  PUBLIC session
+  PRIVATE core_check bench fuzz explore exporter interact lesson progress puzzle nlohmann_json::nlohmann_json)
+target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
+# The window and its pictures, where this build has them.
+if(TARGET ui)
+  target_link_libraries(raftarium_cli PRIVATE ui)
+  target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_HAS_PICTURES)
+endif()
+if(TARGET ui_window)
+  target_link_libraries(raftarium_cli PRIVATE ui_window)
+  target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_HAS_WINDOW)
+endif()
+
+add_executable(raftarium main.cc)
+target_link_libraries(raftarium PRIVATE raftarium_cli raftarium_warnings)

@@ -1,0 +1,129 @@
+#include "app/front_ends/cli/cli.h"
+
+#include <cstdio>
+#include <cstdlib>
+#include <exception>
+#include <filesystem>
+#include <iostream>
+#include <new>
+
+#include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/generate.h"
+#include "app/front_ends/cli/options.h"
+#include "app/front_ends/cli/output.h"
+#include "app/simulation/session/link.h"
+
+namespace cli {
+namespace {
+
+// A first word that is no command may be a file to open.
+bool looks_like_file(const std::string& word) {
+  if (session::is_link(word)) return true;
+  std::error_code ignored;
+  return word.find('.') != std::string::npos || word.find('/') != std::string::npos ||
+         std::filesystem::exists(word, ignored);
+}
+
+Exit unknown_command(const std::string& word) {
+  std::string text = "there is no command '" + word + "'";
+  const std::string_view near = nearest_command(word);
+  if (!near.empty()) text += "; did you mean " + std::string(near) + "?";
+  return fail(Exit::kUsage, text + " (see raftarium --help)");
+}
+
+Exit run_spec(const CommandSpec& command, const std::vector<std::string>& words) {
+  const auto arguments = Arguments::parse(command, words);
+  if (!arguments) {
+    const std::string name =
+        command.name.empty() ? "raftarium" : "raftarium " + std::string(command.name);
+    return fail(Exit::kUsage, arguments.error().message + " (see " + name + " --help)");
+  }
+  if (arguments->wants_help()) {
+    std::cout << command_help(command);
+    return Exit::kOk;
+  }
+  return command.handler(*arguments);
+}
+
+Exit run_words(const std::vector<std::string>& words) {
+  const std::string first = words.empty() ? "" : words.front();
+  if (first == "--help" || first == "-h" || first == "help") {
+    std::cout << general_help();
+    return Exit::kOk;
+  }
+  if (first == "--version") {
+    print_line("raftarium " RAFTARIUM_VERSION ", model " + std::to_string(sim::kModelVersion) +
+               ", recordings of format " + std::to_string(session::kFormatVersion));
+    return Exit::kOk;
+  }
+  // For the package; nobody else needs it, and the help does not tell of it.
+  if (first == "--generate") {
+    const auto text = generate(words.size() > 1 ? words[1] : "", RAFTARIUM_VERSION);
+    if (!text) return fail(Exit::kUsage, text.error());
+    std::cout << *text;
+    return Exit::kOk;
+  }
+  if (const CommandSpec* command = find_command(first)) {
+    return run_spec(*command, {words.begin() + 1, words.end()});
+  }
+  if (const std::string members = family(first); !members.empty()) {
+    const std::string second = words.size() > 1 ? words[1] : "";
+    if (const CommandSpec* command = find_command(first + " " + second)) {
+      return run_spec(*command, {words.begin() + 2, words.end()});
+    }
+    if (second == "--help" || second == "-h") {
+      std::cout << family_help(first);
+      return Exit::kOk;
+    }
+    const std::string found = second.empty() ? "nothing" : "'" + second + "'";
+    return fail(Exit::kUsage, first + ": expected " + members + ", found " + found +
+                                  " (see raftarium " + first + " --help)");
+  }
+  const bool option = !first.empty() && first[0] == '-';
+  if (!first.empty() && !option && !looks_like_file(first)) return unknown_command(first);
+  return run_spec(commands().front(), words);
+}
+
+// Each reader has its limits, but a machine may have less than they allow. To say so must need no
+// memory.
+Exit tell_no_memory() {
+  std::fputs(
+      "raftarium: there is not enough memory for that; let it have more, or try something "
+      "smaller\n",
+      stderr);
+  return Exit::kFile;
+}
+
+// Where nothing may be thrown, and in other threads.
+[[noreturn]] void terminate() {
+  try {
+    if (std::current_exception()) std::rethrow_exception(std::current_exception());
+  } catch (const std::bad_alloc&) {
+    std::_Exit(static_cast<int>(tell_no_memory()));
+  } catch (...) {
+    std::abort();
+  }
+  std::abort();
+}
+
+Exit run_within_memory(const std::vector<std::string>& words) {
+  std::set_terminate(terminate);
+  try {
+    return run_words(words);
+  } catch (const std::bad_alloc&) {
+    return tell_no_memory();
+  }
+}
+
+}  // namespace
+
+int run(const std::vector<std::string>& arguments) {
+  const Exit exit = run_within_memory(arguments);
+  std::cout.flush();
+  if (!std::cout && exit == Exit::kOk) {
+    return static_cast<int>(fail(Exit::kFile, "standard output cannot be written"));
+  }
+  return static_cast<int>(exit);
+}
+
+}  // namespace cli

@@ -1,0 +1,85 @@
+// raftarium check: is a history linearizable?
+#include "app/checking/checks/history.h"
+#include "app/checking/checks/linearizability.h"
+#include "app/checking/checks/operations.h"
+#include "app/checking/readers/history_file.h"
+#include "app/checking/readers/jepsen_history.h"
+#include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/output.h"
+#include "app/simulation/session/recording.h"
+#include "app/simulation/session/state_json.h"
+#include "app/support/characters/meant.h"
+#include "app/support/characters/unicode.h"
+#include "app/support/files/text_file.h"
+
+namespace cli {
+namespace {
+
+std::string_view verdict_word(check::Verdict verdict) {
+  switch (verdict) {
+    case check::Verdict::kLinearizable:
+      return "true";
+    case check::Verdict::kNotLinearizable:
+      return "false";
+    case check::Verdict::kUnknown:
+      return "null";
+  }
+  return "null";
+}
+
+// Many stores have no null.
+std::string hint(const check::History& history, std::uint64_t operation) {
+  const check::Operation& op = history.operations[operation];
+  const bool empty = op.op == check::HistoryOp::kGet && op.output == "";
+  if (!empty || history.absent) return "";
+  return "; an absent key is null here: if this store answers \"\" for it, add --absent ''";
+}
+
+// No shell takes a curly quote for one, and the text in them would be another one in silence.
+std::string other_quote(std::string_view value) {
+  const characters::Meant first = characters::meant_by(characters::character_at(value, 0).code);
+  if (value.empty() || (first.ascii != "\"" && first.ascii != "'")) return "";
+  return "--absent begins with " + characters::named(first) + "; write --absent ''";
+}
+
+}  // namespace
+
+Exit check_command(const Arguments& arguments) {
+  const std::string& file = arguments.rest().front();
+  const auto absent = arguments.value("--absent");
+  if (const std::string other = other_quote(absent.value_or("")); !other.empty())
+    return fail(Exit::kUsage, other);
+  const auto text = files::read_text_file(file, session::kMaxFileBytes);
+  if (!text) return fail(Exit::kFile, text.error());
+  auto history = check::read_history(*text);
+  if (!history) {
+    return fail(Exit::kFile,
+                file + ": " + history.error().message +
+                    "; a history has an operation a line, as docs/trace-your-own.md says");
+  }
+  if (history->operations.empty()) {
+    return fail(Exit::kFile, file + ": nothing was checked: there is no operation in this history");
+  }
+  if (absent) history->absent = *absent;
+  const check::LinearizabilityReport report = check::check_linearizability(*history);
+  const bool linearizable = report.verdict == check::Verdict::kLinearizable;
+  const bool unknown = report.verdict == check::Verdict::kUnknown;
+  if (arguments.has("--json")) {
+    print_line("{\"linearizable\":" + std::string(verdict_word(report.verdict)) +
+               ",\"key\":" + (linearizable ? "null" : session::json_string(report.key)) + "}");
+  } else if (linearizable) {
+    print_line(std::to_string(history->operations.size()) + " operations are linearizable");
+  }
+  if (linearizable) return Exit::kOk;
+  if (unknown) {
+    message(file + ": it stays unknown whether it is linearizable: " + report.text.english());
+    return arguments.has("--strict") ? Exit::kNotLinearizable : Exit::kOk;
+  }
+  // Jepsen calls its clients processes.
+  const words::Phrase why = check::unexplained_text(history->operations[report.operation],
+                                                    check::is_jepsen_history(*text));
+  message(file + ": " + why.english() + hint(*history, report.operation));
+  return Exit::kNotLinearizable;
+}
+
+}  // namespace cli

@@ -1,0 +1,99 @@
+// raftarium core check: what every Raft core has to do, asked of a program of somebody's own.
+#include <filesystem>
+
+#include "app/checking/core_check/play.h"
+#include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/interrupt.h"
+#include "app/front_ends/cli/output.h"
+#include "app/simulation/session/state_json.h"
+
+namespace cli {
+namespace {
+
+using core_check::Behaviour;
+using core_check::Outcome;
+
+std::string or_null(const std::string& text) {
+  return text.empty() ? "null" : session::json_string(text);
+}
+
+std::string json_line(const Behaviour& behaviour, const Outcome& outcome,
+                      const std::string& recording) {
+  return "{\"name\":" + session::json_string(behaviour.name) +
+         ",\"part\":" + session::json_string(behaviour.part) +
+         ",\"holds\":" + (outcome.holds ? "true" : "false") +
+         ",\"text\":" + session::json_string(behaviour.title) + ",\"why\":" + or_null(outcome.why) +
+         ",\"event\":" + (outcome.holds ? "null" : std::to_string(outcome.event)) +
+         ",\"recording\":" + or_null(recording) + "}";
+}
+
+std::string plain_line(const Behaviour& behaviour, const Outcome& outcome,
+                       const std::string& recording) {
+  std::string out = (outcome.holds ? "holds  " : "FAILS  ") + behaviour.part;
+  out.append(behaviour.part.size() < 5 ? 5 - behaviour.part.size() : 1, ' ');
+  out += behaviour.title;
+  if (outcome.holds) return out;
+  out += ": " + outcome.why;
+  if (recording.empty()) return out;
+  return out + "; see it: raftarium " + recording + " --at event:" + std::to_string(outcome.event);
+}
+
+}  // namespace
+
+Exit core_check_command(const Arguments& arguments) {
+  const std::string& command = arguments.rest().front();
+  if (arguments.rest().size() > 1) {
+    return fail(Exit::kUsage, "put quotes around a command of several words: \"" + command + " " +
+                                  arguments.rest()[1] + "\"");
+  }
+  const std::string folder = arguments.value("--out").value_or("");
+  if (arguments.has("--out")) {
+    if (folder.empty()) return fail(Exit::kUsage, "--out expects the name of a folder");
+    std::error_code failed;
+    std::filesystem::create_directories(folder, failed);
+    if (failed) return fail(Exit::kFile, folder + ": " + failed.message());
+  }
+  const bool json = arguments.has("--json");
+  // Held back until the processes of the program have ended.
+  const Interrupt interrupt;
+  StatusLine progress;
+  std::vector<Behaviour> behaviours = core_check::all();
+  if (const auto part = arguments.value("--part")) {
+    std::erase_if(behaviours, [&part](const Behaviour& one) { return one.part != *part; });
+    if (behaviours.empty()) return fail(Exit::kUsage, "--part expects 2AA, 2AB, 2AC or 3A");
+  }
+  std::size_t failures = 0;
+  for (std::size_t i = 0; i < behaviours.size() && !interrupt.came(); ++i) {
+    const Behaviour& behaviour = behaviours[i];
+    progress.show(std::to_string(i + 1) + " of " + std::to_string(behaviours.size()) + ": " +
+                  behaviour.title);
+    const auto outcome =
+        core_check::play(behaviour, command, [&interrupt] { return !interrupt.came(); });
+    progress.hide();
+    if (interrupt.came()) break;
+    if (!outcome) return fail(Exit::kUsage, outcome.error());
+    if (!outcome->answers) {
+      return fail(Exit::kFile, "'" + command + "' does not answer as a core: " + outcome->why +
+                                   "; a copy of skeleton.py does (docs/own-core.md)");
+    }
+    std::string recording;
+    if (!outcome->holds) {
+      ++failures;
+      if (!folder.empty()) {
+        recording = (std::filesystem::path(folder) / (behaviour.name + ".raftrec")).string();
+        const Status saved = outcome->session->save(recording);
+        if (!saved) return fail(Exit::kFile, saved.error());
+      }
+    }
+    print_line_now((json ? json_line : plain_line)(behaviour, *outcome, recording));
+  }
+  if (!json && !interrupt.came()) {
+    print_line(
+        std::to_string(behaviours.size() - failures) + " of " + std::to_string(behaviours.size()) +
+        " behaviours hold" +
+        (failures == 0 ? "" : "; begin with the first that fails, since others build on it"));
+  }
+  return failures == 0 ? Exit::kOk : Exit::kViolated;
+}
+
+}  // namespace cli

@@ -1,0 +1,106 @@
+#include "app/front_ends/cli/printed_files.h"
+
+#include "app/checking/readers/print_rules.h"
+#include "app/simulation/session/recording.h"
+#include "app/support/characters/unicode.h"
+#include "app/support/files/text_file.h"
+
+namespace cli {
+namespace {
+
+// Of all files together.
+struct Totals {
+  std::uint64_t lines = 0, events = 0, words = 0, titles = 0, without_server = 0;
+  std::vector<bool> used;
+
+  void add(const check::PrintedTrace& printed) {
+    lines += printed.lines;
+    events += printed.events;
+    words += printed.words;
+    titles += printed.titles;
+    without_server += printed.without_server;
+    used.resize(printed.used.size());
+    for (std::size_t i = 0; i < used.size(); ++i) used[i] = used[i] || printed.used[i];
+  }
+};
+
+std::string unread_text(const check::UnreadValue& unread, const std::string& file,
+                        const std::string& rules) {
+  constexpr std::size_t kMostShown = 60;
+  std::string text =
+      unread.line == 0 ? "the name " + file : file + " line " + std::to_string(unread.line);
+  text += ": the rule in line " + std::to_string(unread.rule_line) + " of " + rules +
+          " matches, but its '" + unread.field + "' is \"" +
+          std::string(characters::beginning(unread.value, kMostShown)) + "\", and must be " +
+          std::string(unread.expected);
+  if (unread.lines > 1) text += " (" + std::to_string(unread.lines) + " lines are like that)";
+  return text;
+}
+
+std::string summary(const std::string& name, const check::PrintRules& rules, const Totals& totals,
+                    const check::LongNumbers& servers) {
+  std::string remark = "by the rules of " + name + " " + std::to_string(totals.events) + " of " +
+                       std::to_string(totals.lines) + " printed lines are events; " +
+                       std::to_string(totals.words) + " more are shown, not checked";
+  if (totals.without_server > 0) {
+    remark += "; " + std::to_string(totals.without_server) +
+              " more match a rule, but no rule finds their server";
+  }
+  for (const auto& [server, number] : servers) {
+    remark += "; server " + server + " is shown as n" + std::to_string(number);
+  }
+  for (std::size_t i = 0; i < totals.used.size(); ++i) {
+    const check::PrintRule& rule = rules.rules[i];
+    if (totals.used[i] || rule.other.empty()) continue;
+    remark +=
+        "; the rule in line " + std::to_string(rule.line) + " finds nothing, and its " + rule.other;
+  }
+  return remark;
+}
+
+std::string why_nothing(const std::string& name, const Totals& totals, const std::string& unread) {
+  const std::string text = "nothing was checked: by the rules of " + name + " none of " +
+                           std::to_string(totals.lines) +
+                           " printed lines tells anything about a server";
+  if (!unread.empty()) return text + "; " + unread;
+  if (totals.without_server == 0) return text;
+  return text + "; " + std::to_string(totals.without_server) +
+         " match a rule, but no `line` or `file` rule finds their 'node'";
+}
+
+}  // namespace
+
+Result<std::string> rules_text(const std::string& name) {
+  if (const auto ready = check::ready_rules(name)) return std::string(*ready);
+  auto text = files::read_text_file(name, session::kMaxFileBytes);
+  if (text) return text;
+  return Error{text.error().code, text.error().message + "; there are ready rules: dslogs, etcd"};
+}
+
+Result<RulesOutcome> apply_rules(const std::string& name, std::vector<check::TraceText>& files) {
+  RAFT_TRY_ASSIGN(const std::string text, rules_text(name));
+  const auto rules = check::read_print_rules(text);
+  if (!rules) return Error{rules.error().code, name + ": " + rules.error().message};
+  RulesOutcome outcome;
+  Totals totals;
+  check::LongNumbers servers;
+  for (check::TraceText& file : files) {
+    auto printed = check::trace_of_print(*rules, file.text, servers, file.name);
+    if (!printed) return Error{printed.error().code, file.name + ": " + printed.error().message};
+    totals.add(*printed);
+    file.text = std::move(printed->text);
+    for (const check::UnreadValue& unread : printed->unread) {
+      outcome.remarks.push_back(unread_text(unread, file.name, name));
+      if (!unread.harmless && outcome.unread.empty()) outcome.unread = outcome.remarks.back();
+    }
+  }
+  const std::string any_unread = outcome.remarks.empty() ? "" : outcome.remarks.front();
+  outcome.why_nothing =
+      why_nothing(name, totals, outcome.unread.empty() ? any_unread : outcome.unread);
+  if (totals.events + totals.words == totals.titles)
+    return Error{Code::kCorruption, outcome.why_nothing};
+  outcome.remarks.insert(outcome.remarks.begin(), summary(name, *rules, totals, servers));
+  return outcome;
+}
+
+}  // namespace cli

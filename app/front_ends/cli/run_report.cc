@@ -1,0 +1,160 @@
+#include "app/front_ends/cli/run_report.h"
+
+#include <unistd.h>
+
+#include <filesystem>
+#include <iostream>
+
+#include "app/checking/checks/history.h"
+#include "app/checking/checks/trace.h"
+#include "app/checking/readers/history_file.h"
+#include "app/checking/readers/trace_file.h"
+#include "app/front_ends/cli/output.h"
+#include "app/simulation/session/disk_images.h"
+#include "app/simulation/session/state_json.h"
+#include "app/support/files/whole_file.h"
+
+namespace cli {
+namespace {
+
+constexpr const char* kFileOptions[] = {"--record", "--history", "--trace"};
+
+// How long, and how much, is told at once to whoever is no terminal.
+constexpr std::chrono::milliseconds kTellEvery{50};
+constexpr std::size_t kMostHeldBytes = 1 << 14;
+constexpr std::uint64_t kEventsPerLook = 8;
+
+void print_summary(session::Session& session) {
+  const sim::ClusterView& view = session.view();
+  std::string text = "the end at tick " + sim::short_text({view.position.at.millis}) + ", event " +
+                     std::to_string(view.position.events) + ": ";
+  text +=
+      view.leader == raft::kNoNode ? "no leader" : "leader n" + std::to_string(view.leader.value);
+  text += ", term " + std::to_string(view.led_term().value) + ", commit " +
+          std::to_string(view.commit.value);
+  print_line("");
+  print_line(text);
+}
+
+}  // namespace
+
+bool same_file(const std::string& a, const std::string& b) {
+  std::error_code ignored;
+  return a == b || std::filesystem::equivalent(a, b, ignored);
+}
+
+RunReport::RunReport(const Arguments& arguments) : arguments_(&arguments) {
+  const bool silent = arguments.has("--state") || arguments.has("--json");
+  // On plain files what was told stays true whenever the process dies, so it is told at once.
+  if (!silent) narrator_.emplace(arguments.has("--disk") ? print_line_now : print_line);
+}
+
+Result<RunReport> RunReport::make(const Arguments& arguments) {
+  RAFT_TRY_ASSIGN(const auto log_tail, arguments.number("--log-tail"));
+  RunReport report(arguments);
+  report.log_tail_ = log_tail.value_or(report.log_tail_);
+  return report;
+}
+
+Status RunReport::check_outputs(const std::string& source) const {
+  for (const char* option : kFileOptions) {
+    const auto path = arguments_->value(option);
+    if (!path) continue;
+    if (path->empty()) {
+      return Error{Code::kInvalidArgument, std::string(option) + " expects the name of a file"};
+    }
+    if (same_file(*path, source)) {
+      return Error{Code::kInvalidArgument,
+                   std::string(option) + " would overwrite what is read, " + source};
+    }
+    for (const char* other : kFileOptions) {
+      if (other == option) break;
+      if (arguments_->value(other) != path) continue;
+      return Error{Code::kInvalidArgument,
+                   std::string(other) + " and " + option + " name one file, " + *path};
+    }
+  }
+  return ok();
+}
+
+Status RunReport::begin() {
+  for (const char* option : {"--history", "--trace"}) {
+    if (const auto path = arguments_->value(option)) RAFT_TRY(files::check_can_write(*path));
+  }
+  const auto path = arguments_->value("--record");
+  if (!path) return ok();
+  RAFT_TRY_ASSIGN(recording_, session::GrowingRecording::begin(
+                                  *path, {[this] { return is_time_to_tell(); },
+                                          [this](const std::string& problem) { tell(problem); }}));
+  if (narrator_) narrator_.emplace([this](std::string_view line) { (held_ += line) += '\n'; });
+  return ok();
+}
+
+Status RunReport::follow(session::Session& session) {
+  return recording_ ? recording_->follow(session) : ok();
+}
+
+bool RunReport::is_time_to_tell() {
+  static const bool kTerminal = ::isatty(STDOUT_FILENO) == 1;
+  if (held_.size() > kMostHeldBytes || (kTerminal && !held_.empty())) return true;
+  // To ask a clock can take as long as a part of an event.
+  if (++asked_ % kEventsPerLook != 0) return false;
+  return std::chrono::steady_clock::now() - told_at_ > kTellEvery;
+}
+
+void RunReport::tell(const std::string& problem) {
+  std::cout << held_ << std::flush;
+  held_.clear();
+  told_at_ = std::chrono::steady_clock::now();
+  if (problem.empty() || problem_told_) return;
+  problem_told_ = true;
+  message(problem + "; the run goes on");
+}
+
+void RunReport::tell_rest(session::Session& session) {
+  if (!recording_) return;
+  session.pulse();
+  recording_->tell();
+}
+
+void RunReport::on_fact(const sim::Fact& fact) {
+  if (arguments_->has("--trace")) trace_ += check::write_trace(fact) + "\n";
+  // That the nodes start with the run goes without saying, unless they do not.
+  if (narrator_ && (fact.event > 0 || fact.kind == sim::FactKind::kHalt)) narrator_->on_fact(fact);
+}
+
+void RunReport::on_begin(const scenario::Statement& statement, const sim::Position& at) {
+  if (narrator_) narrator_->on_begin(statement, at);
+}
+
+void RunReport::on_done(const scenario::Statement& statement, const sim::Position& at, bool done) {
+  if (narrator_) narrator_->on_done(statement, at, done);
+}
+
+void RunReport::on_violation(const check::Violation& violation) {
+  if (narrator_) narrator_->on_violation(violation);
+}
+
+Status RunReport::write_outputs(session::Session& session) {
+  if (recording_) RAFT_TRY(recording_->finish(session));
+  if (const auto path = arguments_->value("--history")) {
+    RAFT_TRY(files::write_file(*path, check::write_history(session::history_of(session))));
+  }
+  if (const auto path = arguments_->value("--trace")) RAFT_TRY(files::write_file(*path, trace_));
+  return ok();
+}
+
+Exit RunReport::finish(session::Session& session, Exit exit, const std::string& text) {
+  const Status written = write_outputs(session);
+  if (!written) return fail(Exit::kFile, written.error());
+  if (arguments_->has("--state")) {
+    print_line(session::state_json(session, {log_tail_}));
+  } else if (arguments_->has("--json")) {
+    print_line(outcome_json(exit, text, session));
+  } else {
+    print_summary(session);
+  }
+  return exit;
+}
+
+}  // namespace cli

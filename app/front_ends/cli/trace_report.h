@@ -1,0 +1,25 @@
+// What `view --check` prints, and how it ends.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "app/checking/readers/trace_runs.h"
+#include "app/front_ends/cli/options.h"
+
+namespace cli {
+
+// Why a trace without a violation may still not pass.
+struct Doubts {
+  std::string file;         // its name, where the trace is one file
+  std::string unread;       // an event could not be read; empty: all were
+  std::string why_nothing;  // for the case that no line can be checked
+};
+
+// Checks the runs [first, end). A terminal gets a short report that ends with the verdict. A pipe
+// gets a line for each property.
+Exit check_runs(const std::vector<check::ToldRun>& runs, std::size_t first, std::size_t end,
+                const Doubts& doubts);
+
+}  // namespace cli

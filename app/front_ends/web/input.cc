@@ -1,0 +1,149 @@
+#include "app/front_ends/web/input.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <utility>
+
+#include "app/front_ends/window/actions/actions.h"
+
+namespace web {
+namespace {
+
+namespace key = ui::key;
+
+constexpr std::array<std::pair<std::string_view, int>, 12> kPlaces = {{
+    {"Space", key::kSpace},
+    {"Slash", key::kSlash},
+    {"Minus", key::kMinus},
+    {"Equal", key::kEqual},
+    {"Comma", ','},
+    {"Period", '.'},
+    {"Semicolon", ';'},
+    {"Quote", '\''},
+    {"BracketLeft", '['},
+    {"BracketRight", ']'},
+    {"Backslash", '\\'},
+    {"Backquote", '`'},
+}};
+
+// Keys that print nothing, by `key`: whoever has made Caps Lock an Esc means Esc.
+constexpr std::array<std::pair<std::string_view, int>, 19> kNamed = {{
+    {"Escape", key::kEscape},
+    {"Enter", key::kEnter},
+    {"Tab", key::kTab},
+    {"Backspace", key::kBackspace},
+    {"Insert", key::kInsert},
+    {"Delete", key::kDelete},
+    {"ArrowRight", key::kRight},
+    {"ArrowLeft", key::kLeft},
+    {"ArrowDown", key::kDown},
+    {"ArrowUp", key::kUp},
+    {"PageUp", key::kPageUp},
+    {"PageDown", key::kPageDown},
+    {"Home", key::kHome},
+    {"End", key::kEnd},
+    {"Shift", key::kFirstModifier},
+    {"Control", key::kFirstModifier + 1},
+    {"Alt", key::kFirstModifier + 2},
+    {"Meta", key::kFirstModifier + 3},
+    {"AltGraph", key::kFirstModifier + 6},
+}};
+
+template <std::size_t kSize>
+int find(const std::array<std::pair<std::string_view, int>, kSize>& table, std::string_view name,
+         int otherwise) {
+  const auto* found = std::find_if(table.begin(), table.end(),
+                                   [name](const auto& one) { return one.first == name; });
+  return found == table.end() ? otherwise : found->second;
+}
+
+// GLFW's code of a place on a US keyboard; -1: it has none that anybody asks for.
+int code_of(std::string_view place) {
+  if (place.size() == 4 && place.starts_with("Key")) return place[3];
+  if (place.size() == 6 && place.starts_with("Digit")) return place[5];
+  return find(kPlaces, place, -1);
+}
+
+// 0: it prints, or nobody asks for it.
+int named_key(std::string_view name) {
+  if (name.size() >= 2 && name[0] == 'F' && name[1] >= '1' && name[1] <= '9') {
+    const int number = name.size() == 2 ? name[1] - '0' : 10 + (name[2] - '0');
+    return key::kF1 + number - 1;
+  }
+  return find(kNamed, name, 0);
+}
+
+// No browser tells the layout: the last letter does.
+bool prints_latin(std::string_view prints) {
+  static bool latin = true;
+  const auto head = static_cast<unsigned char>(prints.empty() ? '\0' : prints[0]);
+  const bool letter = (head >= 'a' && head <= 'z') || (head >= 'A' && head <= 'Z');
+  // Heads of letters with accents; of Greek, Russian and others; behind those come signs.
+  constexpr unsigned char kAccents = 0xC3, kOthers = 0xCD, kSigns = 0xE2;
+  if ((letter && prints.size() == 1) || (head >= kAccents && head < kOthers)) latin = true;
+  if (head >= kOthers && head < kSigns) latin = false;
+  return latin;
+}
+
+// A number for the place, never 0: by it the window knows which key comes up.
+int scancode_of(std::string_view place) {
+  unsigned sum = 17;
+  for (const char c : place) sum = sum * 31 + static_cast<unsigned char>(c);
+  return static_cast<int>(sum % 1'000'003) + 1;
+}
+
+// Those that a text field knows besides what the table of actions has.
+bool is_for_field(int code, bool control) {
+  if (!control) return true;
+  if (code < key::kEscape)
+    return std::string_view("ACXYZ").find(static_cast<char>(code)) != std::string::npos;
+  // The others change tabs or load the page anew.
+  return code <= key::kEnd && code != key::kTab && code != key::kPageUp && code != key::kPageDown;
+}
+
+// Its zoom makes the window larger, too, and it closes its tabs itself.
+bool is_browsers(ui::Action action) {
+  return action == ui::Action::kLarger || action == ui::Action::kSmaller ||
+         action == ui::Action::kNaturalSize || action == ui::Action::kQuit;
+}
+
+}  // namespace
+
+ui::Keyboard::Event key_event(std::string_view prints, std::string_view place, bool down,
+                              int mods) {
+  if (prints == "F8")  // as key_of() says
+    return {.down = down,
+            .code = 'N',
+            .scancode = scancode_of(place),
+            .action = down,
+            .mods = kControl};
+  const bool turkish_i = prints == "ı" || prints == "İ";  // its keyboards have both
+  const ui::KeyGives gives{.named = named_key(prints),
+                           .sign = turkish_i            ? 'i'
+                                   : prints.size() == 1 ? prints[0]
+                                                        : '\0',
+                           .latin = prints_latin(prints)};
+  const int code = ui::meant_key(code_of(place), gives);
+  return {.down = down, .code = code, .scancode = scancode_of(place), .action = down, .mods = mods};
+}
+
+bool is_ours(const ui::Keyboard::Event& event, bool typing) {
+  // Alt and an arrow go back in the browser's history, and other keys of Alt open its menus.
+  if (event.code <= 0 || (event.mods & (kAlt | kSuper)) != 0) return false;
+  if (event.code >= key::kFirstModifier && event.code <= key::kLastModifier) return true;
+  const bool control = (event.mods & kControl) != 0;
+  // It tells what is pasted.
+  if (control && event.code == 'V') return false;
+  if (event.code == key::kInsert && !control) return false;
+  if (typing && is_for_field(event.code, control)) return true;
+  const ui::KeyScopes anywhere{.message = true, .inbox = true, .compare = true};
+  if (const auto action = ui::action_of_key(event.code, control, anywhere))
+    return !is_browsers(*action);
+  if (control) return false;
+  // Digits choose a node, Tab moves the focus, Enter presses what has it.
+  return (event.code >= key::k1 && event.code <= key::k9) || event.code == key::kTab ||
+         event.code == key::kEnter || event.code == key::kUp || event.code == key::kBackspace;
+}
+
+}  // namespace web

@@ -1,0 +1,342 @@
+// The window in a browser. The page owns display and input; it calls what stands in extern "C", and
+// a frame only when something may have changed.
+#include <emscripten.h>
+#include <emscripten/html5.h>
+#include <imgui.h>
+#include <imgui_impl_opengl3.h>
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "app/front_ends/web/browser.h"
+#include "app/front_ends/web/input.h"
+#include "app/front_ends/web/learning_store.h"
+#include "app/front_ends/web/story.h"
+#include "app/front_ends/window/app.h"
+#include "app/front_ends/window/platform/clipboard.h"
+#include "app/front_ends/window/platform/gl_frame.h"
+#include "app/simulation/scenario/cursor.h"
+#include "app/simulation/session/link.h"
+#include "app/simulation/session/state_json.h"
+#include "app/teaching/lesson/library.h"
+
+namespace web {
+namespace {
+
+constexpr const char* kSettings = "settings";
+
+struct Window {
+  explicit Window(session::Session first) : session(std::move(first)), app(session), frame(app) {}
+  session::Session session;
+  ui::App app;
+  ui::GlFrame frame;
+  ui::Keyboard keyboard;
+  ui::Pointer pointer;
+  std::optional<ImVec2> caret;  // where the page knows it to be
+  std::string pasted;
+  ui::Settings kept;
+  double ratio = 1;  // pixels of the screen to one of the page
+  bool demo = false;
+  ImGuiMouseCursor cursor = ImGuiMouseCursor_Arrow;
+  bool typing = false;
+  std::string answer;  // the last text that the page has asked for
+};
+std::unique_ptr<Window> window;
+
+const char* answer(std::string text) {
+  window->answer = std::move(text);
+  return window->answer.c_str();
+}
+const char* answer(const Status& done) { return answer(done ? "" : done.error().message); }
+
+void follow_cursor() {
+  const ImGuiMouseCursor wanted = ImGui::GetMouseCursor();
+  if (wanted == window->cursor) return;
+  window->cursor = wanted;
+  switch (wanted) {
+    case ImGuiMouseCursor_TextInput:
+      return web::set_cursor("text");
+    case ImGuiMouseCursor_ResizeNS:
+      return web::set_cursor("ns-resize");
+    case ImGuiMouseCursor_ResizeEW:
+      return web::set_cursor("ew-resize");
+    case ImGuiMouseCursor_Hand:
+      return web::set_cursor("pointer");
+    default:
+      return web::set_cursor("default");
+  }
+}
+
+void keep_settings() {
+  ui::Settings now = window->app.look().settings();
+  now.welcomed = window->kept.welcomed || !window->app.state().welcome_open;
+  if (now == window->kept || ImGui::IsMouseDown(ImGuiMouseButton_Left)) return;
+  window->kept = now;
+  keep(kSettings, ui::print_settings(now));
+}
+
+// A browser's zoom and another screen change how large a pixel is.
+void follow_ratio(double ratio) {
+  if (ratio == window->ratio) return;
+  ui::App& app = window->app;
+  app.state().scale =
+      std::clamp(app.state().scale * ratio / window->ratio, 0.75, ui::kLargestScale);
+  app.look().set_natural_scale(static_cast<int>(std::lround(ratio * 100)));
+  window->ratio = ratio;
+}
+
+// A demonstration has the whole screen.
+void follow_demo() {
+  const bool on = window->app.state().demo.on;
+  if (on == window->demo) return;
+  window->demo = on;
+  fill_screen(on);
+}
+
+// ImGui tells where the caret is, for the list of an input method.
+void follow_caret() {
+  const std::optional<ImVec2> now = window->typing ? ui::imgui::caret() : std::nullopt;
+  const std::optional<ImVec2> before = std::exchange(window->caret, now);
+  if (!now || (before && before->x == now->x && before->y == now->y)) return;
+  constexpr float kLine = 20;
+  place_caret(true, now->x, now->y, kLine * window->app.gui().k);
+}
+
+Status begin_window() {
+  RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
+  ImGui::CreateContext();
+  ImGuiIO& io = ImGui::GetIO();
+  io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors;
+  ui::clipboard::connect(
+      {[] { return window->pasted.c_str(); }, [](const char* text) { copy(text); }});
+  window = std::make_unique<Window>(std::move(session));
+  std::vector<std::string> remarks;
+  window->kept = ui::parse_settings(kept(kSettings), {}, remarks);
+  window->app.look().adopt(window->kept);
+  window->app.learning().memory().keep_in(std::make_unique<LearningStore>());
+  return ok();
+}
+
+std::string kept_run() {
+  return session::link_fragment(window->session.recording(), window->session.position());
+}
+
+// The page has made sure that there is WebGL 2.
+bool begin_drawing() {
+  EmscriptenWebGLContextAttributes wishes;
+  emscripten_webgl_init_context_attributes(&wishes);
+  wishes.majorVersion = 2;
+  wishes.alpha = wishes.antialias = wishes.depth = false;
+  wishes.enableExtensionsByDefault = false;  // none is used, and asking for all takes a while
+  const EMSCRIPTEN_WEBGL_CONTEXT_HANDLE made = emscripten_webgl_create_context("#window", &wishes);
+  return made > 0 && emscripten_webgl_make_context_current(made) == EMSCRIPTEN_RESULT_SUCCESS &&
+         ImGui_ImplOpenGL3_Init("#version 300 es");
+}
+
+}  // namespace
+}  // namespace web
+
+extern "C" {
+
+using web::window;
+
+// Once. An empty answer: it stands.
+EMSCRIPTEN_KEEPALIVE const char* web_begin(double ratio, const char* language, const char* theme,
+                                           bool reduced_motion, bool light) {
+  static std::string problem;
+  const Status begun = web::begin_window();
+  if (!begun) {
+    problem = begun.error().message;
+    return problem.c_str();
+  }
+  ui::App& app = window->app;
+  window->ratio = ratio;
+  app.look().set_natural_scale(static_cast<int>(std::lround(ratio * 100)));
+  if (window->kept.scale == 0) app.state().scale = ratio;
+  if (reduced_motion) app.state().reduced_motion = true;
+  if (light && web::kept(web::kSettings).empty()) app.state().theme = scene::find_theme("light");
+  if (const scene::Theme* wished = scene::find_theme(theme)) app.state().theme = wished;
+  if (const auto wished = words::find_language(language)) app.look().lend_language(*wished);
+  if (!web::begin_drawing()) return "the graphics cannot be started";
+  return "";
+}
+
+// The beginning that somebody sees who brings no run.
+EMSCRIPTEN_KEEPALIVE void web_first_start() { window->app.begin_first_start(); }
+
+// Sizes are in pixels of the screen. Milliseconds until the next frame is due: 0 at once, -1 when
+// something happens.
+EMSCRIPTEN_KEEPALIVE int web_frame(double seconds, int width, int height, double ratio) {
+  web::follow_ratio(ratio);
+  const ImVec2 size{static_cast<float>(width), static_cast<float>(height)};
+  const Status drawn =
+      window->frame.draw(window->keyboard, window->pointer, size, std::clamp(seconds, 0.0, 0.25));
+  if (!drawn) {
+    window->app.state().notice = drawn.error().message;
+    return -1;
+  }
+  web::follow_cursor();
+  const bool typing = ImGui::GetIO().WantTextInput;
+  if (typing != window->typing) web::place_caret(typing, 0, 0, 0);
+  window->typing = typing;
+  web::follow_caret();
+  web::keep_settings();
+  web::follow_demo();
+  const auto rest = window->frame.rest(window->keyboard);
+  return rest ? static_cast<int>(*rest * 1000) : -1;
+}
+
+// True: the window takes it, and the browser shall do nothing with it.
+EMSCRIPTEN_KEEPALIVE bool web_key(const char* prints, const char* place, bool down, int mods) {
+  const ui::Keyboard::Event event = web::key_event(prints, place, down, mods);
+  if (down && !web::is_ours(event, window->typing)) return false;
+  window->keyboard.add(event);
+  window->frame.heard();
+  return true;
+}
+
+EMSCRIPTEN_KEEPALIVE void web_character(unsigned int value) {
+  window->keyboard.add({.character = true, .value = value});
+  window->frame.heard();
+}
+
+// `buttons`: bits of a MouseEvent. Outside of the canvas: a position far to the left.
+EMSCRIPTEN_KEEPALIVE void web_pointer(float x, float y, int buttons) {
+  window->pointer.move({x, y});
+  bool changed = false;
+  for (const int button : {0, 1, 2})
+    changed |= window->pointer.press(button, (buttons & (1 << button)) != 0);
+  if (changed) window->keyboard.add_click();
+  window->frame.heard();
+}
+
+EMSCRIPTEN_KEEPALIVE void web_wheel(float x, float y) {
+  window->pointer.scroll({x, y});
+  window->frame.heard();
+}
+
+// The browser shows the page among others again.
+EMSCRIPTEN_KEEPALIVE void web_leave_demo() {
+  window->app.state().demo.on = window->demo = false;
+  window->frame.heard();
+}
+
+// The browser has pasted, by whatever key or menu.
+EMSCRIPTEN_KEEPALIVE void web_paste(const char* text) {
+  window->pasted = text;
+  for (const bool down : {true, false})
+    window->keyboard.add(
+        {.down = down, .code = 'V', .action = down, .mods = down ? web::kControl : 0});
+  window->frame.heard();
+}
+
+// A file that the page has put there: what somebody chose or dropped.
+EMSCRIPTEN_KEEPALIVE void web_open_by_hand(const char* path) {
+  window->app.open_by_hand(path);
+  window->frame.heard();
+}
+
+// For the page and for those that embed it; an empty answer: it was done.
+EMSCRIPTEN_KEEPALIVE const char* web_open(const char* path_or_link) {
+  const std::string what = path_or_link;
+  session::Target at = session::AtEnd{};
+  if (session::is_link(what)) {
+    auto linked = session::read_link(what);
+    if (!linked) return web::answer(linked.error());
+    at = linked->target;
+  }
+  window->frame.heard();
+  return web::answer(window->app.open_file(what, at));
+}
+
+// By number or name, as `raftarium lesson` takes it, or by what web_lesson() said.
+EMSCRIPTEN_KEEPALIVE const char* web_open_lesson(const char* wished) {
+  const std::string_view words = wished;
+  const std::size_t colon = std::min(words.find(':'), words.size());
+  const auto step = scenario::to_number(words.substr(std::min(colon + 1, words.size())));
+  const auto path =
+      lesson::find_lesson(std::string(words.substr(0, colon)), lesson::lessons_folder());
+  const Status opened = path ? window->app.open_file(*path) : Status(path.error());
+  ui::Guide& guide = window->app.guide();
+  // With the lesson's own answers; what was asked can be answered again.
+  if (opened && step) guide.pass_to(*step);
+  window->frame.heard();
+  return web::answer(opened);
+}
+
+// "lesson=PATH:STEP" of one that comes with the program; empty: none is open.
+EMSCRIPTEN_KEEPALIVE const char* web_lesson() {
+  const ui::LessonRun* lesson = window->app.guide().lesson();
+  if (lesson == nullptr || !lesson->path().starts_with(lesson::lessons_folder()))
+    return web::answer("");
+  return web::answer("lesson=" + lesson->path() + ":" + std::to_string(lesson->walk().step()));
+}
+
+// From here on the page hears when another run takes the place of this one.
+EMSCRIPTEN_KEEPALIVE void web_watch() {
+  window->app.files().watch([] { web::leave(web::kept_run()); });
+}
+
+EMSCRIPTEN_KEEPALIVE const char* web_show_panels(const char* list) {
+  return web::answer(ui::show_panels(window->app.state(), list));
+}
+
+// Something that the person should know, where the program tells such things.
+EMSCRIPTEN_KEEPALIVE void web_remark(const char* text) { window->app.state().notice = text; }
+
+EMSCRIPTEN_KEEPALIVE void web_cannot_keep() {
+  window->app.state().notice =
+      words::tr("This browser cannot keep the run over a reload: save it as a file");
+}
+
+EMSCRIPTEN_KEEPALIVE const char* web_execute(const char* line) {
+  window->frame.heard();
+  if (std::string why = window->app.commands().why_not(); !why.empty())
+    return web::answer(std::move(why));
+  window->app.commands().run({line});
+  return web::answer(window->app.state().console.error);
+}
+
+EMSCRIPTEN_KEEPALIVE const char* web_seek(const char* position) {
+  const auto target = session::parse_target(position);
+  if (!target) return web::answer(target.error());
+  window->frame.heard();
+  window->app.state().playing = false;  // one stands there
+  const Status done = window->session.seek(*target);
+  window->app.playback().arrive();
+  return web::answer(done);
+}
+
+// As the command line prints it: the history is checked before.
+EMSCRIPTEN_KEEPALIVE const char* web_state() {
+  window->session.check_linearizability();
+  return web::answer(session::state_json(window->session, {}));
+}
+
+// "r=…&at=…" of the run as it stands.
+EMSCRIPTEN_KEEPALIVE const char* web_fragment() { return web::answer(web::kept_run()); }
+
+// Another number for each run that was begun or opened, and how much was done in it.
+EMSCRIPTEN_KEEPALIVE double web_work() { return static_cast<double>(window->session.work()); }
+
+// What the picture says, for those who do not see it.
+EMSCRIPTEN_KEEPALIVE const char* web_story() { return web::answer(web::story(window->app)); }
+
+// {"play":[x,y,width,height],…}: where the widgets and what is drawn lie, in pixels of the screen.
+EMSCRIPTEN_KEEPALIVE const char* web_places() {
+  std::string json = "{";
+  for (const auto& [name, place] : window->app.gui().widgets.all()) {
+    json += json.size() > 1 ? "," : "";
+    json += session::json_string(name) + ":[";
+    for (const float value : {place.min.x, place.min.y, place.max.x - place.min.x})
+      json += std::to_string(std::lround(value)) + ",";
+    json += std::to_string(std::lround(place.max.y - place.min.y)) + "]";
+  }
+  return web::answer(json + "}");
+}
+
+}  // extern "C"

@@ -1,0 +1,69 @@
+// The program that emscripten has made, and how the page calls it. All scripts of this folder are one in the page, in the
+// order in which app/front_ends/web/pack.py names them.
+'use strict';
+
+/**
+ * @typedef {{
+ *   FS: {writeFile(path: string, bytes: Uint8Array | string): void, readFile(path: string): Uint8Array,
+ *        mkdirTree(path: string): void},
+ *   allocateUTF8(text: string): number,
+ *   _free(address: number): void,
+ *   ccall(name: string, returns: string | null, types: string[], values: (string | number | boolean)[]): any
+ * }} Program
+ */
+
+/** @type {Program} */
+let program;
+
+/**
+ * Calls a function of app/front_ends/web/main.cc by its name behind web_. Texts may be longer than the stack.
+ * @param {string} name
+ * @param {'number' | 'string'} answer
+ * @param {(string | number | boolean)[]} values
+ */
+const callWith = (name, answer, values) => {
+  /** @type {number[]} */
+  const texts = [];
+  const passed = values.map((value) => {
+    if (typeof value !== 'string') return value;
+    texts.push(program.allocateUTF8(value));
+    return texts[texts.length - 1];
+  });
+  const answered = program.ccall('web_' + name, answer, passed.map((value) => typeof value), passed);
+  for (const text of texts) program._free(text);
+  return answered;
+};
+
+/**
+ * @param {string} name
+ * @param {...(string | number | boolean)} values
+ * @returns {number}
+ */
+const call = (name, ...values) => callWith(name, 'number', values);
+
+/**
+ * The same, of a function that answers with a text.
+ * @param {string} name
+ * @param {...(string | number | boolean)} values
+ * @returns {string}
+ */
+const ask = (name, ...values) => callWith(name, 'string', values);
+
+/**
+ * @param {string} id
+ * @returns {HTMLElement}
+ */
+const element = (id) => {
+  const found = document.getElementById(id);
+  if (found === null) throw new Error('the page has no #' + id);
+  return found;
+};
+const canvas = /** @type {HTMLCanvasElement} */ (element('window'));
+// Where people type: a canvas gets nothing of an input method.
+const typed = /** @type {HTMLTextAreaElement} */ (element('typed'));
+
+const wishes = new URLSearchParams(location.search);
+const chinese = (wishes.get('lang') ?? navigator.language).startsWith('zh');
+
+/** Pixels of the screen to one of the page. */
+const ratio = () => window.devicePixelRatio || 1;

@@ -1,0 +1,74 @@
+#include "app/front_ends/web/story.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "app/front_ends/window/app.h"
+#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/node_glyph.h"
+#include "app/pictures/scene/ring.h"
+#include "app/simulation/session/state_json.h"
+#include "app/support/words/tr.h"
+
+namespace web {
+namespace {
+
+using words::tr;
+
+constexpr std::size_t kEvents = 12;
+
+std::string of_node(const sim::NodeView& node) {
+  const std::string name = scene::node_name(node.id);
+  if (node.state == sim::NodeState::kDown) return tr("{1} is down.", name);
+  if (node.state == sim::NodeState::kHalted) return tr("{1} has halted.", name);
+  if (node.unknown != sim::Unknown{})  // of a trace
+    return tr("{1}: {2}, term {3}, log up to {4}, committed up to {5}.", name,
+              scene::role_label(node), scene::figure_text(node.term.value, node.unknown.term),
+              scene::figure_text(node.last.value, node.unknown.last),
+              scene::figure_text(node.commit.value, node.unknown.commit));
+  const std::string term = std::to_string(node.term.value), last = std::to_string(node.last.value),
+                    commit = std::to_string(node.commit.value);
+  if (node.role == sim::RoleName::kLeader)
+    return tr("{1} leads term {2}: log up to {3}, committed up to {4}.", name, term, last, commit);
+  if (node.leader != raft::kNoNode)
+    return tr("{1} follows {2} in term {3}: log up to {4}, committed up to {5}.", name,
+              scene::node_name(node.leader), term, last, commit);
+  return tr("{1} knows no leader in term {2}: log up to {3}, committed up to {4}.", name, term,
+            last, commit);
+}
+
+std::string sentence(const words::Phrase& phrase) {
+  return phrase.empty() ? "" : " " + phrase.capitalised().text() + ".";
+}
+
+std::string list(const std::vector<std::string>& lines) {
+  std::string json = "[";
+  for (const std::string& line : lines)
+    json += (json.size() > 1 ? "," : "") + session::json_string(line);
+  return json + "]";
+}
+
+}  // namespace
+
+std::string story(ui::App& app) {
+  ui::Run& run = app.playback().run();
+  const sim::ClusterView& view = app.view();
+  const scene::Told told = run.told(view.position);
+  std::string now = tr("Tick {1}.", sim::screen_text(view.position.at));
+  now += sentence(told.what) + sentence(told.why);
+  for (const std::string& text : {app.state().console.error, app.state().notice})
+    if (!text.empty()) now += " " + text;
+
+  std::vector<std::string> events, nodes;
+  const auto& facts = run.facts();
+  for (std::size_t i = facts.size() - std::min(facts.size(), kEvents); i < facts.size(); ++i) {
+    const words::Narration words = run.words(facts[i]);
+    events.push_back(tr("Tick {1}.", sim::screen_text(facts[i].at)) + sentence(words.what) +
+                     sentence(words.reason));
+  }
+  for (const sim::NodeView& node : view.nodes) nodes.push_back(of_node(node));
+  return "{\"now\":" + session::json_string(now) + ",\"events\":" + list(events) +
+         ",\"nodes\":" + list(nodes) + "}";
+}
+
+}  // namespace web

@@ -1,0 +1,157 @@
+# What draws without a display, and what other programs do.
+set(on_desktops platform/bench_frames.cc platform/outside.cc platform/rasteriser.cc platform/shot.cc)
+if(EMSCRIPTEN)
+  set(on_desktops)
+endif()
+
+raftarium_library(ui
+  PRECOMPILED app/front_ends/window/panels/panels.h
+  app.cc
+  app_actions.cc
+  app_layout.cc
+  app_requests.cc
+  actions/actions.cc
+  actions/choosing.cc
+  actions/commands.cc
+  actions/completion.cc
+  actions/exporting.cc
+  actions/keys.cc
+  actions/message_actions.cc
+  actions/node_actions.cc
+  actions/own_cores.cc
+  actions/quick_actions.cc
+  actions/searching.cc
+  actions/window_actions.cc
+  learning/guide.cc
+  learning/learning.cc
+  learning/lecture.cc
+  learning/lesson_run.cc
+  learning/missing_time.cc
+  learning/puzzle_run.cc
+  learning/puzzling.cc
+  panels/comparison.cc
+  panels/console.cc
+  panels/context_menu.cc
+  panels/cutting.cc
+  panels/demo.cc
+  panels/header.cc
+  panels/history.cc
+  panels/logs.cc
+  panels/newest_answer.cc
+  panels/own_sentence.cc
+  panels/quick_row.cc
+  panels/sequence.cc
+  panels/stage.cc
+  panels/stage_head.cc
+  panels/story_logs.cc
+  panels/transport.cc
+  panels/waiting.cc
+  panels/window.cc
+  panels/dialogs/dialogs.cc
+  panels/dialogs/export.cc
+  panels/dialogs/file_dialog.cc
+  panels/dialogs/hand_in.cc
+  panels/dialogs/keys_dialog.cc
+  panels/dialogs/own_dialog.cc
+  panels/dialogs/palette.cc
+  panels/dialogs/search.cc
+  panels/dialogs/settings.cc
+  panels/dialogs/time_dialogs.cc
+  panels/lessons/asked_again.cc
+  panels/lessons/guide_pane.cc
+  panels/lessons/lesson.cc
+  panels/lessons/lesson_focus.cc
+  panels/lessons/lesson_list.cc
+  panels/lessons/lesson_slider.cc
+  panels/lessons/notes.cc
+  panels/lessons/puzzle.cc
+  panels/lessons/puzzle_list.cc
+  panels/lessons/question.cc
+  panels/lessons/welcome.cc
+  panels/pages/checks.cc
+  panels/pages/clients.cc
+  panels/pages/covered.cc
+  panels/pages/disk.cc
+  panels/pages/events.cc
+  panels/pages/fact_inspector.cc
+  panels/pages/faults.cc
+  panels/pages/inspector.cc
+  panels/pages/message_inspector.cc
+  panels/pages/mistakes.cc
+  panels/pages/moments.cc
+  panels/pages/own_core.cc
+  panels/pages/right_pane.cc
+  panels/pages/store.cc
+  panels/pages/wire_bytes.cc
+  platform/clipboard.cc
+  platform/complete_frame.cc
+  platform/composing.cc
+  platform/imgui_versions.cc
+  platform/input.cc
+  platform/keyboard.cc
+  platform/png.cc
+  platform/ui_dump.cc
+  state/changes.cc
+  state/departures.cc
+  state/drift.cc
+  state/files.cc
+  state/folder.cc
+  state/look.cc
+  state/playback.cc
+  state/session_run.cc
+  state/settings.cc
+  state/traced_run.cc
+  state/ui_state.cc
+  state/violations.cc
+  widgets/code_boxes.cc
+  widgets/discs.cc
+  widgets/fonts.cc
+  widgets/gui.cc
+  widgets/imgui_back_end.cc
+  widgets/kept_drawings.cc
+  widgets/pictures.cc
+  widgets/rich_text.cc
+  widgets/stand_ins.cc
+  widgets/style.cc
+  widgets/widgets.cc
+  ${on_desktops}
+)
+# Two halves, for two cores.
+get_target_property(sources ui SOURCES)
+set_target_properties(ui PROPERTIES UNITY_BUILD_MODE GROUP)
+set_source_files_properties(${sources} PROPERTIES UNITY_GROUP app)
+list(FILTER sources INCLUDE REGEX "^panels/")
+set_source_files_properties(${sources} PROPERTIES UNITY_GROUP panels)
+# The loops that write corners by the ten thousand.
+set_source_files_properties(widgets/imgui_back_end.cc widgets/kept_drawings.cc PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
+target_link_libraries(ui
+  PUBLIC explore exporter explain lesson progress puzzle scene session scenario check sim raftarium::imgui
+  PRIVATE os raftarium::stb)
+
+if(RAFTARIUM_UI AND NOT EMSCRIPTEN)
+  # GLFW 3.3 keeps to itself what X tells of keys.
+  set(x_keyboard platform/x_keyboard_none.cc)
+  if(TARGET X11::X11 AND glfw3_VERSION VERSION_LESS 3.4)
+    set(x_keyboard platform/x_keyboard.cc)
+    set(xlib X11::X11)
+  endif()
+  raftarium_library(ui_window COLD
+    platform/bench_window.cc platform/gl_frame.cc platform/glfw_keys.cc platform/glfw_platform.cc platform/glfw_window.cc platform/second_window.cc ${x_keyboard})
+  # Xlib's macros are names elsewhere.
+  set_source_files_properties(platform/x_keyboard.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  target_link_libraries(ui_window PUBLIC ui PRIVATE os glfw ${xlib} ${CMAKE_DL_LIBS})
+  target_compile_definitions(ui_window PRIVATE GLFW_INCLUDE_NONE)
+
+  if(APPLE)
+    target_link_libraries(ui_window PRIVATE "-framework OpenGL")
+  else()
+    set(GLAD_DIR ${CMAKE_CURRENT_BINARY_DIR}/glad)
+    # --reproducible: from the packaged registry, without the network.
+    add_custom_command(OUTPUT ${GLAD_DIR}/src/gl.c ${GLAD_DIR}/include/glad/gl.h
+      COMMAND ${GLAD_EXECUTABLE} --quiet --reproducible --api gl:core=3.3 --extensions ""
+              --out-path ${GLAD_DIR} c VERBATIM)
+    add_library(glad STATIC ${GLAD_DIR}/src/gl.c)
+    target_include_directories(glad SYSTEM PUBLIC ${GLAD_DIR}/include)
+    target_link_libraries(ui_window PRIVATE glad)
+  endif()
+endif()

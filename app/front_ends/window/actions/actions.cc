@@ -1,0 +1,305 @@
+#include "app/front_ends/window/actions/actions.h"
+
+#include <array>
+#include <map>
+#include <utility>
+
+#include "app/front_ends/window/actions/message_actions.h"
+#include "app/front_ends/window/actions/node_actions.h"
+#include "app/front_ends/window/actions/window_actions.h"
+#include "app/front_ends/window/app.h"
+#include "app/front_ends/window/platform/outside.h"
+
+namespace ui {
+namespace {
+
+constexpr bool kBehindLine = true;  // in its menu
+
+// A row has two lines: the key and the words, then what the action does and why it is off.
+// clang-format off
+constexpr auto kTable = std::to_array<ActionInfo>({
+    {Action::kNewRun, Menu::kFile, "file.new", "New run…", "Ctrl+N", 'N', true, "Start again at tick 0", "Same seed and same actions: the same run.",
+     OnWindow{.act = ask_for_run}},
+    {Action::kOpen, Menu::kFile, "file.open", "Open…", "Ctrl+O", 'O', true, "Open a recording or a scenario", "It is played again, and stands at its end.",
+     OnWindow{.act = ask_for_file}, kBehindLine},
+    {Action::kSave, Menu::kFile, "file.save", "Save recording", "Ctrl+S", 'S', true, "Save this run as a recording", "Seed, settings and every action with its time.",
+     OnWindow{.act = [](App& app) { if (!app.files().save_again()) ask_where_to_save(app); }, .needs = Needs::kSaving}},
+    {Action::kSaveAs, Menu::kFile, "file.save_as", "Save recording as…", "", 0, false, "Save this run under another name", "",
+     OnWindow{.act = ask_where_to_save, .needs = Needs::kSaving}},
+    {Action::kExport, Menu::kFile, "file.export", "Export…", "Ctrl+E", 'E', true, "Write a page that plays this run, a picture, a film or data", "For those who do not have the program.",
+     OnWindow{.act = ask_what_to_export, .needs = Needs::kSaving}},
+    {Action::kCopyLink, Menu::kFile, "file.copy_link", "Copy link", "", 0, false, "Copy an address that shows this run at this moment", "In any browser, and in this program; nothing is sent to anybody.",
+     OnWindow{.act = copy_link, .needs = Needs::kSaving}},
+    {Action::kSaveLesson, Menu::kFile, "file.save_lesson", "Save as lesson…", "", 0, false, "Save this run as the beginning of a lesson", "A step per command, bookmarks and notes as prose; to be gone on with in an editor.",
+     OnWindow{.act = ask_for_lesson_file, .needs = Needs::kSaving}},
+    {Action::kQuit, Menu::kFile, "file.quit", "Quit", "Ctrl+Q", 'Q', true, "Close the window", "",
+     OnWindow{.act = quit, .why_off = why_no_quit}, kBehindLine},
+    {Action::kPlayPause, Menu::kSession, "session.play", "Play or pause", "Space", key::kSpace, false, "Let time pass, or stop it", "Nothing moves while time stands.",
+     OnWindow{.act = [](App& app) { app.state().playing = !app.state().playing; app.state().notice.clear(); }}},
+    {Action::kOneEvent, Menu::kSession, "session.event", "One event", "Right", key::kRight, false, "One event: the next delivery, tick or disk sync", "Stops time if it was passing.",
+     OnWindow{.act = [](App& app) { app.playback().one_event(); }}},
+    {Action::kOneTick, Menu::kSession, "session.tick", "One tick", "T", 'T', false, "One tick: everything within one unit of Raft's clock", "Stops time if it was passing.",
+     OnWindow{.act = [](App& app) { app.playback().one_tick(); }}},
+    {Action::kEventBack, Menu::kSession, "session.event_back", "One event back", "Left", key::kLeft, false, "One event back", "What lies ahead stays; acting here makes a branch.",
+     OnWindow{.act = [](App& app) { app.playback().event_back(); }}},
+    {Action::kTickBack, Menu::kSession, "session.tick_back", "One tick back", "Down", key::kDown, false, "Back to the whole tick before", "",
+     OnWindow{.act = [](App& app) { app.playback().tick_back(); }}},
+    {Action::kToStart, Menu::kSession, "session.start", "To the beginning", "Home", key::kHome, false, "Back to tick 0", "",
+     OnWindow{.act = [](App& app) { app.playback().go_to(session::AtEvent{0}); }}},
+    {Action::kToTip, Menu::kSession, "session.tip", "To the tip", "End", key::kEnd, false, "To the end of this branch, where time goes on", "",
+     OnWindow{.act = [](App& app) { app.state().sequence.follow = true; app.playback().go_to(session::AtEnd{}); }}},
+    {Action::kPreviousBookmark, Menu::kSession, "session.bookmark_before", "Previous moment", "Page Up", key::kPageUp, false, "To the moment before: a leader, a cut, a crash, a bookmark", "",
+     OnWindow{.act = previous_bookmark}},
+    {Action::kNextBookmark, Menu::kSession, "session.bookmark_behind", "Next moment", "Page Down", key::kPageDown, false, "To the next moment: a leader, a cut, a crash, a bookmark", "",
+     OnWindow{.act = next_bookmark}},
+    {Action::kPreviousElection, Menu::kSession, "session.election_before", "Previous election", "", 0, false, "To the election before", "",
+     OnWindow{.act = [](App& app) { app.playback().go_to_previous(session::Landmark::kElection, tr_later("No election lies before")); }}},
+    {Action::kNextElection, Menu::kSession, "session.election_behind", "Next election", "", 0, false, "To the next election, as far as the tip", "",
+     OnWindow{.act = [](App& app) { app.playback().go_to_next(session::Landmark::kElection, tr_later("No election lies between here and the tip")); }}},
+    {Action::kBookmark, Menu::kSession, "session.bookmark", "Bookmark here", "M", 'M', false, "Mark this moment", "Page Up and Page Down go from mark to mark.",
+     OnWindow{.act = [](App& app) { app.playback().bookmark(); }, .needs = Needs::kActing}},
+    {Action::kUndo, Menu::kSession, "session.undo", "Undo the last command", "Ctrl+Z", 'Z', true, "Back to before the last command", "A branch without it begins there; the other one stays.",
+     OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing}},
+    {Action::kRedo, Menu::kSession, "session.redo", "Redo", "Ctrl+Y", 'Y', true, "Back to where undo began", "",
+     OnWindow{.act = [](App& app) { app.playback().redo(); }, .why_off = why_no_redo, .needs = Needs::kActing}},
+    {Action::kNextBranch, Menu::kSession, "session.next_branch", "Next branch", "N", 'N', false, "Open the next branch of this run", "Each is a future that was tried.",
+     OnWindow{.act = [](App& app) { app.playback().open_next_branch(); }, .why_off = why_one_branch, .needs = Needs::kActing}},
+    {Action::kBranches, Menu::kSession, "session.branches", "Branches…", "Ctrl+B", 'B', true, "All futures of this run: open, name, delete", "",
+     OnWindow{.act = ask_for_branch, .needs = Needs::kActing}},
+    {Action::kStops, Menu::kSession, "session.stops", "Stop when…", "U", 'U', false, "Let time run until something comes true", "Breakpoints: predicates of the scenario language.",
+     OnWindow{.act = ask_when_to_stop, .needs = Needs::kActing}},
+    {Action::kSearch, Menu::kSession, "session.search", "Search…", "", 0, false, "Try everything that can happen to a small cluster", "What is found opens as a run.",
+     OnWindow{.act = ask_what_to_search, .why_off = why_no_search, .needs = Needs::kActing}},
+    {Action::kOwnCore, Menu::kSession, "session.own_core", "Own core…", "", 0, false, "Let the nodes run your own program as their Raft", "It starts only when you say so.",
+     OnWindow{.act = ask_for_core, .why_off = why_no_own_core}, kBehindLine},
+    {Action::kBuildAgain, Menu::kSession, "session.build_again", "Play it into your program again", "", 0, false, "Play this run into your program as it is by now", "Up to the first difference, or up to here.",
+     OnWindow{.act = build_again, .why_off = why_not_again}},
+    {Action::kCompare, Menu::kSession, "session.compare", "Compare with another branch", "V", 'V', false, "This branch and another side by side, at the same tick", "Again: the next branch; Esc ends it.",
+     OnWindow{.act = [](App& app) { app.playback().compare_with_next(); }, .why_off = why_one_branch, .needs = Needs::kActing}, kBehindLine},
+    {Action::kFirstDifference, Menu::kNone, "compare.first", "Go to the first difference", "N", 'N', false, "While two branches are compared: to where they part", "",
+     OnWindow{.act = [](App& app) { app.playback().go_to_first_difference(); }, .why_off = why_not_compared}, false, KeyScope::kCompare},
+    {Action::kSlower, Menu::kSession, "session.slower", "Slower", "−", key::kMinus, false, "Half the speed", "",
+     OnWindow{.act = [](App& app) { --app.state().speed; }, .why_off = why_not_slower}},
+    {Action::kFaster, Menu::kSession, "session.faster", "Faster", "+", key::kEqual, false, "Twice the speed", "",
+     OnWindow{.act = [](App& app) { ++app.state().speed; }, .why_off = why_not_faster}},
+    {Action::kPropose, Menu::kSession, "session.propose", "Write a key…", "/", key::kSlash, false, "To the console: put x 1 writes a key", "A client sends it to the leader.",
+     OnWindow{.act = write_a_key, .needs = Needs::kActing}, kBehindLine},
+    {Action::kHeal, Menu::kSession, "session.heal", "Heal all links", "H", 'H', false, "Mend every cut and let held messages go on", "",
+     OnCluster{heal, why_no_heal}},
+    {Action::kCrashOrRestart, Menu::kSession, "session.crash", "Crash or restart the chosen node", "C", 'C', false, "Crash the chosen node, or restart it from its disk", "A crash loses what the disk has not synced.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Crash it"), tr_later("Crash {1}")}, .command = crash_or_restart, .back = {tr_later("Restart it"), tr_later("Restart {1}")}, .goes_back = is_stopped}, kBehindLine},
+    {Action::kPauseOrResume, Menu::kSession, "session.pause", "Pause or resume the chosen node", "P", 'P', false, "Stop the chosen node without losing its memory, or let it run on", "",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Pause it"), tr_later("Pause {1}")}, .command = pause_or_resume, .why_off = why_not_running, .back = {tr_later("Resume it"), tr_later("Resume {1}")}, .goes_back = is_paused}},
+    {Action::kCampaign, Menu::kSession, "session.campaign", "Let the chosen node campaign", "E", 'E', false, "The chosen node starts an election now", "As if its election timer had fired.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Let it campaign"), tr_later("Let {1} campaign")}, .command = to_node<sim::Campaign>, .why_off = why_idle}},
+    {Action::kTransfer, Menu::kSession, "session.transfer", "Hand leadership to the chosen node", "L", 'L', false, "The leader hands leadership to the chosen node", "It brings the node up to date, then tells it to campaign.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Hand leadership to it"), tr_later("Hand leadership to {1}")}, .command = to_node<sim::Transfer>, .why_off = why_no_transfer}},
+    {Action::kCompactLog, Menu::kSession, "session.compact", "Compact the chosen node's log", "G", 'G', false, "Its snapshot takes the place of what it has applied", "A follower that is behind gets the snapshot then.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Compact its log"), tr_later("Compact {1}'s log")}, .command = to_node<sim::Compact>, .why_off = why_idle}},
+    {Action::kCutOff, Menu::kSession, "session.cut_off", "Cut off the chosen node", "X", 'X', false, "Part the chosen node from all others", "",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Cut it off"), tr_later("Cut {1} off")}, .command = cut_off}},
+    {Action::kTimer, Menu::kNone, "node.timer", "Let the timer of the chosen node fire", "F", 'F', false, "The election timer of the chosen node fires at its next tick", "It campaigns then, if it may.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Let its timer fire"), tr_later("Let {1}'s timer fire")}, .command = fire_timer, .why_off = why_no_timer}},
+    {Action::kForgetLeader, Menu::kNone, "node.forget_leader", "Let the chosen node forget its leader", "", 0, false, "The chosen node no longer knows whom it follows", "With check-quorum it may vote sooner then.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Let it forget its leader"), tr_later("Let {1} forget its leader")}, .command = to_node<sim::ForgetLeader>, .why_off = why_follows_nobody}},
+    {Action::kReadIndex, Menu::kNone, "node.read_index", "Ask the chosen node for a read index", "", 0, false, "Ask from which index on a read would be right", "A follower asks its leader.",
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Ask it for a read index"), tr_later("Ask {1} for a read index")}, .command = read_index, .why_off = why_no_read_index}, kBehindLine},
+    {Action::kCrashBeforeSync, Menu::kNone, "node.crash_before_sync", "Crash the chosen node before its next sync", "", 0, false, "It crashes when its next write is not yet durable", "What it wrote is lost.",
+     OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it before its next sync"), tr_later("Crash {1} before its next sync")}, .command = crash<sim::CrashPoint::kBeforeSync>, .why_off = why_not_running}},
+    {Action::kCrashAfterSync, Menu::kNone, "node.crash_after_sync", "Crash the chosen node after its next sync", "", 0, false, "It crashes when its next write is durable, before anybody hears of it", "",
+     OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it after its next sync"), tr_later("Crash {1} after its next sync")}, .command = crash<sim::CrashPoint::kAfterSync>, .why_off = why_not_running}},
+    {Action::kCrashMidApply, Menu::kNone, "node.crash_mid_apply", "Crash the chosen node while it applies", "", 0, false, "It crashes when its next apply is written and not durable", "",
+     OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it while it applies"), tr_later("Crash {1} while it applies")}, .command = crash<sim::CrashPoint::kMidApply>, .why_off = why_not_running}},
+    {Action::kCrashLoseDisk, Menu::kNone, "node.crash_lose_disk", "Crash the chosen node and lose its disk", "", 0, false, "It crashes, and its disk is empty then", "Raft does not allow that under the same name.",
+     OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it and lose its disk"), tr_later("Crash {1} and lose its disk")}, .command = crash<sim::CrashPoint::kNow, sim::Lose::kDisk>, .why_off = why_not_running}, kBehindLine},
+    {Action::kDiskFull, Menu::kNone, "node.disk_full", "Fill the disk of the chosen node", "", 0, false, "Nothing more can be written", "",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Fill its disk"), tr_later("Fill {1}'s disk")}, .command = disk<sim::DiskFaultKind::kFull>}},
+    {Action::kDiskWriteError, Menu::kNone, "node.disk_write_error", "Let the disk of the chosen node fail a write", "", 0, false, "The next write fails", "",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Let its disk fail a write"), tr_later("Let {1}'s disk fail a write")}, .command = disk<sim::DiskFaultKind::kWriteError>}},
+    {Action::kDiskSyncError, Menu::kNone, "node.disk_sync_error", "Let the disk of the chosen node fail a sync", "", 0, false, "The next sync fails", "What was to be synced may be on the disk or not.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Let its disk fail a sync"), tr_later("Let {1}'s disk fail a sync")}, .command = disk<sim::DiskFaultKind::kSyncError>}},
+    {Action::kDiskReadError, Menu::kNone, "node.disk_read_error", "Let the disk of the chosen node fail reads", "", 0, false, "The next read fails", "",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Let its disk fail a read"), tr_later("Let {1}'s disk fail a read")}, .command = disk<sim::DiskFaultKind::kReadError>}},
+    {Action::kDiskMisdirect, Menu::kNone, "node.disk_misdirect", "Let the disk of the chosen node write to a wrong place", "", 0, false, "The next write goes to a wrong place", "",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Let its disk write to a wrong place"), tr_later("Let {1}'s disk write to a wrong place")}, .command = disk<sim::DiskFaultKind::kMisdirect>}},
+    {Action::kDiskLie, Menu::kNone, "node.disk_lie", "Let the disk of the chosen node lie about syncs", "", 0, false, "It says that data is durable before it is", "A crash shows it.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Let its disk lie about syncs"), tr_later("Let {1}'s disk lie about syncs")}, .command = disk<sim::DiskFaultKind::kLie>}},
+    {Action::kDiskRotEntry, Menu::kNone, "node.rot_entry", "Rot the newest entry on the disk of the chosen node", "", 0, false, "The newest durable entry rots", "Nobody sees it until it is read.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Rot its newest entry"), tr_later("Rot {1}'s newest entry")}, .command = rot_entry, .why_off = why_no_entry}, kBehindLine},
+    {Action::kDiskRotVote, Menu::kNone, "node.rot_vote", "Rot term and vote on the disk of the chosen node", "", 0, false, "Term and vote rot", "Nobody sees it until they are read.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Rot its term and vote"), tr_later("Rot {1}'s term and vote")}, .command = disk<sim::DiskFaultKind::kRotVote>}},
+    {Action::kDiskRotKey, Menu::kNone, "node.rot_key", "Rot a key on the disk of the chosen node", "", 0, false, "The first key of its store rots", "Nobody sees it until it is read.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Rot a key of its store"), tr_later("Rot a key of {1}'s store")}, .command = rot_key, .why_off = why_no_key}},
+    {Action::kDiskOk, Menu::kNone, "node.disk_ok", "Mend the disk of the chosen node", "", 0, false, "Its disk works again", "What has rotted stays so.",
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Mend its disk"), tr_later("Mend {1}'s disk")}, .command = disk<sim::DiskFaultKind::kOk>}, kBehindLine},
+    {Action::kMakeVoter, Menu::kNone, "node.make_voter", "Make the chosen node a voter", "", 0, false, "The leader proposes that the chosen node votes", "",
+     OnNode{.page = NodePage::kMembers, .words = {tr_later("Make it a voter"), tr_later("Make {1} a voter")}, .command = change<raft::ConfChangeType::kAddNode>, .why_off = why_no_new_voter}},
+    {Action::kMakeLearner, Menu::kNone, "node.make_learner", "Make the chosen node a learner", "", 0, false, "The leader proposes that the chosen node learns and does not vote", "",
+     OnNode{.page = NodePage::kMembers, .words = {tr_later("Make it a learner"), tr_later("Make {1} a learner")}, .command = change<raft::ConfChangeType::kAddLearner>, .why_off = why_no_new_learner}},
+    {Action::kRemoveMember, Menu::kNone, "node.remove_member", "Remove the chosen node from the cluster", "", 0, false, "The leader proposes that the chosen node is no member any more", "",
+     OnNode{.page = NodePage::kMembers, .words = {tr_later("Remove it from the cluster"), tr_later("Remove {1} from the cluster")}, .command = change<raft::ConfChangeType::kRemoveNode>, .why_off = why_no_removal}},
+    {Action::kAddNode, Menu::kNone, "node.add_node", "Add a node to the cluster", "", 0, false, "A new node with an empty log; the leader proposes it as a voter", "",
+     OnNode{.page = NodePage::kMembers, .words = {tr_later("Add another node"), tr_later("Add another node")}, .command = add_node, .why_off = why_no_room, .any_node = true}, kBehindLine},
+    {Action::kRing, Menu::kView, "view.ring", "Ring", "R", 'R', false, "The nodes in a ring, messages flying between them", "",
+     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kRing; }, .on = [](const UiState& state) { return state.stage_view == StageView::kRing; }}},
+    {Action::kSequence, Menu::kView, "view.sequence", "Sequence", "S", 'S', false, "A line per node, time to the right, an arrow per message", "The wheel zooms, dragging moves.",
+     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kSequence; }, .on = [](const UiState& state) { return state.stage_view == StageView::kSequence; }}},
+    {Action::kBoth, Menu::kView, "view.both", "Ring and sequence", "B", 'B', false, "The ring and the sequence side by side", "",
+     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kBoth; }, .on = [](const UiState& state) { return state.stage_view == StageView::kBoth; }}},
+    {Action::kHistory, Menu::kView, "view.history", "History and charts", "Y", 'Y', false, "What clients asked, as bars; latency, messages, lag and log length", "",
+     OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kHistory; }, .on = [](const UiState& state) { return state.stage_view == StageView::kHistory; }}},
+    {Action::kInbox, Menu::kView, "view.inbox", "Inbox", "I", 'I', false, "While time stands, messages wait beside their receivers", "Enter delivers the chosen one, Del drops it, Up and Down choose.",
+     OnWindow{.act = toggle_inbox, .on = [](const UiState& state) { return state.inbox; }}, kBehindLine},
+    {Action::kNextMessage, Menu::kNone, "message.next", "Choose the next message", "Down", key::kDown, false, "In the inbox: the message that is due next", "",
+     OnWindow{.act = next_message}, false, KeyScope::kInbox},
+    {Action::kPreviousMessage, Menu::kNone, "message.previous", "Choose the message before", "Up", key::kUp, false, "In the inbox: the message that is due before", "",
+     OnWindow{.act = previous_message}, false, KeyScope::kInbox},
+    {Action::kDeliver, Menu::kNone, "message.deliver", "Deliver the chosen message", "Enter", key::kEnter, false, "The chosen message arrives now", "",
+     OnMessage{to_message<sim::Deliver>}, false, KeyScope::kMessage},
+    {Action::kDrop, Menu::kNone, "message.drop", "Drop the chosen message", "Del", key::kDelete, false, "The chosen message is lost", "",
+     OnMessage{to_message<sim::Drop>}, false, KeyScope::kMessage},
+    {Action::kDuplicate, Menu::kNone, "message.duplicate", "Duplicate the chosen message", "D", 'D', false, "A copy of the chosen message, due at the same instant", "",
+     OnMessage{to_message<sim::Duplicate>}, false, KeyScope::kMessage},
+    {Action::kDelay, Menu::kNone, "message.delay", "Delay the chosen message by 5 ticks", "L", 'L', false, "The chosen message is due 5 ticks later", "",
+     OnMessage{delay}, false, KeyScope::kMessage},
+    {Action::kHoldLink, Menu::kNone, "message.hold", "Hold or release the link of the chosen message", "K", 'K', false, "Messages from its sender to its receiver wait, or go on", "",
+     OnMessage{hold_or_release}, false, KeyScope::kMessage},
+    {Action::kFold, Menu::kView, "view.fold", "Fold quiet spans", "", 0, false, "Where nothing but heartbeats goes on the sequence is folded", "",
+     OnWindow{.act = [](App& app) { app.state().sequence.fold = !app.state().sequence.fold; app.state().sequence.shown = 0; }, .on = [](const UiState& state) { return state.sequence.fold; }}},
+    {Action::kCause, Menu::kView, "view.cause", "Choose the cause", "W", 'W', false, "Walk back from the chosen fact to what caused it", "",
+     OnWindow{.act = choose_cause, .why_off = why_no_cause}, kBehindLine},
+    {Action::kDemo, Menu::kView, "view.demo", "Demo mode", "F11", key::kF11, false, "The ring alone in large type, with captions", "Page Up goes back to the last bookmark, Page Down on; Esc ends it.",
+     OnWindow{.act = toggle_demo, .on = [](const UiState& state) { return state.demo.on; }}},
+    {Action::kNotes, Menu::kView, "view.notes", "Lecturer's notes", "F9", key::kF9, false, "What to say, the time, what comes next", "They come from the lesson.",
+     OnWindow{.act = toggle_notes, .on = [](const UiState& state) { return state.presenter.notes; }}},
+    {Action::kSecondWindow, Menu::kView, "view.second_window", "Window for the class", "", 0, false, "A second window with the picture alone; the notes stay here", "On the second screen, if there is one.",
+     OnWindow{.act = toggle_second_window, .why_off = why_no_second_window, .on = [](const UiState& state) { return state.presenter.wall; }}},
+    {Action::kSceneStart, Menu::kNone, "lecture.scene_start", "This scene, from its start", "Home", key::kHome, false, "With notes: back to where this step or scene begins", "What you did stays, as a branch.",
+     OnWindow{.act = [](App& app) { app.lecture().scene_from_start(); }}, false, KeyScope::kLecture},
+    {Action::kLessonStart, Menu::kNone, "lecture.lesson_start", "All of it, from the start", "Ctrl+Home", key::kHome, true, "With notes: back to the first step of the lesson", "What you did stays, as a branch.",
+     OnWindow{.act = [](App& app) { app.lecture().lesson_from_start(); }}, false, KeyScope::kLecture},
+    {Action::kHealthy, Menu::kNone, "lecture.healthy", "A healthy cluster with its first leader", "", 0, false, "Back to the first leader of this run", "",
+     OnWindow{.act = [](App& app) { app.lecture().healthy_cluster(); }}},
+    {Action::kFaults, Menu::kView, "view.faults", "Faults", "F3", key::kF3, false, "Faults: links, network, nodes", "",
+     OnWindow{.act = toggle_faults, .on = [](const UiState& state) { return state.faults_open; }, .needs = Needs::kActing}, kBehindLine},
+    {Action::kInspector, Menu::kView, "view.inspector", "Inspector", "F4", key::kF4, false, "The pane at the right", "",
+     OnWindow{.act = [](App& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }}},
+    {Action::kHeartbeatReplies, Menu::kView, "view.heartbeat_replies", "Heartbeat answers", "", 0, false, "Show the answers to heartbeats", "",
+     OnWindow{.act = [](App& app) { app.state().heartbeat_replies = !app.state().heartbeat_replies; }, .on = [](const UiState& state) { return state.heartbeat_replies; }}},
+    {Action::kDetails, Menu::kView, "view.details", "All details", "A", 'A', false, "Every mark and figure of logs and nodes, or the story alone", "Commit, applied, durable, match and next.",
+     OnWindow{.act = [](App& app) { app.state().details = !app.state().details; }, .on = [](const UiState& state) { return state.details; }}},
+    {Action::kLegend, Menu::kView, "view.legend", "Legend", "K", 'K', false, "What the marks of the logs are", "",
+     OnWindow{.act = [](App& app) { app.state().legend = !app.state().legend; }, .on = [](const UiState& state) { return state.legend; }}},
+    {Action::kDark, Menu::kView, "view.dark", "Dark", "", 0, false, "Dark theme", "",
+     OnWindow{.act = [](App& app) { app.state().theme = &scene::dark_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::dark_theme(); }}, kBehindLine},
+    {Action::kLight, Menu::kView, "view.light", "Light", "", 0, false, "Light theme", "",
+     OnWindow{.act = [](App& app) { app.state().theme = &scene::light_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::light_theme(); }}},
+    {Action::kProjector, Menu::kView, "view.projector", "Projector", "", 0, false, "Projector theme: larger, stronger lines", "",
+     OnWindow{.act = [](App& app) { app.state().theme = &scene::projector_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::projector_theme(); }}},
+    {Action::kEnglish, Menu::kView, "view.english", "English", "", 0, false, "English words", "",
+     OnWindow{.act = [](App& app) { app.state().language = words::Language::kEnglish; }, .on = [](const UiState& state) { return state.language == words::Language::kEnglish; }}, kBehindLine},
+    {Action::kChinese, Menu::kView, "view.chinese", "中文", "", 0, false, "Chinese words", "",
+     OnWindow{.act = [](App& app) { app.state().language = words::Language::kChinese; }, .why_off = [](App& app) { return app.look().why_no_chinese(); }, .on = [](const UiState& state) { return state.language == words::Language::kChinese; }}},
+    {Action::kLarger, Menu::kView, "view.larger", "Larger", "Ctrl++", key::kEqual, true, "Larger text and shapes, up to 300 %", "",
+     OnWindow{.act = [](App& app) { app.look().larger(); }}, kBehindLine},
+    {Action::kSmaller, Menu::kView, "view.smaller", "Smaller", "Ctrl+−", key::kMinus, true, "Smaller text and shapes, down to 75 %", "",
+     OnWindow{.act = [](App& app) { app.look().smaller(); }}},
+    {Action::kNaturalSize, Menu::kView, "view.natural", "Natural size", "Ctrl+0", key::k0, true, "Back to 100 %", "",
+     OnWindow{.act = [](App& app) { app.state().scale = 1; }}},
+    {Action::kSettings, Menu::kView, "view.settings", "Settings…", "Ctrl+,", ',', true, "Theme, size, language, motion", "They are kept for the next start.",
+     OnWindow{.act = open_settings}, kBehindLine},
+    {Action::kLessons, Menu::kLesson, "lesson.list", "Lessons…", "F2", key::kF2, false, "The lessons that come with the program", "",
+     OnWindow{.act = [](App& app) { app.guide().toggle_list(); }}},
+    {Action::kLessonGoOn, Menu::kLesson, "lesson.go_on", "Go on where you were", "", 0, false, "Open the lesson that you have begun, at its step", "",
+     OnWindow{.act = go_on_with_lesson, .why_off = why_nothing_begun}},
+    {Action::kAskAgain, Menu::kLesson, "lesson.ask_again", "Ask again", "", 0, false, "Questions that you have answered wrong, after some days", "Each comes back after 1 day, then after 3, 7 and 21.",
+     OnWindow{.act = ask_again, .why_off = why_nothing_to_ask}},
+    {Action::kLessonNext, Menu::kLesson, "lesson.menu_next", "Next step", "Page Down", 0, false, "On in the lesson", "A prediction is skipped, an open task is shown.",
+     OnWindow{.act = [](App& app) { app.guide().next(); }, .why_off = why_no_lesson}, kBehindLine},
+    {Action::kLessonFollowing, Menu::kLesson, "lesson.menu_following", "Next lesson", "", 0, false, "Open the lesson that follows", "",
+     OnWindow{.act = [](App& app) { app.guide().next_lesson(); }, .why_off = why_no_lesson}},
+    {Action::kLessonBack, Menu::kLesson, "lesson.menu_back", "Step before", "Page Up", 0, false, "Back to the step before, and to its moment", "",
+     OnWindow{.act = [](App& app) { app.guide().back(); }, .why_off = why_no_lesson}},
+    {Action::kLessonHint, Menu::kLesson, "lesson.menu_hint", "Hint", "", 0, false, "Show the hint of this step, or hide it", "",
+     OnWindow{.act = [](App& app) { app.guide().toggle_hint(); }, .why_off = why_no_lesson}},
+    {Action::kLessonReturn, Menu::kLesson, "lesson.menu_return", "Back to the lesson", "", 0, false, "To where the lesson stands", "What you did stays, as a branch.",
+     OnWindow{.act = [](App& app) { app.guide().return_to_lesson(); }, .why_off = why_no_lesson}},
+    {Action::kLessonOwnRun, Menu::kLesson, "lesson.menu_own_run", "The lesson's own run", "", 0, false, "Play the lesson up to here with its own answers", "Your run stays, as a branch.",
+     OnWindow{.act = [](App& app) { app.guide().own_run(); }, .why_off = why_no_lesson}},
+    {Action::kLessonClose, Menu::kLesson, "lesson.menu_close", "Close the lesson", "", 0, false, "Close the lesson; the run stays", "",
+     OnWindow{.act = [](App& app) { app.guide().close(); }, .why_off = why_no_lesson}, kBehindLine},
+    {Action::kHandIn, Menu::kLesson, "lesson.hand_in", "Hand in…", "", 0, false, "Write your answers to a file, for whoever gives the course", "Nothing is sent anywhere.",
+     OnWindow{.act = ask_what_to_hand_in, .why_off = why_nothing_learnt}, kBehindLine},
+    {Action::kPuzzles, Menu::kLesson, "puzzle.list", "Puzzles…", "F7", key::kF7, false, "Small clusters in which you are the fault", "",
+     OnWindow{.act = [](App& app) { app.puzzling().toggle_list(); }}, kBehindLine},
+    {Action::kPuzzleNext, Menu::kLesson, "puzzle.menu_next", "Next puzzle", "", 0, false, "Open the puzzle that follows", "",
+     OnWindow{.act = [](App& app) { app.puzzling().next(); }, .why_off = why_no_puzzle}},
+    {Action::kPuzzleBack, Menu::kLesson, "puzzle.menu_back", "One move back", "", 0, false, "Take the last move back", "",
+     OnWindow{.act = [](App& app) { app.puzzling().step_back(); }, .why_off = why_no_puzzle}},
+    {Action::kPuzzleAgain, Menu::kLesson, "puzzle.menu_again", "Begin the puzzle again", "", 0, false, "Take all moves back", "",
+     OnWindow{.act = [](App& app) { app.puzzling().start_again(); }, .why_off = why_no_puzzle}},
+    {Action::kPuzzleHint, Menu::kLesson, "puzzle.menu_hint", "Hint for the puzzle", "", 0, false, "Show the next hint; the last tells how far it is", "",
+     OnWindow{.act = [](App& app) { app.puzzling().hint(); }, .why_off = why_no_puzzle}},
+    {Action::kPuzzleCopy, Menu::kLesson, "puzzle.menu_copy", "Copy the moves", "", 0, false, "Copy the moves so far as text", "Pasted into the console of this puzzle they are made again.",
+     OnWindow{.act = copy_moves, .why_off = why_no_puzzle}},
+    {Action::kPuzzleClose, Menu::kLesson, "puzzle.menu_close", "Close the puzzle", "", 0, false, "Close the puzzle; the run stays", "",
+     OnWindow{.act = [](App& app) { app.puzzling().close(); }, .why_off = why_no_puzzle}},
+    {Action::kPalette, Menu::kHelp, "help.palette", "Find a command…", "Ctrl+P", 'P', true, "Everything that can be done, found by typing", "",
+     OnWindow{.act = open_palette}},
+    {Action::kWelcome, Menu::kHelp, "help.welcome", "Welcome", "F1", key::kF1, false, "The card of the first start", "",
+     OnWindow{.act = toggle_welcome}},
+    {Action::kTour, Menu::kHelp, "help.tour", "Tour of the window", "", 0, false, "What is where, in seven steps", "",
+     OnWindow{.act = begin_tour}},
+    {Action::kKeys, Menu::kHelp, "help.keys", "Keys", "", 0, false, "Every key", "",
+     OnWindow{.act = open_keys}},
+    {Action::kEscape, Menu::kNone, "escape", "Close, or choose nothing", "Esc", key::kEscape, false, "", "",
+     OnWindow{.act = escape}},
+});
+// clang-format on
+
+std::map<int, std::string>& key_names() {
+  static std::map<int, std::string> names;
+  return names;
+}
+
+}  // namespace
+
+std::span<const ActionInfo> action_table() { return kTable; }
+
+const ActionInfo& info(Action action) {
+  for (const ActionInfo& row : kTable) {
+    if (row.action == action) return row;
+  }
+  return kTable.back();
+}
+
+std::string key_of(const ActionInfo& row) {
+  // No browser lets a page have Ctrl+N: app/front_ends/web/input.cc takes another for it.
+  if (kInBrowser && row.action == Action::kNewRun) return "F8";
+  const auto named = row.keys.empty() ? key_names().end() : key_names().find(row.code);
+  if (named == key_names().end()) return std::string(row.keys);
+  return (row.control ? "Ctrl+" : "") + named->second;
+}
+
+void name_key(int code, std::string keys) {
+  if (keys.empty()) {
+    key_names().erase(code);
+  } else {
+    key_names()[code] = std::move(keys);
+  }
+}
+
+std::optional<Action> action_of_key(int code, bool control, const KeyScopes& scopes) {
+  std::optional<Action> found;
+  KeyScope best = KeyScope::kAlways;
+  for (const ActionInfo& row : kTable) {
+    if (row.code == 0 || row.code != code || row.control != control || !scopes.has(row.scope))
+      continue;
+    if (found && row.scope <= best) continue;
+    found = row.action;
+    best = row.scope;
+  }
+  return found;
+}
+
+}  // namespace ui

@@ -1,0 +1,162 @@
+#include "app/front_ends/window/actions/commands.h"
+
+#include <algorithm>
+
+#include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/actions/own_cores.h"
+#include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/print.h"
+#include "app/support/characters/meant.h"
+
+namespace ui {
+
+using words::tr;
+
+namespace {
+
+std::uint64_t newest_fact(const ShownRun& run) {
+  return run.facts().empty() ? 0 : run.facts().back().id;
+}
+
+// `compact` and `compact to 5` are meant for the leader. Nullopt: there is none.
+std::optional<std::string> with_leader_named(const std::string& line,
+                                             const sim::ClusterView& view) {
+  constexpr std::string_view kCompact = "compact";
+  const std::string words = characters::as_meant(characters::shown_part(line));
+  if (words != kCompact && !words.starts_with("compact to ")) return line;
+  if (view.leader == raft::kNoNode) return std::nullopt;
+  return scenario::print(sim::Compact{view.leader}) + words.substr(kCompact.size());
+}
+
+}  // namespace
+
+// A command may be carried out and yet refused by whom it was meant for: that is no error, but it
+// must be seen.
+std::string Commands::refusal_since(std::uint64_t before) const {
+  const ShownRun& run = playback_.run();
+  for (auto fact = run.facts().rbegin(); fact != run.facts().rend(); ++fact) {
+    if (fact->id <= before) break;
+    if (!words::is_refusal(*fact)) continue;
+    const words::Narration words = run.words(*fact);
+    return words.reason.empty() ? words.what.text()
+                                : words.what.text() + ": " + words.reason.text();
+  }
+  return "";
+}
+
+std::string Commands::why_not() const {
+  if (playback_.comparison() != nullptr)
+    return tr("two branches are compared: Esc first, then act");
+  return playback_.run().why_not(Needs::kActing);
+}
+
+void Commands::act(const sim::Command& command) {
+  state_.stale = true;
+  state_.notice = why_not();
+  if (!state_.notice.empty()) return;
+  playback_.make_way();
+  Run& run = playback_.run();
+  Changes& changes = playback_.readings().changes;
+  changes.remember(run.view());
+  const std::uint64_t before = newest_fact(run);
+  const Status done = run.act(command);
+  state_.console.echo = scenario::print(command);
+  state_.console.error = done ? "" : done.error().message;
+  if (!done) {
+    state_.core.asked = lacks_program(run.session());
+    return;
+  }
+  state_.notice = refusal_since(before);
+  changes.note(run.view());
+  state_.welcome_open = false;
+}
+
+void Commands::run(const std::vector<std::string>& lines) {
+  state_.stale = true;
+  for (const std::string& line : lines) {
+    run_line(line);
+    if (state_.console.error.empty()) continue;
+    // Of several pasted lines the one that fails stays in the field.
+    if (lines.size() > 1) state_.console.put = line;
+    state_.console.select_all = lines.size() > 1 || line == state_.console.text;
+    return;
+  }
+}
+
+void Commands::run_line(const std::string& line) {
+  ConsoleState& console = state_.console;
+  state_.notice.clear();
+  console.error.clear();
+  console.echo.clear();
+  if (line.find_first_not_of(" \t") == std::string::npos) return;
+  if (console.history.empty() || console.history.back() != line) console.history.push_back(line);
+  console.recalled = console.history.size();
+  if (go_back(line)) return;
+  if (line == "help" || line == "?") {
+    state_.dialog.open = Dialog::kKeys;
+    state_.dialog.fresh = true;
+    state_.console.text.clear();
+    return;
+  }
+  const std::optional<std::string> whole = with_leader_named(line, playback_.run().view());
+  if (!whole) {
+    console.error = tr("no leader is known that could compact: name a node, as in compact n1");
+    return;
+  }
+  const scenario::ParsedLine parsed = scenario::parse_line(*whole, "console");
+  if (parsed.error) {
+    console.error = tr("column {1}: {2}", parsed.error->column, parsed.error->message);
+    return;
+  }
+  if (!parsed.statement) return;
+  console.error = why_not();
+  if (!console.error.empty()) return;
+  playback_.make_way();
+  Run& run = playback_.run();
+  Changes& changes = playback_.readings().changes;
+  changes.remember(run.view());
+  const std::uint64_t before = newest_fact(run);
+  // Whoever waits for a moment wants to see it.
+  if (std::holds_alternative<scenario::Until>(parsed.statement->what)) state_.playing = false;
+  const Status done = run.execute(*parsed.statement);
+  if (!done) {
+    console.error = done.error().message;
+    // "console:1:1: " tells nothing in a console.
+    const std::string place = parsed.statement->place.text() + ": ";
+    if (console.error.rfind(place, 0) == 0) console.error.erase(0, place.size());
+    state_.core.asked = lacks_program(run.session());
+    return;
+  }
+  changes.note(run.view());
+  // Of a tick or a run until something others have been told since.
+  if (std::holds_alternative<sim::Command>(parsed.statement->what))
+    state_.notice = refusal_since(before);
+  console.echo = *whole;
+  console.text.clear();
+  state_.welcome_open = false;
+}
+
+bool Commands::go_back(const std::string& line) {
+  const std::size_t word = line.find_first_not_of(" \t");
+  if (word == std::string::npos || line.compare(word, 4, "back") != 0) return false;
+  std::string count = line.substr(word + 4);
+  if (!count.empty() && count[0] != ' ' && count[0] != '\t') return false;
+  count.erase(0, count.find_first_not_of(" \t"));
+  while (!count.empty() && (count.back() == ' ' || count.back() == '\t')) count.pop_back();
+  const auto events = count.empty() ? std::optional<std::uint64_t>(1) : scenario::to_number(count);
+  if (!events) {
+    state_.console.error =
+        tr("column {1}: {2}", 6, "expected a number of events, found '" + count + "'");
+    return true;
+  }
+  const std::uint64_t now = playback_.run().view().position.events;
+  playback_.go_to(session::AtEvent{now - std::min(now, *events)});
+  state_.console.echo = line;
+  state_.console.text.clear();
+  return true;
+}
+
+}  // namespace ui

@@ -1,0 +1,129 @@
+#include "app/front_ends/window/actions/keys.h"
+
+#include <algorithm>
+
+#include "app/front_ends/window/app.h"
+#include "app/front_ends/window/panels/lessons/lesson_slider.h"
+#include "app/front_ends/window/platform/input.h"
+
+namespace ui {
+namespace {
+
+// The tour has the keyboard to itself: forward, back, end.
+void tour_keys(UiState& state, const Gui& gui) {
+  const auto any = [](std::initializer_list<int> codes) {
+    return std::any_of(codes.begin(), codes.end(),
+                       [](int code) { return key_pressed(code, false); });
+  };
+  const std::size_t step = *state.tour;
+  // A button that Tab has reached answers for itself.
+  if (gui.press) return;
+  if (any({key::kEscape})) {
+    state.tour.reset();
+  } else if (any({key::kEnter, key::kRight, key::kSpace, key::kPageDown})) {
+    state.tour = step + 1;
+    if (*state.tour >= tour_steps()) state.tour.reset();
+  } else if (any({key::kLeft, key::kBackspace, key::kPageUp}) && step > 0) {
+    state.tour = step - 1;
+  } else {
+    return;
+  }
+  state.stale = true;
+}
+
+// 1 to 9 choose a node.
+void choose_by_digit(App& app) {
+  UiState& state = app.state();
+  for (int digit = key::k1; digit <= key::k9; ++digit) {
+    if (!key_pressed(digit, false)) continue;
+    const raft::NodeId node{static_cast<std::uint64_t>(digit - key::k0)};
+    if (app.view().node(node) == nullptr) continue;
+    state.selected = {};
+    state.selected.kind = scene::Target::Kind::kNode;
+    state.selected.node = node;
+    state.keyboard_focus = true;
+    if (app.puzzling().puzzle() != nullptr) continue;  // it has the pane's place
+    state.pane_open = true;
+    state.page = Page::kInspector;
+  }
+}
+
+}  // namespace
+
+// Tab walks through what the keyboard reaches, Enter presses it. The console completes with Tab.
+void handle_focus(App& app, Gui& gui) {
+  UiState& state = app.state();
+  const ImGuiIO& io = ImGui::GetIO();
+  gui.press = gui.focus_moved = false;
+  if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) gui.focus.clear();
+  const bool typing = io.WantTextInput;
+  const bool enter = key_pressed(key::kEnter, false);
+  if (enter && !typing && !gui.focus.empty()) {
+    gui.press = true;
+    state.stale = true;
+  }
+  const auto& order = gui.order_before;
+  const bool completes = state.console.active && !state.console.text.empty();
+  if (!key_pressed(key::kTab) || completes || order.empty()) return;
+  const auto found = std::find(order.begin(), order.end(), gui.focus);
+  const std::size_t count = order.size();
+  std::size_t place = static_cast<std::size_t>(found - order.begin());
+  if (found == order.end()) {
+    place = io.KeyShift ? count - 1 : 0;
+  } else {
+    place = (place + (io.KeyShift ? count - 1 : 1)) % count;
+  }
+  if (typing) ImGui::SetWindowFocus(nullptr);  // out of the field
+  gui.focus = order[place];
+  gui.focus_moved = true;
+  state.stale = true;
+}
+
+void handle_keys(App& app, Gui& gui) {
+  UiState& state = app.state();
+  const ImGuiIO& io = ImGui::GetIO();
+  const bool typing = io.WantTextInput;
+  if (state.tour) return tour_keys(state, gui);
+  const bool enter = key_pressed(key::kEnter, false);
+  if (enter && state.welcome_open && !typing && gui.focus.empty() &&
+      state.dialog.open == Dialog::kNone && !gui.menu_open)
+    return app.perform(Action::kTour);
+  for (const ActionInfo& row : action_table()) {
+    if (row.code == 0 || row.control != io.KeyCtrl || row.action == Action::kEscape) continue;
+    // A line of text has no pages, and a clicker has no other keys.
+    const bool turns_page = row.code == key::kPageUp || row.code == key::kPageDown;
+    if (typing && !row.control && row.code < key::kF1 && !turns_page) continue;
+    // Letters with Ctrl belong to the text while one types, but for those of the table.
+    if (typing && (row.action == Action::kUndo || row.action == Action::kRedo)) continue;
+    if (state.dialog.open != Dialog::kNone) continue;
+    if (slider_takes(gui.focus, row.code)) continue;
+    // In an open menu arrows would travel in time behind one's back.
+    if (gui.menu_open && row.code >= key::kRight && row.code <= key::kEnd) continue;
+    const bool repeats = row.action == Action::kOneEvent || row.action == Action::kOneTick ||
+                         row.action == Action::kEventBack || row.action == Action::kTickBack ||
+                         row.scope == KeyScope::kInbox;
+    if (!key_pressed(row.code, repeats)) continue;
+    const KeyScopes scopes{state.selected.kind == scene::Target::Kind::kMessage,
+                           state.inbox && !state.playing, app.playback().comparison() != nullptr,
+                           state.presenter.notes};
+    if (action_of_key(row.code, row.control, scopes) != row.action) continue;
+    // Enter presses what has the focus.
+    if (row.code == key::kEnter && (typing || gui.menu_open || !gui.focus.empty())) continue;
+    if (row.code == key::kDelete && typing) continue;
+    if (gui.menu_open && (row.code == key::kUp || row.code == key::kDown)) continue;
+    gui.close_menus = true;
+    // Ctrl+Shift+Z is the other way to redo, and must not undo once more.
+    app.perform(row.action == Action::kUndo && io.KeyShift ? Action::kRedo : row.action);
+  }
+  if (key_pressed(key::kEscape, false)) {
+    // An open menu is the innermost thing to leave.
+    if (gui.menu_open) {
+      gui.close_menus = true;
+    } else {
+      app.perform(Action::kEscape);
+    }
+  }
+  if (!typing && !io.KeyCtrl && state.dialog.open == Dialog::kNone) choose_by_digit(app);
+}
+
+}  // namespace ui

@@ -1,0 +1,72 @@
+// What can be done to a node, as commands of the scenario language: the rows of the table of
+// actions are made of these, and the context menu, the palette, the keys and the pane of faults
+// take them from there.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "app/front_ends/window/actions/actions.h"
+#include "app/simulation/cluster/command.h"
+#include "app/simulation/cluster/view.h"
+
+namespace ui {
+
+// Nullopt: it is no action on a node, or cannot be said for this one.
+std::optional<sim::Command> node_command(Action action, const sim::NodeView& node,
+                                         const sim::ClusterView& view);
+// Why it cannot be done now; empty: it can.
+std::string why_node_off(Action action, const sim::NodeView& node, const sim::ClusterView& view);
+// As the menu of a node says it: "Restart it" of a node that is down.
+std::string node_label(const OnNode& action, const sim::NodeView& node);
+// The same where the node is not the subject: "Let n3's timer fire".
+std::string named_label(const OnNode& action, const sim::NodeView& node);
+
+// --- Commands.
+using MaybeCommand = std::optional<sim::Command>;
+template <class Command>
+MaybeCommand to_node(const sim::NodeView& node, const sim::ClusterView&) {
+  return Command{node.id};
+}
+template <sim::CrashPoint at, sim::Lose lose = sim::Lose::kUnsynced>
+MaybeCommand crash(const sim::NodeView& node, const sim::ClusterView&) {
+  return sim::Crash{node.id, lose, at};
+}
+template <sim::DiskFaultKind kind>
+MaybeCommand disk(const sim::NodeView& node, const sim::ClusterView&) {
+  return sim::DiskFault{node.id, kind};
+}
+sim::Command changed_member(raft::ConfChangeType type, raft::NodeId node);
+template <raft::ConfChangeType type>
+MaybeCommand change(const sim::NodeView& node, const sim::ClusterView&) {
+  return changed_member(type, node.id);
+}
+MaybeCommand crash_or_restart(const sim::NodeView& node, const sim::ClusterView& view);
+MaybeCommand pause_or_resume(const sim::NodeView& node, const sim::ClusterView& view);
+MaybeCommand cut_off(const sim::NodeView& node, const sim::ClusterView& view);
+MaybeCommand fire_timer(const sim::NodeView& node, const sim::ClusterView& view);
+MaybeCommand read_index(const sim::NodeView& node, const sim::ClusterView& view);
+MaybeCommand rot_entry(const sim::NodeView& node, const sim::ClusterView& view);
+MaybeCommand rot_key(const sim::NodeView& node, const sim::ClusterView& view);
+MaybeCommand add_node(const sim::NodeView& node, const sim::ClusterView& view);
+sim::Command heal();
+
+bool is_stopped(const sim::NodeView& node);
+bool is_paused(const sim::NodeView& node);
+
+// --- Why they cannot be now.
+std::string why_not_running(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_idle(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_no_read_index(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_no_timer(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_follows_nobody(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_no_transfer(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_no_new_voter(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_no_new_learner(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_no_removal(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_no_room(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_no_entry(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_no_key(const sim::NodeView& node, const sim::ClusterView& view);
+std::string why_no_heal(const sim::ClusterView& view);
+
+}  // namespace ui

@@ -1,0 +1,171 @@
+#include "app/front_ends/window/actions/own_cores.h"
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+
+#include "app/front_ends/window/state/files.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/pictures/explain/moments.h"
+#include "raft/assert.h"
+
+namespace ui {
+namespace {
+
+using words::tr;
+using Clock = std::chrono::steady_clock;
+
+// Whoever answers sooner is not worth a picture.
+constexpr std::chrono::milliseconds kSoon{500};
+
+// Whether there is such a program, before a run is left for it. What it says is another matter.
+Status try_to_start(const std::string& command) {
+  RAFT_TRY_ASSIGN(const std::vector<std::string> words, own::split_command(command));
+  const auto process = own::Process::start(words);
+  if (process) return ok();
+  if (process.error().code != Code::kNotFound) return process.error();
+  std::error_code ignored;
+  return Error{Code::kNotFound,
+               tr("There is no program {1}. Name it as seen from {2}, or with its whole path.",
+                  words.front(), std::filesystem::current_path(ignored).string())};
+}
+
+}  // namespace
+
+sim::Position again_at(const session::Session& session) {
+  const session::Milestone* first = explain::first_difference(session.milestones());
+  const sim::Position here = session.position();
+  return first != nullptr && first->at.events <= here.events ? first->at : here;
+}
+
+Status check_program(session::Session& started) {
+  const auto& nodes = started.view().nodes;
+  const bool none = std::all_of(nodes.begin(), nodes.end(), [](const sim::NodeView& node) {
+    return node.state == sim::NodeState::kHalted;
+  });
+  if (!none || nodes.empty()) return ok();
+  return Error{Code::kUnavailable, words::trouble(nodes.front()).text()};
+}
+
+bool lacks_program(const session::Session* session) {
+  if (session == nullptr) return false;
+  const auto& program = session::program_of(*session);
+  return program != nullptr && !program->may_run();
+}
+
+bool ends_here(const session::Session* session) {
+  return lacks_program(session) && session->position().events >= session->tip().events;
+}
+
+OwnCores::OwnCores(session::Session& session, UiState& state, Files& files, Wait wait)
+    : session_(session), state_(state), files_(files), wait_(std::move(wait)) {}
+
+bool OwnCores::there() const { return session::program_of(session_) != nullptr; }
+bool OwnCores::runs() const { return there() && !lacks_program(&session_); }
+
+void OwnCores::wait_for(own::Program& program) const {
+  // It owns the function, and so outlives it.
+  program.set_patience(
+      [wait = wait_, &program, calls = std::size_t{0}, since = Clock::time_point{}]() mutable {
+        const auto now = Clock::now();
+        // Another call than the one that was waited for last.
+        if (calls != program.steps().size() || since == Clock::time_point{}) since = now;
+        calls = program.steps().size();
+        if (now - since < kSoon) return true;
+        const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(now - since).count();
+        return wait({tr("Your program has not answered for {1} s", seconds),
+                     tr("After ten seconds, or with Esc, its node halts and the others go on"),
+                     program.command(),
+                     {}});
+      });
+}
+
+void OwnCores::follow() {
+  const auto& program = session::program_of(session_);
+  if (!lacks_program(&session_)) state_.core.asked = false;
+  if (program == followed_.lock()) return;
+  followed_ = program;
+  if (program == nullptr) return;
+  wait_for(*program);
+  // What it prints is what one looks for; the inspector gives it room.
+  state_.page = state_.lower_page = Page::kProgram;
+  state_.pane_open = state_.inspector_folded = true;
+}
+
+Status OwnCores::begin(const std::string& command, bool go_on) {
+  RAFT_TRY(try_to_start(command));
+  if (go_on && there()) {
+    RAFT_TRY(allow(command));
+    close_dialog_if(state_, ok());
+    return ok();
+  }
+  const std::uint64_t seed = session_.view().config.seed, nodes = session_.view().config.nodes;
+  files_.leave([this, command, seed, nodes] { return start(command, seed, nodes); });
+  return ok();
+}
+
+Status OwnCores::start(const std::string& command, std::uint64_t seed, std::uint64_t nodes) {
+  RAFT_TRY(try_to_start(command));
+  RAFT_TRY_ASSIGN(std::shared_ptr<own::Program> program, own::Program::of_command(command));
+  wait_for(*program);
+  RAFT_TRY(files_.start(seed, nodes, std::move(program)));
+  remember(command);
+  state_.playing = true;
+  return ok();
+}
+
+// Settings have a line for it.
+void OwnCores::remember(const std::string& command) {
+  if (command.find('\n') == std::string::npos) state_.core.started = command;
+}
+
+Status OwnCores::allow(const std::string& command) {
+  if (!there()) {
+    return Error{Code::kInvalidArgument,
+                 tr("This run was made with the built-in core, and goes on with that")};
+  }
+  RAFT_TRY(try_to_start(command));
+  RAFT_TRY(session::program_of(session_)->allow(command));
+  remember(command);
+  state_.core.asked = false;
+  state_.notice = tr("The program starts with the next event");
+  return ok();
+}
+
+void OwnCores::build_again() {
+  RAFT_ASSERT(runs());
+  files_.leave([this] { return play_again(); });
+}
+
+Status OwnCores::play_again() {
+  const std::string command = session::program_of(session_)->command();
+  RAFT_TRY(try_to_start(command));
+  const sim::Position at = again_at(session_);
+  // Between two pictures there is time for some work.
+  constexpr std::chrono::milliseconds kPicture{50};
+  auto drawn = Clock::now();
+  bool given_up = false;
+  const auto progress = [&](std::uint64_t permille) {
+    const auto now = Clock::now();
+    if (now - drawn < kPicture) return true;
+    given_up = !wait_({tr("The run is played into your program again"),
+                       tr("Esc gives up; the run that you had stays"), command, permille});
+    drawn = Clock::now();
+    return !given_up;
+  };
+  auto played = session::play_into_new_build(session_, at, progress,
+                                             [this](own::Program& made) { wait_for(made); });
+  if (given_up) return Error{Code::kUnavailable, tr("Given up: this is the run that you had")};
+  RAFT_TRY_ASSIGN(session::Session again, std::move(played));
+  RAFT_TRY(check_program(again));
+  const bool differs = explain::first_difference(again.milestones()) != nullptr;
+  files_.begin(std::move(again));
+  state_.file.clear();
+  remember(command);
+  if (!differs)
+    state_.notice = tr("Played up to event {1}, and nothing differs from the reference core",
+                       session_.position().events);
+  return ok();
+}
+
+}  // namespace ui

@@ -1,0 +1,282 @@
+#include "app/front_ends/window/app.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "app/front_ends/window/actions/keys.h"
+#include "app/front_ends/window/app_layout.h"
+#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/platform/imgui_versions.h"
+#include "app/front_ends/window/state/violations.h"
+#include "app/support/files/text_file.h"
+
+namespace ui {
+namespace {
+
+// Where faults are a page they are open when one sees them, and pages that this layout has not make
+// room for others.
+void turn_pages(const Layout& layout, bool program, UiState& state) {
+  state.tabbed = layout.tabbed;
+  if (!program && state.page == Page::kProgram) state.page = Page::kInspector;
+  if (!program && state.lower_page == Page::kProgram) state.lower_page = Page::kStore;
+  if (layout.tabbed) state.faults_open = layout.has_pane && state.page == Page::kFaults;
+  if (!layout.narrow && !layout.logs_aside) {
+    if (state.page == Page::kLogs) state.page = Page::kInspector;
+    if (state.lower_page == Page::kLogs) state.lower_page = Page::kStore;
+  } else if (state.logs.wanted) {
+    (layout.tabbed ? state.page : state.lower_page) = Page::kLogs;
+  }
+  state.logs.wanted = false;
+}
+
+// Taken from the pane of a lesson for what is said about a question that is asked again.
+scene::Box room_above_lesson(Layout& layout) {
+  constexpr float kHeight = 46;
+  if (!layout.has_lesson || layout.lesson.h < 3 * kHeight) return {};
+  const scene::Box room{layout.lesson.x, layout.lesson.y, layout.lesson.w, kHeight};
+  layout.lesson.y += kHeight;
+  layout.lesson.h -= kHeight;
+  return room;
+}
+
+}  // namespace
+
+App::App(session::Session& session)
+    : session_(session),
+      look_(state_, gui_),
+      playback_(session, state_),
+      commands_(state_, playback_),
+      files_(session, state_, playback_),
+      guide_(session, state_, playback_, files_, look_),
+      puzzling_(session, state_, playback_, files_, look_),
+      lecture_(state_, playback_, files_, guide_),
+      learning_(state_, guide_, puzzling_),
+      exporting_(session, state_),
+      searching_(session, state_, files_),
+      cores_(session, state_, files_, [this](const Waiting& waiting) { return wait(waiting); }) {
+  imgui::configure();
+  ImGui::GetIO().ConfigWindowsMoveFromTitleBarOnly = true;
+}
+
+Status App::prepare(float width, float height) {
+  if (look_.speak()) {
+    // What is remembered in the words of another language goes.
+    playback_.readings().events = {};
+    state_.told = {};
+    state_.notice.clear();
+    guide_.speak();
+  }
+  return look_.prepare(width, height);
+}
+
+bool App::moving() const {
+  return state_.playing || state_.stale || playback_.busy() || state_.alarm > 0 ||
+         state_.console.focus || state_.dialog.fresh || look_.waits();
+}
+
+void App::begin_first_start() {
+  // The first election is worth waiting for, but not half a minute: two ticks of quiet are enough.
+  std::uint64_t first = ~0ull;
+  for (const sim::NodeView& node : session_.view().nodes) {
+    if (node.timer && node.timer->limit > node.timer->elapsed)
+      first = std::min(first, node.timer->limit - node.timer->elapsed);
+  }
+  if (first != ~0ull && first > 3) session_.tick(sim::ticks(first - 3));
+  state_.playing = true;
+  state_.welcome_open = !look_.settings().welcomed;
+  if (state_.welcome_open) guide_.find_lessons();
+  look_.expect_drawn("中文");  // on the card
+  state_.pane_open = false;
+  state_.lower_page = Page::kEvents;  // the moments of the story that begins
+}
+
+Status App::open_file(const std::string& path, const session::Target& at, const std::string& core) {
+  const std::string ending = files::ending_of(path);
+  if (ending == ".scenario") return files_.open_scenario(path, at, core);
+  if (ending == ".jsonl") return files_.open_trace(path, at);
+  if (ending == ".txt") return files_.open_interaction(path, at);
+  if (files::names_lesson(path))
+    return Puzzling::takes(path) ? puzzling_.open(path) : guide_.open(path);
+  if (ending == ".playlist") return lecture_.open(path);
+  RAFT_TRY(files_.open_recording(path, at));
+  return core.empty() ? ok() : cores_.allow(core);
+}
+
+void App::open_by_hand(const std::string& path) {
+  files_.leave([this, path]() -> Status {
+    // The window would stand still until all of it has come.
+    if (files::is_stream(path)) {
+      return Error{Code::kIo, path + ": is a pipe; open it with raftarium FILE"};
+    }
+    return open_file(path);
+  });
+}
+
+// It comes when somebody types, and goes a while after the answer.
+void App::show_console(double seconds) {
+  constexpr double kStays = 3;
+  const ConsoleState& console = state_.console;
+  const bool used = console.active || console.focus || console.awaited || !console.error.empty();
+  double& left = state_.demo.console;
+  if (used) {
+    left = kStays;
+  } else if (left > 0) {
+    left -= seconds;
+    state_.stale = true;
+  }
+}
+
+bool App::leave_focus() {
+  const bool had = !gui_.focus.empty();
+  gui_.focus.clear();
+  return had;
+}
+
+// No frame fits into another one.
+bool App::wait(const Waiting& waiting) {
+  state_.stale = true;
+  return drawing_ || !look_.ready() || !shows_ || shows_(waiting);
+}
+
+void App::draw_waiting(const Waiting& waiting) {
+  gui_.display = ImGui::GetIO().DisplaySize;
+  ImGui::NewFrame();
+  ui::draw_waiting(gui_, waiting);
+  ImGui::Render();
+}
+
+void App::frame(double seconds) {
+  state_.stale = false;
+  state_.alarm = std::max(0.0, state_.alarm - seconds);
+  show_console(seconds);
+  playback_.pass(seconds);
+  playback_.follow();
+  guide_.follow();
+  puzzling_.follow();
+  learning_.follow();
+  exporting_.follow();
+  searching_.follow();
+  cores_.follow();
+  if (auto chosen = choosing_.follow()) out_.push_back(*std::move(chosen));
+  files_.pulse();
+  ImGuiIO& io = ImGui::GetIO();
+  io.DeltaTime = static_cast<float>(std::max(seconds, 0.0001));
+  gui_.display = io.DisplaySize;
+  // Right of this window, in the same frame, lies what the second one shows.
+  if (const ImVec2 wall = state_.presenter.size; wall.x > 0)
+    io.DisplaySize = {gui_.display.x + wall.x, std::max(gui_.display.y, wall.y)};
+  drawing_ = true;
+  ImGui::NewFrame();
+  gui_.kept.begin_frame();
+  gui_.widgets.clear();
+  gui_.tip.reset();
+  gui_.close_menus = false;
+  std::swap(gui_.order, gui_.order_before);
+  gui_.order.clear();
+  handle_focus(*this, gui_);
+  handle_keys(*this, gui_);
+  gui_.menu_open = false;
+  playback_.readings().changes.follow_ticks(view());
+  draw_panels();
+  draw_tooltip(gui_);
+  ImGui::Render();
+  drawing_ = false;
+  io.DisplaySize = gui_.display;
+  carry_out();
+  files_.pulse();  // a command may have let time pass
+}
+
+void App::draw_panels() {
+  Run& run = playback_.run();
+  // What was found lies ahead of a time that somebody went back to.
+  if (state_.history_check && state_.history_check->event > view().position.events)
+    state_.history_check.reset();
+  // What the run has found is marked in the history, as if somebody had asked.
+  if (state_.stage_view == StageView::kHistory && !state_.history_check && run.found_unordered())
+    check_history(session_, state_);
+  playback_.lay_tape();
+  if (state_.demo.on || state_.presenter.wall) playback_.tell_demo();
+  const explain::ChecksView checks = run.checks(state_.history_check);
+  // A step of a lesson that asks to look elsewhere knows what is to come.
+  LessonRun* const lesson = guide_.lesson();
+  const bool elsewhere = lesson != nullptr && !lesson->away && lesson->focused_page().has_value();
+  notice_violations(checks, elsewhere, state_);
+  Readings& readings = playback_.readings();
+  LayoutWishes wishes;
+  const bool list = state_.lessons_open || state_.puzzles_open;
+  wishes.pane = state_.pane_open && !(list && guide_.shares_pane());
+  wishes.logs = state_.logs_open;
+  wishes.story = !state_.details;
+  wishes.faults = state_.faults_open;
+  wishes.lesson = lesson != nullptr || puzzling_.puzzle() != nullptr || list;
+  wishes.lanes = std::min<std::size_t>(readings.tape.input.kept.size(), scene::kMostKeptLanes);
+  wishes.both = state_.stage_view == StageView::kBoth;
+  wishes.demo = state_.demo.on;
+  wishes.question = lesson != nullptr;
+  wishes.console = state_.demo.console > 0;
+  wishes.compare = playback_.comparison() != nullptr;
+  wishes.charts = state_.stage_view == StageView::kHistory;
+  wishes.quick = run.why_not(Needs::kActing).empty() && puzzling_.puzzle() == nullptr;
+  wishes.pane_width = state_.pane_width;
+  wishes.logs_height = state_.logs_height;
+  wishes.notes = state_.presenter.notes && state_.presenter.wall && !state_.demo.on;
+  Layout layout = layout_window(gui_.display.x / gui_.k, gui_.display.y / gui_.k, wishes);
+  const bool asks_again =
+      learning_.round() != nullptr && !list && playback_.comparison() == nullptr;
+  const scene::Box again = asks_again ? room_above_lesson(layout) : scene::Box{};
+  turn_pages(layout, run.view().config.program != nullptr, state_);
+  readings.gone.update(run.facts(), run.view(), run.milestones());
+  const auto context = [&](const Layout& within) {
+    Drift& drift = readings.drift[gui_.picture ? 1 : 0];
+    return PanelContext{gui_,
+                        state_,
+                        within,
+                        run.view(),
+                        run,
+                        checks,
+                        readings.events,
+                        readings.tape,
+                        readings.sequence,
+                        readings.figures,
+                        readings.changes,
+                        drift,
+                        readings.gone.list(),
+                        readings.printed,
+                        playback_.comparison(),
+                        lesson,
+                        lecture_,
+                        learning_,
+                        guide_.lessons(),
+                        [this](Action action) { return why_off(action); },
+                        [this](Action action) { return line_of(action); },
+                        out_,
+                        puzzling_.puzzle(),
+                        &puzzling_.puzzles()};
+  };
+  if (state_.presenter.size.x > 0) draw_wall(context, wishes);
+  PanelContext c = context(layout);
+  if (again.h > 0) draw_asked_again(c, again);
+  draw_window(c);
+}
+
+void App::draw_wall(const std::function<PanelContext(const Layout&)>& context,
+                    LayoutWishes wishes) {
+  const float k = gui_.k;
+  const Fonts* const fonts = gui_.fonts;
+  gui_.picture = true;
+  gui_.origin = {gui_.display.x, 0};
+  gui_.k = look_.wall_scale();
+  gui_.fonts = look_.wall_fonts();
+  wishes.demo = wishes.logs = true;
+  wishes.notes = wishes.compare = false;
+  const ImVec2 size = state_.presenter.size;
+  const Layout layout = layout_window(size.x / gui_.k, size.y / gui_.k, wishes);
+  PanelContext c = context(layout);
+  draw_demo(c);
+  gui_.picture = false;
+  gui_.origin = {0, 0};
+  gui_.k = k;
+  gui_.fonts = fonts;
+}
+
+}  // namespace ui

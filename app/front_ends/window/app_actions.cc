@@ -1,0 +1,86 @@
+// How a row of the table of actions is carried out: on the window, or as a command.
+#include "app/front_ends/window/actions/message_actions.h"
+#include "app/front_ends/window/actions/node_actions.h"
+#include "app/front_ends/window/app.h"
+#include "app/simulation/scenario/print.h"
+
+namespace ui {
+namespace {
+
+// The chosen node; who a new node is added to is all the same.
+const sim::NodeView* acted_on(const OnNode& row, const scene::Target& chosen,
+                              const sim::ClusterView& view) {
+  if (row.any_node && !view.nodes.empty()) return &view.nodes.front();
+  return chosen.kind == scene::Target::Kind::kNode ? view.node(chosen.node) : nullptr;
+}
+
+}  // namespace
+
+std::optional<sim::Command> App::command_of(Action action) {
+  const auto& does = info(action).does;
+  if (const auto* row = std::get_if<OnCluster>(&does)) return row->command();
+  if (const auto* row = std::get_if<OnMessage>(&does)) {
+    const sim::MessageView* message = chosen_message(state_.selected, view());
+    return message == nullptr ? std::nullopt : std::optional(row->command(*message, view()));
+  }
+  if (const auto* row = std::get_if<OnNode>(&does)) {
+    const sim::NodeView* node = acted_on(*row, state_.selected, view());
+    return node == nullptr ? std::nullopt : row->command(*node, view());
+  }
+  return std::nullopt;
+}
+
+std::string App::line_of(Action action) {
+  const auto command = command_of(action);
+  return command ? scenario::print(*command) : "";
+}
+
+// In a puzzle whatever somebody does is a move.
+std::string App::why_no_move(Action action) {
+  const PuzzleRun* puzzle = puzzling_.puzzle();
+  if (puzzle == nullptr) return "";
+  const auto command = command_of(action);
+  if (!command) return "";
+  const Status can = puzzle->game().can(session_, *command);
+  return can ? "" : can.error().message;
+}
+
+std::string App::why_off(Action action) {
+  if (std::string why = why_no_move(action); !why.empty()) return why;
+  const auto& does = info(action).does;
+  const auto* window = std::get_if<OnWindow>(&does);
+  if (std::string why = playback_.run().why_not(window ? window->needs : Needs::kActing);
+      !why.empty())
+    return why;
+  if (window != nullptr) return window->why_off == nullptr ? "" : window->why_off(*this);
+  if (const auto* row = std::get_if<OnCluster>(&does))
+    return row->why_off == nullptr ? "" : row->why_off(view());
+  if (std::holds_alternative<OnMessage>(does)) {
+    return chosen_message(state_.selected, view()) != nullptr
+               ? ""
+               : tr("Choose a message first: click it, or walk through the inbox [I]");
+  }
+  const auto& row = std::get<OnNode>(does);
+  if (const sim::NodeView* node = acted_on(row, state_.selected, view()))
+    return row.why_off == nullptr ? "" : row.why_off(*node, view());
+  return state_.selected.kind == scene::Target::Kind::kNode
+             ? tr("That node is not there")
+             : tr("Choose a node first: click it, or press 1 to 9");
+}
+
+void App::perform(Action action) {
+  state_.stale = true;
+  if (std::string why = why_off(action); !why.empty()) {
+    state_.notice = std::move(why);
+    return;
+  }
+  if (const auto* window = std::get_if<OnWindow>(&info(action).does)) return window->act(*this);
+  const scene::Target chosen = state_.selected;
+  if (const auto command = command_of(action)) commands_.act(*command);
+  // One that arrives or is lost: the next is chosen then, so that one key goes through the inbox.
+  if (state_.inbox && chosen.kind == scene::Target::Kind::kMessage &&
+      chosen_message(chosen, view()) == nullptr)
+    state_.selected = message_after(view(), {}, 1);
+}
+
+}  // namespace ui

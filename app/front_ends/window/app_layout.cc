@@ -1,0 +1,136 @@
+#include "app/front_ends/window/app_layout.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace ui {
+
+namespace {
+
+// Of a demonstration: the ring, the logs and what is said; the tape below.
+Layout demo_layout(Layout l, const LayoutWishes& wishes) {
+  const float w = l.w, h = l.h;
+  const float tape_h = 68, caption_h = std::min(108.0f, h * 0.2f), head_h = 50;
+  l.header = {0, 0, w, head_h};
+  l.time = {0, h - tape_h, w, tape_h};
+  l.caption = {24, l.time.y - caption_h, w - 48, caption_h};
+  l.stage = {0, head_h, w, std::max(1.0f, l.caption.y - 6 - head_h)};
+  // The logs tell what the ring cannot: what was written, and where it is. In a wide window the
+  // words have a side of their own.
+  if (wishes.logs && w > (wishes.question ? 1.25f : 1.5f) * h) {
+    const float left = std::round(w * (wishes.question ? 0.6f : 0.66f)), top = 60;
+    l.caption = {left + 12, top, w - left - 36, std::max(1.0f, l.time.y - top - 12)};
+    l.stage = {0, head_h, left, std::round((l.time.y - head_h) * 0.52f)};
+    l.logs = {0, l.stage.bottom(), left, std::max(1.0f, l.time.y - l.stage.bottom() - 4)};
+    l.has_logs = true;
+  }
+  if (wishes.console) {
+    constexpr float kConsole = 44;
+    l.console = {l.caption.x, l.caption.bottom() - kConsole, l.caption.w, kConsole};
+    l.caption.h = std::max(1.0f, l.caption.h - kConsole - 8);
+  }
+  return l;
+}
+
+}  // namespace
+
+Layout layout_window(float w, float h, const LayoutWishes& wishes) {
+  constexpr float kHead = 44, kRail = 52, kFaults = 312, kLesson = 448, kEm = 16;
+  constexpr float kLeastStage = 270;  // below it cards lie over each other
+  constexpr float kBeside = 1080;     // ring and sequence
+  constexpr float kStacked = 470;     // the same, above each other
+  Layout l;
+  l.w = w;
+  l.h = h;
+  l.tabbed = w < 70 * kEm - 0.5f;
+  l.narrow = w < 45 * kEm;
+  l.small = l.tabbed || h < 54 * kEm;
+  if (wishes.demo) return demo_layout(l, wishes);
+  constexpr float kQuickBeside = 1240, kQuickRow = 36;
+  l.quick_beside = wishes.quick && w >= kQuickBeside;
+  // Charts, a lesson and a lecturer's notes need the height more.
+  if (wishes.quick && !l.quick_beside && !wishes.charts && !wishes.lesson && !wishes.notes)
+    l.quick_above = kQuickRow;
+  const float time_h = (l.small ? 126.0f : 140.0f) + l.quick_above +
+                       static_cast<float>(wishes.lanes) * scene::kKeptLane;
+  // In a small window the ring has no height to spare for that row: the logs' legend gives way.
+  float logs_h = l.small ? 222 - l.quick_above : wishes.story ? 312 : 276;
+  l.header = {0, 0, w, kHead};
+  const float time_y = std::max(kHead, h - time_h);
+  l.time = {0, time_y, w, std::max(1.0f, h - time_y)};
+  float left = 0, right = w;
+  const float body_h = std::max(1.0f, time_y - kHead);
+  if (wishes.notes) {
+    l.notes = {0, kHead, w, body_h};
+    const float wide = std::clamp(0.32f * w, 400.0f, 620.0f);
+    // In a small window the ring has the room of the logs.
+    l.has_logs = body_h > 560 && w >= 1200;
+    l.stage = {0, kHead, wide,
+               std::round(std::min((l.has_logs ? 0.6f : 0.8f) * wide, 0.5f * body_h))};
+    if (l.has_logs) l.logs = {0, l.stage.bottom(), wide, 180};
+    l.small = true;
+    return l;
+  }
+  if (!l.tabbed) {
+    l.has_faults = wishes.faults;
+    l.has_lesson = wishes.lesson && !wishes.faults && w >= kLessonBesideFrom;
+    l.has_rail = !wishes.faults && !l.has_lesson;
+    left = wishes.faults ? kFaults : l.has_lesson ? kLesson : kRail;
+    (wishes.faults ? l.faults : l.has_lesson ? l.lesson : l.rail) = {0, kHead, left, body_h};
+  }
+  const bool instead = wishes.lesson && !l.has_lesson && !wishes.pane && !wishes.compare;
+  l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane || instead);
+  if (l.has_pane) {
+    float pane_w = l.tabbed ? 340 : l.small ? 400 : 456;
+    constexpr float kLeast = 300, kStage = 420;  // what a pane, and what the stage needs
+    if (wishes.pane_width > 0)
+      pane_w = std::clamp(wishes.pane_width, kLeast, std::max(kLeast, w - left - kStage));
+    right = std::max(left + 100, w - pane_w);
+    l.pane = {right, kHead, w - right, body_h};
+  }
+  if (wishes.logs_height > 0 && !l.narrow) {
+    constexpr float kLogs = 140;
+    logs_h = std::clamp(wishes.logs_height, kLogs, std::max(kLogs, body_h - kLeastStage));
+  }
+  if (!wishes.logs && !l.narrow) logs_h = 0;
+  const float stage_w = right - left;
+  l.beside = stage_w >= kBeside;
+  l.stacked = !l.beside && !l.narrow && body_h >= kStacked;
+  l.logs_aside = !l.narrow && !wishes.compare &&
+                 (body_h - logs_h < kLeastStage || (wishes.both && !l.beside && l.stacked));
+  if (l.narrow) logs_h = std::min(logs_h, body_h * 0.44f);
+  const float logs_y = l.logs_aside ? time_y : time_y - logs_h;
+  l.stage = {left, kHead, stage_w, std::max(1.0f, logs_y - kHead)};
+  if (l.narrow && is_upright(w, h)) {
+    // What the ring does not need is for the caption and for the pages.
+    constexpr float kCaption = 100, kBelow = 176, kTabs = 36;
+    l.has_caption = true;
+    const float round = std::clamp(body_h - kCaption - kBelow, 0.92f * w, 1.15f * w);
+    l.stage.h = std::max(1.0f, std::min(round, body_h - kCaption - kTabs));
+    l.caption = {8, l.stage.bottom() + 4, w - 16, kCaption - 8};
+  }
+  const float lower_y = l.has_caption ? l.caption.bottom() + 4 : logs_y;
+  const scene::Box lower{left, lower_y, stage_w, std::max(1.0f, time_y - lower_y)};
+  if (l.narrow) {
+    l.has_pane = true;
+    l.pane = lower;
+  } else if (!l.logs_aside && wishes.logs) {
+    l.logs = lower;
+    l.has_logs = true;
+  }
+  if (wishes.lesson && !l.has_lesson && !instead && l.has_pane) {
+    constexpr float kBar = 40;
+    l.has_lesson_bar = true;
+    l.lesson_bar = {l.pane.x, l.pane.y, l.pane.w, kBar};
+    l.pane.y += kBar;
+    l.pane.h = std::max(1.0f, l.pane.h - kBar);
+  }
+  if (instead) {
+    std::swap(l.has_pane, l.has_lesson);
+    std::swap(l.pane, l.lesson);
+  }
+  return l;
+}
+
+}  // namespace ui

@@ -1,0 +1,145 @@
+// Hands what panels asked for to the part of the window that it concerns.
+#include <filesystem>
+
+#include "app/front_ends/window/app.h"
+#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/violations.h"
+
+namespace ui {
+namespace {
+
+struct Handler {
+  App& app;
+  std::error_code ignored{};
+
+  void operator()(Action action) { app.perform(action); }
+  void operator()(const sim::Command& command) { app.commands().act(command); }
+  void operator()(const RunLines& ask) { app.commands().run(ask.lines); }
+
+  void operator()(const GoToPosition& ask) { app.playback().go_to(session::AtPosition{ask.at}); }
+  void operator()(const GoToInstant& ask) { app.playback().go_to(session::AtTick{ask.at}); }
+  void operator()(const GoToLine& ask) { app.playback().go_to(session::AtEvent{ask.line}); }
+  void operator()(const OpenBranch& ask) {
+    app.playback().end_comparison();
+    app.playback().open_branch(ask.number);
+  }
+  void operator()(const NameBranch& ask) {
+    tell(app.session().rename_branch(ask.number, ask.name));
+  }
+  void operator()(const DeleteBranch& ask) {
+    app.playback().end_comparison();  // numbers of branches change
+    tell(app.session().delete_branch(ask.number));
+  }
+  void operator()(const CompareWith& ask) { app.playback().compare_with(ask.number); }
+  void operator()(const EndComparison&) { app.playback().end_comparison(); }
+  void operator()(const StopWhen& ask) {
+    close_dialog_if(app.state(), app.playback().stop_when(ask.predicate));
+  }
+  void operator()(const ForgetStop& ask) {
+    auto& stops = app.session().breakpoints();
+    stops.erase(stops.begin() + static_cast<std::ptrdiff_t>(ask.place));
+  }
+  void operator()(const CheckHistory&) { check_history(app.session(), app.state()); }
+
+  void operator()(const StartRun& ask) {
+    app.files().leave([this_app = &app, ask] {
+      OwnCores& cores = this_app->cores();
+      // It goes with the run that has it.
+      std::string core;
+      if (cores.runs() && this_app->state().core.go_on)
+        core = session::program_of(this_app->session())->command();
+      const Status started = core.empty() ? this_app->files().start(ask.seed, ask.nodes)
+                                          : cores.start(core, ask.seed, ask.nodes);
+      this_app->state().playing = started.has_value();
+      return started;
+    });
+  }
+  void operator()(const OpenFile& ask) {
+    // Lists of lessons open files, too.
+    if (app.state().dialog.open == Dialog::kOpen && ask.path != app.files().offered() &&
+        std::filesystem::exists(ask.path, ignored))
+      remember_folder_of(app.state(), ask.path);
+    app.open_by_hand(ask.path);
+  }
+  void operator()(const SaveFile& ask) {
+    DialogState& dialog = app.state().dialog;
+    dialog.path = ask.path;
+    const bool exists = std::filesystem::exists(ask.path, ignored);
+    if (exists && !ask.may_overwrite) {
+      dialog.open = Dialog::kOverwrite;
+      return;
+    }
+    switch (dialog.writing) {
+      case Writing::kRun:
+        return app.files().save_from_dialog(ask.path);
+      case Writing::kExport:
+        dialog.open = Dialog::kExport;
+        app.state().exporting.path = ask.path;
+        app.state().exporting.overwrite = exists ? ask.path : "";
+        return (*this)(StartExport{});
+      case Writing::kAnswers:
+        dialog.open = Dialog::kHandIn;
+        dialog.overwrite = exists ? ask.path : "";
+        return (*this)(HandIn{ask.path, dialog.name});
+    }
+  }
+  void operator()(const BrowseFor& ask) {
+    UiState& state = app.state();
+    const bool exports = ask.what == Writing::kExport;
+    const std::string ending =
+        exports ? "." + std::string(exporter::format_ending(state.exporting.format)) : ".json";
+    const std::string& typed = exports ? state.exporting.path : state.dialog.path;
+    const bool named = !split_path(typed).rest.empty();
+    ask_where_to_write(state, ask.what, with_ending(named ? typed : typed + "run", ending));
+  }
+  void operator()(const LeaveRun& ask) { app.files().answer_unsaved(ask.save); }
+  void operator()(const StartExport&) { tell(app.exporting().begin()); }
+  void operator()(const OpenExported&) { tell(open_outside(app.state().exporting.written)); }
+  void operator()(const StartSearch&) { tell(app.searching().begin()); }
+  void operator()(const StartCore& ask) {
+    if (const Status begun = app.cores().begin(ask.command, ask.go_on); !begun) tell(begun);
+    // Whoever has mistyped goes on typing.
+    DialogState& dialog = app.state().dialog;
+    dialog.fresh = dialog.fresh || dialog.open == Dialog::kOwnCore;
+  }
+
+  void operator()(const AnswerLesson& ask) { app.guide().answer(ask.choice); }
+  void operator()(const GoToStep& ask) { app.guide().go_to_step(ask.step); }
+  void operator()(const HandIn& ask) {
+    DialogState& dialog = app.state().dialog;
+    if (dialog.overwrite != ask.path && std::filesystem::exists(ask.path, ignored)) {
+      dialog.overwrite = ask.path;
+      dialog.error = tr("{1} is there already; what it holds would be lost", ask.path);
+      return;
+    }
+    const Status written = app.learning().hand_in(ask.path, ask.name);
+    close_dialog_if(app.state(), written);
+    if (!written) return;
+    remember_folder_of(app.state(), ask.path);
+    app.state().notice = tr("{1} is there to be handed in", ask.path);
+  }
+  void operator()(const ForgetLearnt&) {
+    const Status forgotten = app.learning().memory().forget();
+    app.state().notice =
+        forgotten ? tr("What you have learnt is forgotten") : forgotten.error().message;
+  }
+  void operator()(const GoToScene& ask) {
+    if (const Status shown = app.lecture().go_to(ask.scene); !shown)
+      app.state().notice = shown.error().message;
+  }
+
+ private:
+  // The dialog stays open, and says what is wrong.
+  void tell(const Status& done) { app.state().dialog.error = done ? "" : done.error().message; }
+};
+
+}  // namespace
+
+void App::carry_out() {
+  Outbox todo;
+  std::swap(todo, out_);
+  if (!todo.empty()) state_.stale = true;
+  for (const Request& request : todo) std::visit(Handler{*this}, request);
+}
+
+}  // namespace ui

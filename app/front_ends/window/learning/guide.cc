@@ -1,0 +1,377 @@
+#include "app/front_ends/window/learning/guide.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/front_ends/window/app_layout.h"
+#include "app/front_ends/window/state/files.h"
+#include "app/front_ends/window/state/look.h"
+#include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/simulation/scenario/print.h"
+#include "app/support/files/text_file.h"
+
+namespace ui {
+
+using words::tr;
+
+namespace {
+
+// Frames in which heights come to rest.
+constexpr int kComesToRest = 4;
+
+}  // namespace
+
+Guide::Guide(session::Session& session, UiState& state, Playback& playback, Files& files,
+             Look& look)
+    : session_(session), state_(state), playback_(playback), files_(files), look_(look) {}
+
+LessonRun* Guide::lesson() { return playback_.own_run().lesson.get(); }
+
+Status Guide::open(const std::string& path) {
+  RAFT_TRY_ASSIGN(LessonRun::Opened opened, LessonRun::open(path));
+  files_.begin(std::move(opened.session));
+  playback_.own_run().lesson = std::move(opened.run);
+  lesson()->watch_blocks(session_);
+  expect(path);
+  lecture_ = false;
+  clean_ = true;
+  state_.file.clear();
+  state_.notice.clear();
+  state_.welcome_open = false;
+  state_.lessons_open = false;
+  state_.lower_page = Page::kStore;  // most lessons write something
+  after(lesson()->walk().begin(session_), true);
+  return ok();
+}
+
+void Guide::toggle_list() {
+  state_.lessons_open = !state_.lessons_open;
+  state_.welcome_open = false;
+  if (!state_.lessons_open) return;
+  find_lessons();
+  state_.faults_open = false;  // it has the same place
+}
+
+void Guide::find_lessons() {
+  lessons_ = lesson_entries(state_.language);
+  for (const LessonEntry& entry : lessons_) look_.expect_drawn(entry.title);
+}
+
+void Guide::speak() {
+  if (!lessons_.empty()) find_lessons();
+  // What was opened with the window stays as it was asked for.
+  if (lesson() == nullptr || !look_.ready()) return;
+  if (lesson()->speak(state_.language)) {
+    expect(lesson()->path());
+  } else {
+    state_.notice = tr("This lesson is not there in the other language");
+  }
+}
+
+// All of its characters at once: no step shall wait for its own.
+void Guide::expect(const std::string& path) {
+  if (const auto text = files::read_text_file(path, 16 * lesson::kMaxLessonBytes))
+    look_.expect_drawn(*text);
+}
+
+bool Guide::shares_pane() const { return look_.units_wide() < kLessonBesideFrom; }
+
+bool Guide::in_lecture() const {
+  return lecture_ || state_.presenter.notes || state_.presenter.wall;
+}
+
+bool Guide::shows_movement() const { return moves_ && !in_lecture() && !state_.reduced_motion; }
+
+void Guide::go_on(const sim::Position& from, bool reached, const Step& step) {
+  lesson::Walkthrough& walk = lesson()->walk();
+  const std::size_t number = walk.step();
+  LessonRun::Movement movement{walk.shown_parts(), walk.done_parts() + (reached ? 1 : 0),
+                               walk.goal_reached() || reached, true};
+  const Status played = step(walk);
+  after(played);
+  if (!played || !shows_movement()) return;
+  if (walk.step() != number) movement = {};
+  show_movement(from, movement);
+}
+
+// The blocks are played: time goes back to where they began, and does it all again to be watched.
+void Guide::show_movement(const sim::Position& from, LessonRun::Movement movement) {
+  const lesson::Walkthrough& walk = lesson()->walk();
+  explain::Pace pace(session_.facts(), from, session_.position());
+  // A run on plain files cannot go back.
+  if (pace.seconds() == 0 || !session_.seek(session::AtPosition{from})) return;
+  if (movement.same_step) {
+    // What stands behind the block speaks of how it ends.
+    const std::vector<lesson::Part>& parts = walk.shown_step().parts;
+    while (movement.parts < walk.shown_parts() &&
+           !std::holds_alternative<lesson::Commands>(parts[movement.parts]))
+      ++movement.parts;
+    movement.parts = std::min(movement.parts + 1, walk.shown_parts());
+  } else {
+    // The text can be read meanwhile; what the learner is to do comes when he can do it.
+    movement.parts = walk.shown_parts() - (walk.waits() == lesson::Waits::kNothing ? 0 : 1);
+  }
+  lesson()->movement = movement;
+  playback_.arrive();
+  playback_.move(std::move(pace));
+}
+
+// Nobody is to sit and wait for a goal to which time alone leads.
+void Guide::pass_missing_time() {
+  lesson::Walkthrough& walk = lesson()->walk();
+  const bool wanted = moves_ && !in_lecture() && walk.waits() == lesson::Waits::kGoal;
+  const bool typing = state_.console.active && !state_.console.text.empty();
+  if (!wanted || typing || state_.dialog.open != Dialog::kNone || playback_.moves()) return;
+  std::optional<explain::Pace> way = missing_.look(session_, walk.shown_step());
+  if (missing_.busy()) state_.stale = true;
+  if (!way) return;
+  // Whoever is only to wait has a text to read first; Space begins at once.
+  const lesson::Commands* answer = walk.shown_step().by_hand();
+  const bool waits = answer == nullptr || lesson::only_waits(*answer);
+  playback_.move(*std::move(way), waits ? 4 : 1);
+  state_.notice = tr("Only time is missing to the goal: it passes by itself");
+}
+
+void Guide::arrive() {
+  LessonRun& run = *lesson();
+  if (run.movement->same_step) run.to_end = kComesToRest;
+  run.movement.reset();
+  looked_at_ = lesson::moment_of(session_);
+  state_.stale = true;
+}
+
+// What a call to the walkthrough came to: the run stands somewhere else, and may have failed.
+// `own_run`: the learner has had no part in it.
+void Guide::after(const Status& done, bool own_run) {
+  LessonRun& run = *lesson();
+  run.error = done ? "" : done.error().message;
+  run.own_run = own_run;
+  run.movement.reset();
+  playback_.stand();
+  missing_.forget();
+  state_.playing = false;
+  state_.notice.clear();
+  state_.console.error.clear();
+  // What the lesson does by itself need not be saved.
+  if (clean_) files_.forgive();
+  step_clean_ = clean_;
+  playback_.arrive();
+  const lesson::Walkthrough& walk = run.walk();
+  if (run.shown_step != walk.step()) {
+    run.to_top = true;
+    run.hint_shown = false;
+    run.lines_shown = false;
+  } else if (walk.shown_parts() > run.shown_parts || run.shown_asked != walk.asked() || !done) {
+    run.to_end = kComesToRest;
+    run.new_from = run.shown_parts > 0 ? run.shown_parts - 1 : 0;
+  }
+  run.shown_step = walk.step();
+  run.shown_parts = walk.shown_parts();
+  run.shown_asked = walk.asked();
+  // In a small window the inspector may stand in its place.
+  if (shares_pane()) state_.pane_open = false;
+  stop_at_goal();
+  turn_to_focus();
+  looked_at_ = lesson::moment_of(session_);
+  state_.stale = true;
+}
+
+// Time stops at the event behind which the goal holds: it is one of the session's breakpoints while
+// it is waited for.
+void Guide::stop_at_goal() {
+  auto& stops = session_.breakpoints();
+  const auto old = std::find_if(stops.begin(), stops.end(),
+                                [&](const auto& stop) { return scenario::print(stop) == stop_; });
+  if (old != stops.end()) stops.erase(old);
+  stop_.clear();
+  if (lesson() == nullptr || lesson()->walk().waits() != lesson::Waits::kGoal) return;
+  const scenario::Predicate& goal = lesson()->walk().shown_step().goal()->predicate;
+  stops.push_back(goal);
+  stop_ = scenario::print(goal);
+}
+
+// A page that the focus names comes to the front.
+void Guide::turn_to_focus() {
+  const lesson::Focus* focus = lesson()->walk().focus();
+  const std::optional<std::size_t> line =
+      focus ? std::optional<std::size_t>(focus->line) : std::nullopt;
+  if (line == lesson()->focus_line) return;
+  lesson()->focus_line = line;
+  if (focus == nullptr) return;
+  for (const lesson::FocusItem& item : focus->items) {
+    if (item.kind == lesson::FocusKind::kNode && session_.view().node(item.node) != nullptr) {
+      state_.selected = {};
+      state_.selected.kind = scene::Target::Kind::kNode;
+      state_.selected.node = item.node;
+    }
+    if (item.kind == lesson::FocusKind::kLog) state_.logs.show = item.index;
+    if (item.kind == lesson::FocusKind::kLog || item.panel == "logs") state_.logs.wanted = true;
+    if (item.kind != lesson::FocusKind::kPanel) continue;
+    if (const auto page = page_named(item.panel)) {
+      state_.page = *page;
+      if (*page != Page::kInspector) state_.lower_page = *page;
+    }
+    if (item.panel == "ring") state_.stage_view = StageView::kRing;
+    if (item.panel == "sequence") state_.stage_view = StageView::kSequence;
+  }
+}
+
+void Guide::follow() {
+  if (lesson() == nullptr || session_.seeking()) return;
+  if (const auto time = std::chrono::steady_clock::now();
+      time - polled_ > std::chrono::milliseconds(500)) {
+    polled_ = time;
+    (void)reload();
+  }
+  LessonRun& run = *lesson();
+  // In a small window the lesson has the pane's place; a click on a node brings the inspector.
+  if (std::exchange(run.fresh, false)) state_.pane_open = !shares_pane();
+  run.moves = playback_.moves();
+  if (run.movement) {
+    run.away = false;
+    if (run.moves) return;
+    arrive();
+  }
+  const lesson::Moment now = lesson::moment_of(session_);
+  lesson::Walkthrough& walk = run.walk();
+  if (now != looked_at_ && run.error.empty()) {
+    looked_at_ = now;
+    if (walk.waits() == lesson::Waits::kGoal &&
+        session_.holds(walk.shown_step().goal()->predicate)) {
+      // What reached the goal was the answer that the lesson asked for.
+      clean_ = step_clean_;
+      go_on(now.at, true, [this](auto& way) { return way.look(session_); });
+      if (run.movement) return;
+    }
+  }
+  clean_ = !files_.unsaved();
+  if (run.error.empty()) pass_missing_time();
+  run.moves = playback_.moves();
+  run.away = lesson::moment_of(session_) != walk.here() && run.error.empty() && !run.moves;
+}
+
+bool Guide::reload() {
+  if (lesson() == nullptr || !lesson()->changed_on_disk()) return false;
+  state_.stale = true;
+  lesson()->read_again_later();
+  // What the learner did of his own is not to go because its author saved the file.
+  if (files_.unsaved()) {
+    files_.leave([this] { return read_again(); });
+  } else if (const Status read = read_again(); !read) {
+    state_.notice = read.error().message;
+  }
+  return true;
+}
+
+// If something is wrong with the file, the lesson stays as it was until it is mended.
+Status Guide::read_again() {
+  if (lesson() == nullptr) return ok();
+  RAFT_TRY_ASSIGN(LessonRun::Opened opened, LessonRun::open(lesson()->path()));
+  const std::unique_ptr<LessonRun> before = std::move(playback_.own_run().lesson);
+  const bool pane = state_.pane_open;
+  files_.begin(std::move(opened.session));
+  playback_.own_run().lesson = std::move(opened.run);
+  LessonRun& run = *lesson();
+  run.watch_blocks(session_);
+  run.to_top = run.fresh = false;
+  run.shown_step = before->walk().step();
+  state_.pane_open = pane;
+  after(run.walk().resume(session_, before->walk()), true);
+  state_.notice = tr("read again: {1}", run.path());
+  return ok();
+}
+
+// Out of sight the lesson must not go on: first it comes back, in place of the pane.
+bool Guide::comes_back() { return shares_pane() && std::exchange(state_.pane_open, false); }
+
+void Guide::pass_to(std::size_t step) {
+  pass_until([step](const lesson::Walkthrough& walk) { return walk.step() >= step; });
+}
+
+void Guide::pass_until(const std::function<bool(const lesson::Walkthrough& walk)>& there) {
+  const bool moves = std::exchange(moves_, false);
+  while (lesson() != nullptr && !there(lesson()->walk()) && !lesson()->walk().finished() &&
+         lesson()->error.empty())
+    next();
+  moves_ = moves;
+}
+
+void Guide::next() {
+  if (lesson() == nullptr || comes_back()) return;
+  if (playback_.moves()) {
+    playback_.finish_moving();
+    if (lesson()->movement) arrive();
+    return;
+  }
+  lesson::Walkthrough& walk = lesson()->walk();
+  const sim::Position from = walk.here().at;
+  if (walk.waits() == lesson::Waits::kStuck) return after(walk.start_over(session_), true);
+  if (walk.waits() == lesson::Waits::kAnswer)
+    return go_on(from, false, [this](auto& way) { return way.pass(session_); });
+  if (walk.waits() == lesson::Waits::kGoal)
+    return go_on(from, false, [this](auto& way) { return way.show(session_); });
+  // What was seen before is there at once.
+  if (walk.step() < walk.reached_step()) return after(walk.next(session_));
+  if (!walk.at_last_step())
+    return go_on(from, false, [this](auto& way) { return way.next(session_); });
+  // A key pressed once more than there are steps must not take the summary away.
+  state_.notice = lesson()->next_path().empty()
+                      ? tr("This was the last step")
+                      : tr("This was the last step; “Next lesson” opens the one that follows");
+}
+
+void Guide::back() {
+  if (lesson() == nullptr || comes_back()) return;
+  lesson::Walkthrough& walk = lesson()->walk();
+  if (walk.step() > 0) return after(walk.back(session_));
+  state_.notice = tr("This is the first step");
+}
+
+void Guide::next_lesson() {
+  if (lesson() == nullptr) return;
+  const std::string path = lesson()->next_path();
+  if (path.empty()) {
+    state_.notice = tr("No lesson follows this one");
+  } else {
+    files_.leave([this, path] { return open(path); });
+  }
+}
+
+void Guide::return_to_lesson() {
+  if (lesson() != nullptr) after(lesson()->walk().return_to(session_));
+}
+
+void Guide::own_run() {
+  if (lesson() != nullptr) after(lesson()->walk().start_over(session_), true);
+}
+
+void Guide::toggle_hint() {
+  if (lesson() != nullptr) lesson()->hint_shown = !lesson()->hint_shown;
+}
+
+void Guide::close() {
+  if (lesson() == nullptr) return;
+  playback_.finish_moving();
+  playback_.own_run().lesson.reset();
+  stop_at_goal();
+  state_.pane_open = true;
+}
+
+void Guide::answer(std::size_t choice) {
+  if (lesson() == nullptr) return;
+  lesson::Walkthrough& walk = lesson()->walk();
+  if (lesson()->movement) return next();
+  if (walk.asked() != nullptr) {
+    const sim::Position from = walk.here().at;  // the answer moves it
+    return go_on(from, false, [this, choice](auto& way) { return way.answer(session_, choice); });
+  }
+  walk.answer_again(choice);
+  state_.stale = true;
+}
+
+void Guide::go_to_step(std::size_t step) {
+  if (lesson() != nullptr) after(lesson()->walk().go_to(session_, step));
+}
+
+}  // namespace ui

@@ -1,0 +1,158 @@
+#include "app/front_ends/window/learning/lesson_run.h"
+
+#include <algorithm>
+
+#include "app/simulation/session/recording.h"
+#include "app/support/files/text_file.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/front_matter.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/playlist.h"
+
+namespace ui {
+namespace {
+
+std::filesystem::file_time_type time_of(const std::string& path) {
+  std::error_code error;
+  const auto time = std::filesystem::last_write_time(path, error);
+  return error ? std::filesystem::file_time_type{} : time;
+}
+
+void add_lectures(bool chinese, std::vector<LessonEntry>& out) {
+  const std::filesystem::path folder(lesson::lessons_folder());
+  for (const std::string name : {"lecture", "fault-tolerance", "lab"}) {
+    const std::string file = name + ".playlist";
+    const auto playlist =
+        lesson::load_playlist((chinese ? folder / "zh" / file : folder / file).string());
+    if (!playlist) continue;
+    std::string titles;
+    for (const lesson::Scene& scene : playlist->scenes) {
+      if (!scene.file.empty()) titles += (titles.empty() ? "" : ", ") + scene.title;
+    }
+    out.push_back({playlist->file, name, "", playlist->title, titles, playlist->minutes(), true});
+  }
+}
+
+}  // namespace
+
+std::size_t LessonRun::parts_in_sight() const {
+  return movement ? std::min(movement->parts, walk_.shown_parts()) : walk_.shown_parts();
+}
+
+bool LessonRun::tells_verdict(const lesson::Predict& predict) const {
+  if (!walk_.decided(predict)) return false;
+  const lesson::Part* by = lesson::decides(walk_.shown_step(), predict);
+  if (!movement || by == nullptr) return true;
+  return by - walk_.shown_step().parts.data() < static_cast<std::ptrdiff_t>(movement->done);
+}
+
+const lesson::Predict* LessonRun::question() const {
+  if (walk_.asked() != nullptr && !movement) return walk_.asked();
+  const std::vector<lesson::Part>& parts = walk_.shown_step().parts;
+  const lesson::Predict* last = nullptr;
+  for (std::size_t i = 0; i < parts_in_sight() && i < parts.size(); ++i) {
+    if (const auto* predict = std::get_if<lesson::Predict>(&parts[i])) last = predict;
+  }
+  return last != nullptr && tells_verdict(*last) ? last : nullptr;
+}
+
+std::optional<Page> LessonRun::focused_page() const {
+  std::optional<Page> page;
+  const lesson::Focus* focus = walk_.focus();
+  if (focus == nullptr) return page;
+  for (const lesson::FocusItem& item : focus->items) {
+    if (item.kind != lesson::FocusKind::kPanel) continue;
+    if (const auto named = page_named(item.panel)) page = named;
+  }
+  return page;
+}
+
+std::vector<LessonEntry> lesson_entries(words::Language language) {
+  std::vector<LessonEntry> out;
+  const auto paths = lesson::lessons_in(lesson::lessons_folder());
+  if (!paths) return out;
+  for (const std::string& original : *paths) {
+    if (lesson::is_translation(original)) continue;
+    const std::string translated = lesson::translation_path(original);
+    const bool chinese =
+        language == words::Language::kChinese && std::filesystem::exists(translated);
+    const std::string& path = chinese ? translated : original;
+    const auto text = files::read_text_file(path, 16 * lesson::kMaxLessonBytes);
+    // What is broken is told by whoever opens it.
+    std::vector<lesson::Complaint> ignored;
+    const lesson::FrontMatter read = lesson::read_front_matter(text ? *text : "", ignored);
+    const auto number = lesson::number_of(path);
+    out.push_back({path, lesson::name_of(path), number ? std::to_string(*number) : "",
+                   read.title.empty() ? lesson::name_of(path) : read.title, read.goal, read.minutes,
+                   false});
+  }
+  add_lectures(language == words::Language::kChinese, out);
+  return out;
+}
+
+LessonRun::LessonRun(std::string path, lesson::Lesson lesson)
+    : path_(std::move(path)),
+      next_path_(lesson::next_beside(path_)),
+      walk_(std::move(lesson)),
+      written_(time_of(path_)) {}
+
+Result<LessonRun::Opened> LessonRun::open(const std::string& path) {
+  lesson::Loaded loaded = lesson::load_lesson(path);
+  if (loaded.error) return *loaded.error;
+  if (!loaded.parsed.lesson) return Error{Code::kInvalidArgument, loaded.parsed.errors.front()};
+  RAFT_TRY_ASSIGN(session::Session session, lesson::boot(*loaded.parsed.lesson));
+  return Opened{std::unique_ptr<LessonRun>(new LessonRun(path, *std::move(loaded.parsed.lesson))),
+                std::move(session)};
+}
+
+std::string LessonRun::number() const {
+  const auto number = lesson::number_of(path_);
+  return number ? words::tr("Lesson {1}", *number) : words::tr("Lesson");
+}
+
+bool LessonRun::speak(words::Language language) {
+  const bool chinese = language == words::Language::kChinese;
+  if (lesson::is_translation(path_) == chinese) return true;
+  const std::string twin = chinese ? lesson::translation_path(path_) : lesson::original_path(path_);
+  lesson::Loaded loaded = lesson::load_lesson(twin);
+  if (!loaded.parsed.lesson || !walk_.retell(*std::move(loaded.parsed.lesson))) return false;
+  path_ = twin;
+  next_path_ = lesson::next_beside(path_);
+  written_ = time_of(path_);
+  card_height.clear();
+  choice_height.clear();
+  const lesson::Focus* focus = walk_.focus();
+  focus_line = focus ? std::optional<std::size_t>(focus->line) : std::nullopt;
+  return true;
+}
+
+void LessonRun::watch_blocks(session::Session& session) {
+  walk_.on_block = [this, &session](const lesson::Commands* block) {
+    const std::uint64_t event = session.position().events;
+    if (block != nullptr && block->doing == lesson::Doing::kHidden) {
+      hidden_.emplace_back(event + 1, event);
+      hiding_ = true;
+    } else if (std::exchange(hiding_, false)) {
+      hidden_.back().second = event;
+    }
+  };
+}
+
+bool LessonRun::hides(std::uint64_t event) const {
+  if (finished()) return false;
+  return std::any_of(hidden_.begin(), hidden_.end(), [event](const auto& range) {
+    return event >= range.first && event <= range.second;
+  });
+}
+
+bool LessonRun::hides_mistakes() const { return !hidden_.empty() && !finished(); }
+
+bool LessonRun::changed_on_disk() const {
+  const auto now = time_of(path_);
+  return now != std::filesystem::file_time_type{} && now != written_;
+}
+
+void LessonRun::read_again_later() { written_ = time_of(path_); }
+
+}  // namespace ui

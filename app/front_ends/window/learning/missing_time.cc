@@ -1,0 +1,43 @@
+#include "app/front_ends/window/learning/missing_time.h"
+
+#include <chrono>
+#include <utility>
+
+namespace ui {
+
+void MissingTime::forget() { *this = {}; }
+
+std::optional<explain::Pace> MissingTime::look(session::Session& session,
+                                               const lesson::Step& step) {
+  // A program of the user's own would have to answer for a future that may never come.
+  const bool own_core = session.cluster().config().program != nullptr;
+  // Ahead of the past lies what was done there.
+  if (own_core || session.in_past()) return std::nullopt;
+  if (work_ != session.work()) {
+    // What would have happened anyway is found out first.
+    if (ahead_ == nullptr || begun_) {
+      ahead_ = std::make_unique<lesson::TimeAlone>(session.cluster(), step.goal()->predicate,
+                                                   lesson::kGoalPatience);
+      work_ = session.work();
+    }
+  }
+  if (ahead_ == nullptr) return std::nullopt;
+  constexpr std::chrono::milliseconds kSlice{3};
+  const auto end = std::chrono::steady_clock::now() + kSlice;
+  if (!ahead_->look_ahead([end] { return std::chrono::steady_clock::now() < end; }))
+    return std::nullopt;
+  const std::unique_ptr<lesson::TimeAlone> known = std::move(ahead_);
+  const std::optional<sim::Position>& goal = known->reached();
+  const lesson::Commands* answer = step.by_hand();
+  const bool waits = answer == nullptr || lesson::only_waits(*answer);
+  const bool first = !std::exchange(begun_, true);
+  if (first && goal) anyway_ = goal->at;
+  // He may have acted since.
+  if ((first && !waits) || work_ != session.work()) return std::nullopt;
+  if (!goal || !session::is_before(session.position(), *goal)) return std::nullopt;
+  // What he did has not led there, if it would have come as soon without him.
+  if (!waits && anyway_ && *anyway_ <= goal->at) return std::nullopt;
+  return explain::Pace(known->facts(), session.position(), *goal);
+}
+
+}  // namespace ui

@@ -1,0 +1,128 @@
+#include "app/front_ends/window/learning/puzzling.h"
+
+#include <filesystem>
+#include <utility>
+
+#include "app/front_ends/window/state/files.h"
+#include "app/front_ends/window/state/look.h"
+#include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/support/files/text_file.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/puzzle/library.h"
+
+namespace ui {
+
+using words::tr;
+
+Puzzling::Puzzling(session::Session& session, UiState& state, Playback& playback, Files& files,
+                   Look& look)
+    : session_(session), state_(state), playback_(playback), files_(files), look_(look) {}
+
+PuzzleRun* Puzzling::puzzle() { return playback_.own_run().puzzle.get(); }
+
+bool Puzzling::takes(const std::string& path) {
+  if (files::is_stream(path)) return false;
+  const auto text = files::read_text_file(path, 16 * lesson::kMaxLessonBytes);
+  return text && puzzle::is_puzzle(*text);
+}
+
+Status Puzzling::open(const std::string& path) {
+  RAFT_TRY_ASSIGN(PuzzleRun::Opened opened, PuzzleRun::open(path));
+  files_.begin(std::move(opened.session));
+  playback_.own_run().puzzle = std::move(opened.run);
+  files_.forgive();
+  if (const auto text = files::read_text_file(path, 16 * lesson::kMaxLessonBytes))
+    look_.expect_drawn(*text);
+  state_.file.clear();
+  state_.notice.clear();
+  state_.playing = false;
+  state_.welcome_open = state_.lessons_open = state_.puzzles_open = state_.faults_open = false;
+  state_.stage_view = StageView::kRing;
+  state_.inbox = false;
+  state_.pane_open = false;
+  state_.stale = true;
+  return ok();
+}
+
+void Puzzling::find_puzzles() {
+  puzzles_.clear();
+  const auto paths = lesson::lessons_in(puzzle::puzzles_folder());
+  if (!paths) return;
+  for (const std::string& original : *paths) {
+    if (lesson::is_translation(original)) continue;
+    const std::string translated = lesson::translation_path(original);
+    const bool chinese =
+        state_.language == words::Language::kChinese && std::filesystem::exists(translated);
+    const std::string& path = chinese ? translated : original;
+    const puzzle::Loaded loaded = puzzle::load_puzzle(path);
+    if (!loaded.parsed.puzzle) continue;  // whoever opens it is told why
+    const auto number = lesson::number_of(path);
+    puzzles_.push_back({path, lesson::name_of(path), number ? std::to_string(*number) : "",
+                        loaded.parsed.puzzle->title, loaded.parsed.puzzle->fewest});
+    look_.expect_drawn(puzzles_.back().title);
+  }
+}
+
+void Puzzling::toggle_list() {
+  state_.puzzles_open = !state_.puzzles_open;
+  state_.lessons_open = state_.welcome_open = false;
+  if (!state_.puzzles_open) return;
+  find_puzzles();
+  state_.faults_open = false;  // it has the same place
+}
+
+void Puzzling::follow() {
+  if (puzzle() == nullptr || session_.seeking()) return;
+  files_.forgive();  // moves are made again in no time
+  const PuzzleRun::Outlook before = puzzle()->outlook();
+  puzzle()->follow(session_);
+  const PuzzleRun::Outlook& now = puzzle()->outlook();
+  if (now.known != before.known || now.moves != before.moves) state_.stale = true;
+}
+
+void Puzzling::step_back() {
+  if (puzzle() == nullptr) return;
+  state_.notice = puzzle()->step_back(session_) ? "" : tr("Nothing was done so far");
+  playback_.arrive();
+  state_.stale = true;
+}
+
+void Puzzling::start_again() {
+  if (puzzle() == nullptr) return;
+  while (puzzle()->step_back(session_)) {
+  }
+  playback_.arrive();
+  state_.notice.clear();
+  state_.stale = true;
+}
+
+void Puzzling::hint() {
+  if (puzzle() == nullptr) return;
+  PuzzleRun& run = *puzzle();
+  // Behind the last one: how far it is from here.
+  if (run.hints <= run.game().puzzle().hints.size()) ++run.hints;
+  state_.stale = true;
+}
+
+void Puzzling::next() {
+  if (puzzle() == nullptr) return;
+  const std::string path = puzzle()->next_path();
+  if (path.empty()) {
+    state_.notice = tr("No puzzle follows this one");
+    return;
+  }
+  files_.forgive();
+  const Status opened = open(path);
+  if (!opened) state_.notice = opened.error().message;
+}
+
+void Puzzling::close() {
+  if (puzzle() == nullptr) return;
+  playback_.own_run().puzzle.reset();
+  state_.inbox = false;
+  state_.pane_open = true;
+  state_.stale = true;
+}
+
+}  // namespace ui

@@ -1,0 +1,187 @@
+// Demo mode: the ring in the size of the window, a caption, the tape; for the last row of a lecture
+// hall. A clicker's keys go from bookmark to bookmark.
+#include <algorithm>
+
+#include "app/front_ends/window/learning/lecture.h"
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/panels/panels.h"
+#include "app/pictures/explain/run_words.h"
+#include "app/pictures/scene/leadership.h"
+#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/term_mark.h"
+
+namespace ui {
+namespace {
+
+// The headline ends with the highest term.
+std::string words_before_term(const sim::ClusterView& view) {
+  const std::string leader = scene::node_name(view.leader);
+  switch (scene::leadership_of(view)) {
+    case scene::Leadership::kUnknown:
+      return tr("term");
+    case scene::Leadership::kSeveral:
+      return tr("leaders {1}, term", scene::leader_names(view));
+    case scene::Leadership::kNobody:
+      return tr("no leader, term");
+    case scene::Leadership::kOlderTerm:
+      return tr("leader {1}, term", scene::leader_words(view).text());
+    case scene::Leadership::kNoMajority:
+      return tr("{1} has no majority, term", leader);
+    case scene::Leadership::kLeads:
+      break;
+  }
+  return tr("{1} leads term", leader);
+}
+
+// The last bookmark or the lesson at the left, who leads at the right.
+void draw_head(PanelContext& c) {
+  const scene::Theme& t = *c.gui.theme;
+  UiState::Demo demo = c.state.demo;
+  if (c.lesson != nullptr) {
+    const lesson::Walkthrough& walk = c.lesson->walk();
+    demo.title = walk.lesson().title;
+    demo.place = walk.step() + 1;
+    demo.of = walk.lesson().steps.size();
+  }
+  if (!demo.title.empty()) {
+    const float wide = std::max(80.0f, c.layout.w / 2 - 150);
+    Pane s(c.gui, "###demo_title", {0, 0, wide, c.layout.header.h}, {});
+    s.list().text_within(24, 28, demo.title, wide - 24,
+                         {.size = 16, .color = t.ink, .weight = 600});
+    float x = 24;
+    constexpr std::size_t kMostDashes = 12;
+    if (demo.of <= kMostDashes) {
+      for (std::size_t i = 0; i < demo.of; ++i) {
+        const scene::Box dash{x, 39, 16, 5};
+        s.list().rect(dash, 2.5f,
+                      i < demo.place ? scene::Paint{.fill = t.accent}
+                                     : scene::Paint{.stroke = t.control, .width = 1.2f});
+        x += 21;
+      }
+    } else {
+      s.list().text(x, 47, tr("{1} of {2}", demo.place, demo.of), {.size = 13, .color = t.ink2});
+    }
+  }
+  const float wide = std::max(80.0f, c.layout.w / 2 - 150);
+  Pane s(c.gui, "###demo_state", {c.layout.w - wide, 0, wide, c.layout.header.h}, {});
+  float x = wide - 24;
+  const raft::Term highest = c.view.term;
+  const std::string term = std::to_string(highest.value);
+  const scene::Style figure{
+      .size = 18, .color = t.on_term(highest), .face = scene::Face::kMono, .weight = 700};
+  const float w = s.list().width(term, figure) + 18;
+  s.list().rect({x - w, 10, w, 26}, 5,
+                highest.value == 0 ? scene::Paint{.stroke = t.control, .width = 1.6f}
+                                   : s.pen().filled(t.term(highest)));
+  scene::hatch_term(s.pen(), {x - w, 10, w, 26}, highest, scene::TermGround::kFilled);
+  s.list().text(x - w + 9, 29.5f, term, figure);
+  x -= w + 8;
+  s.list().text(x, 29, words_before_term(c.view),
+                {.size = 16, .color = t.ink, .weight = 600, .anchor = scene::Anchor::kEnd});
+}
+
+void draw_tape(PanelContext& c) {
+  const scene::Theme& t = *c.gui.theme;
+  Pane s(c.gui, "###demo_tape", c.layout.time, t.canvas);
+  scene::TapeInput input = c.tape.input;
+  input.kept.clear();
+  input.name = tr(c.state.playing ? "playing" : "stopped");
+  input.box = {24, 4, s.w() - 48, 60};
+  scene::build_tape(input, t, s.list());
+  const scene::TapeScale scale = scene::tape_scale(input);
+  const Touch touch =
+      s.touch("demo.tape", {scale.x0 - 6, 8, scale.x1 - scale.x0 + 12, 44}, true, false);
+  if (touch.held) {
+    const sim::Instant wanted = std::min(scale.instant_at(s.mouse().x), input.tip);
+    if (wanted != input.now) c.out.emplace_back(GoToInstant{wanted});
+  }
+  if (c.state.notice.empty()) return;
+  // Over the figures of the tape, which has no room below them.
+  const scene::Style style{.size = 13, .color = t.ink2};
+  const float room = s.w() - 48;
+  const float w = std::min(room, s.list().width(c.state.notice, style));
+  s.list().rect({18, 45, w + 12, 23}, 4, {.fill = t.canvas});
+  s.list().text_within(24, 62, c.state.notice, room, style);
+}
+
+// The console over the picture; the second window shows what is typed in the first.
+void draw_typed(PanelContext& c) {
+  const scene::Theme& t = *c.gui.theme;
+  Pane s(c.gui, "###demo_console", c.layout.console, t.canvas);
+  const scene::Box line{2, 6, s.w() - 4, 32};
+  if (!c.gui.picture) return draw_console(c, s, line);
+  const ConsoleState& console = c.state.console;
+  s.list().rect(line, 6, {.fill = t.sunken, .stroke = t.control, .width = 1.2f * t.line});
+  const std::string text = !console.text.empty()    ? console.text
+                           : !console.error.empty() ? console.error
+                                                    : console.echo;
+  s.list().text_within(line.x + 12, line.y + 21, "> " + text, line.w - 24,
+                       {.size = 15, .color = t.ink, .face = scene::Face::kMono});
+}
+
+}  // namespace
+
+void draw_caption(PanelContext& c) {
+  const scene::Theme& t = *c.gui.theme;
+  Pane s(c.gui, "###demo_caption", c.layout.caption, t.canvas);
+  const scene::Told& told = c.state.told;
+  const bool said = !c.state.demo.note.empty();
+  const lesson::Playlist* playlist = c.lecture.playlist();
+  const lesson::Scene* scene = playlist == nullptr ? nullptr : &playlist->scenes[c.lecture.scene()];
+  const std::string first = scene != nullptr && scene->file.empty() ? scene->title
+                            : said                                  ? c.state.demo.note
+                                                                    : told.what.text();
+  std::string second = said ? told.what.text() : told.why.text();
+  if (said && !told.why.empty()) second += "; " + told.why.text();
+  if (first.empty()) return;
+  // Beside the picture there is room for whole sentences.
+  const bool high = s.h() > 200;
+  const std::size_t most = high ? 6 : 2;
+  const float room = s.w() - 48;
+  const scene::Style big{.size = high ? 24.0f : 20.0f, .color = t.ink, .weight = 600};
+  const scene::Style small{.size = high ? 18.0f : 15.0f, .color = t.ink2};
+  const float lead = big.size + 6, lead2 = small.size + 5;
+  std::vector<std::string> lines = wrapped(s.list().measure(), first, room, big);
+  std::vector<std::string> more = wrapped(s.list().measure(), second, room, small);
+  const std::size_t fit = high ? most : lines.size() > 1 ? 1 : 2;
+  if (lines.size() > most) lines.resize(most);
+  if (more.size() > fit) {
+    // What is left of a long reason is cut where the room ends.
+    more.resize(fit);
+    more.back() += " …";
+  }
+  const float text =
+      lead * static_cast<float>(lines.size()) + lead2 * static_cast<float>(more.size());
+  const float h = high ? std::min(s.h() - 2, text + 44) : s.h() - 2;
+  s.list().rect({1, 1, s.w() - 2, h}, 8,
+                {.fill = t.raised, .stroke = t.control, .width = 1.2f * t.line});
+  s.list().rect({1, 1, 6, h}, 3, {.fill = t.accent});
+  float y = !high && more.empty() && lines.size() < 2 ? s.h() / 2 + 7 : big.size + 12;
+  for (const std::string& line : lines) {
+    s.list().text_within(24, y, line, room, big);
+    y += lead;
+  }
+  for (const std::string& line : more) {
+    s.list().text_within(24, y + 2, line, room, small);
+    y += lead2;
+  }
+}
+
+void draw_demo(PanelContext& c) {
+  if (c.gui.picture && c.state.presenter.black) {
+    const Pane s(c.gui, "###demo_black", {0, 0, c.layout.w, c.layout.h}, {0, 0, 0, 255});
+    return;
+  }
+  draw_stage(c);
+  if (c.layout.has_logs) draw_story_logs(c, c.layout.logs);
+  draw_head(c);
+  if (c.lesson != nullptr) {
+    draw_question(c, c.layout.caption);
+  } else {
+    draw_caption(c);
+  }
+  if (c.layout.console.w > 0) draw_typed(c);
+  draw_tape(c);
+}
+
+}  // namespace ui

@@ -1,0 +1,154 @@
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/state/changes.h"
+#include "app/pictures/explain/entry_words.h"
+#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/logs.h"
+#include "app/pictures/scene/ring.h"
+
+namespace ui {
+
+namespace {
+
+// An entry that somebody asked for stands in the middle, unless it is in sight.
+void bring_into_sight(LogsState& state, const scene::LogsLayout& g, double tail) {
+  if (const auto show = std::exchange(state.show, std::nullopt)) {
+    const auto columns = static_cast<double>(g.columns), place = static_cast<double>(*show);
+    const double left = state.follow ? tail : state.first;
+    if (place < left || place >= left + columns) {
+      state.first = std::clamp(place - columns / 2, 1.0, tail);
+      state.follow = state.first >= tail;
+    }
+  }
+}
+
+// What the lines in the rows are, said by the heads of their figures.
+void explain_heads(Surface& s, const scene::LogsLayout& g) {
+  const std::pair<const char*, const char*> kLines[] = {
+      {tr_later("Durable: up to here the entries are on the node's disk"),
+       tr_later("The dashed line with a square")},
+      {tr_later("Commit: up to here entries never change, as far as this node knows"),
+       tr_later("The upright bar with a flag")},
+      {tr_later("Applied: up to here entries are in its key-value store"),
+       tr_later("The short bar at the foot")}};
+  for (int k = 0; k < 3 && g.figures; ++k) {
+    const float right = g.numbers + static_cast<float>(k) * g.number_step;
+    const std::string name = "logs.head." + std::to_string(k);
+    s.tip(name, s.touch(name, {right - g.number_step + 8, 8, g.number_step - 6, 26}, true, false),
+          {tr(kLines[k].first), tr(kLines[k].second), ""});
+  }
+}
+
+// How safe an entry is, as far as this node knows.
+std::string safety_of(const scene::CellView& cell) {
+  switch (cell.state) {
+    case scene::CellState::kUnsynced:
+      return tr("Appended; a crash would lose it until the disk has synced");
+    case scene::CellState::kHeld:
+      return tr("Appended; the trace does not tell whether the disk has it");
+    case scene::CellState::kDurable:
+      return tr("On its disk, not known to be committed");
+    case scene::CellState::kCommitted:
+      return tr("Committed as this node knows it: it never changes");
+    case scene::CellState::kApplied:
+      return tr("Committed and applied to its key-value store");
+    case scene::CellState::kConflict:
+      return cell.doomed ? tr("Another entry is committed here: this one will be overwritten")
+                         : tr("The leader holds another entry here: this one may be overwritten");
+    case scene::CellState::kMissing:
+    case scene::CellState::kCompacted:
+      break;
+  }
+  return "";
+}
+
+}  // namespace
+
+void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId where_it_is,
+                   std::uint64_t index) {
+  const sim::NodeView* node = c.view.node(where_it_is);
+  if (!touch.hovered || node == nullptr) return;
+  if (node->unknown.last.is_covered())
+    return s.tip("logs:covered", touch, {tr("Covered until the next answer"), "", ""});
+  if (index > node->last.value) return;
+  const scene::CellView cell = scene::cell_view(*node, index, c.view.node(c.view.leader));
+  const std::string where =
+      tr("Entry {1} · term {2} on {3}", index, cell.term.value, scene::node_name(node->id));
+  Tip tip{where, "", "§5.3"};
+  if (cell.state == scene::CellState::kMissing) return;
+  const bool foretells = cell.state == scene::CellState::kConflict &&
+                         c.run.covers().hides(lesson::Coverable::kForecast);
+  tip.more = foretells || node->unknown.commit.is_covered() ? tr("Covered until the next answer")
+                                                            : safety_of(cell);
+  if (cell.state == scene::CellState::kCompacted) {
+    tip = {tr("Up to {1} the log of {2} is a snapshot", node->snapshot_index.value,
+              scene::node_name(node->id)),
+           "", "§7"};
+  }
+  const raft::EntryPtr entry =
+      node->log != nullptr && index >= node->first.value ? node->log->entry({index}) : nullptr;
+  if (entry != nullptr) {
+    tip.what += ": " + explain::entry_words(*entry).text();
+    tip.more += "; " + explain::holders_words(c.view, *entry).text();
+  }
+  s.tip("logs:" + std::to_string(node->id.value) + ":" + std::to_string(index), touch, tip);
+}
+
+void draw_logs(PanelContext& c, const scene::Box& box) {
+  if (!c.state.details) return draw_story_logs(c, box);
+  Pane s(c.gui, "###logs", box, c.gui.theme->panel);
+  LogsState& state = c.state.logs;
+  scene::LogsInput input;
+  input.panel = {0, 0, s.w(), s.h()};
+  input.small = c.layout.small;
+  input.selected =
+      c.state.selected.kind == scene::Target::Kind::kNode ? c.state.selected.node : raft::NodeId{};
+  input.changed = c.changes.changed();
+  const scene::LogsLayout g = scene::layout_logs(c.view, input.panel, input.small);
+  const auto tail = static_cast<double>(scene::log_scroll_end(c.view, g));
+  input.pointed = focused_entries(c);
+  bring_into_sight(state, g, tail);
+  explain_heads(s, g);
+  const Touch touch = s.touch("logs", input.panel, true, false);
+  const ImGuiIO& io = ImGui::GetIO();
+  const double first = state.follow ? tail : std::clamp(state.first, 1.0, tail);
+  double moved = first;
+  if (touch.hovered && (io.MouseWheel != 0 || io.MouseWheelH != 0))
+    moved -= static_cast<double>(io.MouseWheel + io.MouseWheelH) * 3;
+  input.first = static_cast<std::uint64_t>(first);
+  const scene::LogsHit hit = scene::hit_logs(c.view, input, s.mouse());
+  if (touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) state.dragging_bar = hit.in_bar;
+  if (!touch.held) state.dragging_bar = false;
+  if (touch.held && state.dragging_bar) {
+    const double share =
+        std::clamp(static_cast<double>((s.mouse().x - g.bar.x) / g.bar.w), 0.0, 1.0);
+    moved =
+        share * static_cast<double>(scene::last_index(c.view)) - static_cast<double>(g.columns) / 2;
+  } else if (touch.held && io.MouseDelta.x != 0) {
+    moved -= static_cast<double>(io.MouseDelta.x / (g.column * s.gui().k));
+  }
+  if (moved != first) {
+    state.first = std::clamp(moved, 1.0, tail);
+    state.follow = state.first >= tail - 0.01;
+    input.first = static_cast<std::uint64_t>(state.first);
+  }
+  input.hovered_index = touch.hovered ? hit.index : std::nullopt;
+  state.hovered = input.hovered_index;
+  scene::build_logs(c.view, input, s.t(), s.list());
+  s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = s.t().divider, .width = 1});
+
+  if (touch.clicked && hit.node && !hit.in_bar && ImGui::GetMouseDragDelta().x == 0) {
+    c.state.selected = {};
+    c.state.selected.kind = scene::Target::Kind::kNode;
+    c.state.selected.node = *hit.node;
+    c.state.keyboard_focus = false;
+    c.state.pane_open = true;
+    if (c.layout.has_logs) c.state.page = Page::kInspector;
+  }
+  if (hit.node && hit.index) explain_entry(c, s, touch, *hit.node, *hit.index);
+}
+
+}  // namespace ui

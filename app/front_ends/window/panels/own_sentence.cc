@@ -1,0 +1,105 @@
+// A sentence over the stage about the user's own program: where it first does something else than
+// Raft's rules, or that nothing goes on before it runs.
+#include <algorithm>
+
+#include "app/front_ends/window/panels/panels.h"
+#include "app/pictures/explain/moments.h"
+#include "app/pictures/scene/ring.h"
+#include "app/simulation/session/session.h"
+#include "app/support/words/difference.h"
+
+namespace ui {
+namespace {
+
+struct Sentence {
+  std::string what, more, rule;
+  std::string button;  // empty: there is nothing to do
+  bool difference = false;
+};
+
+Sentence about_end() {
+  return {tr("The recording ends here, and your program does not run"),
+          tr("What comes next it would have to say itself."), "", tr("Start it…"), false};
+}
+
+Sentence about_difference(const session::Milestone& first, const sim::Position& now) {
+  const words::Narration told = words::difference_words(first.node, *first.difference);
+  Sentence out{told.what.capitalised().text(), told.reason.capitalised().text(), told.rule, "",
+               true};
+  const std::string where =
+      tr("First difference, event {1}. The {2} events before it are the same in both.",
+         scene::grouped(first.at.events), scene::grouped(first.at.events - 1));
+  out.more = out.more.empty() ? where : tr("{1}. {2}", out.more, where);
+  if (now.events != first.at.events) out.button = tr("Go there");
+  return out;
+}
+
+void press(PanelContext& c, const session::Milestone* first) {
+  if (c.state.core.asked) {
+    c.out.emplace_back(Action::kOwnCore);
+    return;
+  }
+  c.state.page = c.state.lower_page = Page::kProgram;
+  c.state.pane_open = true;
+  c.out.emplace_back(GoToPosition{first->at});
+}
+
+}  // namespace
+
+const session::Milestone* told_difference(const PanelContext& c) {
+  if (c.view.config.program == nullptr || c.state.core.closed || c.state.core.asked) return nullptr;
+  const session::Milestone* first = explain::first_difference(c.run.milestones());
+  return first != nullptr && first->at.events <= c.view.position.events ? first : nullptr;
+}
+
+float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
+  const session::Milestone* first = told_difference(c);
+  if (!c.state.core.asked && first == nullptr) return 0;
+  const Sentence sentence =
+      c.state.core.asked ? about_end() : about_difference(*first, c.view.position);
+
+  const scene::Theme& t = s.t();
+  const bool small = c.layout.small;
+  constexpr float kSign = 50, kClose = 34;
+  scene::Box box{x, y, s.w() - 2 * x, 0};
+  const float button_w = sentence.button.empty() ? 0 : button_width(s, sentence.button, "") + 10;
+  const float room = box.w - kSign - button_w - kClose - 8;
+  // In large letters if one line has room for it.
+  scene::Style title{.size = small ? 15.0f : 20.0f, .color = t.ink, .weight = 600};
+  if (s.list().width(sentence.what, title) > room) title.size = small ? 14.0f : 16.0f;
+  std::vector<std::string> lines = wrapped(s.list().measure(), sentence.what, room, title);
+  if (lines.size() > 2) lines.resize(2);
+  const float step = title.size + 5;
+  const bool reason = !small || lines.size() == 1;
+  box.h = 20 + step * static_cast<float>(lines.size()) + (reason ? 20.0f : 0.0f);
+  s.list().rect(box, 8, {.fill = t.select, .stroke = t.accent, .width = 1.5f * t.line});
+  if (sentence.difference) {
+    scene::draw_not_equal(s.pen(), box.x + 26, box.y + box.h / 2, 11, true);
+  } else {
+    scene::draw_icon(s.pen(), scene::Icon::kPause, box.x + 26, box.y + box.h / 2, t.accent);
+  }
+  float line = box.y + 6 + step;
+  for (const std::string& text : lines) {
+    s.list().text(box.x + kSign, line, text, title);
+    line += step;
+  }
+  if (reason)
+    s.list().text_within(box.x + kSign, line, sentence.more, room, {.size = 14, .color = t.ink2});
+  const Touch touch = s.touch("core.sentence", {box.x, box.y, kSign + room, box.h}, true, false);
+  s.tip("core.sentence", touch, {sentence.what, sentence.more, sentence.rule});
+  if (button_w > 0 &&
+      button(s, "core.go",
+             {box.right() - kClose - button_w, box.y + box.h / 2 - 15, button_w - 10, 30},
+             {.label = sentence.button}))
+    press(c, first);
+  const scene::Box close{box.right() - kClose, box.y + box.h / 2 - 14, 28, 28};
+  const Touch closing = s.touch("core.close", close);
+  s.tip("core.close", closing, {tr("Put this away"), "", ""});
+  if (closing.hovered) s.list().rect(close, 5, {.fill = t.raised});
+  scene::draw_icon(s.pen(), scene::Icon::kCross, close.x + 14, close.y + 14, t.ink2, 0.7f);
+  if (closing.clicked) (c.state.core.asked ? c.state.core.asked : c.state.core.closed) ^= true;
+  // The ring has its own room for the head of the stage, and its top node a crown.
+  return box.h + (small ? 24.0f : 34.0f);
+}
+
+}  // namespace ui

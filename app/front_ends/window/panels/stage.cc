@@ -1,0 +1,302 @@
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <utility>
+
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/learning/puzzle_run.h"
+#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/state/changes.h"
+#include "app/front_ends/window/state/drift.h"
+#include "app/front_ends/window/widgets/imgui_back_end.h"
+#include "app/pictures/explain/run_words.h"
+#include "app/pictures/scene/fact_sign.h"
+#include "app/pictures/scene/node_glyph.h"
+#include "app/pictures/scene/ring.h"
+
+namespace ui {
+namespace {
+
+std::string link_words(const sim::ClusterView& view, raft::NodeId from, raft::NodeId to) {
+  for (const sim::LinkView& link : view.links) {
+    if (link.from.node != from || link.to.node != to || link.from.client != 0 ||
+        link.to.client != 0)
+      continue;
+    if (link.cut) return tr("Cut: what is sent here is lost at once");
+    const std::string low = sim::short_text(link.quality.delay.low),
+                      high = sim::short_text(link.quality.delay.high);
+    const sim::Ratio& loss = link.quality.loss;
+    const std::string words = loss.numerator > 0 ? tr("Delay {1} to {2} ticks, loses {3} in {4}",
+                                                      low, high, loss.numerator, loss.denominator)
+                                                 : tr("Delay {1} to {2} ticks", low, high);
+    return link.held ? tr("Held: messages wait. {1}", words) : words;
+  }
+  return "";
+}
+
+Tip tip_of(const sim::ClusterView& view, const scene::Target& target) {
+  switch (target.kind) {
+    case scene::Target::Kind::kNode: {
+      const sim::NodeView* node = view.node(target.node);
+      if (node == nullptr) return {};
+      const std::string name = scene::node_name(node->id);
+      std::string what =
+          tr("{1}, {2} of term {3}", name, scene::role_label(*node), node->term.value);
+      if (node->state == sim::NodeState::kDown)
+        what = tr("{1} is down: only its disk remains", name);
+      if (node->state == sim::NodeState::kHalted)
+        what = tr("{1} halted: {2}", name, words::trouble(*node).text());
+      return {what, tr("Click to inspect, right-click to act on it"), ""};
+    }
+    case scene::Target::Kind::kMessage: {
+      const sim::MessageView* message = find_message(view, target.message);
+      if (message == nullptr) return {};
+      std::string what = tr("{1} m{2}, {3} to {4}", message->type, message->id,
+                            scene::endpoint_name(message->from), scene::endpoint_name(message->to));
+      std::string more = scene::message_words(*message);
+      if (more == message->type) more.clear();
+      return {what, more.empty() ? tr("Click to see its fields") : more, ""};
+    }
+    case scene::Target::Kind::kLink:
+      return {tr("Link {1} to {2}", scene::node_name(target.from), scene::node_name(target.to)),
+              link_words(view, target.from, target.to), ""};
+    case scene::Target::Kind::kFact:
+    case scene::Target::Kind::kNone:
+      return {};
+  }
+  return {};
+}
+
+std::string tip_name(const scene::Target& target) {
+  return "stage:" + std::to_string(static_cast<int>(target.kind)) + ":" +
+         std::to_string(target.node.value) + ":" + std::to_string(target.message) + ":" +
+         std::to_string(target.from.value) + ":" + std::to_string(target.to.value);
+}
+
+}  // namespace
+
+const sim::MessageView* find_message(const sim::ClusterView& view, std::uint64_t id) {
+  for (const sim::MessageView& message : view.messages) {
+    if (message.id == id) return &message;
+  }
+  return nullptr;
+}
+
+namespace {
+
+// Ring, sequence, or both side by side; above each other where the stage is not wide.
+struct StageBoxes {
+  scene::Box ring, sequence;
+  bool has_ring = false, has_sequence = false;
+};
+StageBoxes split_stage(StageView view, const scene::Box& stage, bool beside) {
+  StageBoxes out;
+  out.has_ring = view == StageView::kRing || view == StageView::kBoth;
+  out.has_sequence = view == StageView::kSequence || view == StageView::kBoth;
+  out.ring = out.sequence = stage;
+  if (view != StageView::kBoth) return out;
+  if (beside) {
+    out.ring.w = std::round(stage.w * 0.48f);
+    out.sequence.x = out.ring.right();
+    out.sequence.w = stage.w - out.ring.w;
+  } else {
+    out.ring.h = std::round(stage.h * 0.54f);
+    out.sequence.y = out.ring.bottom();
+    out.sequence.h = stage.h - out.ring.h;
+  }
+  return out;
+}
+
+void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
+               std::vector<scene::HitRegion>& hits) {
+  UiState& state = c.state;
+  scene::RingInput input;
+  input.jumps = c.state.reduced_motion;
+  input.story = !c.state.details;
+  input.stage = box;
+  // The card of the first start lies right of the ring, never over a node.
+  if (state.welcome_open && !c.layout.tabbed) input.stage.w = std::max(500.0f, box.w - 596);
+  if (state.welcome_open && c.layout.tabbed && !c.layout.narrow && !c.layout.has_logs)
+    input.stage.h = std::max(200.0f, box.h - kWelcomeFoot);
+  input.small = small;
+  input.selected = state.selected;
+  input.hovered = state.hovered;
+  input.keyboard_focus = state.keyboard_focus;
+  input.show_heartbeat_replies = state.heartbeat_replies;
+  input.inbox = state.inbox && !state.playing;
+  input.all_held = c.puzzle != nullptr;
+  if (c.puzzle != nullptr) {
+    input.departed = c.puzzle->departures.follow(c.view, ImGui::GetTime(), state.reduced_motion);
+    state.stale = state.stale || c.puzzle->departures.moving();
+  }
+  input.lost = explain::lost_messages(c.run.facts(), c.view.position.at);
+  input.tick_share = c.changes.tick_share();
+  if (state.stage_view == StageView::kRing && !state.demo.on && !c.gui.picture &&
+      !c.layout.has_caption) {
+    // What stands above the ring is not said again below it.
+    const session::Milestone* above = told_difference(c);
+    if (above == nullptr || above->at.events != state.told.event) input.told = state.told;
+  }
+  if (const explain::CheckRow* row = c.checks.first_unexpected())
+    input.broken = (*c.checks.violations)[row->first].nodes;
+  // In a demonstration sentence and controls stand elsewhere, and leave their room to the ring.
+  scene::Box room = input.stage;
+  if (input.story && (state.demo.on || c.gui.picture)) {
+    const float above = scene::islands_of(c.view).size() < 2 ? 0.0f : small ? 24.0f : 34.0f;
+    room.y -= above;
+    room.h += above + (small ? 34.0f : 50.0f);
+  }
+  scene::RingLayout layout = scene::layout_ring(c.view, room, small, input.story);
+  c.drift.follow(layout, ImGui::GetTime(), state.reduced_motion);
+  state.stale = state.stale || c.drift.moving();
+  input.layout = &layout;
+  draw_ring_focus(c, s, layout);
+  scene::build_ring(c.view, input, s.t(), s.list(), hits);
+  draw_ring_focus(c, s, layout);
+  draw_newest_answer(c, s, layout, hits);
+
+  if (c.gui.picture) return;
+  const Touch touch = s.touch("stage", box, true, false);
+  const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};
+  if (cut_with_mouse(c, s, touch, layout, over)) return;
+  if (touch.hovered || state.stage_view == StageView::kRing) state.hovered = over;
+  if (over.kind != scene::Target::Kind::kNone) s.tip(tip_name(over), touch, tip_of(c.view, over));
+  if (touch.clicked) {
+    // In a puzzle a second click lets a message arrive.
+    const bool again = over.kind == scene::Target::Kind::kMessage && over == state.selected;
+    if (c.puzzle != nullptr && again) c.out.emplace_back(Action::kDeliver);
+    state.selected = over;
+    state.keyboard_focus = false;
+    if (over.kind != scene::Target::Kind::kNone && !state.demo.on && c.puzzle == nullptr) {
+      state.inspector_folded = false;
+      state.pane_open = true;
+      state.page = Page::kInspector;
+    }
+  }
+  if (touch.right_clicked && over.kind != scene::Target::Kind::kNone) {
+    state.selected = over;
+    state.menu_target = over;
+    state.menu_at = ImGui::GetIO().MousePos;
+    state.context_asked = true;
+  }
+}
+
+std::string place_name(const scene::Target& target) {
+  switch (target.kind) {
+    case scene::Target::Kind::kNode:
+      return "node:" + scene::node_name(target.node);
+    case scene::Target::Kind::kMessage:
+      return "message:m" + std::to_string(target.message);
+    case scene::Target::Kind::kLink:
+      return "link:" + scene::node_name(target.from) + "->" + scene::node_name(target.to);
+    case scene::Target::Kind::kFact:
+      return "fact:" + std::to_string(target.fact);
+    case scene::Target::Kind::kNone:
+      return "";
+  }
+  return "";
+}
+
+// Tests find what is on the stage by its name; in other frames nobody asks.
+void name_places(PanelContext& c, Surface& s, std::vector<scene::HitRegion> hits) {
+  if (c.gui.picture) return;
+  const ImVec2 origin = s.at(0, 0);
+  const float k = c.gui.k;
+  c.gui.widgets.add_later([hits = std::move(hits), origin, k](WidgetRegistry::Places& places) {
+    // What is drawn later lies on top: of two of a name it is meant.
+    for (auto region = hits.rbegin(); region != hits.rend(); ++region) {
+      const float along = !region->is_lane                                    ? 0
+                          : region->target.kind == scene::Target::Kind::kLink ? 0.3f
+                                                                              : 0.5f;
+      const ImVec2 at{origin.x + k * (region->a.x + (region->b.x - region->a.x) * along),
+                      origin.y + k * (region->a.y + (region->b.y - region->a.y) * along)};
+      places.emplace(place_name(region->target),
+                     WidgetRegistry::Place{{at.x - 2, at.y - 2}, {at.x + 2, at.y + 2}, true});
+    }
+  });
+}
+
+}  // namespace
+
+void draw_stage(PanelContext& c) {
+  Pane s(c.gui, "###stage", c.layout.stage, c.gui.theme->canvas);
+  UiState& state = c.state;
+  const bool small = c.layout.small;
+  scene::Told told = c.run.told(c.view.position);
+  tell_answer(c, told);
+  if (!told.what.empty()) state.told = std::move(told);
+  const bool roomy = c.layout.beside || c.layout.stacked;
+  if (!roomy && state.stage_view == StageView::kBoth) {
+    state.stage_view = StageView::kSequence;
+    state.notice =
+        tr("ring and sequence need more room: close the pane [F4] or enlarge the window");
+  }
+  const StageView shown = state.stage_view;
+  if (state.demo.on || c.gui.picture || c.layout.notes.w > 0) {
+    const StageBoxes boxes = split_stage(shown, {0, 0, s.w(), s.h()}, c.layout.beside);
+    std::vector<scene::HitRegion> shown_hits;
+    if (boxes.has_ring) draw_ring(c, s, boxes.ring, s.h() < 450, shown_hits);
+    if (boxes.has_sequence) draw_sequence(c, s, boxes.sequence, shown_hits);
+    name_places(c, s, std::move(shown_hits));
+    return;
+  }
+
+  // What lies on the stage answers to the mouse before it.
+  const float x = small ? 12.0f : 24.0f, y = small ? 8.0f : 18.0f, h = small ? 26.0f : 28.0f;
+  std::vector<std::string> views = {tr_later("Ring"), tr_later("Sequence")};
+  std::vector<StageView> which = {StageView::kRing, StageView::kSequence};
+  if (roomy) {
+    views.emplace_back(tr_later("Both"));
+    which.push_back(StageView::kBoth);
+  }
+  views.emplace_back(tr_later("History"));
+  which.push_back(StageView::kHistory);
+  const int at = static_cast<int>(std::find(which.begin(), which.end(), shown) - which.begin());
+  const int view = segmented(s, "view", x, y, views, at, h);
+  if (view != at) state.stage_view = which[static_cast<std::size_t>(view)];
+  scene::DisplayList over(*c.gui.fonts);
+  // It changes places with a list that has room.
+  if (!c.gui.spare_lists.empty() && &c.gui.spare_lists.back().measure() == c.gui.fonts) {
+    over = std::move(c.gui.spare_lists.back());
+    c.gui.spare_lists.pop_back();
+  }
+  // Not where the card of the node on top, or a candidate's votes, may stand.
+  const std::string hidden =
+      tr(state.heartbeat_replies ? "heartbeat answers shown" : "heartbeat answers hidden");
+  const scene::Style hidden_style{.size = 13, .color = s.t().ink3};
+  const float hidden_x = x + segmented_width(s, views) + 24;
+  const float hidden_end = hidden_x + s.list().width(hidden, hidden_style);
+  if (!small && (shown == StageView::kSequence ||
+                 (shown == StageView::kRing && state.details && hidden_end < s.w() / 2 - 190))) {
+    s.list().text(hidden_x, y + 19, hidden, hidden_style);
+  }
+  draw_stage_head(c, s, x + segmented_width(s, views) + 24, y);
+  const float top = draw_own_sentence(c, s, x, y + h + 8);
+  // They are drawn behind the pictures all the same.
+  std::swap(over, s.list());
+
+  std::vector<scene::HitRegion> hits, ring_hits;
+  hits.reserve(2048);
+  ring_hits.reserve(512);
+  const scene::Box stage{0, top, s.w(), s.h() - top};
+  const StageBoxes boxes = split_stage(shown, stage, c.layout.beside);
+  if (shown == StageView::kHistory) draw_history(c, s, stage);
+  if (boxes.has_ring)
+    draw_ring(c, s, boxes.ring, small || state.stage_view == StageView::kBoth, ring_hits);
+  if (boxes.has_sequence) draw_sequence(c, s, boxes.sequence, hits);
+  if (shown == StageView::kBoth) {
+    const scene::Box& b = boxes.sequence;
+    const scene::Point end =
+        b.y > stage.y ? scene::Point{b.right(), b.y} : scene::Point{b.x, b.bottom()};
+    s.list().line({b.x, b.y}, end, {.stroke = s.t().divider, .width = 1});
+  }
+  // In both, a node is found in the ring.
+  hits.insert(hits.end(), ring_hits.begin(), ring_hits.end());
+  name_places(c, s, std::move(hits));
+  s.flush();
+  draw(over, *ImGui::GetWindowDrawList(), s.at(0, 0), *c.gui.fonts);
+  over.clear();
+  if (c.gui.spare_lists.empty()) c.gui.spare_lists.push_back(std::move(over));
+}
+
+}  // namespace ui

@@ -1,0 +1,59 @@
+// The whole window: which panels stand in it.
+#include "app/front_ends/window/app_layout.h"
+#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/state/ui_state.h"
+
+namespace ui {
+
+namespace {
+
+void draw_lesson_place(PanelContext& c) {
+  if (c.state.lessons_open) return draw_lesson_list(c);
+  if (c.state.puzzles_open) return draw_puzzle_list(c);
+  if (c.puzzle != nullptr) return draw_puzzle(c, *c.puzzle);
+  draw_lesson(c, *c.lesson);
+}
+
+}  // namespace
+
+void draw_window(PanelContext& c) {
+  if (c.state.demo.on) {
+    draw_demo(c);
+    draw_context_menu(c);
+    draw_dialogs(c);
+    return;
+  }
+  draw_header(c);
+  if (c.layout.notes.w > 0) {
+    draw_notes(c);
+    draw_time(c);
+    draw_context_menu(c);
+    draw_dialogs(c);
+    return;
+  }
+  if (c.layout.has_rail) draw_rail(c);
+  if (c.layout.has_faults) draw_faults_pane(c);
+  if (c.compare != nullptr) {
+    draw_comparison(c);
+  } else {
+    if (c.layout.has_lesson) draw_lesson_place(c);
+    if (c.layout.has_lesson_bar) draw_lesson_bar(c);
+    draw_stage(c);
+    if (c.layout.has_caption) draw_caption(c);
+    if (c.layout.has_logs) draw_logs(c, c.layout.logs);
+    if (c.layout.has_pane && c.state.presenter.notes) {
+      draw_notes_pane(c, c.layout.pane);
+    } else if (c.layout.has_pane) {
+      draw_right_pane(c);
+    }
+  }
+  draw_time(c);
+  draw_splitters(c);
+  draw_panel_focus(c);
+  if (c.state.welcome_open) draw_welcome(c);
+  draw_context_menu(c);
+  draw_dialogs(c);
+  draw_tour(c);
+}
+
+}  // namespace ui

@@ -1,0 +1,44 @@
+#include "app/front_ends/window/platform/clipboard.h"
+
+#include <string>
+#include <utility>
+
+#include "app/front_ends/window/widgets/stand_ins.h"
+
+namespace ui::clipboard {
+namespace {
+
+struct State {
+  Outside outside;
+  bool in_field = false;
+  std::string copied, pasted;
+};
+
+State& state() {
+  static State one;
+  return one;
+}
+
+}  // namespace
+
+void connect(Outside outside) { state().outside = outside; }
+
+const char* get() {
+  State& now = state();
+  const char* const text = now.outside.get == nullptr ? now.copied.c_str() : now.outside.get();
+  if (text == nullptr || !now.in_field) return text;
+  FieldText shown = for_field(text);
+  now.pasted = std::move(shown.text);
+  return shown.whole ? now.pasted.c_str() : nullptr;
+}
+
+void set(const char* text) {
+  State& now = state();
+  now.copied = now.in_field ? from_field(text) : text;
+  if (now.outside.set != nullptr) now.outside.set(now.copied.c_str());
+}
+
+InField::InField() { state().in_field = true; }
+InField::~InField() { state().in_field = false; }
+
+}  // namespace ui::clipboard

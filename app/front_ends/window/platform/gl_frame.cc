@@ -1,0 +1,113 @@
+#include "app/front_ends/window/platform/gl_frame.h"
+
+#include <imgui_impl_opengl3.h>
+
+#include "app/front_ends/window/app.h"
+#include "app/front_ends/window/platform/complete_frame.h"
+#include "app/front_ends/window/platform/imgui_versions.h"
+#include "app/front_ends/window/platform/opengl.h"
+#include "app/front_ends/window/widgets/pictures.h"
+
+namespace ui {
+namespace {
+
+// Frames still to draw after the last change: a click that comes at once with its release takes
+// one more, and what it opens is not to be seen in its first two; hover and scroll come to rest.
+constexpr int kSettle = 6;
+
+}  // namespace
+
+GlFrame::GlFrame(App& app) : app_(app) { app_.guide().set_moves(true); }
+
+void GlFrame::heard() { settle_ = kSettle; }
+
+std::optional<double> GlFrame::rest(const Keyboard& keyboard) {
+  if (app_.moving() || keyboard.waiting()) settle_ = kSettle;
+  if (settle_ > 0) return 0;
+  // The caret blinks and a tooltip waits; otherwise nothing is drawn until something happens.
+  constexpr double kProgress = 0.1, kCaret = 0.4;
+  if (app_.state().exporting.running || app_.state().search.running) return kProgress;
+  if (app_.state().dialog.on_desktop) return kProgress;
+  if (ImGui::GetIO().WantTextInput) return kCaret;
+  constexpr double kClock = 1;
+  if (app_.state().presenter.notes) return kClock;
+  if (app_.gui().tip && ImGui::GetTime() - app_.gui().tip_since < 0.5) return kProgress;
+  return std::nullopt;
+}
+
+// The driver's names of the pictures that were drawn, instead of ours (pictures.h).
+void GlFrame::name_textures(const ImDrawData& data) {
+  for (ImDrawList* const list : imgui::lists_of(data)) {
+    for (ImDrawCmd& command : list->CmdBuffer) {
+      if (const Image* const image = image_of(command))
+        imgui::set_texture(command, uploaded(*image));
+    }
+  }
+}
+
+std::uint32_t GlFrame::uploaded(const Image& image) {
+  GLuint& name = names_[&image];
+  if (name != 0) return name;
+  glGenTextures(1, &name);
+  glBindTexture(GL_TEXTURE_2D, name);
+  glTexParameteri(GL_TEXTURE_2D, GL_TEXTURE_MIN_FILTER, GL_LINEAR_MIPMAP_LINEAR);
+  glTexParameteri(GL_TEXTURE_2D, GL_TEXTURE_MAG_FILTER, GL_LINEAR);
+  glTexImage2D(GL_TEXTURE_2D, 0, GL_RGBA, image.width, image.height, 0, GL_RGBA, GL_UNSIGNED_BYTE,
+               image.rgba.data());
+  glGenerateMipmap(GL_TEXTURE_2D);
+  return name;
+}
+
+Status GlFrame::draw(Keyboard& keyboard, Pointer& pointer, ImVec2 size, double seconds) {
+  if (settle_ > 0) --settle_;
+  RAFT_TRY(app_.prepare(size.x, size.y));
+  follow_atlas();
+  ImGui_ImplOpenGL3_NewFrame();
+  ImGui::GetIO().DisplaySize = size;
+  pointer.give();
+  keyboard.feed(app_.state(), ImGui::GetIO().WantTextInput, give);
+  app_.frame(seconds);
+  RAFT_TRY(complete_frame(app_, size.x, size.y, [this] { follow_atlas(); }));
+  dump_.write(app_);
+  name_textures(*ImGui::GetDrawData());
+  render({0, 0}, size);
+  return ok();
+}
+
+void GlFrame::follow_atlas() {
+  if (atlas_ == app_.look().atlas_version()) return;
+  imgui::upload_atlas();
+  atlas_ = app_.look().atlas_version();
+}
+
+void GlFrame::draw_waiting(ImVec2 size, const Waiting& waiting) {
+  ImGui_ImplOpenGL3_NewFrame();
+  ImGui::GetIO().DisplaySize = size;
+  app_.draw_waiting(waiting);
+  // The program's name may have characters that nobody has seen yet.
+  if (app_.look().waits() && app_.prepare(size.x, size.y)) {
+    follow_atlas();
+    app_.draw_waiting(waiting);
+  }
+  render({0, 0}, size);
+}
+
+void GlFrame::draw_wall() {
+  const float left = ImGui::GetIO().DisplaySize.x;
+  render({left, 0}, app_.state().presenter.size);
+}
+
+// The part of the frame that a window shows.
+void GlFrame::render(ImVec2 from, ImVec2 size) {
+  ImDrawData& data = *ImGui::GetDrawData();
+  data.DisplayPos = from;
+  data.DisplaySize = size;
+  glViewport(0, 0, static_cast<int>(size.x), static_cast<int>(size.y));
+  const auto part = [](std::uint8_t value) { return static_cast<float>(value) / 255.0f; };
+  const scene::Theme& theme = *app_.state().theme;
+  glClearColor(part(theme.canvas.r), part(theme.canvas.g), part(theme.canvas.b), 1);
+  glClear(GL_COLOR_BUFFER_BIT);
+  ImGui_ImplOpenGL3_RenderDrawData(&data);
+}
+
+}  // namespace ui

@@ -1,0 +1,380 @@
+// The window: GLFW makes it and reports its input, OpenGL 3.3 draws it.
+#include <GLFW/glfw3.h>
+#include <imgui_impl_opengl3.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <cstdio>
+#include <string>
+
+#include "app/front_ends/window/app.h"
+#include "app/front_ends/window/platform/clipboard.h"
+#include "app/front_ends/window/platform/composing.h"
+#include "app/front_ends/window/platform/gl_frame.h"
+#include "app/front_ends/window/platform/glfw_keys.h"
+#include "app/front_ends/window/platform/glfw_platform.h"
+#include "app/front_ends/window/platform/imgui_versions.h"
+#include "app/front_ends/window/platform/input.h"
+#include "app/front_ends/window/platform/keyboard.h"
+#include "app/front_ends/window/platform/second_window.h"
+#include "app/front_ends/window/platform/x_keyboard.h"
+#include "app/front_ends/window/window.h"
+#include "app/simulation/scenario/text.h"
+#include "app/simulation/session/journal.h"
+#include "app/teaching/progress/file_store.h"
+#include "os/chooser.h"
+#include "os/system.h"
+
+namespace ui {
+namespace {
+
+constexpr int kCannot = 2;  // exit code: no display, no file
+
+int fail(const std::string& sentence) {
+  std::fprintf(stderr, "raftarium: %s\n", scenario::printable(sentence).c_str());
+  return kCannot;
+}
+
+struct Glfw {
+  bool running = start_glfw();
+  ~Glfw() {
+    if (running) glfwTerminate();
+  }
+};
+
+struct Interface {
+  ImGuiContext* context = ImGui::CreateContext();
+  ~Interface() { ImGui::DestroyContext(context); }
+};
+
+struct Listener {
+  App& app;
+  Keyboard keyboard{};
+  Pointer pointer{};
+  Composing composing{[this](const Keyboard::Event& event) { keyboard.add(event); }};
+  std::uint64_t heard = 0;  // events, of whatever kind
+  // A program is waited for: whatever comes in is meant for nobody, but Esc gives up.
+  bool waiting = false;
+  bool gave_up = false;
+  // Under Wayland GLFW crashes if it is asked about keys before a keyboard has been there.
+  bool has_keyboard = !is_wayland();
+};
+
+Listener& listener_of(GLFWwindow* window) {
+  return *static_cast<Listener*>(glfwGetWindowUserPointer(window));
+}
+
+// Of either window.
+void listen_for_keys(GLFWwindow* window) {
+  glfwSetKeyCallback(window, [](GLFWwindow* at, int place, int scancode, int action, int mods) {
+    Listener& listener = listener_of(at);
+    ++listener.heard;
+    listener.has_keyboard = true;
+    const x_keyboard::AtHand pressed = key_at_hand(place, scancode);
+    const int key = meant_key(place, pressed.gives);
+    if (listener.waiting && action != GLFW_RELEASE) {
+      listener.gave_up = listener.gave_up || key == key::kEscape;
+      return;
+    }
+    // On macOS shortcuts are made with Cmd.
+    if (os::kMacOs && (mods & mod::kSuper) != 0) mods = (mods & ~mod::kSuper) | mod::kControl;
+    listener.composing.key({false, action != GLFW_RELEASE, key, scancode, action, mods, 0},
+                           pressed.taken, pressed.time);
+    // The next key may come before the frame that opens the field.
+    if (listener.keyboard.leads_to_text()) x_keyboard::set_typing(true);
+  });
+  glfwSetCharCallback(window, [](GLFWwindow* at, unsigned int character) {
+    ++listener_of(at).heard;
+    if (listener_of(at).waiting) return;
+    if (!x_keyboard::listens()) listener_of(at).keyboard.name_last(character);
+    listener_of(at).keyboard.add({.character = true, .value = character});
+  });
+  glfwSetWindowRefreshCallback(window, [](GLFWwindow* at) { ++listener_of(at).heard; });
+}
+
+// A dropped file is opened like one from the dialog.
+void on_drop(GLFWwindow* window, int count, const char** paths) {
+  if (count < 1 || listener_of(window).waiting) return;
+  ++listener_of(window).heard;
+  listener_of(window).app.open_by_hand(paths[0]);
+}
+
+// Keeps what was chosen: when it has changed and nothing is being dragged, and at the end.
+class SettingsKeeper {
+ public:
+  explicit SettingsKeeper(const Settings& kept) : kept_(kept) {}
+  void note(App& app, int width, int height) {
+    Settings now = app.look().settings();
+    now.width = width;
+    now.height = height;
+    now.welcomed = kept_.welcomed || (seen_card_ && !app.state().welcome_open);
+    seen_card_ = seen_card_ || app.state().welcome_open;
+    // A size or border in motion is not written at every frame.
+    const bool calm = now == last_ && !ImGui::IsMouseDown(ImGuiMouseButton_Left);
+    last_ = now;
+    if (calm) write(app);
+  }
+  void write(App& app) {
+    if (last_ == kept_) return;
+    const Status saved = save_settings(last_, settings_path());
+    if (!saved) app.state().notice = saved.error().message;
+    kept_ = last_;  // once is enough to be told
+  }
+
+ private:
+  Settings kept_, last_ = kept_;
+  bool seen_card_ = false;
+};
+
+// The window stays alive while a program takes its time.
+bool show_waiting(GLFWwindow* window, Listener& listener, GlFrame& frame, const Waiting& waiting) {
+  listener.waiting = true;
+  listener.gave_up = false;
+  glfwPollEvents();
+  listener.waiting = false;
+  const ImVec2 pixels = pixels_of(window);
+  if (pixels.x > 0 && pixels.y > 0) {
+    frame.draw_waiting(pixels, waiting);
+    glfwSwapBuffers(window);
+  }
+  frame.heard();
+  return !listener.gave_up && glfwWindowShouldClose(window) == GLFW_FALSE;
+}
+
+// Whether what comes next is text, or will be as soon as a field has the keyboard. ImGui says a
+// frame too late that a field has lost it.
+bool is_typing(const UiState& state) {
+  return (ImGui::GetIO().WantTextInput && ImGui::IsAnyItemActive()) || state.console.focus ||
+         state.console.awaited || state.dialog.fresh;
+}
+
+// The window may have moved to another screen. Under Wayland its scale is known only once it is
+// shown.
+void follow_scale(GLFWwindow* window, App& app) {
+  float scale = 1;
+  glfwGetWindowContentScale(window, &scale, nullptr);
+  app.look().follow_screen(static_cast<int>(std::lround(std::clamp(scale, 0.75f, 3.0f) * 100)));
+}
+
+// An input method shows its words below the field. `told`: the last position it got.
+void follow_caret(ImVec2& told, float pixels_per_unit) {
+  const ImVec2 now = imgui::caret().value_or(told);
+  if (now.x == told.x && now.y == told.y) return;
+  told = now;
+  constexpr float kBelow = 28;
+  x_keyboard::set_caret(static_cast<int>(now.x),
+                        static_cast<int>(now.y + kBelow * pixels_per_unit));
+}
+
+int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper) {
+  Keyboard& keyboard = listener.keyboard;
+  GlFrame frame(app);
+  Cursors cursors;
+  ImVec2 caret;
+  SecondWindow second(window, app, listen_for_keys);
+  app.set_display(
+      [&](const Waiting& waiting) { return show_waiting(window, listener, frame, waiting); });
+  x_keyboard::on_given_back([&listener](int scancode, std::uint64_t time) {
+    listener.composing.given_back(scancode, time);
+    if (listener.keyboard.leads_to_text()) x_keyboard::set_typing(true);
+  });
+  frame.heard();
+  double before = glfwGetTime(), named = -1;
+  while (!app.state().quit) {
+    // The button of its frame is one way to quit; what is unsaved is asked about as on any other.
+    if (glfwWindowShouldClose(window) == GLFW_TRUE) {
+      glfwSetWindowShouldClose(window, GLFW_FALSE);
+      app.perform(Action::kQuit);
+      continue;
+    }
+    x_keyboard::set_typing(is_typing(app.state()) || keyboard.leads_to_text());
+    const std::uint64_t before_wait = listener.heard;
+    const std::optional<double> rest = frame.rest(keyboard);
+    if (rest && *rest == 0) {
+      glfwPollEvents();
+    } else if (rest) {
+      glfwWaitEventsTimeout(*rest);
+    } else if (app.guide().lesson() != nullptr) {
+      // Its author may be writing it: look at the file now and then, and draw only if it changed.
+      constexpr double kPoll = 0.5;
+      glfwWaitEventsTimeout(kPoll);
+      if (listener.heard == before_wait && !app.guide().reload()) continue;
+      frame.heard();
+    } else {
+      glfwWaitEvents();
+    }
+    if (listener.heard != before_wait) frame.heard();
+    int width = 0, height = 0;
+    glfwGetWindowSize(window, &width, &height);
+    if (width <= 0 || height <= 0 || glfwGetWindowAttrib(window, GLFW_ICONIFIED) == GLFW_TRUE) {
+      glfwWaitEventsTimeout(0.2);
+      continue;
+    }
+    second.follow();
+    const double now = glfwGetTime();
+    // The layout may change at any time, and GLFW does not tell.
+    constexpr double kLayoutStays = 0.5;
+    if (listener.has_keyboard && now - named > kLayoutStays) {
+      name_signs();
+      named = now;
+    }
+    follow_scale(window, app);
+    const Status drawn = frame.draw(keyboard, listener.pointer, pixels_of(window),
+                                    std::clamp(now - before, 0.0, 0.25));
+    if (!drawn) return fail(drawn.error().message);
+    cursors.follow(window);
+    follow_caret(caret, app.gui().k);
+    before = now;
+    glfwSwapBuffers(window);
+    second.draw(frame);
+    keeper.note(app, width, height);
+  }
+  app.set_display({});
+  keeper.write(app);
+  return 0;
+}
+
+// Whoever leaves run_window() with everything in a file leaves nothing to recover.
+struct ClosedInOrder {
+  App& app;
+  session::Journal* journal;
+  ~ClosedInOrder() {
+    if (journal != nullptr && !app.files().unsaved()) journal->remove();
+  }
+};
+
+struct Size {
+  int width = 0, height = 0;
+};
+
+// As large as it was, as far as this screen has room.
+Size fit_to_screen(const Settings& kept) {
+  int width = 1600, height = 900;
+  GLFWmonitor* const monitor = glfwGetPrimaryMonitor();
+  if (monitor == nullptr) return {width, height};
+  float scale = 1;
+  glfwGetMonitorContentScale(monitor, &scale, nullptr);
+  int x = 0, y = 0, w = 0, h = 0;
+  glfwGetMonitorWorkarea(monitor, &x, &y, &w, &h);
+  // Wayland reports the screen in pixels, but wants the window in its larger units, as macOS does.
+  if (is_wayland()) {
+    w = static_cast<int>(static_cast<float>(w) / scale);
+    h = static_cast<int>(static_cast<float>(h) / scale);
+  }
+  if (is_wayland() || os::kMacOs) scale = 1;
+  if (w > 0 && h > 0) {
+    // Of a dense screen it takes as much as of another one.
+    width = std::min(static_cast<int>(1920 * scale), w);
+    height = std::min(static_cast<int>(1080 * scale), h);
+  }
+  if (kept.width > 0 && kept.height > 0) {
+    width = w > 0 ? std::min(kept.width, w) : kept.width;
+    height = h > 0 ? std::min(kept.height, h) : kept.height;
+  }
+  return {width, height};
+}
+
+void listen(GLFWwindow* window) {
+  listen_for_keys(window);
+  glfwSetDropCallback(window, on_drop);
+  glfwSetMouseButtonCallback(window, [](GLFWwindow* at, int button, int action, int) {
+    Listener& listener = listener_of(at);
+    ++listener.heard;
+    if (listener.waiting && action == GLFW_PRESS) return;
+    if (listener.pointer.press(button, action == GLFW_PRESS)) listener.keyboard.add_click();
+  });
+  glfwSetScrollCallback(window, [](GLFWwindow* at, double x, double y) {
+    ++listener_of(at).heard;
+    listener_of(at).pointer.scroll({static_cast<float>(x), static_cast<float>(y)});
+  });
+  glfwSetCursorPosCallback(window, [](GLFWwindow* at, double x, double y) {
+    ++listener_of(at).heard;
+    listener_of(at).pointer.move(in_pixels(at, x, y));
+  });
+  glfwSetCursorEnterCallback(window, [](GLFWwindow* at, int entered) {
+    ++listener_of(at).heard;
+    if (entered == GLFW_FALSE) listener_of(at).pointer.leave();
+  });
+  glfwSetWindowFocusCallback(window, [](GLFWwindow* at, int) { ++listener_of(at).heard; });
+  glfwSetFramebufferSizeCallback(window, [](GLFWwindow* at, int, int) { ++listener_of(at).heard; });
+}
+
+// Opens the window on `app`, and returns the exit code when it is closed.
+int show(App& app, const Settings& kept) {
+  const Glfw glfw;
+  if (!glfw.running)
+    return fail("no window: " + glfw_error() + "; `raftarium shot` draws without a display");
+  const Size size = fit_to_screen(kept);
+  const Result<GLFWwindow*> opened = open_gl_window(size.width, size.height);
+  if (!opened) return fail(opened.error().message + "; `raftarium shot` draws without it");
+  GLFWwindow* const window = *opened;
+  glfwSwapInterval(1);
+  Listener listener{.app = app};
+  glfwSetWindowUserPointer(window, &listener);
+  listen(window);
+  clipboard::connect({[] { return glfwGetClipboardString(nullptr); },
+                      [](const char* text) { glfwSetClipboardString(nullptr, text); }});
+  if (os::desktop_has_chooser()) {
+    app.choosing().set_desktop([window](os::FileQuestion question) {
+      question.x_window = x_window_of(window);
+      return os::ask_desktop(question);
+    });
+  }
+  if (!ImGui_ImplOpenGL3_Init("#version 330 core"))
+    return fail("OpenGL 3.3 cannot be loaded; `raftarium shot` draws without it");
+  SettingsKeeper keeper(kept);
+  const int code = run(window, app, listener, keeper);
+  ImGui_ImplOpenGL3_Shutdown();  // while there is a context
+  glfwDestroyWindow(window);
+  return code;
+}
+
+}  // namespace
+
+int run_window(std::optional<std::string> file, const WindowOptions& options) {
+  const words::Language language =
+      words::find_language(options.language.value_or("en")).value_or(words::Language::kEnglish);
+  if (language == words::Language::kChinese) {
+    if (const auto font = Fonts::find_han(); !font) return fail(font.error().message);
+  }
+  auto started = session::Session::start({});
+  if (!started) return fail(started.error().message);
+  session::Session session = *std::move(started);
+  const Interface interface;
+  App app(session);
+  const LoadedSettings kept = load_settings();
+  app.look().adopt(kept.settings);
+  if (options.language) app.look().lend_language(language);
+  if (const std::string path = progress::learning_path(); !path.empty())
+    app.learning().memory().keep_in(std::make_unique<progress::FileStore>(path));
+  const auto seconds = [] {
+    const auto now = std::chrono::steady_clock::now().time_since_epoch();
+    return std::chrono::duration<double>(now).count();
+  };
+  const std::vector<session::LeftBehind> left = session::left_behind(session::journal_folder());
+  auto journal = session::Journal::create(session::journal_folder(), seconds);
+  const ClosedInOrder closed{app, journal ? journal->get() : nullptr};
+  if (journal) app.files().keep(journal->get());
+  if (file) {
+    // A file that cannot be read is known before any window appears.
+    const Status opened = options.trace ? app.files().open_trace(*file, options.target)
+                                        : app.open_file(*file, options.target, options.core);
+    if (!opened) return fail(opened.error().message);
+  } else if (!options.core.empty()) {
+    const sim::ClusterConfig usual;
+    const Status begun = app.cores().start(options.core, usual.seed, usual.nodes);
+    if (!begun) return fail(begun.error().message);
+  } else {
+    app.begin_first_start();
+  }
+  if (!kept.remarks.empty()) app.state().notice = kept.remarks.front();
+  if (!journal) {
+    app.state().notice = journal.error().message;
+  } else if (const auto* earlier = session::worth_offering(left); earlier != nullptr && !file) {
+    app.files().offer(*earlier);
+  }
+  return show(app, kept.settings);
+}
+
+}  // namespace ui

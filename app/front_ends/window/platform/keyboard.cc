@@ -1,0 +1,157 @@
+#include "app/front_ends/window/platform/keyboard.h"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <string_view>
+
+#include "app/front_ends/window/widgets/stand_ins.h"
+
+namespace ui {
+namespace {
+
+constexpr int kLastPrinting = 255;  // codes of keys that print are those of what a US one prints
+
+bool is_letter(int code) { return code >= 'A' && code <= 'Z'; }
+bool is_figure(int code) { return code >= '0' && code <= '9'; }
+
+// Of signs that are shortcuts; 0: it is none.
+int key_of_sign(char sign) {
+  if (sign >= 'a' && sign <= 'z') return sign - 'a' + 'A';
+  if (sign == '+') return key::kEqual;
+  const bool known = is_letter(sign) || is_figure(sign) ||
+                     std::string_view(" /-=,").find(sign) != std::string_view::npos;
+  return known ? static_cast<int>(sign) : 0;
+}
+
+// Whether a US keyboard prints the sign with Shift in this place.
+bool is_shifted_there(int place, char sign) {
+  return (place == '/' && sign == '?') || (place == '-' && sign == '_') ||
+         (place == ',' && sign == '<');
+}
+
+bool opens_field(const Keyboard::Event& event) {
+  if (!event.down) return false;
+  const auto action = action_of_key(event.code, (event.mods & mod::kControl) != 0);
+  return action == Action::kPropose || action == Action::kPalette || action == Action::kStops ||
+         action == Action::kNewRun || action == Action::kOpen || action == Action::kSave;
+}
+
+}  // namespace
+
+int modifier_of(int code) {
+  if (code < key::kFirstModifier || code > key::kLastModifier) return 0;
+  // Left and right Shift, Ctrl, Alt and Super, in the order of their bits.
+  return 1 << ((code - key::kFirstModifier) % 4);
+}
+
+int meant_key(int place, const KeyGives& gives) {
+  if (gives.named != 0) return gives.named;
+  if (!gives.latin && is_letter(place)) return place;
+  if (const int known = key_of_sign(gives.sign); known != 0) return known;
+  if (place > kLastPrinting || !gives.latin || is_figure(place)) return place;
+  // Another key prints what stands there on a US keyboard.
+  return is_shifted_there(place, gives.sign) ? place : 0;
+}
+
+void Keyboard::add(Event event) {
+  // ImGui repeats by itself what is held. In the queue a repetition would keep the release back, as
+  // that of an Enter behind which the console asks for its field anew.
+  if (event.down && event.repeated() && event.code >= key::kEscape) return;
+  // Alt+F asks for a menu, and Super+L for something of the desktop: they are no F and no L.
+  const bool others = (event.mods & (mod::kAlt | mod::kSuper)) != 0;
+  if (event.down && others && event.code < key::kEscape) event.code = 0;
+  if (event.down && event.scancode != 0) {
+    held_[event.scancode] = event.code;
+  } else if (event.is_release()) {
+    const auto held = held_.find(event.scancode);
+    if (held != held_.end()) {
+      event.code = held->second;
+      held_.erase(held);
+    }
+  }
+  events_.push_back(event);
+}
+
+void Keyboard::name_last(unsigned int sign) {
+  if (events_.empty() || !events_.back().down || sign > kLastPrinting) return;
+  Event& pressed = events_.back();
+  const int code = key_of_sign(static_cast<char>(sign));
+  if (code == 0 || pressed.code > kLastPrinting || is_letter(pressed.code)) return;
+  pressed.code = held_[pressed.scancode] = code;
+}
+
+bool Keyboard::leads_to_text() const {
+  return hold_ > 0 || std::any_of(events_.begin(), events_.end(), opens_field);
+}
+
+void Keyboard::feed(const UiState& state, bool typing,
+                    const std::function<void(const Event&)>& take) {
+  const bool asked = state.console.focus || state.console.awaited || state.dialog.fresh;
+  // Also while it rests: Enter in the console asks for the field that it has just left.
+  if (asked && !asked_) hold_ = 8;
+  if (!asked) hold_ = std::min(hold_, typing ? 0 : 2);
+  asked_ = asked;
+  const bool waits = hold_ > 0 || rest_ > 0;
+  hold_ = std::max(0, hold_ - 1);
+  rest_ = std::max(0, rest_ - 1);
+  if (waits) return let_go(take);
+  std::set<int> touched;
+  std::optional<int> pressed_with;  // the modifiers of the key that went down in this frame
+  while (!events_.empty()) {
+    Event event = events_.front();
+    if (event.click) {
+      events_.pop_front();
+      rest_ = 1;
+      return;
+    }
+    if (event.character) {
+      events_.pop_front();
+      event.value = for_field(event.value);
+      // The character of a shortcut is not text.
+      if (!skip_) take(event);
+      skip_ = false;
+      continue;
+    }
+    const bool modifier = modifier_of(event.code) != 0;
+    // ImGui has one set of modifiers a frame. Changing it now would make a plain A of Ctrl+A.
+    if (pressed_with && (modifier || event.mods != *pressed_with)) return;
+    if (!touched.insert(event.code).second) return;
+    events_.pop_front();
+    take(event);
+    if (!event.down) continue;
+    if (!modifier) pressed_with = event.mods;
+    // No character follows a key with Ctrl; the next one may come from an input method, without
+    // any.
+    const bool prints =
+        event.code < key::kEscape && (event.mods & (mod::kControl | mod::kAlt)) == 0;
+    if (!event.repeated()) shortcut_ = typing || modifier ? 0 : event.scancode;
+    const bool held_on = event.repeated() && event.scancode != 0 && event.scancode == shortcut_;
+    skip_ = prints && (!typing || held_on);
+    // These may end the typing: what follows is looked at in the light of that.
+    const bool leaves = event.code == key::kEscape || event.code == key::kEnter;
+    if (leaves) rest_ = 2;                         // frames until ImGui says so
+    if (!typing && opens_field(event)) hold_ = 2;  // and until the field of a dialog is there
+    if (leaves || (!typing && !modifier)) {
+      drop_character();
+      return;
+    }
+  }
+}
+
+// A key that is up does not wait: held down for so long it would be pressed again and again.
+void Keyboard::let_go(const std::function<void(const Event&)>& take) {
+  while (!events_.empty() && events_.front().is_release()) {
+    take(events_.front());
+    events_.pop_front();
+  }
+}
+
+void Keyboard::drop_character() {
+  if (skip_ && !events_.empty() && events_.front().character) {
+    events_.pop_front();
+    skip_ = false;
+  }
+}
+
+}  // namespace ui

@@ -1,0 +1,145 @@
+// A picture of the window without a display.
+#include <imgui.h>
+
+#include <algorithm>
+#include <functional>
+
+#include "app/front_ends/window/app.h"
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/panels/lessons/lesson_slider.h"
+#include "app/front_ends/window/platform/complete_frame.h"
+#include "app/front_ends/window/platform/png.h"
+#include "app/front_ends/window/widgets/imgui_back_end.h"
+#include "app/front_ends/window/window.h"
+
+namespace ui {
+namespace {
+
+struct ShotContext {
+  ShotContext() : before(ImGui::GetCurrentContext()), context(ImGui::CreateContext()) {
+    ImGui::SetCurrentContext(context);
+  }
+  ~ShotContext() {
+    ImGui::DestroyContext(context);
+    ImGui::SetCurrentContext(before);
+  }
+  ShotContext(const ShotContext&) = delete;
+  ShotContext& operator=(const ShotContext&) = delete;
+  ImGuiContext* before;  // of a window that is open meanwhile
+  ImGuiContext* context;
+};
+
+Status check_options(const ShotOptions& options) {
+  if (scene::find_theme(options.theme) == nullptr)
+    return Error{Code::kInvalidArgument,
+                 "theme '" + options.theme + "' is none of dark, light, projector"};
+  if (options.view != "ring" && options.view != "sequence" && options.view != "both" &&
+      options.view != "history" && options.view != "demo" && options.view != "notes")
+    return Error{
+        Code::kInvalidArgument,
+        "view '" + options.view + "' is none of ring, sequence, both, history, demo, notes"};
+  const auto language = words::find_language(options.language);
+  if (!language)
+    return Error{Code::kInvalidArgument, "language '" + options.language + "' is none of en, zh"};
+  if (*language == words::Language::kChinese) RAFT_TRY(Fonts::find_han());
+  if (options.width < 64 || options.height < 64 || options.width > 16384 ||
+      options.height > 16384) {
+    return Error{Code::kInvalidArgument, "the picture must be 64 to 16384 pixels wide and high"};
+  }
+  if (!(options.scale >= 0.75 && options.scale <= 3))
+    return Error{Code::kInvalidArgument, "the scale must be 0.75 to 3"};
+  return ok();
+}
+
+// Opens what is to be seen in `app`, draws it, writes the picture.
+Status render(session::Session& session, const ShotOptions& options, const std::string& path,
+              const std::function<Status(App&)>& open) {
+  RAFT_TRY(check_options(options));
+  const scene::Theme* theme = scene::find_theme(options.theme);
+  const ShotContext context;
+  const words::LanguageScope words(words::language());  // the app chooses its own
+  ImGuiIO& io = ImGui::GetIO();
+  io.DisplaySize = {static_cast<float>(options.width), static_cast<float>(options.height)};
+  io.BackendFlags |= ImGuiBackendFlags_RendererHasVtxOffset;
+  App app(session);
+  RAFT_TRY(open(app));
+  app.state().theme = theme;
+  app.state().scale = options.scale;
+  app.state().language = *words::find_language(options.language);
+  app.state().stage_view = options.view == "sequence"  ? StageView::kSequence
+                           : options.view == "both"    ? StageView::kBoth
+                           : options.view == "history" ? StageView::kHistory
+                                                       : StageView::kRing;
+  app.state().demo.on = options.view == "demo";
+  // As they are beside a second window.
+  app.state().presenter.notes = app.state().presenter.wall = options.view == "notes";
+  // Whoever looks at a picture cannot click: the leader's inspector says most.
+  const bool told = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
+  if (app.view().leader.value != 0 && !told) {
+    app.state().selected.kind = scene::Target::Kind::kNode;
+    app.state().selected.node = app.view().leader;
+  }
+  // The first frame learns the sizes of what scrolls.
+  for (int i = 0; i < 3; ++i) {
+    RAFT_TRY(app.prepare(io.DisplaySize.x, io.DisplaySize.y));
+    app.frame(0);
+    finish_sliders(app.guide().lesson());
+  }
+  RAFT_TRY(complete_frame(app, io.DisplaySize.x, io.DisplaySize.y, [] {}));
+  return write_png(rasterise(*ImGui::GetDrawData(), *io.Fonts, im_color(theme->canvas)), path);
+}
+
+}  // namespace
+
+Status render_window_png(session::Session& session, const ShotOptions& options,
+                         const std::string& path) {
+  return render(session, options, path, [](App&) { return ok(); });
+}
+
+Status render_trace_png(const std::string& trace, const session::Target& target,
+                        const ShotOptions& options, const std::string& path) {
+  auto beside = session::Session::start({});  // the window always has a session
+  if (!beside) return beside.error();
+  return render(*beside, options, path, [&](App& app) { return app.open_file(trace, target); });
+}
+
+namespace {
+
+// A puzzle behind so many moves of its solution.
+Status open_puzzle(App& app, const std::string& path, std::uint64_t moves) {
+  RAFT_TRY(app.puzzling().open(path));
+  const std::vector<puzzle::MoveLine> solution = app.puzzling().puzzle()->game().puzzle().solution;
+  if (moves > solution.size()) {
+    return Error{Code::kInvalidArgument,
+                 path + " has the steps 1 to " + std::to_string(solution.size() + 1)};
+  }
+  for (std::uint64_t i = 0; i < moves; ++i) {
+    app.commands().act(solution[i].command);
+    if (!app.state().console.error.empty())
+      return Error{Code::kInvalidArgument, app.state().console.error};
+  }
+  return ok();
+}
+
+}  // namespace
+
+Status render_lesson_png(const std::string& lesson, std::uint64_t step, const ShotOptions& options,
+                         const std::string& path) {
+  auto beside = session::Session::start({});
+  if (!beside) return beside.error();
+  return render(*beside, options, path, [&](App& app) -> Status {
+    if (Puzzling::takes(lesson)) return open_puzzle(app, lesson, step == 0 ? 0 : step - 1);
+    RAFT_TRY(app.guide().open(lesson));
+    const std::size_t steps = app.guide().lesson()->walk().lesson().steps.size();
+    if (step < 1 || step > steps)
+      return Error{Code::kInvalidArgument, lesson + " has the steps 1 to " + std::to_string(steps)};
+    while (app.guide().lesson()->walk().step() + 1 < step) {
+      app.perform(Action::kLessonNext);
+      if (!app.guide().lesson()->error.empty())
+        return Error{Code::kInvalidArgument, app.guide().lesson()->error};
+    }
+    return ok();
+  });
+}
+
+}  // namespace ui

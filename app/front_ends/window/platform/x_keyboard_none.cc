@@ -1,0 +1,14 @@
+// A build without X11, or with a GLFW that would not call us.
+#include "app/front_ends/window/platform/x_keyboard.h"
+
+namespace ui::x_keyboard {
+
+bool listens() { return false; }
+AtHand key_at_hand() { return {}; }
+// NOLINTNEXTLINE(performance-unnecessary-value-param): x_keyboard.cc keeps it
+void on_given_back(std::function<void(int, std::uint64_t)> /*heard*/) {}
+void set_typing(bool /*typing*/) {}
+void set_caret(int /*x*/, int /*y*/) {}
+std::string keys_for(char /*sign*/) { return ""; }
+
+}  // namespace ui::x_keyboard

@@ -1,0 +1,248 @@
+#include "app/front_ends/window/state/files.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "app/checking/explore/interaction_trace.h"
+#include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/actions/choosing.h"
+#include "app/front_ends/window/actions/own_cores.h"
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/learning/puzzle_run.h"
+#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/pictures/explain/trace_run.h"
+#include "app/simulation/session/journal.h"
+#include "app/simulation/session/link.h"
+#include "app/simulation/session/run_scenario.h"
+#include "app/support/files/text_file.h"
+#include "app/teaching/lesson/skeleton.h"
+
+namespace ui {
+
+using words::tr;
+
+namespace {
+
+// The name comes first: where room is short the end of a notice is cut off.
+std::string saved_words(const std::string& path) {
+  if (kInBrowser) return tr("saved {1}", path);
+  const TypedPath place = split_path(absolute_path(path));
+  return tr("saved {1} in {2}", place.rest, place.folder);
+}
+
+}  // namespace
+
+void close_dialog_if(UiState& state, const Status& done) {
+  DialogState& dialog = state.dialog;
+  dialog.error = done ? "" : done.error().message;
+  if (done) dialog.open = Dialog::kNone;
+  // From a list or the card there is no dialog that could say it.
+  if (!done && dialog.open == Dialog::kNone) state.notice = dialog.error;
+  state.stale = true;
+}
+
+Files::Files(session::Session& session, UiState& state, Playback& playback)
+    : session_(session), state_(state), playback_(playback) {}
+
+void Files::begin(session::Session run) {
+  if (leaves_) leaves_();
+  session_ = std::move(run);
+  playback_.begin();
+  settle();
+}
+
+// Another run is shown: what was remembered of the one before goes.
+void Files::settle() {
+  playback_.own_run().lesson.reset();
+  if (playback_.own_run().puzzle != nullptr) state_.inbox = false;
+  playback_.own_run().puzzle.reset();
+  forget_run(state_);
+  forgive();
+  if (journal_ != nullptr) session_.set_journal(journal_);
+}
+
+Status Files::start(std::uint64_t seed, std::uint64_t nodes,
+                    std::shared_ptr<own::Program> program) {
+  sim::ClusterConfig config;
+  config.seed = seed;
+  config.nodes = nodes;
+  config.options.assign(static_cast<std::size_t>(std::min(nodes, sim::kMaxNodes)),
+                        sim::NodeOptions{});
+  config.program = std::move(program);
+  RAFT_TRY_ASSIGN(session::Session started, session::Session::start(config));
+  RAFT_TRY(check_program(started));
+  begin(std::move(started));
+  state_.file.clear();
+  return ok();
+}
+
+Status Files::open_scenario(const std::string& path, const session::Target& at,
+                            const std::string& core) {
+  session::RunOptions options;
+  options.core = core;
+  session::RunOutcome outcome = session::run_scenario(path, options);
+  if (!outcome.session) return Error{Code::kInvalidArgument, outcome.message};
+  if (!std::holds_alternative<session::AtEnd>(at)) {
+    RAFT_TRY_ASSIGN(outcome.session, session::Session::replay(outcome.session->recording(), at));
+  }
+  begin(*std::move(outcome.session));
+  // A failed expectation is part of the run: it stands where it failed, and says so.
+  state_.notice = outcome.message;
+  state_.file.clear();
+  return ok();
+}
+
+Status Files::play_scenario(const std::string& text, const std::string& name) {
+  session::RunOutcome outcome = session::run_scenario_text(text, name, {});
+  if (!outcome.session) return Error{Code::kInvalidArgument, outcome.message};
+  begin(*std::move(outcome.session));
+  state_.notice = outcome.message;
+  state_.file.clear();
+  return ok();
+}
+
+Status Files::open_recording(const std::string& path, const session::Target& at) {
+  RAFT_TRY_ASSIGN(const session::LoadedRecording loaded, session::read_recording(path));
+  const std::string name = session::is_link(path) ? "the link" : path;
+  auto opened = session::Session::replay_what_agrees(loaded.recording, at);
+  if (!opened) return Error{opened.error().code, name + ": " + opened.error().message};
+  begin(std::move(opened->session));
+  state_.notice = opened->note.empty() ? loaded.note : name + ": " + opened->note;
+  // What a crash left behind is in this program's own journal now, unless some of it could not be
+  // played.
+  const bool left_behind = std::filesystem::path(path).parent_path() == session::journal_folder();
+  const bool whole = opened->note.empty();
+  if (left_behind && whole && journal_ != nullptr && journal_->problem().empty()) {
+    std::error_code ignored;
+    std::filesystem::remove(path, ignored);
+  }
+  if (left_behind) saved_work_.reset();
+  if (path == offered_) offered_.clear();
+  // Saving must not put a part in the place of the whole, and a link is no place.
+  state_.file = left_behind || !whole || session::is_link(path) ? "" : path;
+  return ok();
+}
+
+Status Files::open_trace(const std::string& path, const session::Target& at) {
+  RAFT_TRY_ASSIGN(explain::TraceRun trace, explain::TraceRun::open(path));
+  return show_trace(std::move(trace), path, at);
+}
+
+Status Files::open_interaction(const std::string& path, const session::Target& at) {
+  RAFT_TRY_ASSIGN(const std::string text, files::read_text_file(path, session::kMaxFileBytes));
+  auto trace = explore::interaction_trace(text);
+  if (!trace) return Error{trace.error().code, path + ": " + trace.error().message};
+  RAFT_TRY_ASSIGN(explain::TraceRun run, explain::TraceRun::read(*trace, path));
+  return show_trace(std::move(run), path, at);
+}
+
+Status Files::show_trace(explain::TraceRun trace, const std::string& path,
+                         const session::Target& at) {
+  RAFT_TRY(trace.go_to(at));
+  const auto& remarks = trace.report().remarks;
+  const std::string remark = remarks.empty() ? "" : tr("remark: {1}", remarks.front());
+  playback_.begin(std::move(trace));
+  settle();
+  state_.file = path;
+  state_.faults_open = false;
+  if (!remark.empty()) state_.notice = remark;
+  return ok();
+}
+
+Status Files::save(const std::string& path) {
+  // A lesson holds the branch alone: the run stays unsaved.
+  if (files::names_lesson(path)) {
+    RAFT_TRY(lesson::save_skeleton(session_.recording(), path));
+    hand_over(path);
+    return ok();
+  }
+  RAFT_TRY(session_.save(path));
+  hand_over(path);
+  forgive();
+  state_.file = path;
+  return ok();
+}
+
+bool Files::save_again() {
+  if (files::ending_of(state_.file) != ".raftrec") return false;
+  const Status saved = save(state_.file);
+  state_.notice = saved ? saved_words(state_.file) : saved.error().message;
+  return true;
+}
+
+bool Files::unsaved() const {
+  return playback_.run().why_not(Needs::kSaving).empty() && session_.work() != saved_work_;
+}
+
+void Files::forgive() { saved_work_ = session_.work(); }
+
+void Files::leave(std::function<Status()> next) {
+  if (!unsaved()) return close_dialog_if(state_, next());
+  leaving_ = std::move(next);
+  state_.playing = false;
+  state_.tour.reset();
+  state_.dialog.open = Dialog::kUnsaved;
+  state_.dialog.fresh = true;
+  state_.dialog.error.clear();
+  state_.stale = true;
+}
+
+void Files::answer_unsaved(bool save_first) {
+  if (!leaving_) return;
+  DialogState& dialog = state_.dialog;
+  if (!save_first) {
+    dialog.open = Dialog::kNone;
+    return close_dialog_if(state_, std::exchange(leaving_, nullptr)());
+  }
+  if (files::ending_of(state_.file) != ".raftrec")
+    return ask_where_to_write(state_, Writing::kRun, "run.raftrec");
+  close_dialog_if(state_, save(state_.file));
+  if (dialog.open == Dialog::kNone) go_on_leaving();
+}
+
+// The run was saved. As a lesson it is not: that holds one branch of it.
+void Files::go_on_leaving() {
+  if (leaving_) leave(std::exchange(leaving_, nullptr));
+}
+
+void Files::save_from_dialog(const std::string& path) {
+  DialogState& dialog = state_.dialog;
+  dialog.open = Dialog::kSave;
+  close_dialog_if(state_, save(path));
+  if (dialog.open != Dialog::kNone) return;
+  remember_folder_of(state_, path);
+  state_.notice = saved_words(path);
+  go_on_leaving();
+}
+
+void Files::keep(session::Journal* journal) {
+  journal_ = journal;
+  session_.set_journal(journal);
+}
+
+void Files::pulse() {
+  if (journal_ == nullptr) return;
+  const auto now = std::chrono::steady_clock::now();
+  const bool due = now - pulsed_ >= std::chrono::seconds(1);
+  // What is about to be drawn is kept first. Where there is no room, all would be tried again.
+  const sim::Position at = session_.position();
+  if (due || (at != kept_ && journal_->problem().empty())) {
+    kept_ = at;
+    session_.pulse();
+  }
+  if (!due) return;
+  pulsed_ = now;
+  journal_->pulse();
+  if (!journal_->problem().empty()) state_.notice = journal_->problem();
+}
+
+void Files::offer(const session::LeftBehind& session) {
+  offered_ = session.path;
+  state_.notice =
+      tr("an earlier session was not saved: Ctrl+O opens it ({1} commands)", session.commands);
+}
+
+}  // namespace ui

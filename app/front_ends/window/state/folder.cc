@@ -1,0 +1,117 @@
+#include "app/front_ends/window/state/folder.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <optional>
+
+#include "app/support/files/text_file.h"
+
+namespace ui {
+namespace {
+
+namespace fs = std::filesystem;
+
+// However an editor has encoded it.
+std::string head_of(const fs::path& path) {
+  std::ifstream in(path, std::ios::binary);
+  std::string head(4096, '\0');
+  in.read(head.data(), static_cast<std::streamsize>(head.size()));
+  head.resize(static_cast<std::size_t>(in.gcount()));
+  const auto text = files::plain_text(std::move(head));
+  return text ? *text : "";
+}
+
+bool begins_like_a_lesson(const fs::path& path) { return head_of(path).starts_with("---"); }
+
+// Its first command is not far, and a line of dashes ends its input.
+bool drives_cores(const fs::path& path) {
+  return head_of(path).find("\n----") != std::string::npos;
+}
+
+std::optional<FileKind> kind_of(const fs::directory_entry& entry, const std::string& also_ending) {
+  std::error_code error;
+  if (entry.is_directory(error)) return FileKind::kFolder;
+  // A pipe would keep whoever looks into it waiting.
+  if (!entry.is_regular_file(error)) return std::nullopt;
+  const std::string ending = files::ending_of(entry.path().string());
+  if (ending == ".raftrec") return FileKind::kRecording;
+  if (ending == ".scenario") return FileKind::kScenario;
+  if (ending == ".jsonl") return FileKind::kTrace;
+  if (ending == ".txt" && drives_cores(entry.path())) return FileKind::kInteraction;
+  if (ending == ".playlist") return FileKind::kPlaylist;
+  if (ending == ".raftlesson") return FileKind::kLesson;
+  if (ending == ".md" && begins_like_a_lesson(entry.path())) return FileKind::kLesson;
+  if (!ending.empty() && ending == also_ending) return FileKind::kOther;
+  return std::nullopt;
+}
+
+bool begins_with(const std::string& name, const std::string& head) {
+  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; };
+  return name.size() >= head.size() &&
+         std::equal(head.begin(), head.end(), name.begin(),
+                    [&](char a, char b) { return lower(a) == lower(b); });
+}
+
+}  // namespace
+
+TypedPath split_path(const std::string& path) {
+  const std::size_t slash = path.rfind('/');
+  if (slash == std::string::npos) return {"", path};
+  return {path.substr(0, slash + 1), path.substr(slash + 1)};
+}
+
+std::string meant_path(const std::string& typed) {
+  const char* const home = std::getenv("HOME");
+  return typed.starts_with("~/") && home != nullptr ? home + typed.substr(1) : typed;
+}
+
+std::string absolute_path(const std::string& path) {
+  std::error_code error;
+  return (fs::current_path(error) / path).string();
+}
+
+std::string with_ending(const std::string& path, const std::string& ending) {
+  return fs::path(path).has_extension() ? path : path + ending;
+}
+
+std::vector<FolderEntry> openable_in(const std::string& folder, const std::string& also_ending) {
+  std::vector<FolderEntry> out;
+  std::error_code error;
+  fs::directory_iterator entry(folder.empty() ? "." : folder, error);
+  for (; !error && entry != fs::directory_iterator() && out.size() < kMostEntries;
+       entry.increment(error)) {
+    std::string name = entry->path().filename().string();
+    if (name.empty() || name.front() == '.') continue;
+    if (const auto kind = kind_of(*entry, also_ending)) out.push_back({std::move(name), *kind});
+  }
+  std::sort(out.begin(), out.end(), [](const FolderEntry& a, const FolderEntry& b) {
+    const bool folder_a = a.kind == FileKind::kFolder, folder_b = b.kind == FileKind::kFolder;
+    return folder_a != folder_b ? folder_a : a.name < b.name;
+  });
+  return out;
+}
+
+std::vector<FolderEntry> that_go_on(const std::vector<FolderEntry>& all, const std::string& rest) {
+  const bool whole = std::any_of(all.begin(), all.end(),
+                                 [&](const FolderEntry& entry) { return entry.name == rest; });
+  if (whole) return all;
+  std::vector<FolderEntry> out;
+  std::copy_if(all.begin(), all.end(), std::back_inserter(out),
+               [&](const FolderEntry& entry) { return begins_with(entry.name, rest); });
+  return out;
+}
+
+std::string folder_above(const std::string& folder) {
+  std::error_code error;
+  const fs::path here = fs::absolute(folder.empty() ? "." : folder, error).lexically_normal();
+  if (error) return "";
+  // With a slash at its end a path is its own parent.
+  const fs::path bare = here.has_filename() ? here : here.parent_path();
+  if (!bare.has_relative_path()) return "";
+  const std::string above = bare.parent_path().string();
+  return above == "/" ? above : above + "/";
+}
+
+}  // namespace ui

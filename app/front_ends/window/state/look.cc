@@ -1,0 +1,189 @@
+#include "app/front_ends/window/state/look.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/front_ends/window/app_layout.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/front_ends/window/widgets/fonts.h"
+#include "app/front_ends/window/widgets/gui.h"
+#include "app/front_ends/window/widgets/pictures.h"
+#include "app/front_ends/window/widgets/style.h"
+
+namespace ui {
+
+namespace {
+
+// In a demonstration the ring has the window for itself; it is as large as there is room.
+float scale_within(float natural, float width, float height, float w, float h, float most) {
+  return natural *
+         std::clamp(std::min(width / (natural * w * 16), height / (natural * h * 16)), 1.0f, most);
+}
+float demo_scale(float natural, float width, float height) {
+  return scale_within(natural, width, height, 50, 33, 2.5f);
+}
+
+}  // namespace
+
+Look::Look(UiState& state, Gui& gui)
+    : state_(state), gui_(gui), pictures_(std::make_unique<Pictures>()) {
+  gui_.pictures = pictures_.get();
+}
+
+Look::~Look() = default;
+
+bool Look::speak() {
+  words::use_language(state_.language);
+  if (spoken_ == state_.language) return false;
+  spoken_ = state_.language;
+  if (state_.language != words::Language::kEnglish) {
+    for (const words::TrEntry& entry : words::tr_table()) expect_drawn(entry.chinese);
+  }
+  state_.stale = true;
+  return true;
+}
+
+Status Look::prepare(float width, float height) {
+  const double room = scale_with_room(width, height);
+  if (state_.scale > room + 0.005 && (room != state_.room || state_.scale != scaled_)) {
+    state_.notice = tr("{1} % is more than this window has room for: it is shown at {2} %",
+                       std::lround(state_.scale * 100), std::lround(room * 100));
+  }
+  state_.room = room;
+  scaled_ = state_.scale;
+  const float k = shown_scale(state_.scale, width, height);
+  if (waits()) characters_.insert(fonts_->missed().begin(), fonts_->missed().end());
+  const ImVec2 second = state_.presenter.size;
+  const float wall = second.x > 0 ? demo_scale(1, second.x, second.y) : 0;
+  if (fonts_ == nullptr || waits() || std::abs(k - loaded_scale_) > 0.001f ||
+      std::abs(wall - wall_scale_) > 0.001f) {
+    RAFT_TRY_ASSIGN(Fonts fonts, Fonts::load(*ImGui::GetIO().Fonts, k, characters_, wall));
+    fonts_ = std::make_unique<Fonts>(std::move(fonts));
+    wall_fonts_ = wall > 0 ? std::make_unique<Fonts>(fonts_->with_scale(wall)) : nullptr;
+    wall_scale_ = wall;
+    loaded_scale_ = k;
+    styled_ = nullptr;
+    state_.stale = true;
+    ++atlas_version_;
+    gui_.kept.forget();
+  }
+  if (styled_ != state_.theme) {
+    apply_style(*state_.theme, k);
+    styled_ = state_.theme;
+    state_.stale = true;
+  }
+  gui_.theme = state_.theme;
+  gui_.fonts = fonts_.get();
+  gui_.k = k;
+  return ok();
+}
+
+bool Look::waits() const { return fonts_ != nullptr && !fonts_->missed().empty(); }
+
+void Look::expect_drawn(std::string_view text) {
+  add_characters(text, characters_);
+  if (fonts_ != nullptr) fonts_->note_drawn(text);
+}
+
+double Look::scale_with_room(float width, float height) const {
+  const bool upright = is_upright(width, height) && !state_.demo.on;
+  const double least_w = state_.demo.on ? 50 * 16
+                         : upright      ? static_cast<double>(kLeastUpright)
+                                        : static_cast<double>(kLeastWidth),
+               least_h = state_.demo.on ? 33 * 16 : static_cast<double>(kLeastHeight);
+  return std::max(
+      1.0, std::min(static_cast<double>(width) / least_w, static_cast<double>(height) / least_h));
+}
+
+// What a chosen scale comes to: the window may have less room, and the projector theme is larger by
+// itself, as far as the layout has room for it.
+float Look::shown_scale(double chosen, float width, float height) const {
+  const auto natural = static_cast<float>(std::min(chosen, scale_with_room(width, height)));
+  if (state_.demo.on) return demo_scale(natural, width, height);
+  return state_.theme->zoom > 1 ? scale_within(natural, width, height, 62, 47, state_.theme->zoom)
+                                : natural;
+}
+
+float Look::shown_scale() const {
+  const ImVec2 display = ImGui::GetIO().DisplaySize;
+  return shown_scale(state_.scale, display.x, display.y);
+}
+
+void Look::follow_screen(int percent) {
+  if (percent == natural_scale_) return;
+  if (settings().scale == 0) state_.scale = percent / 100.0;
+  natural_scale_ = percent;
+}
+
+void Look::larger() {
+  const float now = shown_scale();
+  if (state_.scale > state_.room + 0.005) {
+    scaled_ = 0;  // said again
+    return;
+  }
+  do {
+    state_.scale = std::min(kLargestScale, state_.scale + (state_.scale < 1.5 ? 0.125 : 0.25));
+  } while (shown_scale() <= now + 0.005f && state_.scale < std::min(kLargestScale, state_.room));
+}
+
+void Look::smaller() {
+  const float now = shown_scale();
+  state_.scale = std::ceil(std::min(state_.scale, state_.room) * 8 - 0.01) / 8;
+  do {
+    state_.scale = std::max(0.75, state_.scale - (state_.scale <= 1.5 ? 0.125 : 0.25));
+  } while (shown_scale() >= now - 0.005f && state_.scale > 0.75);
+}
+
+float Look::units_wide() const { return ImGui::GetIO().DisplaySize.x / gui_.k; }
+
+void Look::adopt(const Settings& settings) {
+  settings_ = settings;
+  if (const scene::Theme* theme = scene::find_theme(settings.theme)) state_.theme = theme;
+  if (settings.scale > 0) state_.scale = settings.scale / 100.0;
+  state_.language = words::find_language(settings.language).value_or(words::Language::kEnglish);
+  if (state_.language == words::Language::kChinese && !Fonts::find_han())
+    state_.language = words::Language::kEnglish;
+  state_.reduced_motion = settings.reduced_motion;
+  state_.details = settings.details;
+  state_.legend = settings.legend;
+  state_.folder = settings.folder;
+  state_.core.started = settings.core;
+  state_.pane_width = static_cast<float>(settings.pane_width);
+  state_.logs_height = static_cast<float>(settings.logs_height);
+  state_.stale = true;
+}
+
+Settings Look::settings() const {
+  Settings out = settings_;
+  out.theme = state_.theme->name;
+  const int scale = static_cast<int>(std::lround(state_.scale * 100));
+  // What the screen said is not a choice.
+  if (settings_.scale != 0 || scale != natural_scale_) out.scale = scale;
+  if (lent_ != state_.language) out.language = words::language_name(state_.language);
+  out.reduced_motion = state_.reduced_motion;
+  out.details = state_.details;
+  out.legend = state_.legend;
+  out.folder = state_.folder;
+  out.core = state_.core.started;
+  out.pane_width = static_cast<int>(std::lround(state_.pane_width));
+  out.logs_height = static_cast<int>(std::lround(state_.logs_height));
+  return out;
+}
+
+void Look::lend_language(words::Language language) {
+  state_.language = language;
+  lent_ = language;
+  state_.stale = true;
+}
+
+std::string Look::why_no_chinese() {
+  constexpr std::chrono::seconds kAgain{2};
+  const auto now = std::chrono::steady_clock::now();
+  if (!han_looked_ || now - *han_looked_ > kAgain) {
+    han_there_ = Fonts::find_han().has_value();
+    han_looked_ = now;
+  }
+  return han_there_ ? "" : tr("Chinese needs the package fonts-wqy-microhei");
+}
+
+}  // namespace ui

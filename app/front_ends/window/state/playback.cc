@@ -1,0 +1,406 @@
+#include "app/front_ends/window/state/playback.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "app/front_ends/window/actions/own_cores.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/pictures/explain/moments.h"
+#include "app/pictures/explain/trace_run.h"
+#include "app/simulation/scenario/parser.h"
+
+namespace ui {
+namespace {
+
+using words::tr;
+using words::tr_later;
+
+// Says for a frame's share of time whether there is some left.
+std::function<bool()> frame_share() {
+  constexpr std::chrono::milliseconds kSlice{8};
+  return [end = std::chrono::steady_clock::now() + kSlice] {
+    return std::chrono::steady_clock::now() < end;
+  };
+}
+
+}  // namespace
+
+Playback::Playback(session::Session& session, UiState& state)
+    : session_(session), state_(state), own_run_(session) {}
+
+Run& Playback::run() { return trace_ ? static_cast<Run&>(*trace_) : own_run_; }
+
+void Playback::begin() {
+  trace_.reset();
+  compare_.reset();
+  readings_ = {};
+  stand();
+  owed_ = 0;
+}
+
+void Playback::stand() {
+  walk_.reset();
+  pace_.reset();
+}
+
+void Playback::begin(explain::TraceRun trace) {
+  session_.cancel_seek();
+  begin();
+  trace_ = std::make_unique<TracedRun>(std::move(trace));
+}
+
+void Playback::walk(double seconds) {
+  const sim::Position now = run().view().position;
+  const Walk walk = *walk_;
+  const auto due = static_cast<std::uint64_t>(std::max(1.0, walk.speed * std::min(seconds, 0.25)));
+  if (now.at.millis + due < walk.to.at.millis) {
+    run().pass(due);
+    state_.stale = true;
+    return;
+  }
+  walk_.reset();
+  if (session::is_before(now, walk.to)) go_to(session::AtPosition{walk.to});
+}
+
+void Playback::move(explain::Pace pace, double rest) {
+  stand();
+  pace_ = std::move(pace);
+  moved_ = -rest;
+  by_itself_ = rest > 0;
+  state_.playing = !by_itself_;
+  state_.slowed = false;
+  state_.stale = true;
+}
+
+void Playback::move_on(double seconds) {
+  // A frame that took long must not swallow what one is to see.
+  constexpr double kLongestFrame = 0.15;
+  const double passed = std::min(seconds, kLongestFrame);
+  if (moved_ < 0) {
+    moved_ = state_.playing ? 0 : moved_ + passed;
+    if (moved_ < 0) return;
+    state_.playing = true;
+  }
+  // Whoever lets time run when it has just begun by itself does not mean to stop it.
+  constexpr double kMeant = 1;
+  if (by_itself_ && moved_ < kMeant) state_.playing = true;
+  if (!state_.playing) return;
+  moved_ += passed;
+  if (moved_ >= pace_->seconds() || state_.reduced_motion) return finish_moving();
+  move_to(pace_->at(moved_));
+}
+
+void Playback::move_to(const sim::Position& to) {
+  if (session_.position().at < to.at) session_.run_until(to.at);
+  if (session_.position().events >= to.events) return;
+  readings_.changes.remember(session_.view());
+  while (session_.position().events < to.events && session_.step_event()) {
+  }
+  readings_.changes.note(session_.view());
+}
+
+void Playback::finish_moving() {
+  if (!pace_) return;
+  move_to(pace_->end());
+  stand();
+  state_.playing = false;
+  state_.stale = true;
+}
+
+void Playback::make_way() {
+  if (!pace_) return;
+  if (session_.in_past()) return finish_moving();
+  stand();
+  state_.playing = false;
+}
+
+void Playback::pass(double seconds) {
+  if (pace_) return move_on(seconds);
+  if (walk_ && !session_.seeking()) return walk(seconds);
+  if (!state_.playing) {
+    owed_ = 0;
+    state_.slowed = false;
+    return;
+  }
+  owed_ += std::min(seconds, 0.25) * kTicksPerSecond * 1000 *
+           kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
+  const auto due = static_cast<std::uint64_t>(owed_);
+  if (due == 0) return;
+  owed_ -= static_cast<double>(due);
+  readings_.changes.unmark();
+  const Run::Passed passed = run().pass(due);
+  state_.slowed = passed.slowed;
+  if (!passed.stopped) return;
+  state_.playing = false;
+  owed_ = 0;
+  if (!passed.why.empty()) state_.notice = passed.why;
+  tell_end();
+}
+
+// Behind the end of a recording a program of the user's own would have to say what comes next.
+void Playback::tell_end() {
+  if (ends_here(run().session())) state_.core.asked = true;
+}
+
+void Playback::follow() {
+  go_on_seeking();
+  go_on_comparing();
+}
+
+bool Playback::busy() const {
+  const bool begins = pace_ && moved_ < 0;
+  return begins || walk_ || session_.seeking() || (compare_ && !compare_there_);
+}
+
+void Playback::lay_tape() {
+  const sim::Position here = run().view().position;
+  const sim::Instant now = here.at;
+  Run::Futures futures = run().futures();
+  explain::TapeBuilder& tape = readings_.tape;
+  if (pace_) {
+    // What is on its way is not told before it comes.
+    std::vector<session::Milestone> so_far = run().milestones();
+    std::erase_if(so_far, [&](const auto& one) { return session::is_before(here, one.at); });
+    futures.tip = now;
+    tape.update(so_far, now, now, std::nullopt);
+  } else {
+    tape.update(run().milestones(), now, futures.tip, futures.known);
+  }
+  tape.input.name = std::move(futures.branch);
+  tape.input.kept = std::move(futures.kept);
+  tape.input.differs.reset();
+  tape.input.compared.reset();
+  if (!compare_) {
+    if (const session::Milestone* first = explain::first_difference(run().milestones()))
+      tape.input.differs = first->at.at;
+    return;
+  }
+  if (compare_->first()) tape.input.differs = compare_->first()->at.at;
+  for (std::size_t i = 0; i < tape.input.kept.size(); ++i) {
+    if (tape.input.kept[i].number == compare_->other()) tape.input.compared = i;
+  }
+}
+
+// The last bookmark, and what was said since the last event that is told.
+void Playback::tell_demo() {
+  UiState::Demo& demo = state_.demo;
+  demo.title.clear();
+  demo.note.clear();
+  demo.place = demo.of = 0;
+  const sim::Position now = run().view().position;
+  for (const session::Milestone& milestone : run().milestones()) {
+    if (milestone.kind != session::MilestoneKind::kBookmark) continue;
+    ++demo.of;
+    if (milestone.at.events > now.events || milestone.at.at > now.at) continue;
+    demo.place = demo.of;
+    demo.title = milestone.text;
+  }
+  for (const session::Mark& mark : run().marks()) {
+    if (mark.kind == session::MarkKind::kNote && mark.at.events >= state_.told.event)
+      demo.note = mark.text;
+  }
+}
+
+void Playback::one_event() {
+  stand();
+  state_.playing = false;
+  state_.notice.clear();
+  readings_.changes.remember(run().view());
+  if (const Status done = run().step(); !done) {
+    state_.notice = done.error().message;
+    return tell_end();
+  }
+  readings_.changes.note(run().view());
+}
+
+void Playback::one_tick() {
+  stand();
+  state_.playing = false;
+  state_.notice.clear();
+  readings_.changes.remember(run().view());
+  run().tick();
+  readings_.changes.note(run().view());
+  tell_end();
+}
+
+void Playback::event_back() {
+  const auto lines = run().lines();
+  const std::uint64_t events = lines ? lines->now : run().view().position.events;
+  if (events > 0) return go_to(session::AtEvent{events - 1});
+  state_.notice = tr("This is the beginning");
+}
+
+void Playback::tick_back() {
+  const std::uint64_t millis = run().view().position.at.millis;
+  if (millis > 0) return go_to(session::AtTick{{(millis - 1) / 1000 * 1000}});
+  state_.notice = tr("This is the beginning");
+}
+
+void Playback::go_to(const session::Target& target) {
+  stand();
+  state_.playing = false;
+  state_.notice.clear();
+  if (const Status begun = run().go_to(target); !begun) {
+    state_.notice = begun.error().message;
+    return;
+  }
+  state_.stale = true;
+  go_on_seeking();
+}
+
+void Playback::go_to_next(session::Landmark kind, const char* none) {
+  if (const auto target = run().landmark(kind, true)) return go_to(*target);
+  state_.notice = tr(none);
+}
+
+void Playback::walk_to_next(session::Landmark kind, const char* none) {
+  constexpr double kSeconds = 2;
+  constexpr std::uint64_t kSeen = 6000;  // thousandths of a tick
+  const auto target = run().landmark(kind, true);
+  const auto* to = target ? std::get_if<session::AtPosition>(&*target) : nullptr;
+  if (to == nullptr || state_.reduced_motion) return go_to_next(kind, none);
+  const std::uint64_t now = run().view().position.at.millis, then = to->at.at.millis;
+  if (then > now + kSeen) go_to(session::AtTick{{then - kSeen}});
+  state_.playing = false;
+  state_.notice.clear();
+  state_.stale = true;
+  walk_ = Walk{to->at, static_cast<double>(std::min(kSeen, then - std::min(now, then))) / kSeconds};
+}
+
+void Playback::go_to_previous(session::Landmark kind, const char* none) {
+  if (const auto target = run().landmark(kind, false)) return go_to(*target);
+  state_.notice = tr(none);
+}
+
+bool Playback::cancel_seek() {
+  if (walk_) {
+    walk_.reset();
+    session_.cancel_seek();
+    return true;
+  }
+  if (!session_.seeking()) return false;
+  session_.cancel_seek();
+  state_.notice.clear();
+  return true;
+}
+
+void Playback::go_on_seeking() {
+  if (!session_.seeking()) return;
+  state_.stale = true;
+  const auto arrived = session_.continue_seek(frame_share());
+  if (!arrived) {
+    state_.notice = arrived.error().message;
+  } else if (*arrived) {
+    state_.notice.clear();
+    arrive();
+  } else {
+    state_.notice = tr("going there: {1} %, Esc gives up", session_.seek_permille() / 10);
+  }
+}
+
+void Playback::arrive() {
+  readings_.changes.forget();
+  readings_.events = {};
+  readings_.tape = {};
+  readings_.sequence = {};
+  readings_.gone = {};
+  readings_.printed = {};
+  readings_.drift = {};
+  owed_ = 0;
+  state_.sequence.lit.clear();
+  state_.sequence.shown = 0;
+  state_.told = {};
+  // A node is there at any time; a message or a fact may not be.
+  if (state_.selected.kind != scene::Target::Kind::kNode) state_.selected = {};
+  state_.hovered = {};
+}
+
+void Playback::bookmark() {
+  const sim::Instant now = session_.position().at;
+  session_.bookmark("tick " + sim::short_text({now.millis}));
+  readings_.tape = {};
+  state_.notice = tr("bookmark at tick {1}", sim::short_text({now.millis}));
+}
+
+Status Playback::stop_when(const std::string& predicate) {
+  RAFT_TRY_ASSIGN(scenario::Predicate wanted, scenario::parse_predicate(predicate));
+  session_.breakpoints().push_back(std::move(wanted));
+  state_.playing = true;
+  state_.notice.clear();
+  return ok();
+}
+
+void Playback::undo() {
+  stand();
+  state_.playing = false;
+  const auto commands = session_.commands();
+  const std::string last = commands.empty() ? "" : commands.back().line;
+  const Status done = session_.undo();
+  state_.notice = done ? tr("undone: {1}; a new branch goes on without it [Ctrl+Y: back]", last)
+                       : done.error().message;
+  arrive();
+}
+
+void Playback::redo() {
+  stand();
+  state_.playing = false;
+  const Status done = session_.redo();
+  state_.notice = done ? "" : done.error().message;
+  arrive();
+}
+
+void Playback::open_branch(std::size_t number) {
+  stand();
+  state_.playing = false;
+  state_.notice.clear();
+  if (const Status begun = session_.begin_open_branch(number); !begun) {
+    state_.notice = begun.error().message;
+    return;
+  }
+  go_on_seeking();
+}
+
+void Playback::open_next_branch() {
+  open_branch((session_.active_branch() + 1) % session_.branches());
+}
+
+void Playback::compare_with(std::size_t number) {
+  stand();
+  state_.playing = false;
+  state_.notice.clear();
+  auto begun = explain::Comparison::begin(session_, number);
+  if (!begun) {
+    compare_.reset();
+    state_.notice = begun.error().message;
+    return;
+  }
+  compare_ = std::make_unique<explain::Comparison>(*std::move(begun));
+  compare_there_ = false;
+  state_.stale = true;
+}
+
+void Playback::compare_with_next() {
+  std::size_t other = compare_ ? compare_->other() + 1 : 0;
+  if (other == session_.active_branch()) ++other;
+  if (other < session_.branches()) return compare_with(other);
+  compare_.reset();
+}
+
+void Playback::go_on_comparing() {
+  if (!compare_) return;
+  const auto there = compare_->go_on(session_.position().at, frame_share());
+  if (!there) {
+    state_.notice = there.error().message;
+    compare_.reset();
+    return;
+  }
+  if (!*there) state_.stale = true;
+  compare_there_ = *there;
+}
+
+void Playback::go_to_first_difference() {
+  if (compare_ && compare_->first()) return go_to(session::AtPosition{compare_->first()->at});
+  state_.notice = tr("no difference is found so far");
+}
+
+}  // namespace ui

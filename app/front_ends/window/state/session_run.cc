@@ -1,0 +1,205 @@
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+
+#include "app/front_ends/window/actions/own_cores.h"
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/learning/puzzle_run.h"
+#include "app/front_ends/window/state/run.h"
+#include "app/pictures/explain/plain_words.h"
+#include "app/pictures/explain/run_words.h"
+#include "app/simulation/scenario/print.h"
+#include "app/teaching/lesson/play.h"
+
+namespace ui {
+
+using words::tr;
+using words::tr_later;
+
+namespace {
+
+constexpr const char* kEndsHere =
+    tr_later("The recording ends here, and the program of its nodes does not run");
+
+constexpr const char* kStandsStill =
+    tr_later("Time stands still in a puzzle: choose what happens next");
+
+}  // namespace
+
+scene::Told ShownRun::told(const sim::Position& now) const {
+  const lesson::Covers covered = covers();
+  const auto words_of = [this](const sim::Fact& one) { return words(one); };
+  const auto hides_fact = [&](const sim::Fact& one) { return covered.hides(one); };
+  const scene::Told fact = covered.any() ? explain::narration(facts(), words_of, hides_fact)
+                                         : explain::narration(facts(), words_of);
+  const auto network = explain::network_told(milestones(), now, fact.event);
+  if (!network || hides(network->event)) return fact;
+  return *network;
+}
+
+std::optional<std::uint64_t> ShownRun::line_of(const check::Violation&) const {
+  return std::nullopt;
+}
+
+bool ShownRun::hides(std::uint64_t) const { return false; }
+
+SessionRun::SessionRun(session::Session& session) : session_(session) {}
+SessionRun::~SessionRun() = default;
+
+lesson::Covers SessionRun::covers() const {
+  if (puzzle != nullptr && !puzzle->game().solved()) {
+    // What breaks first tells which rule is missing.
+    lesson::Covers out;
+    out.add({lesson::Coverable::kChecks, {}});
+    return out;
+  }
+  return lesson == nullptr ? lesson::Covers() : lesson::covers_of(lesson->walk());
+}
+
+std::uint64_t SessionRun::telling() const {
+  if (const lesson::Covers now = covers(); now != told_) {
+    told_ = now;
+    ++telling_;
+  }
+  return telling_;
+}
+
+const sim::ClusterView& SessionRun::view() {
+  const sim::ClusterView& whole = session_.view();
+  const lesson::Covers now = covers();
+  if (!now.any()) return whole;
+  // Whoever holds the view of this moment goes on with it.
+  const sim::Cluster::Moment moment = session_.cluster().moment();
+  // Time may pass without an event.
+  const bool same = covered_.at == moment && covered_.view.position == whole.position;
+  if (!same || covered_.covers != now) covered_ = {now, moment, now.seen(whole)};
+  return covered_.view;
+}
+
+const std::vector<session::Milestone>& SessionRun::milestones() const {
+  const auto& all = session_.milestones();
+  if (!covers().hides(lesson::Coverable::kChecks)) return all;
+  milestones_.clear();
+  std::copy_if(all.begin(), all.end(), std::back_inserter(milestones_),
+               [](const auto& one) { return one.kind != session::MilestoneKind::kViolation; });
+  return milestones_;
+}
+
+bool SessionRun::hides(std::uint64_t event) const {
+  return lesson != nullptr && lesson->hides(event);
+}
+
+words::Narration SessionRun::words(const sim::Fact& fact) const {
+  if (fact.kind == sim::FactKind::kCommand && hides(fact.event))
+    return {words::phrase("Something that the lesson tells at its end"), {}, "", {}};
+  if (covers().hides(fact)) return {words::phrase("Covered until the next answer"), {}, "", {}};
+  return explain::plain_words(fact);
+}
+
+const explain::Forecast& SessionRun::forecast(const sim::MessageView& message) const {
+  static const explain::Forecast kCovered;
+  if (covers().hides(lesson::Coverable::kForecast)) return kCovered;
+  return forecasts_.of(session_.cluster(), message);
+}
+
+const RunWords& SessionRun::speech() const {
+  static constexpr RunWords kWords{tr_later("event {1}"),
+                                   tr_later("{1} properties hold since event 1."),
+                                   tr_later("{1} is broken; the run goes on")};
+  return kWords;
+}
+
+// What clients heard is checked as far as there is time for in a frame.
+explain::ChecksView SessionRun::checks(const std::optional<explain::HistoryCheck>& asked) const {
+  if (covers().hides(lesson::Coverable::kChecks)) {
+    explain::ChecksView covered;
+    covered.violations = &session_.violations();
+    covered.covered = true;
+    return covered;
+  }
+  constexpr std::chrono::microseconds kSlice{1500};
+  constexpr std::uint64_t kSteps = 2000;  // some tenths of a millisecond
+  const auto start = std::chrono::steady_clock::now();
+  while (!session_.follow_history(kSteps) && std::chrono::steady_clock::now() - start < kSlice) {
+  }
+  return explain::checks_of(session_, asked);
+}
+
+bool SessionRun::found_unordered() const {
+  if (covers().hides(lesson::Coverable::kChecks)) return false;
+  const auto& found = session_.violations();
+  return std::any_of(found.begin(), found.end(), [](const check::Violation& violation) {
+    return violation.property == check::Property::kLinearizability;
+  });
+}
+
+// The branches that are not open, those that end last first.
+Run::Futures SessionRun::futures() {
+  Futures futures{
+      session_.tip().at, session_.known(), session_.branch(session_.active_branch()).name, {}};
+  // What a player has taken back is no future.
+  const std::size_t branches = puzzle == nullptr ? session_.branches() : 0;
+  for (std::size_t i = 0; i < branches; ++i) {
+    if (i == session_.active_branch()) continue;
+    const session::Branch& branch = session_.branch(i);
+    futures.kept.push_back(
+        {branch.name, i, session_.shared_with(i).at, session::end_position(branch).at});
+  }
+  std::stable_sort(futures.kept.begin(), futures.kept.end(),
+                   [](const auto& a, const auto& b) { return b.tip < a.tip; });
+  return futures;
+}
+
+Status SessionRun::act(const sim::Command& command) {
+  return puzzle == nullptr ? session_.act(command) : puzzle->act(session_, command);
+}
+
+// A tick of any length stops at the goal of a lesson, as time that passes does.
+Status SessionRun::execute(const scenario::Statement& statement) {
+  if (puzzle != nullptr) {
+    const auto* command = std::get_if<sim::Command>(&statement.what);
+    return command != nullptr ? act(*command) : Error{Code::kUnavailable, tr(kStandsStill)};
+  }
+  if (lesson == nullptr || lesson->walk().waits() != lesson::Waits::kGoal)
+    return session_.execute(statement);
+  return lesson::execute_up_to(session_, statement, *lesson->walk().shown_step().goal());
+}
+
+Status SessionRun::step() {
+  if (puzzle != nullptr && !session_.in_past()) return Error{Code::kUnavailable, tr(kStandsStill)};
+  if (session_.step_event()) return ok();
+  if (ends_here(&session_)) return Error{Code::kUnavailable, tr(kEndsHere)};
+  return Error{Code::kUnavailable,
+               tr("nothing more will happen: no node runs and no client waits")};
+}
+
+void SessionRun::tick() {
+  if (puzzle == nullptr) session_.tick(sim::ticks(1));
+}
+
+Run::Passed SessionRun::pass(std::uint64_t millis) {
+  constexpr std::chrono::milliseconds kSlice{8};  // of simulation per frame
+  const auto start = std::chrono::steady_clock::now();
+  if (puzzle != nullptr) return {true, false, tr(kStandsStill)};
+  if (ends_here(&session_)) return {true, false, tr(kEndsHere)};
+  while (millis > 0) {
+    const std::uint64_t piece = std::min<std::uint64_t>(millis, 500);
+    if (const auto stop = session_.run({session_.position().at.millis + piece})) {
+      return {
+          true, false,
+          tr("stopped: {1} [U: when time stops]", scenario::print(session_.breakpoints()[*stop]))};
+    }
+    millis -= piece;
+    if (std::chrono::steady_clock::now() - start > kSlice) break;
+  }
+  // What cannot be done in time is not owed: virtual time slows, and the window says so.
+  return {false, millis > 0, ""};
+}
+
+std::optional<session::Target> SessionRun::landmark(session::Landmark kind, bool ahead) {
+  const auto found = ahead ? session_.next(kind) : session_.previous(kind);
+  if (!found) return std::nullopt;
+  return session::AtPosition{*found};
+}
+
+}  // namespace ui

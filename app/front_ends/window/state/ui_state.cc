@@ -1,0 +1,72 @@
+#include "app/front_ends/window/state/ui_state.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace ui {
+
+using words::tr;
+
+std::optional<Page> page_named(std::string_view name) {
+  for (const PageInfo& row : kPages) {
+    if (row.name == name &&
+        (row.tab == Tab::kAlways || row.tab == Tab::kInSmallWindow || row.tab == Tab::kWithProgram))
+      return row.page;
+  }
+  return std::nullopt;
+}
+
+Status show_panels(UiState& state, std::string_view list) {
+  constexpr std::pair<std::string_view, StageView> kStages[] = {{"ring", StageView::kRing},
+                                                                {"sequence", StageView::kSequence},
+                                                                {"both", StageView::kBoth},
+                                                                {"history", StageView::kHistory}};
+  UiState shown = state;
+  shown.pane_open = shown.logs_open = shown.faults_open = false;
+  while (!list.empty()) {
+    const std::size_t end = std::min(list.find(','), list.size());
+    const std::string_view name = list.substr(0, end);
+    list.remove_prefix(std::min(end + 1, list.size()));
+    const auto* stage = std::find_if(std::begin(kStages), std::end(kStages),
+                                     [&](const auto& row) { return row.first == name; });
+    if (stage != std::end(kStages)) {
+      shown.stage_view = stage->second;
+    } else if (name == "logs") {
+      shown.logs_open = shown.logs.wanted = true;
+    } else if (name == "faults") {
+      shown.faults_open = true;
+    } else if (const auto page = page_named(name)) {
+      shown.pane_open = true;
+      shown.page = *page;
+      if (*page != Page::kInspector) shown.lower_page = *page;
+    } else {
+      return Error{Code::kInvalidArgument,
+                   tr("there is no panel '{1}': ring, sequence, both, history, logs, faults, "
+                      "inspector, store, disk, clients, checks, events",
+                      name)};
+    }
+  }
+  state = std::move(shown);
+  return ok();
+}
+
+void forget_run(UiState& state) {
+  state.sequence = {};
+  state.history = {};
+  state.selected = {};
+  state.hovered = {};
+  state.logs = {};
+  state.told = {};
+  state.history_check.reset();
+  state.unexpected_seen = 0;
+  state.inspector_folded = false;
+  state.core.asked = state.core.closed = false;
+  state.core.find.clear();
+  state.core.unfolded.clear();
+  state.playing = false;
+  state.console.error.clear();
+  state.console.echo.clear();
+}
+
+}  // namespace ui

@@ -1,0 +1,89 @@
+#include "app/front_ends/window/widgets/code_boxes.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include "app/front_ends/window/platform/imgui_versions.h"
+
+namespace ui {
+namespace {
+
+// Figures of three by five dots, a row in three bits: what is still read at the smallest size.
+constexpr std::array<std::array<unsigned char, 5>, 16> kHexDigitRows = {{
+    {7, 5, 5, 5, 7},
+    {2, 6, 2, 2, 7},
+    {7, 1, 7, 4, 7},
+    {7, 1, 3, 1, 7},
+    {5, 5, 7, 1, 1},
+    {7, 4, 7, 1, 7},
+    {7, 4, 7, 5, 7},
+    {7, 1, 2, 2, 2},
+    {7, 5, 7, 5, 7},
+    {7, 5, 7, 1, 7},
+    {7, 5, 7, 5, 5},
+    {6, 5, 6, 5, 6},
+    {7, 4, 4, 4, 7},
+    {6, 5, 5, 5, 6},
+    {7, 4, 7, 4, 7},
+    {7, 4, 7, 4, 4},
+}};
+constexpr int kDigitWide = 3, kDigitHigh = 5, kEdge = 2;  // dots; the edge is a line and a gap
+
+// A code of more than two digits has two rows.
+int columns(const std::string& code) {
+  const int digits = static_cast<int>(code.size());
+  return digits > 2 ? (digits + 1) / 2 : digits;
+}
+int wide(const std::string& code) { return 2 * kEdge + columns(code) * (kDigitWide + 1) - 1; }
+int high(const std::string& code) {
+  return 2 * kEdge + (code.size() > 2 ? 2 * kDigitHigh + 1 : kDigitHigh);
+}
+
+}  // namespace
+
+void CodeBoxes::reserve(ImFontAtlas& atlas, ImFont& font, float em, float line, std::uint16_t place,
+                        const std::string& code) {
+  constexpr float kSmallest = 13;  // the em square in which a dot is a pixel
+  const int dot = std::max(1, static_cast<int>(em / kSmallest));
+  const int w = wide(code) * dot, h = high(code) * dot;
+  const float top = std::round((line - static_cast<float>(h)) / 2);
+  // An empty pixel at the end: what is next to it in the atlas must not shine through.
+  const int rect =
+      imgui::add_glyph(atlas, font, place, w + 1, h + 1, static_cast<float>(w + dot), {0, top});
+  boxes_.push_back({rect, dot, code});
+}
+
+void CodeBoxes::bake(ImFontAtlas& atlas) const {
+  for (const Box& box : boxes_) {
+    const int w = wide(box.code), h = high(box.code);
+    const std::ptrdiff_t width = w * box.dot + 1;
+    std::vector<std::uint8_t> alpha(static_cast<std::size_t>(width * (h * box.dot + 1)));
+    const auto dot = [&](int x, int y, unsigned char value) {
+      for (int row = 0; row < box.dot; ++row) {
+        const int left = x * box.dot, top = y * box.dot + row;
+        std::fill_n(alpha.begin() + top * width + left, box.dot, value);
+      }
+    };
+    constexpr unsigned char kFaint = 130, kFull = 255;
+    for (int y = 0; y < h; ++y) {
+      for (int x = 0; x < w; ++x)
+        dot(x, y, x == 0 || y == 0 || x == w - 1 || y == h - 1 ? kFaint : 0);
+    }
+    for (int i = 0; i < static_cast<int>(box.code.size()); ++i) {
+      const char c = box.code[static_cast<std::size_t>(i)];
+      const auto& rows = kHexDigitRows[static_cast<std::size_t>(c <= '9' ? c - '0' : c - 'A' + 10)];
+      const int left = kEdge + i % columns(box.code) * (kDigitWide + 1);
+      const int top = kEdge + i / columns(box.code) * (kDigitHigh + 1);
+      for (int y = 0; y < kDigitHigh; ++y) {
+        for (int x = 0; x < kDigitWide; ++x) {
+          if ((rows[static_cast<std::size_t>(y)] >> (kDigitWide - 1 - x) & 1) != 0)
+            dot(left + x, top + y, kFull);
+        }
+      }
+    }
+    imgui::paint(atlas, box.rect, alpha);
+  }
+}
+
+}  // namespace ui

@@ -1,0 +1,243 @@
+#include "app/front_ends/window/widgets/fonts.h"
+
+#include <imgui.h>
+
+#include <algorithm>
+#include <cfloat>
+#include <cmath>
+
+#include "app/front_ends/window/widgets/code_boxes.h"
+#include "app/front_ends/window/widgets/face_for.h"
+#include "app/front_ends/window/widgets/stand_ins.h"
+#include "app/pictures/export/font_files.h"
+
+namespace ui {
+namespace {
+
+// Sizes of the em square in units, ended by 0, in the order of exporter::kFaceFiles. A hundred and
+// sixty glyphs each; together one megapixel at scale 1.
+constexpr std::array<std::array<float, 6>, exporter::kFaceFiles.size()> kFaceSizes = {{
+    {13, 14, 16, 24},
+    {13, 14, 20},
+    {13, 14, 16, 20, 24, 40},
+    {13, 15, 20},
+    {13, 15, 20, 36},
+}};
+
+// Latin-1, dashes, quotes, ellipsis, arrow, minus and the hollow box for what is missing.
+constexpr ImWchar kGlyphs[] = {0x0020, 0x00FF, 0x2010, 0x2026, 0x2192, 0x2192,
+                               0x2212, 0x2212, 0x25A1, 0x25A1, 0};
+
+// Chinese in a caption needs a little more height than Latin. Large sizes of the even face do
+// without: each would need room for all of it.
+constexpr float kSmallestHan = 14, kLargestEvenHan = 15;
+bool has_han(std::size_t face, float size) {
+  return face < exporter::face_index(scene::Face::kMono, 400) || size <= kLargestEvenHan;
+}
+
+struct AddedFont {
+  ImFont* font;
+  float line;  // in pixels
+};
+
+// `em`: the height of the em square in pixels. ImGui's size is that of the line.
+Result<AddedFont> add_font(ImFontAtlas& atlas, const exporter::FontData& data, float em,
+                           ImFontConfig config, const ImWchar* ranges) {
+  config.OversampleV = 1;
+  config.FontNo = static_cast<decltype(config.FontNo)>(data.index);
+  config.FontDataOwnedByAtlas = false;
+  const float line = std::max(4.0f, std::round(em * data.line));
+  ImFont* const font =
+      atlas.AddFontFromMemoryTTF(const_cast<char*>(data.bytes.data()),
+                                 static_cast<int>(data.bytes.size()), line, &config, ranges);
+  if (font == nullptr) return Error{Code::kCorruption, "font " + data.path + " cannot be read"};
+  return AddedFont{font, line};
+}
+
+// The face for Chinese behind the one just added.
+Status merge_han(ImFontAtlas& atlas, const exporter::FontData& han, float size,
+                 float pixels_per_unit, const ImWchar* ranges) {
+  ImFontConfig config;
+  config.MergeMode = true;
+  config.OversampleH = 1;
+  config.PixelSnapH = true;
+  RAFT_TRY(add_font(atlas, han, std::max(size, kSmallestHan) * pixels_per_unit, config, ranges));
+  return ok();
+}
+
+// Bytes of the character at the head of `text`, if it has two or three, as dashes, ellipses and
+// Chinese. 0: it is another one, or none.
+std::size_t read_character(std::string_view text, int& character) {
+  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
+  const auto follows = [&](std::size_t i) { return i < text.size() && (byte(i) & 0xC0) == 0x80; };
+  if (byte(0) >= 0xC2 && byte(0) < 0xE0 && follows(1)) {
+    character = (byte(0) & 0x1F) << 6 | (byte(1) & 0x3F);
+    return 2;
+  }
+  // The first and the last but two have rules of their own.
+  if (byte(0) > 0xE0 && byte(0) < 0xF0 && byte(0) != 0xED && follows(1) && follows(2)) {
+    character = (byte(0) & 0x0F) << 12 | (byte(1) & 0x3F) << 6 | (byte(2) & 0x3F);
+    const auto code = static_cast<std::uint32_t>(character);
+    return code >= kFirstStandIn && code < kEndStandIn ? 0 : 3;
+  }
+  return 0;
+}
+
+}  // namespace
+
+scene::Face face_for(std::string_view text, scene::Face face, float size) {
+  if (face != scene::Face::kMono || size <= kLargestEvenHan) return face;
+  constexpr unsigned char kFirstHan = 0xE3;  // head of what the face for Chinese has
+  const bool han = std::any_of(text.begin(), text.end(),
+                               [](char c) { return static_cast<unsigned char>(c) >= kFirstHan; });
+  return han ? scene::Face::kSans : face;
+}
+
+Status Fonts::find_han() {
+  RAFT_TRY(exporter::font_for(exporter::kWide));
+  return ok();
+}
+
+void add_characters(std::string_view text, std::set<std::uint16_t>& to) {
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const auto byte = static_cast<unsigned char>(text[i]);
+    // Three bytes reach from U+0800 to U+FFFF; Latin-1 needs two, and what needs four ImGui of
+    // Debian cannot draw.
+    if ((byte & 0xF0) != 0xE0 || i + 2 >= text.size()) continue;
+    const auto second = static_cast<unsigned char>(text[i + 1]),
+               third = static_cast<unsigned char>(text[i + 2]);
+    to.insert(
+        static_cast<std::uint16_t>((byte & 0x0F) << 12 | (second & 0x3F) << 6 | (third & 0x3F)));
+    i += 2;
+  }
+}
+
+void Fonts::note_drawn(std::string_view text) const {
+  if (std::none_of(text.begin(), text.end(),
+                   [](char c) { return (static_cast<unsigned char>(c) & 0xF0) == 0xE0; }))
+    return;
+  std::set<std::uint16_t> found;
+  add_characters(text, found);
+  for (const std::uint16_t character : found) {
+    if (!known_[character]) missed_->insert(character);
+  }
+}
+
+Result<Fonts> Fonts::load(ImFontAtlas& atlas, float pixels_per_unit,
+                          const std::set<std::uint16_t>& more, float also) {
+  Fonts fonts;
+  fonts.scale_ = pixels_per_unit;
+  fonts.known_.assign(0x10000, false);
+  for (const ImWchar* range = kGlyphs; *range != 0; range += 2) {
+    for (int i = range[0]; i <= range[1]; ++i) fonts.known_[static_cast<std::size_t>(i)] = true;
+  }
+  ImVector<ImWchar> ranges;
+  std::vector<std::uint16_t> stand_ins;
+  for (const std::uint16_t character : more) {
+    if (fonts.known_[character]) continue;
+    fonts.known_[character] = true;  // also if the face has it not: asking again would not help
+    if (character >= kFirstStandIn && character < kEndStandIn) {
+      stand_ins.push_back(character);
+      continue;
+    }
+    ranges.push_back(character);
+    ranges.push_back(character);
+  }
+  ranges.push_back(0);
+  const exporter::FontData* han = nullptr;
+  if (ranges.Size > 1 && find_han()) han = *exporter::font_for(exporter::kWide);
+  atlas.Clear();
+  CodeBoxes boxes;
+  for (std::size_t i = 0; i < fonts.faces_.size(); ++i) {
+    RAFT_TRY_ASSIGN(const exporter::FontData* const face,
+                    exporter::font_for(exporter::kFaceFiles[i]));
+    std::vector<std::pair<float, float>> wanted;  // size, and scale
+    for (const float scale : {pixels_per_unit, also}) {
+      for (const float size : kFaceSizes[i]) {
+        if (size != 0 && scale != 0) wanted.emplace_back(size, scale);
+      }
+    }
+    for (const auto& [size, scale] : wanted) {
+      ImFontConfig config;
+      config.OversampleH = pixels_per_unit >= 1.75f ? 1 : 2;
+      RAFT_TRY_ASSIGN(const AddedFont added, add_font(atlas, *face, size * scale, config, kGlyphs));
+      if (han != nullptr && has_han(i, size))
+        RAFT_TRY(merge_han(atlas, *han, size, scale, ranges.Data));
+      const float em = added.line / face->line;
+      fonts.faces_[i].push_back({added.font, added.line, em});
+      for (const std::uint16_t stand_in : stand_ins)
+        boxes.reserve(atlas, *added.font, em, added.line, stand_in, stand_in_code(stand_in));
+    }
+    std::stable_sort(fonts.faces_[i].begin(), fonts.faces_[i].end(),
+                     [](const Baked& a, const Baked& b) { return a.em < b.em; });
+  }
+  fonts.discs_.reserve(atlas);
+  if (!imgui::build(atlas, pixels_per_unit > 1.6f ? 4096 : 2048, exporter::kMissing))
+    return Error{Code::kCorruption, "the fonts could not be drawn into a texture"};
+  fonts.discs_.bake(atlas);
+  boxes.bake(atlas);
+  for (auto& face : fonts.faces_) {
+    for (Baked& baked : face) baked.glyphs = &imgui::glyphs_of(*baked.font, baked.line);
+  }
+  return fonts;
+}
+
+Fonts Fonts::with_scale(float pixels_per_unit) const {
+  Fonts other = *this;
+  other.scale_ = pixels_per_unit;
+  return other;
+}
+
+Fonts::Picked Fonts::pick(scene::Face face, int weight, float size) const {
+  const std::size_t index = face == scene::Face::kMono ? (weight >= 600 ? 4 : 3)
+                            : weight >= 600            ? 2
+                            : weight >= 500            ? 1
+                                                       : 0;
+  const float wanted = size * scale_;
+  const auto& sizes = faces_[index];
+  const Baked* best = &sizes.back();
+  for (const Baked& baked : sizes) {
+    // Half a pixel less is nearer than the next larger: sharper than scaling down.
+    if (baked.em >= wanted - 0.5f) {
+      best = &baked;
+      break;
+    }
+  }
+  Picked picked;
+  picked.font = best->font;
+  picked.glyphs = best->glyphs;
+  picked.line = best->line;
+  const bool exact = std::abs(best->em - wanted) <= 0.5f;
+  picked.pixels = exact ? best->line : best->line * wanted / best->em;
+  picked.ascent = best->glyphs->Ascent * picked.pixels / best->line;
+  return picked;
+}
+
+float Fonts::width(std::string_view text, float size, scene::Face face, int weight) const {
+  const Picked picked = pick(face_for(text, face, size), weight, size);
+  // What ImGui does, without a look at each character for the end of a line.
+  const float scale = picked.pixels / picked.line;
+  const ImVector<float>& advances = picked.glyphs->IndexAdvanceX;
+  float wide = 0;
+  for (std::size_t i = 0; i < text.size();) {
+    int character = static_cast<unsigned char>(text[i]);
+    std::size_t length = 1;
+    if (character < 0x20 || character >= 0x7F) {
+      length = read_character(text.substr(i), character);
+      if (length == 0) {
+        const std::string shown = for_drawing(text);
+        return picked.font
+                   ->CalcTextSizeA(picked.pixels, FLT_MAX, 0, shown.data(),
+                                   shown.data() + shown.size())
+                   .x /
+               scale_;
+      }
+    }
+    const float advance = character < advances.Size ? advances[character] : -1;
+    wide += (advance < 0 ? picked.glyphs->FallbackAdvanceX : advance) * scale;
+    i += length;
+  }
+  return wide / scale_;
+}
+
+}  // namespace ui

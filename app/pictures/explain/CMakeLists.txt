@@ -1,0 +1,24 @@
+raftarium_library(explain
+  PRECOMPILED app/simulation/session/session.h
+  answers.cc
+  causes.cc
+  checks.cc
+  compare.cc
+  entry_words.cc
+  event_log.cc
+  forecast.cc
+  gone_entries.cc
+  moments.cc
+  pace.cc
+  plain_words.cc
+  printed_log.cc
+  row_note.cc
+  run_figures.cc
+  run_words.cc
+  trace_node.cc
+  trace_run.cc
+  trace_words.cc
+  wire_fields.cc
+)
+target_link_libraries(explain PUBLIC words scene session scenario check sim
+  PRIVATE protobuf::libprotobuf)

@@ -1,0 +1,92 @@
+#include "app/pictures/explain/entry_words.h"
+
+#include <algorithm>
+
+#include "kv/command.h"
+#include "raft/conf_change.h"
+
+namespace explain {
+
+using words::phrase;
+using words::Phrase;
+
+namespace {
+
+// Values may be a mebibyte.
+std::string cut(const std::string& text) {
+  constexpr std::size_t kMost = 60;
+  if (text.size() <= kMost) return text;
+  return text.substr(0, kMost) + "… (" + std::to_string(text.size()) + " B)";
+}
+
+// As a client would have asked for it.
+Phrase operation(const kv::Command& command) {
+  sim::Request request;
+  request.key = cut(command.key);
+  request.value = cut(command.value);
+  if (command.expect) request.expect = cut(*command.expect);
+  switch (command.op) {
+    case kv::Op::kPut:
+      request.operation = sim::Operation::kPut;
+      break;
+    case kv::Op::kDelete:
+      request.operation = sim::Operation::kDelete;
+      break;
+    case kv::Op::kCas:
+      request.operation = sim::Operation::kCas;
+      break;
+    case kv::Op::kAppend:
+      request.operation = sim::Operation::kAppend;
+      break;
+    case kv::Op::kRead:
+      request.operation = sim::Operation::kGet;
+      break;
+    case kv::Op::kScan:
+      request.operation = sim::Operation::kScan;
+      break;
+    case kv::Op::kBatch:
+      return phrase("{1} operations together", command.ops.size());
+    case kv::Op::kCompact:
+      return phrase("compacts the log through {1}", command.compact_index);
+  }
+  return Phrase::as_is(sim::describe(request));
+}
+
+}  // namespace
+
+Phrase entry_words(const raft::Entry& entry) {
+  if (entry.type != raft::EntryType::kNormal) {
+    const auto change = raft::decode_conf_change(entry.type, entry.data);
+    if (!change) return phrase("a change of members that cannot be read");
+    if (change->changes.empty()) return phrase("leaves the joint configuration");
+    std::string changes;
+    for (const raft::ConfChangeSingle& one : change->changes)
+      changes += (changes.empty() ? "" : " ") + sim::change_text(one);
+    return phrase("changes the members: {1}", changes);
+  }
+  if (entry.data.empty()) return phrase("empty: it opens term {1}", entry.term);
+  const auto command = kv::decode(entry.data);
+  if (!command) return Phrase::as_is(cut(entry.data));  // a trace has text of its own
+  const Phrase what = operation(*command);
+  if (command->client == 0) return what;
+  return phrase("{1}, request {2} of {3}", what, command->sequence,
+                "c" + std::to_string(command->client));
+}
+
+Phrase holders_words(const sim::ClusterView& view, const raft::Entry& entry) {
+  const bool asked = std::any_of(view.nodes.begin(), view.nodes.end(),
+                                 [](const auto& node) { return node.unknown.last.is_covered(); });
+  if (asked) return phrase("covered until you have answered");
+  std::vector<raft::NodeId> holders;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.log == nullptr || entry.index > node.last) continue;
+    const bool covered =
+        entry.index < node.first;  // by its snapshot, which holds what is committed
+    const raft::EntryPtr held = covered ? nullptr : node.log->entry(entry.index);
+    if (!covered && (held == nullptr || held->term != entry.term)) continue;
+    holders.push_back(node.id);
+  }
+  return phrase("on {1}, {2} of {3}", words::names(holders), holders.size(), view.nodes.size());
+}
+
+}  // namespace explain

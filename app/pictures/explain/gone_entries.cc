@@ -1,0 +1,91 @@
+#include "app/pictures/explain/gone_entries.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace explain {
+
+namespace {
+
+constexpr std::size_t kTail = 64;  // what is older folds, and is committed
+constexpr std::uint64_t kTogether =
+    3000;  // thousandths of a tick in which several logs change at once
+
+void put(std::map<std::uint64_t, raft::EntryPtr>& tail, const raft::EntryPtr& entry) {
+  tail[entry->index.value] = entry;
+  while (tail.size() > kTail) tail.erase(tail.begin());
+}
+
+}  // namespace
+
+void GoneEntries::take(raft::NodeId node, std::uint64_t first, bool crash,
+                       const sim::Position& at) {
+  Tail& tail = tails_[node];
+  for (auto entry = tail.lower_bound(first); entry != tail.end(); entry = tail.erase(entry)) {
+    list_.push_back({node, entry->first, entry->second->term, entry->second, crash});
+    when_.push_back(at);
+  }
+}
+
+void GoneEntries::see(const sim::Fact& fact) {
+  const sim::Position at{fact.at, fact.event};
+  switch (fact.kind) {
+    case sim::FactKind::kAppend:
+      for (const raft::EntryPtr& entry : fact.entries) put(tails_[fact.node], entry);
+      return;
+    case sim::FactKind::kTruncate:
+      return take(fact.node, fact.core.index.value, false, at);
+    case sim::FactKind::kSnapshot:
+      tails_[fact.node].clear();
+      return;
+    case sim::FactKind::kCrash:
+      crashed_.insert(fact.node);
+      return;
+    case sim::FactKind::kStart:
+    case sim::FactKind::kRestart:
+      if (crashed_.erase(fact.node) > 0) take(fact.node, fact.last.value + 1, true, at);
+      tails_[fact.node].clear();
+      for (std::size_t i = fact.entries.size() - std::min(fact.entries.size(), kTail);
+           i < fact.entries.size(); ++i)
+        put(tails_[fact.node], fact.entries[i]);
+      return;
+    default:
+      return;
+  }
+}
+
+void GoneEntries::update(const std::deque<sim::Fact>& facts, const sim::ClusterView& view,
+                         const std::vector<session::Milestone>& moments) {
+  auto fact = facts.end();
+  while (fact != facts.begin() && std::prev(fact)->id > last_) --fact;
+  for (; fact != facts.end(); ++fact) {
+    see(*fact);
+    last_ = fact->id;
+  }
+  // A node that is down shows what its disk has kept.
+  for (auto node = crashed_.begin(); node != crashed_.end();) {
+    const sim::NodeView* there = view.node(*node);
+    if (there != nullptr && there->state == sim::NodeState::kDown &&
+        !there->unknown.last.is_covered()) {
+      take(*node, there->last.value + 1, true, view.position);
+      node = crashed_.erase(node);
+    } else {
+      ++node;
+    }
+  }
+  for (std::size_t i = list_.size(); i-- > 0;) {
+    const sim::Position& at = when_[i];
+    // Those behind it alone: a run may have many.
+    bool over = false;
+    for (auto moment = moments.rbegin();
+         !over && moment != moments.rend() && moment->at.events > at.events; ++moment) {
+      over = session::is_moment(moment->kind) && moment->at.at.millis > at.at.millis + kTogether &&
+             moment->at.events < view.position.events;
+    }
+    if (!over) continue;
+    list_.erase(list_.begin() + static_cast<std::ptrdiff_t>(i));
+    when_.erase(when_.begin() + static_cast<std::ptrdiff_t>(i));
+  }
+}
+
+}  // namespace explain

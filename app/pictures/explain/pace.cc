@@ -1,0 +1,105 @@
+#include "app/pictures/explain/pace.h"
+
+#include <algorithm>
+
+#include "app/pictures/explain/run_words.h"
+
+namespace explain {
+namespace {
+
+// A message that flies for a tick is seen for so long.
+constexpr double kSecondsPerTick = 0.7;
+// So much time before and behind what happens passes at that speed, in thousandths of a tick. All
+// that lies between takes no longer than kRush seconds.
+constexpr std::uint64_t kBefore = 1200, kBehind = 600;
+constexpr double kRush = 0.5;
+// The eye finds its way before anything changes.
+constexpr double kFirstLook = 0.3;
+
+double moment_of(int weight) {
+  if (weight >= 7) return 0.8;
+  if (weight >= 4) return 0.45;
+  return weight >= 2 ? 0.2 : 0;
+}
+
+int weight_here(const sim::Fact& fact) {
+  // Options change what will happen, not what is seen.
+  if (fact.kind == sim::FactKind::kCommand && fact.text.starts_with("set ")) return 0;
+  // The sentence has no room for arrivals, but one sees them.
+  const bool heartbeat = fact.message_type.starts_with("heartbeat");
+  if (fact.kind == sim::FactKind::kReceive && !heartbeat) return 2;
+  return weight(fact);
+}
+
+double even(std::uint64_t millis) { return static_cast<double>(millis) / 1000 * kSecondsPerTick; }
+
+}  // namespace
+
+Pace::Pace(const std::deque<sim::Fact>& facts, const sim::Position& from, const sim::Position& to) {
+  // Where too much happens only what matters more is waited for, and all of the time is used.
+  bool much = false;
+  for (const int least : {2, 4, 6}) {
+    lay(facts, from, to, least);
+    if (seconds() <= kMost) break;
+    much = true;
+  }
+  constexpr double kSeen = 0.5;
+  const double whole = seconds();
+  double scale = 1;
+  if (much) scale = kMost / whole;
+  if (!much && whole < kLeast) scale = whole < kFirstLook + kSeen ? 0 : kLeast / whole;
+  for (Key& key : keys_) key.second *= scale;
+}
+
+void Pace::lay(const std::deque<sim::Fact>& facts, const sim::Position& from,
+               const sim::Position& to, int least_weight) {
+  keys_ = {{0, from}};
+  stay(kFirstLook);
+  for (auto fact = facts.begin(); fact != facts.end();) {
+    const sim::Position at{fact->at, fact->event};
+    int most = 0;
+    for (; fact != facts.end() && fact->event == at.events; ++fact)
+      most = std::max(most, weight_here(*fact));
+    if (at.events <= from.events || at.events > to.events || most < least_weight) continue;
+    pass(at);
+    stay(moment_of(most));
+  }
+  pass(to);
+}
+
+void Pace::stay(double seconds) {
+  if (seconds > 0) keys_.push_back({keys_.back().second + seconds, keys_.back().at});
+}
+
+void Pace::pass(const sim::Position& to) {
+  const Key last = keys_.back();
+  const std::uint64_t span = to.at.millis - std::min(last.at.at.millis, to.at.millis);
+  if (span <= kBehind + kBefore) {
+    keys_.push_back({last.second + even(span), to});
+    return;
+  }
+  const std::uint64_t quiet = span - kBehind - kBefore;
+  double second = last.second + even(kBehind);
+  sim::Position at = last.at;
+  at.at = at.at + sim::Duration{kBehind};
+  keys_.push_back({second, at});
+  second += std::min(kRush, even(quiet));
+  at.at = at.at + sim::Duration{quiet};
+  keys_.push_back({second, at});
+  keys_.push_back({second + even(kBefore), to});
+}
+
+sim::Position Pace::at(double second) const {
+  if (second >= seconds()) return end();
+  const auto next = std::upper_bound(keys_.begin(), keys_.end(), second,
+                                     [](double now, const Key& key) { return now < key.second; });
+  if (next == keys_.begin()) return keys_.front().at;
+  const Key& before = *std::prev(next);
+  const double share = (second - before.second) / (next->second - before.second);
+  const auto span = static_cast<double>(next->at.at.millis - before.at.at.millis);
+  sim::Position at = before.at;
+  at.at.millis += static_cast<std::uint64_t>(share * span);
+  return at;
+}
+
+}  // namespace explain

@@ -1,0 +1,120 @@
+#include "app/pictures/explain/plain_words.h"
+
+#include "app/simulation/scenario/parser.h"
+#include "kv/server.h"
+
+namespace explain {
+
+using words::phrase;
+using words::Phrase;
+
+namespace {
+
+Phrase refusal_words(kv::ErrorKind refusal) {
+  switch (refusal) {
+    case kv::ErrorKind::kNotLeader:
+      return phrase("the node it reached does not lead");
+    case kv::ErrorKind::kStaleCommand:
+      return phrase(
+          "its place in the log went to another entry, or the term it names is long over");
+    case kv::ErrorKind::kEpochNotMatch:
+      return phrase("the members are no longer those that it names");
+    case kv::ErrorKind::kStoreNotMatch:
+      return phrase("it was meant for another node");
+    case kv::ErrorKind::kNone:
+    case kv::ErrorKind::kDropped:
+      return {};
+  }
+  return {};
+}
+
+// How a request ended, and why; nothing while it is open.
+words::Narration ending_words(const sim::Fact& fact, const sim::Ending& ending) {
+  const std::string who = "c" + std::to_string(fact.client);
+  const std::string which = "r" + std::to_string(fact.message);
+  switch (ending.outcome) {
+    case sim::Outcome::kPending:
+      return {};
+    case sim::Outcome::kOk:
+      return {phrase("{1}'s request {2} is answered", who, which), {}, "", {}};
+    case sim::Outcome::kDropped:
+      return {phrase("{1}'s request {2} is not taken", who, which),
+              phrase("the node it reached does not take it into its log"),
+              "",
+              {}};
+    case sim::Outcome::kUnknown:
+      return {phrase("{1}'s request {2} stays without an answer", who, which),
+              phrase("nobody knows yet whether it takes effect"),
+              "",
+              {}};
+    case sim::Outcome::kRefused:
+      return {phrase("{1}'s request {2} is refused", who, which),
+              refusal_words(ending.refusal),
+              "",
+              {}};
+  }
+  return {};
+}
+
+std::string way(const sim::Endpoint& from, const sim::Endpoint& to, bool both) {
+  return scene::endpoint_name(from) + (both ? "–" : "→") + scene::endpoint_name(to);
+}
+
+struct NetworkWords {
+  Phrase operator()(const sim::Partition& command) const {
+    std::string groups;
+    for (const auto& group : command.groups)
+      groups += (groups.empty() ? "" : " | ") + words::names(group);
+    return phrase("The network is cut into parts: {1}", groups);
+  }
+  Phrase operator()(const sim::LinksOnly& command) const {
+    std::string links;
+    for (const auto& [a, b] : command.links)
+      links += (links.empty() ? "" : ", ") + way({a}, {b}, true);
+    return phrase("All links are cut but {1}", links);
+  }
+  Phrase operator()(const sim::Cut& command) const {
+    return phrase("The link {1} is cut", way(command.from, command.to, command.both));
+  }
+  Phrase operator()(const sim::Mend& command) const {
+    return phrase("The link {1} is whole again", way(command.from, command.to, command.both));
+  }
+  Phrase operator()(const sim::Heal&) const { return phrase("All links are whole again"); }
+  template <class Other>
+  Phrase operator()(const Other&) const {
+    return {};
+  }
+};
+
+Phrase network_words(const std::string& line) {
+  const auto statement = scenario::parse_statement(line, "line");
+  if (!statement) return {};
+  const auto* command = std::get_if<sim::Command>(&statement->what);
+  return command == nullptr ? Phrase() : std::visit(NetworkWords{}, *command);
+}
+
+}  // namespace
+
+words::Narration plain_words(const sim::Fact& fact) {
+  if (const auto* ending = std::get_if<sim::Ending>(&fact.detail))
+    return ending_words(fact, *ending);
+  return words::narrate(fact);
+}
+
+std::optional<scene::Told> network_told(const std::vector<session::Milestone>& milestones,
+                                        const sim::Position& now, std::uint64_t since) {
+  for (auto milestone = milestones.rbegin(); milestone != milestones.rend(); ++milestone) {
+    // A command stands at the position before it.
+    const std::uint64_t event = milestone->at.events + 1;
+    if (event > now.events) continue;
+    if (event < since) break;
+    if (milestone->kind != session::MilestoneKind::kCut &&
+        milestone->kind != session::MilestoneKind::kHeal)
+      continue;
+    if (Phrase words = network_words(milestone->text); !words.empty())
+      return scene::Told{event, std::move(words), {}};
+  }
+  return std::nullopt;
+}
+
+}  // namespace explain

@@ -1,0 +1,40 @@
+if(EMSCRIPTEN)
+  # Cairo and ffmpeg stay on the desktop, and with them pictures and films.
+  set(by_platform no_pictures.cc text_measure_stb.cc)
+else()
+  set(by_platform cairo_back_end.cc encoder.cc film.cc font_set.cc still.cc)
+endif()
+
+set(PLAYER ${CMAKE_CURRENT_BINARY_DIR}/player.cc)
+set(PLAYER_FILES player/page.css player/page.html player/page.js)
+list(TRANSFORM PLAYER_FILES PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
+add_custom_command(OUTPUT ${PLAYER}
+  COMMAND ${CMAKE_COMMAND} -DFOLDER=${CMAKE_CURRENT_SOURCE_DIR}/player -DOUT=${PLAYER}
+          -P ${CMAKE_CURRENT_SOURCE_DIR}/embed.cmake
+  DEPENDS ${PLAYER_FILES} embed.cmake VERBATIM)
+
+# `export` is a word of CMake and of C++.
+raftarium_library(exporter
+  app_page.cc
+  export.cc
+  faces.cc
+  font_files.cc
+  job.cc
+  markup.cc
+  options.cc
+  page.cc
+  page_data.cc
+  page_shapes.cc
+  page_sprites.cc
+  picture.cc
+  run_json.cc
+  summary.cc
+  vector_clocks.cc
+  walk.cc
+  ${by_platform}
+  ${PLAYER}
+)
+target_link_libraries(exporter PUBLIC explain scene session scenario check sim PRIVATE os raftarium::stb)
+if(NOT EMSCRIPTEN)
+  target_link_libraries(exporter PUBLIC PkgConfig::CAIRO)
+endif()

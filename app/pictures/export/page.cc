@@ -1,0 +1,48 @@
+#include "app/pictures/export/page.h"
+
+#include "app/pictures/export/markup.h"
+#include "app/pictures/export/page_data.h"
+#include "app/pictures/export/player.h"
+#include "app/pictures/export/text_measure.h"
+#include "app/simulation/own_core/base64.h"
+#include "app/support/files/deflate.h"
+
+namespace exporter {
+namespace {
+
+// As a policy names it: sha256-…
+std::string hash_source(const PlayerFile& file) {
+  std::string bytes;
+  const auto digit = [](char c) { return c <= '9' ? c - '0' : c - 'a' + 10; };
+  for (std::size_t i = 0; i + 1 < file.sha256.size(); i += 2)
+    bytes += static_cast<char>(digit(file.sha256[i]) * 16 + digit(file.sha256[i + 1]));
+  return "sha256-" + own::base64(bytes);
+}
+
+}  // namespace
+
+Result<std::string> page(session::Session& session, const Options& options, const Range& range,
+                         const session::Progress& progress) {
+  RAFT_TRY_ASSIGN(const std::unique_ptr<scene::TextMeasure> fonts, load_text_measure());
+  RAFT_TRY_ASSIGN(const std::string data, page_data(session, options, range, *fonts, progress));
+  const session::Recording recording = session.recording();
+  // One pass: what is put in is not looked at again.
+  std::string out;
+  std::string_view rest = kPageFile.text;
+  while (true) {
+    const std::size_t open = rest.find("{{");
+    out += rest.substr(0, open);
+    if (open == std::string_view::npos) return out;
+    const std::size_t close = rest.find("}}", open);
+    const std::string_view name = rest.substr(open + 2, close - open - 2);
+    if (name == "title") out += escaped(recording.title.empty() ? "Raftarium" : recording.title);
+    if (name == "style") out += kStyleFile.text;
+    if (name == "script") out += kScriptFile.text;
+    if (name == "style-hash") out += hash_source(kStyleFile);
+    if (name == "script-hash") out += hash_source(kScriptFile);
+    if (name == "data") out += own::base64(files::deflated(data));
+    rest.remove_prefix(close + 2);
+  }
+}
+
+}  // namespace exporter

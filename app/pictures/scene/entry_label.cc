@@ -1,0 +1,62 @@
+#include "app/pictures/scene/entry_label.h"
+
+#include "app/simulation/cluster/command.h"
+#include "app/support/words/tr.h"
+#include "kv/command.h"
+#include "raft/conf_change.h"
+
+namespace scene {
+namespace {
+
+// Values may be a mebibyte, and are drawn in each frame.
+constexpr std::size_t kMost = 40;
+std::string cut(const std::string& text) {
+  if (text.size() <= kMost) return text;
+  std::size_t end = kMost;
+  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80)
+    --end;  // in a character
+  return text.substr(0, end) + "…";
+}
+
+std::string operation(const kv::Command& command) {
+  const std::string key = cut(command.key), value = cut(command.value);
+  switch (command.op) {
+    case kv::Op::kPut:
+      return key + "=" + value;
+    case kv::Op::kDelete:
+      return "del " + key;
+    case kv::Op::kCas:
+      return key + ":" + (command.expect ? cut(*command.expect) : "–") + "→" + value;
+    case kv::Op::kAppend:
+      return key + "+=" + value;
+    case kv::Op::kRead:
+      return "get " + key;
+    case kv::Op::kScan:
+      return "scan " + key;
+    case kv::Op::kBatch:
+      return command.ops.empty() ? "batch" : operation(command.ops.front()) + " …";
+    case kv::Op::kCompact:
+      return words::tr("compact to {1}", command.compact_index.value);
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string entry_label(const raft::Entry& entry) {
+  if (entry.type != raft::EntryType::kNormal) {
+    const auto change = raft::decode_conf_change(entry.type, entry.data);
+    if (!change) return "?";
+    if (change->changes.empty()) return "C-new";  // as the paper calls it: the joint one ends
+    std::string changes;
+    // "+n4": as the console has it.
+    for (const raft::ConfChangeSingle& one : change->changes)
+      changes += (changes.empty() ? "" : " ") + sim::change_text(one).insert(1, "n");
+    return changes;
+  }
+  if (entry.data.empty()) return "no-op";
+  const auto command = kv::decode(entry.data);
+  return command ? operation(*command) : cut(entry.data);  // a trace has text of its own
+}
+
+}  // namespace scene

@@ -1,0 +1,356 @@
+#include "app/pictures/scene/islands.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include "app/pictures/scene/ring_parts.h"
+#include "app/support/words/tr.h"
+
+namespace scene {
+
+using words::tr;
+
+bool holds(const std::vector<NodeId>& nodes, NodeId id) {
+  return std::find(nodes.begin(), nodes.end(), id) != nodes.end();
+}
+
+namespace {
+
+// It is one of them, and can answer.
+bool answers(const sim::ClusterView& view, const std::vector<NodeId>& nodes, NodeId id) {
+  const sim::NodeView* node = view.node(id);
+  return node != nullptr && node->state == sim::NodeState::kUp && holds(nodes, id);
+}
+
+// The highest leader among them; null: nobody leads.
+const sim::NodeView* leader_among(const sim::ClusterView& view, const std::vector<NodeId>& nodes) {
+  const sim::NodeView* best = nullptr;
+  for (const NodeId id : nodes) {
+    const sim::NodeView* node = view.node(id);
+    if (node == nullptr || node->state != sim::NodeState::kUp ||
+        node->role != sim::RoleName::kLeader)
+      continue;
+    if (best == nullptr || node->term > best->term) best = node;
+  }
+  return best;
+}
+
+}  // namespace
+
+std::vector<std::vector<NodeId>> islands_of(const sim::ClusterView& view) {
+  // Bit b of cut[a]: nothing reaches n(b) from n(a).
+  std::array<std::uint32_t, sim::kMaxNodes + 1> cut{};
+  for (const sim::LinkView& link : view.links) {
+    const std::uint64_t from = link.from.node.value, to = link.to.node.value;
+    if (link.cut && from < cut.size() && to < cut.size()) cut[from] |= 1u << to;
+  }
+  const auto apart = [&](NodeId a, NodeId b) {
+    return a.value < cut.size() && b.value < cut.size() && (cut[a.value] >> b.value & 1) != 0 &&
+           (cut[b.value] >> a.value & 1) != 0;
+  };
+  std::vector<std::vector<NodeId>> out;
+  std::vector<NodeId> seen;
+  // Nearly always the network is whole.
+  if (std::all_of(cut.begin(), cut.end(), [](std::uint32_t bits) { return bits == 0; })) {
+    for (const sim::NodeView& node : view.nodes) seen.push_back(node.id);
+    out.push_back(std::move(seen));
+    return out;
+  }
+  for (const sim::NodeView& first : view.nodes) {
+    if (holds(seen, first.id)) continue;
+    std::vector<NodeId> island = {first.id};
+    for (std::size_t i = 0; i < island.size(); ++i) {
+      for (const sim::NodeView& other : view.nodes) {
+        if (!holds(island, other.id) && !apart(island[i], other.id)) island.push_back(other.id);
+      }
+    }
+    std::sort(island.begin(), island.end());
+    seen.insert(seen.end(), island.begin(), island.end());
+    out.push_back(std::move(island));
+  }
+  return out;
+}
+
+namespace {
+
+// The nodes in the order of the places that they get: round the island as they went round the ring,
+// so turned that all of them move as little as possible.
+std::vector<NodeId> turned(std::vector<NodeId> nodes, const std::vector<Point>& slots,
+                           const std::map<NodeId, Point>& places) {
+  const std::size_t n = nodes.size();
+  Point middle{0, 0};
+  for (const NodeId node : nodes) {
+    middle.x += places.at(node).x / static_cast<float>(n);
+    middle.y += places.at(node).y / static_cast<float>(n);
+  }
+  const auto from_middle = [&](NodeId node) {
+    return Point{places.at(node).x - middle.x, places.at(node).y - middle.y};
+  };
+  std::stable_sort(nodes.begin(), nodes.end(), [&](NodeId a, NodeId b) {
+    const Point p = from_middle(a), q = from_middle(b);
+    return std::atan2(p.x, -p.y) < std::atan2(q.x, -q.y);
+  });
+  std::vector<NodeId> best = nodes;
+  float least = -1;
+  for (std::size_t turn = 0; turn < n; ++turn) {
+    float way = 0;
+    for (std::size_t i = 0; i < n; ++i) {
+      const Point p = from_middle(nodes[i]);
+      way += std::hypot(p.x - slots[i].x, p.y - slots[i].y);
+    }
+    if (least < 0 || way < least - 0.5f) {
+      least = way;
+      best = nodes;
+    }
+    std::rotate(nodes.begin(), nodes.begin() + 1, nodes.end());
+  }
+  return best;
+}
+
+// Who is more has more room, and nobody less than `least`, which one node needs with its shore.
+std::vector<float> widths_of(const std::vector<Island>& islands, float lands, float least) {
+  std::vector<float> out(islands.size(), 0);
+  const auto share = [](const Island& island) {
+    return island.nodes.size() == 1 ? 0.5f : island.nodes.size() == 2 ? 0.8f : 1.5f;
+  };
+  // Each that is raised to the least leaves less to the others.
+  for (bool raised = true; raised;) {
+    raised = false;
+    float free = lands, shares = 0;
+    for (std::size_t i = 0; i < islands.size(); ++i) {
+      if (out[i] == least) free -= least;
+      if (out[i] != least) shares += share(islands[i]);
+    }
+    for (std::size_t i = 0; i < islands.size(); ++i) {
+      if (out[i] == least) continue;
+      out[i] = free * share(islands[i]) / shares;
+      if (out[i] >= least) continue;
+      out[i] = least;
+      raised = true;
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups,
+                                  const IslandRoom& room, std::map<NodeId, Point>& places) {
+  std::vector<Island> out;
+  for (const auto& nodes : groups) out.push_back({nodes, {}, {}, Anchor::kStart, false});
+  // As they lie in the ring, from left to right.
+  const auto middle = [&](const Island& island) {
+    float sum = 0;
+    for (const NodeId node : island.nodes) sum += places.at(node).x;
+    return sum / static_cast<float>(island.nodes.size());
+  };
+  std::stable_sort(out.begin(), out.end(),
+                   [&](const Island& a, const Island& b) { return middle(a) < middle(b); });
+
+  const float shore = room.node + (room.small ? 8 : 22);
+  // Words have a side of the picture each while there are two islands.
+  const bool beside = !room.small && out.size() == 2 && room.stage.w > 1250;
+  const float margin = beside ? 280 : 10, foot = beside ? 0 : 42;
+  // Of many islands each is small, and so is the water.
+  const auto count = static_cast<float>(out.size());
+  const float water = std::clamp((room.stage.w - 2 * margin - 2 * shore * count) / (count - 1),
+                                 4.0f, room.small ? 44.0f : 120.0f);
+  const float lands = room.stage.w - 2 * margin - water * static_cast<float>(out.size() - 1);
+  const std::vector<float> widths = widths_of(out, lands, 2 * shore);
+  float x = room.stage.x + margin;
+  for (Island& island : out) {
+    const float w = widths[static_cast<std::size_t>(&island - out.data())];
+    const Box land{x + shore, room.stage.y + shore, std::max(2.0f, w - 2 * shore),
+                   std::max(2.0f, room.stage.h - 2 * shore - foot)};
+    x += w + water;
+    const Point centre{land.x + land.w / 2, land.y + land.h / 2};
+    const std::size_t n = island.nodes.size();
+    const float ry = std::min(land.h / 2, std::max(1.1f * land.w, 2.2f * room.node)),
+                rx = std::min(land.w / 2, 1.6f * ry);
+    std::vector<Point> slots;
+    for (std::size_t i = 0; i < n; ++i) {
+      Point unit{0, 0};
+      if (n == 2) unit = {i == 0 ? -0.25f : 0.25f, i == 0 ? -0.8f : 0.8f};
+      if (n > 2) unit = polar(0, 0, 1, 360 * static_cast<float>(i) / static_cast<float>(n));
+      slots.push_back({unit.x * rx, unit.y * ry});
+    }
+    const std::vector<NodeId> order = turned(island.nodes, slots, places);
+    for (std::size_t i = 0; i < n; ++i)
+      places[order[i]] = {centre.x + slots[i].x, centre.y + slots[i].y};
+    island.land = {centre.x - rx, centre.y - ry, 2 * rx, 2 * ry};
+    island.below = !beside;
+    const bool first = &island == &out.front();
+    if (beside) {
+      island.anchor = first ? Anchor::kEnd : Anchor::kStart;
+      island.words = {first ? centre.x - rx - shore - 24 : centre.x + rx + shore + 24,
+                      room.stage.y + room.stage.h * 0.36f};
+    } else {
+      island.anchor = Anchor::kMiddle;
+      island.words = {centre.x, room.stage.bottom() - foot + 24};
+    }
+  }
+  return out;
+}
+
+namespace {
+
+// The list of members by which these nodes count. While members change, or have changed behind a
+// cut, it may be another than elsewhere.
+const raft::ConfState* members_among(const sim::ClusterView& view,
+                                     const std::vector<NodeId>& nodes) {
+  if (const sim::NodeView* leader = leader_among(view, nodes)) return &leader->config;
+  const sim::NodeView* newest = nullptr;
+  for (const NodeId id : nodes) {
+    const sim::NodeView* node = view.node(id);
+    if (node == nullptr || node->state != sim::NodeState::kUp || node->config.voters.empty())
+      continue;
+    if (newest == nullptr || node->applied > newest->applied) newest = node;
+  }
+  return newest != nullptr ? &newest->config : view.members();
+}
+
+}  // namespace
+
+Strength strength_of(const sim::ClusterView& view, const std::vector<NodeId>& nodes) {
+  Strength out;
+  const auto count = [&](const std::vector<NodeId>& voters) {
+    return static_cast<std::size_t>(std::count_if(
+        voters.begin(), voters.end(), [&](NodeId voter) { return answers(view, nodes, voter); }));
+  };
+  const raft::ConfState* members = members_among(view, nodes);
+  if (members == nullptr || members->voters.empty()) {
+    // A trace need not tell who votes: all that are known do.
+    out.here = count(nodes);
+    out.of = view.nodes.size();
+    out.majority = out.here > out.of / 2;
+    return out;
+  }
+  out.here = count(members->voters);
+  out.of = members->voters.size();
+  out.here_too = count(members->outgoing);
+  out.of_too = members->outgoing.size();
+  out.majority = out.here > out.of / 2 && (out.of_too == 0 || out.here_too > out.of_too / 2);
+  return out;
+}
+
+bool covers_majority(const sim::ClusterView& view) {
+  return !view.nodes.empty() && view.nodes.front().unknown.majority;
+}
+
+bool leads_in_vain(const sim::ClusterView& view, const sim::NodeView& node) {
+  if (node.role != sim::RoleName::kLeader || node.state != sim::NodeState::kUp) return false;
+  if (covers_majority(view)) return false;
+  for (const auto& island : islands_of(view)) {
+    if (holds(island, node.id)) return !strength_of(view, island).majority;
+  }
+  return false;
+}
+
+void draw_islands(const RingContext& c) {
+  for (const Island& island : c.layout.islands) {
+    const float shore = c.layout.r + (c.input.small ? 26.0f : 44.0f);
+    for (const float wide : {9.0f, 0.0f}) {
+      std::vector<Point> points;
+      for (const NodeId node : island.nodes) {
+        const Point p = c.layout.places.at(node);
+        for (int d = 0; d < 360; d += 10)
+          points.push_back(polar(p.x, p.y, shore + wide, static_cast<float>(d)));
+      }
+      Paint paint = c.pen().stroked(wide > 0 ? c.t.mesh.faded(0.5f) : c.t.mesh, 1.3f);
+      if (wide == 0) paint.fill = c.t.floor;
+      c.list.path(hull(std::move(points)), true, paint);
+    }
+  }
+}
+
+namespace {
+
+std::string ruler_words(const sim::ClusterView& view, const Island& island, bool majority) {
+  const sim::NodeView* leader = leader_among(view, island.nodes);
+  if (leader == nullptr) return tr(majority ? "nobody leads yet" : "nobody can be elected");
+  const std::string name = node_name(leader->id);
+  return majority ? tr("{1} leads term {2}", name, leader->term.value)
+                  : tr("{1} still leads term {2}", name, leader->term.value);
+}
+
+// Who can vote here, then a bar, then who is elsewhere or does not run.
+void draw_voters(const RingContext& c, const Island& island, const std::string& count, Point at) {
+  const raft::ConfState* members = c.view.members();
+  if (members == nullptr) return;
+  constexpr float kStep = 30, kR = 12;
+  const Style figure{.size = 16, .color = c.t.ink, .weight = 600};
+  const float words = c.list.width(count, figure) + 14;
+  const float wide = words + kStep * static_cast<float>(members->voters.size()) + 8;
+  float x = island.anchor == Anchor::kEnd ? at.x - wide : at.x;
+  c.list.text(x, at.y + 5.5f, count, figure);
+  x += words + kR;
+  const Style name{.size = 13, .color = c.t.on_accent, .weight = 600, .anchor = Anchor::kMiddle};
+  Style other = name;
+  other.color = c.t.ink3;
+  for (const bool here : {true, false}) {
+    for (const NodeId voter : members->voters) {
+      if (answers(c.view, island.nodes, voter) != here) continue;
+      c.list.circle(x, at.y, kR,
+                    here ? Paint{.fill = c.t.accent} : c.pen().dashed(c.t.control, 1.3f, 3, 2.5f));
+      c.list.text(x, at.y + 4.5f, node_name(voter), here ? name : other);
+      x += kStep;
+    }
+    if (!here) continue;
+    c.list.line({x - kStep / 2 + 4, at.y - kR}, {x - kStep / 2 + 4, at.y + kR},
+                c.pen().stroked(c.t.ink, 2));
+    x += 8;
+  }
+}
+
+}  // namespace
+
+void draw_island_words(const RingContext& c) {
+  for (const Island& island : c.layout.islands) {
+    const Strength strength = strength_of(c.view, island.nodes);
+    std::string count = tr("{1} out of {2}", strength.here, strength.of);
+    if (strength.of_too > 0)
+      count = tr("{1} and {2}", count, tr("{1} out of {2}", strength.here_too, strength.of_too));
+    const std::string title = tr(strength.majority ? "Majority" : "No majority");
+    Point at = island.words;
+    if (covers_majority(c.view)) {
+      // Which part can go on is what is asked.
+      c.list.text(at.x, at.y, tr("A majority?"),
+                  {.size = island.below ? 14.0f : 20.0f,
+                   .color = c.t.ink2,
+                   .weight = 600,
+                   .anchor = island.anchor});
+      continue;
+    }
+    if (island.below) {
+      const Style style{.size = 14, .color = c.t.ink, .weight = 600, .anchor = island.anchor};
+      const std::string words = title + ", " + count;
+      const float half = c.list.width(words, style) / 2 + 4;
+      const Box& stage = c.input.stage;
+      at.x = std::max(std::min(at.x, stage.right() - half), stage.x + half);
+      c.list.text(at.x, at.y, words, style);
+      continue;
+    }
+    c.list.text(at.x, at.y, title,
+                {.size = 20, .color = c.t.ink, .weight = 600, .anchor = island.anchor});
+    const float room = island.anchor == Anchor::kEnd ? at.x - c.input.stage.x - 12
+                                                     : c.input.stage.right() - at.x - 12;
+    const Style line{.size = 14, .color = c.t.ink2, .anchor = island.anchor};
+    c.list.text(
+        at.x, at.y + 26,
+        shortened(c.list.measure(), ruler_words(c.view, island, strength.majority), room, line),
+        line);
+    float y = at.y + 26;
+    if (!strength.majority && leader_among(c.view, island.nodes) != nullptr)
+      c.list.text(at.x, y += 20, tr("and can commit nothing"), line);
+    draw_voters(c, island, count, {at.x, y + 30});
+    std::size_t waiting = 0;
+    for (const sim::RequestView& request : c.view.requests)
+      waiting += request.outcome == sim::Outcome::kPending && holds(island.nodes, request.asked);
+    if (waiting > 0)
+      c.list.text(at.x, y + 66,
+                  tr(waiting == 1 ? "{1} request waits" : "{1} requests wait", waiting), line);
+  }
+}
+
+}  // namespace scene

@@ -1,0 +1,52 @@
+#include "app/pictures/scene/leadership.h"
+
+#include <algorithm>
+
+#include "app/pictures/scene/islands.h"
+#include "app/pictures/scene/ring.h"
+
+namespace scene {
+
+using words::phrase;
+using words::Phrase;
+
+Leadership leadership_of(const sim::ClusterView& view) {
+  const sim::NodeView* leader = view.node(view.leader);
+  if (leader == nullptr) {
+    const bool told = std::any_of(view.nodes.begin(), view.nodes.end(),
+                                  [](const sim::NodeView& node) { return !node.unknown.role; });
+    return told ? Leadership::kNobody : Leadership::kUnknown;
+  }
+  if (covers_majority(view) && !leader_names(view, leader->id).empty()) return Leadership::kSeveral;
+  if (leader->term < view.term && !leader->unknown.term) return Leadership::kOlderTerm;
+  return leads_in_vain(view, *leader) ? Leadership::kNoMajority : Leadership::kLeads;
+}
+
+std::string leader_names(const sim::ClusterView& view, sim::NodeId except) {
+  std::string names;
+  for (const sim::NodeView& node : view.nodes) {
+    const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
+    if (!runs || node.role != sim::RoleName::kLeader || node.id == except) continue;
+    names += (names.empty() ? "" : " ") + node_name(node.id);
+  }
+  return names;
+}
+
+Phrase leader_words(const sim::ClusterView& view) {
+  switch (leadership_of(view)) {
+    case Leadership::kUnknown:
+      return Phrase::as_is("–");
+    case Leadership::kSeveral:
+      return Phrase::as_is(leader_names(view));
+    case Leadership::kOlderTerm:
+      return phrase("{1} of term {2}", view.leader, view.led_term());
+    case Leadership::kNoMajority:
+      return phrase("{1}, no majority", view.leader);
+    case Leadership::kNobody:
+    case Leadership::kLeads:
+      break;
+  }
+  return Phrase::as_is(node_name(view.leader));
+}
+
+}  // namespace scene

@@ -1,0 +1,28 @@
+// Who leads, as every headline says it: the main window's, the class's, and those of exports.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "app/simulation/cluster/view.h"
+#include "app/support/words/phrase.h"
+
+namespace scene {
+
+enum class Leadership : std::uint8_t {
+  kUnknown,     // a trace names no role
+  kNobody,      //
+  kSeveral,     // a lesson asks which of them counts
+  kOlderTerm,   // some node is in a newer term than the leader
+  kNoMajority,  // the leader reaches too few voters to commit
+  kLeads,
+};
+Leadership leadership_of(const sim::ClusterView& view);
+
+// The names of all leaders except one, with blanks between them.
+std::string leader_names(const sim::ClusterView& view, sim::NodeId except = {});
+
+// What follows the word "leader" next to the highest term: "n1", "n1 of term 1", "n1, no majority".
+words::Phrase leader_words(const sim::ClusterView& view);
+
+}  // namespace scene

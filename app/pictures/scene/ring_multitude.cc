@@ -1,0 +1,76 @@
+// A ring of more nodes than can have words: a trace may have a thousand.
+#include <algorithm>
+#include <cmath>
+
+#include "app/pictures/scene/ring_parts.h"
+#include "app/pictures/scene/term_mark.h"
+
+namespace scene {
+namespace {
+
+// Below that a role cannot be drawn.
+constexpr float kLeastGlyph = 12;
+
+bool is_chosen(const RingContext& c, const sim::NodeView& node) {
+  const auto is = [&](const Target& target) {
+    return (target.kind == Target::Kind::kNode || target.kind == Target::Kind::kFact) &&
+           target.node == node.id;
+  };
+  return is(c.input.selected) || is(c.input.hovered);
+}
+
+// With its name on the inner side, where no node is.
+void draw_named(const RingContext& c, const sim::NodeView& node) {
+  const Point p = c.layout.places.at(node.id);
+  NodeGlyph glyph = glyph_of(node, std::max(c.layout.r, kLeastGlyph));
+  glyph.selected = is_chosen(c, node);
+  draw_node(c.pen(), p.x, p.y, glyph);
+  const Point in{c.layout.centre.x - p.x, c.layout.centre.y - p.y};
+  const float share = (1.8f * glyph.r + 18) / std::max(1.0f, std::hypot(in.x, in.y));
+  c.list.text(p.x + share * in.x, p.y + share * in.y + 5, node_name(node.id),
+              {.size = 14, .color = c.t.ink, .weight = 600, .anchor = Anchor::kMiddle});
+}
+
+}  // namespace
+
+bool is_multitude(const sim::ClusterView& view) { return view.nodes.size() > 40; }
+
+RingLayout layout_multitude(const sim::ClusterView& view, Box stage) {
+  RingLayout g;
+  const float above = 60, below = 64, beside = 90;
+  g.figures = false;
+  g.ry = std::max(40.0f, (stage.h - above - below) / 2);
+  g.rx = std::clamp(stage.w / 2 - beside, 40.0f, 2 * g.ry);
+  g.centre = {stage.x + stage.w / 2, stage.y + above + g.ry};
+  const auto n = static_cast<float>(view.nodes.size());
+  // As far as they are from each other at the ends of an ellipse, where they are nearest.
+  g.r = std::clamp(2.6f * std::min(g.rx, g.ry) / n, 1.2f, 14.0f);
+  g.rim = g.r / 2;
+  g.message_r = std::clamp(g.r, 3.0f, 8.0f);
+  g.lane_offset = 1;
+  for (std::size_t i = 0; i < view.nodes.size(); ++i) {
+    const Point unit = polar(0, 0, 1, 360.0f * static_cast<float>(i) / n);
+    g.places[view.nodes[i].id] = {g.centre.x + unit.x * g.rx, g.centre.y + unit.y * g.ry};
+  }
+  return g;
+}
+
+void draw_multitude(const RingContext& c) {
+  for (const sim::NodeView& node : c.view.nodes) {
+    const Point p = c.layout.places.at(node.id);
+    const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
+    const Paint paint = runs ? Paint{.fill = c.t.term(node.term)}
+                             : Paint{.stroke = c.t.ink3, .width = std::min(1.5f, c.layout.r)};
+    c.list.circle(p.x, p.y, c.layout.r, paint);
+    if (runs) hatch_term(c.pen(), p, c.layout.r, node.term, TermGround::kFilled);
+    Target target;
+    target.kind = Target::Kind::kNode;
+    target.node = node.id;
+    c.hits.push_back({target, false, p, p, c.layout.r + 2});
+  }
+  for (const sim::NodeView& node : c.view.nodes) {
+    if (node.id == c.view.leader || is_chosen(c, node)) draw_named(c, node);
+  }
+}
+
+}  // namespace scene

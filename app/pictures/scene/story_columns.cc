@@ -1,0 +1,167 @@
+#include "app/pictures/scene/story_columns.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "app/pictures/scene/logs.h"
+
+namespace scene {
+namespace {
+
+constexpr float kAgreed = 0.64f;      // of the others' width: where all agree there is less to see
+constexpr float kWidest = 330;        // more says no more
+constexpr std::uint64_t kNewest = 5;  // never fold
+constexpr std::size_t kMostBlocks = 4;
+constexpr float kLeastBlock = 64;
+
+raft::Term term_at_or_snapshot(const sim::NodeView& node, std::uint64_t index) {
+  if (index < node.first.value) return node.snapshot_term;
+  const raft::EntryPtr entry = node.log->entry({index});
+  return entry == nullptr ? raft::Term{} : entry->term;
+}
+
+// Every node has the same entry there, and knows that it stays.
+bool agreed(const sim::ClusterView& view, std::uint64_t index) {
+  raft::Term term;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.log == nullptr || index > node.last.value || index > node.commit.value) return false;
+    if (index < node.first.value) continue;
+    const raft::Term here = term_at_or_snapshot(node, index);
+    if (term.value != 0 && here != term) return false;
+    term = here;
+  }
+  return true;
+}
+
+// Nobody contradicts it, though somebody may be behind.
+bool settled(const sim::ClusterView& view, std::uint64_t index) {
+  if (index > view.commit.value) return false;
+  raft::Term term;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.log == nullptr || index > node.last.value || index < node.first.value) continue;
+    const raft::Term here = term_at_or_snapshot(node, index);
+    if (term.value != 0 && here != term) return false;
+    term = here;
+  }
+  return true;
+}
+
+const sim::NodeView* longest_log(const sim::ClusterView& view) {
+  const sim::NodeView* longest = nullptr;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.log == nullptr) continue;
+    if (longest == nullptr || node.last.value > longest->last.value) longest = &node;
+  }
+  return longest;
+}
+
+// The entries up to `end`, a block for each term. Terms only grow along a log, so that each border
+// is found by halving; of many the oldest are one.
+std::vector<StoryColumn> blocks(const sim::NodeView& node, std::uint64_t end) {
+  std::vector<StoryColumn> out;
+  std::uint64_t last = end;
+  // What a snapshot holds is a block of its own.
+  const std::uint64_t compacted = node.first.value > 1 ? std::min(end, node.first.value - 1) : 0;
+  while (last > compacted && out.size() + 1 < kMostBlocks) {
+    const raft::Term term = term_at_or_snapshot(node, last);
+    std::uint64_t low = compacted, high = last;  // an older term ends at `low`
+    while (high - low > 1) {
+      const std::uint64_t mid = low + (high - low) / 2;
+      (term_at_or_snapshot(node, mid) < term ? low : high) = mid;
+    }
+    out.push_back({low + 1, last, term, true, 0, 0});
+    last = low;
+  }
+  if (last > compacted) out.push_back({compacted + 1, last, {}, true, 0, 0});
+  if (compacted > 0) out.push_back({1, compacted, node.snapshot_term, true, 0, 0});
+  std::reverse(out.begin(), out.end());
+  return out;
+}
+
+float block_width(const StoryColumn& block) {
+  const auto count = static_cast<float>(block.last - block.first + 1);
+  return std::clamp(20 * std::sqrt(count), kLeastBlock, 200.0f);
+}
+
+}  // namespace
+
+// Equal terms at an index mean equal logs up to there.
+bool agree_on(const sim::ClusterView& view, const StoryColumn& column) {
+  const sim::NodeView* longest = longest_log(view);
+  return longest != nullptr &&
+         std::all_of(view.nodes.begin(), view.nodes.end(), [&](const sim::NodeView& node) {
+           const std::uint64_t end = std::min(node.last.value, column.last);
+           return node.log == nullptr || end < column.first || end < node.first.value ||
+                  end < longest->first.value ||
+                  term_at_or_snapshot(node, end) == term_at_or_snapshot(*longest, end);
+         });
+}
+
+std::vector<StoryPiece> pieces_of(const sim::NodeView& node, const sim::NodeView* leader,
+                                  const StoryColumn& column, std::size_t most) {
+  std::vector<StoryPiece> out;
+  if (node.log == nullptr) return out;
+  const std::uint64_t end = std::min(node.last.value, column.last);
+  for (std::uint64_t at = std::max(column.first, node.first.value); at <= end;) {
+    CellView cell = cell_view(node, at, leader);
+    std::uint64_t same = at, other = end + 1;
+    for (const raft::Index border : {node.commit, node.durable}) {
+      if (at <= border.value) other = std::min(other, border.value + 1);
+    }
+    while (other - same > 1) {
+      const std::uint64_t mid = same + (other - same) / 2;
+      (term_at_or_snapshot(node, mid) == cell.term ? same : other) = mid;
+    }
+    if (out.size() + 1 >= most && same < end) {
+      cell = {end <= node.commit.value ? CellState::kCommitted : CellState::kDurable, {}};
+      same = end;
+    }
+    out.push_back({at, same, cell});
+    at = same + 1;
+  }
+  return out;
+}
+
+std::vector<StoryColumn> story_columns(const sim::ClusterView& view,
+                                       const std::vector<GoneEntry>& gone, const ColumnRoom& room) {
+  std::uint64_t last = last_index(view);
+  for (const GoneEntry& entry : gone) last = std::max(last, entry.index);
+  const sim::NodeView* longest = longest_log(view);
+  if (last == 0 || longest == nullptr) return {};
+
+  // However many differ, no more cards than have room.
+  const auto fit = static_cast<std::uint64_t>(std::max(1.0f, room.width / room.least));
+  std::uint64_t folded = std::max(last > fit ? last - fit : 0, longest->first.value - 1);
+  std::uint64_t oldest_gone = last;
+  for (const GoneEntry& entry : gone) oldest_gone = std::min(oldest_gone, entry.index);
+  const auto may_fold = [&](std::uint64_t index) {
+    return index + kNewest <= last && index < oldest_gone && settled(view, index);
+  };
+  std::vector<StoryColumn> columns;
+  for (;; ++folded) {
+    columns = blocks(*longest, std::min(folded, longest->last.value));
+    float taken = 0;
+    for (StoryColumn& block : columns) taken += block.w = block_width(block);
+    const float most = 0.4f * room.width;
+    if (taken > most) {
+      for (StoryColumn& block : columns) block.w *= most / taken;
+      taken = most;
+    }
+    float shares = 0;
+    for (std::uint64_t i = folded + 1; i <= last; ++i) shares += agreed(view, i) ? kAgreed : 1;
+    const float unit = std::min(kWidest, (room.width - taken) / std::max(shares, 0.1f));
+    const bool words_fit = unit * kAgreed >= room.least;
+    if (!words_fit && may_fold(folded + 1)) continue;
+    for (std::uint64_t i = folded + 1; i <= last; ++i)
+      columns.push_back({i, i, {}, false, 0, unit * (agreed(view, i) ? kAgreed : 1)});
+    break;
+  }
+  float x = 0;
+  for (StoryColumn& column : columns) {
+    column.x = x;
+    x += column.w;
+  }
+  return columns;
+}
+
+}  // namespace scene

@@ -1,0 +1,29 @@
+// What is chosen or pointed at in a picture, and the sentence below it.
+#pragma once
+
+#include <cstdint>
+
+#include "app/support/words/phrase.h"
+#include "raft/types.h"
+
+namespace scene {
+
+using raft::NodeId;
+
+// What is chosen or pointed at; at most one kind at a time.
+struct Target {
+  enum class Kind : std::uint8_t { kNone, kNode, kMessage, kLink, kFact };
+  Kind kind = Kind::kNone;
+  NodeId node;  // of a fact: where it happened; 0: at a client or on the network
+  std::uint64_t fact = 0;
+  std::uint64_t message = 0;  // of a fact: which one it is about
+  NodeId from, to;            // of a link, directed
+  bool operator==(const Target&) const = default;
+};
+
+struct Told {
+  std::uint64_t event = 0;
+  words::Phrase what, why;
+};
+
+}  // namespace scene

@@ -1,0 +1,18 @@
+raftarium_library(sim
+  PRECOMPILED app/simulation/cluster/cluster_state.h
+  cluster.cc
+  cluster_clients.cc
+  cluster_commands.cc
+  cluster_digest.cc
+  cluster_disks.cc
+  cluster_network.cc
+  cluster_nodes.cc
+  cluster_view.cc
+  cluster_workload.cc
+  command.cc
+  committed_terms.cc
+  config.cc
+  digest.cc
+  fact.cc
+  names.cc)
+target_link_libraries(sim PUBLIC own kv raft PRIVATE raft_wire storage raftarium::xxhash)

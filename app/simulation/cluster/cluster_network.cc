@@ -1,0 +1,318 @@
+// Links and what travels on them.
+#include <algorithm>
+#include <utility>
+
+#include "app/simulation/cluster/cluster_state.h"
+#include "raft/assert.h"
+#include "raft/wire.h"
+
+namespace sim {
+namespace {
+
+// The core counts only until it has won. The picture goes on counting the votes that arrive.
+void count_vote(const raft::Message& message, NodeData::Votes& votes) {
+  if (message.type != raft::MessageType::kVoteReply || message.reject) return;
+  if (message.term > votes.term) votes = {message.term, 0};
+  if (message.term != votes.term || message.from == raft::kNoNode) return;
+  votes.voters = static_cast<std::uint16_t>(votes.voters | 1u << (message.from.value - 1));
+}
+
+}  // namespace
+
+Link& Cluster::State::link(Endpoint from, Endpoint to) {
+  return links.try_emplace({from, to}, Link{base_quality, false, false}).first->second;
+}
+
+Link Cluster::State::link_or_default(Endpoint from, Endpoint to) const {
+  const auto found = links.find({from, to});
+  return found == links.end() ? Link{base_quality, false, false} : found->second;
+}
+
+// Puts a message on its link. It has its id whatever becomes of it.
+void Cluster::State::send(InFlight message) {
+  const Link& on = link(message.from, message.to);
+  if (message.id == 0) message.id = ++sent_messages;
+  message.sent = now;
+  message.cause = tell_message(FactKind::kSend, message);
+  if (on.cut) {
+    message.fate = Fate::kLostAtCut;
+    return lose(message, Loss::kCut);
+  }
+  const LinkQuality quality = on.quality;
+  const bool held = on.held;
+  auto draw_delay = [&] {
+    return Duration{network_rng.between(quality.delay.low.millis, quality.delay.high.millis)};
+  };
+  const bool lost = network_rng.chance(quality.loss.numerator, quality.loss.denominator);
+  const bool doubled =
+      network_rng.chance(quality.duplicate.numerator, quality.duplicate.denominator);
+  auto put = [&](InFlight copy, Duration delay) {
+    copy.held = held;
+    copy.remaining = delay;
+    copy.due = now + delay;
+    const std::uint64_t id = copy.id;
+    const Instant due = copy.due;
+    messages.emplace(id, std::move(copy));
+    if (!held) push(due, Phase::kDelivery, id, 0);
+  };
+  const Duration delay = draw_delay();
+  std::optional<InFlight> twin;
+  if (doubled) twin = message;
+  if (lost) message.fate = Fate::kLostOnWay;
+  // A lost message breaks half way.
+  put(std::move(message), lost ? Duration{delay.millis / 2} : delay);
+  if (!twin) return;
+  twin->id = ++sent_messages;
+  twin->duplicate = true;
+  twin->cause = tell_message(FactKind::kDuplicate, *twin);
+  const Duration twin_delay = draw_delay();
+  put(*std::move(twin), twin_delay);
+}
+
+void Cluster::State::send_all(const NodeSlot& from, std::vector<raft::Message> outgoing) {
+  for (raft::Message& message : outgoing) {
+    send_raft(from, std::move(message), from.last_fact != 0 ? from.last_fact : cause);
+  }
+}
+
+InFlight Cluster::State::flight_of(NodeId from, raft::Message message,
+                                   std::uint64_t caused_by) const {
+  InFlight flight;
+  flight.type = raft::scenario_name(message.type);
+  flight.from = {from, 0};
+  flight.to = {message.to, 0};
+  flight.bytes = raft::encoded_size(message);
+  flight.cause = caused_by;
+  flight.message = std::make_shared<const raft::Message>(std::move(message));
+  if (config.wire) put_on_wire(flight);
+  return flight;
+}
+
+void Cluster::State::put_on_wire(InFlight& message) const {
+  message.wire = nullptr;
+  if (!config.wire || !message.message) return;
+  message.wire = std::make_shared<const std::string>(raft::encode(*message.message));
+  // Bytes that say nothing halt their receiver; until then one sees what was meant.
+  if (auto read = raft::decode_message(*message.wire))
+    message.message = std::make_shared<const raft::Message>(*std::move(read));
+}
+
+void Cluster::State::send_raft(const NodeSlot& from, raft::Message message,
+                               std::uint64_t caused_by) {
+  send(flight_of(from.id, std::move(message), caused_by));
+}
+
+// What a candidate asks is seen, and can be spoken of, from the moment of its campaign on, though
+// it leaves only with the write. On a link that is cut there is nothing to see.
+void Cluster::State::show_asks(const NodeSlot& from, std::uint64_t round) {
+  for (raft::Message& ask : from.server->asks_behind(round)) {
+    if (!has_node(ask.to) || link_or_default({from.id, 0}, {ask.to, 0}).cut) continue;
+    InFlight flight =
+        flight_of(from.id, std::move(ask), from.last_fact != 0 ? from.last_fact : cause);
+    flight.id = ++sent_messages;
+    flight.sent = now;
+    flight.unwritten_round = round;
+    const std::uint64_t id = flight.id;
+    messages.emplace(id, std::move(flight));
+  }
+}
+
+// The node will not send what has not left.
+void Cluster::State::forget_asks(NodeId from) {
+  std::erase_if(messages, [from](const auto& entry) {
+    return entry.second.unwritten_round != 0 && entry.second.from.node == from;
+  });
+}
+
+bool Cluster::State::leave_now(std::uint64_t id) {
+  const InFlight& message = messages.at(id);
+  if (message.unwritten_round == 0) return true;
+  NodeSlot& slot = node(message.from.node);
+  // The ends of these writes that the queue has are void; what comes behind them has its own.
+  ++slot.sync_stamp;
+  for (std::size_t writes = slot.syncs.size(); writes > 0 && runs(slot); --writes) sync_done(slot);
+  return messages.count(id) != 0;
+}
+
+// Messages that waited for the disk, each with what led to it: the end of its own write, or, where
+// a message wrote nothing and its answer waited for an older write only, that message.
+void Cluster::State::send_synced(NodeSlot& slot) {
+  for (kv::SyncedMessage& synced : slot.server->take_synced_messages()) {
+    // What a full disk held up was written with a later round.
+    const auto write = slot.round_causes.lower_bound(synced.round);
+    RAFT_ASSERT(write != slot.round_causes.end());
+    if (!has_node(synced.message.to)) {
+      // Only a program of the user's own names one that is not there.
+      return halt(
+          slot, "its program sends a message to n" + std::to_string(synced.message.to.value) +
+                    ", which does not exist, in its answer to " + slot.server->raft().last_call());
+    }
+    InFlight flight = flight_of(slot.id, std::move(synced.message), write->second);
+    const auto shown = std::find_if(messages.begin(), messages.end(), [&](const auto& entry) {
+      return entry.second.unwritten_round == synced.round && entry.second.from == flight.from &&
+             entry.second.to == flight.to;
+    });
+    if (shown != messages.end()) {
+      flight.id = shown->first;
+      messages.erase(shown);
+    }
+    send(std::move(flight));
+  }
+}
+
+void Cluster::State::send_snapshots(NodeSlot& slot) {
+  std::vector<kv::Note> notes = slot.server->take_notes();
+  if (events > 0 && slot.difference_at_boot) {
+    notes.insert(notes.begin(), *std::exchange(slot.difference_at_boot, std::nullopt));
+  }
+  for (kv::Note& note : notes) {
+    if (events == 0 && note.difference) slot.difference_at_boot = note;
+    if (note.kind == kv::NoteKind::kPrinted) {
+      slot.printed = note.why;
+      slot.printed_event = events;
+    }
+    Fact fact;
+    fact.kind = FactKind::kNote;
+    fact.node = slot.id;
+    fact.cause = slot.last_fact != 0 ? slot.last_fact : cause;
+    fact.detail = std::move(note);
+    tell(std::move(fact));
+  }
+  for (const NodeId to : slot.server->take_transfers_begun()) ++snapshots_begun[{slot.id, to}];
+  const auto put = [&](std::string_view type, NodeId to, std::uint64_t bytes) {
+    InFlight flight;
+    flight.type = type;
+    flight.from = {slot.id, 0};
+    flight.to = {to, 0};
+    flight.bytes = bytes;
+    flight.cause = slot.last_fact != 0 ? slot.last_fact : cause;
+    return flight;
+  };
+  for (kv::ChunkPtr& chunk : slot.server->take_chunks()) {
+    InFlight flight = put("snapshot-chunk", chunk->to, kv::encoded_size(*chunk));
+    flight.chunk = std::move(chunk);
+    send(std::move(flight));
+  }
+  for (kv::ReplyPtr& reply : slot.server->take_chunk_replies()) {
+    InFlight flight = put("snapshot-chunk-reply", reply->to, 32);
+    flight.chunk_reply = std::move(reply);
+    send(std::move(flight));
+  }
+}
+
+// A message's time has come: it is lost, waits at a paused node, or is handed over.
+void Cluster::State::arrive(std::uint64_t id) {
+  const auto found = messages.find(id);
+  RAFT_ASSERT(found != messages.end());
+  InFlight& message = found->second;
+  if (message.arrived && !node(message.to.node).paused) {
+    InFlight again = std::move(message);
+    messages.erase(found);
+    return hand_over(std::move(again));
+  }
+  if (message.fate == Fate::kLostOnWay) {
+    const InFlight gone = std::move(message);
+    messages.erase(found);
+    return lose(gone, Loss::kOnTheWay);
+  }
+  if (link_or_default(message.from, message.to).cut) {
+    InFlight gone = std::move(message);
+    messages.erase(found);
+    gone.fate = Fate::kLostAtCut;
+    return lose(gone, Loss::kCutMeanwhile);
+  }
+  if (message.to.node != raft::kNoNode && node(message.to.node).server &&
+      node(message.to.node).paused) {
+    message.waiting = true;
+    node(message.to.node).waiting.push_back({id, {}});
+    return;
+  }
+  InFlight arrived = std::move(message);
+  messages.erase(found);
+  hand_over(std::move(arrived));
+}
+
+void Cluster::State::hand_over(InFlight message) {
+  if (message.to.client != 0) {
+    cause = tell_message(FactKind::kReceive, message);
+    return reply_arrived(clients.at(message.to.client), message);
+  }
+  NodeSlot& slot = node(message.to.node);
+  if (!slot.server && slot.halted.empty()) return lose(message, Loss::kReceiverDown);
+  if (!runs(slot)) return lose(message, Loss::kReceiverHalted);
+  const bool asks_core = !message.chunk && !message.chunk_reply;
+  if (asks_core && !slot.server->raft().takes_calls()) {
+    const std::uint64_t id = message.id;
+    message.waiting = true;
+    message.arrived = true;
+    message.due = now;
+    messages.emplace(id, std::move(message));
+    slot.waiting.push_back({id, {}});
+    return;
+  }
+  cause = tell_message(FactKind::kReceive, message);
+  slot.last_fact = 0;
+  if (message.traffic) {
+    serve(slot, message);
+  } else if (message.chunk) {
+    slot.server->receive(*message.chunk);
+  } else if (message.chunk_reply) {
+    slot.server->receive(*message.chunk_reply);
+  } else {
+    receive(slot, message);
+  }
+  drain(slot);
+}
+
+void Cluster::State::hand_over_late(NodeSlot& slot) {
+  if (slot.waiting.empty() || !runs(slot) || !slot.server->raft().takes_calls()) return;
+  for (const Waiting& item : std::exchange(slot.waiting, {})) {
+    const auto found = messages.find(item.message);
+    if (found == messages.end()) continue;
+    found->second.waiting = false;
+    found->second.due = now;
+    push(now, Phase::kDelivery, item.message, 0);
+  }
+}
+
+void Cluster::State::receive(NodeSlot& slot, const InFlight& message) {
+  if (raft::is_reply(message.message->type)) slot.last_answers[message.from.node] = now;
+  count_vote(*message.message, slot.votes_arrived);
+  // A refusal of the core is a fact that it has told; a contradiction halts it (see drain).
+  if (!message.wire) return (void)slot.server->raft().step(*message.message);
+  const Result<raft::Message> read = raft::decode_message(*message.wire);
+  if (read) return (void)slot.server->raft().step(*read);
+  halt(slot, "it cannot read m" + std::to_string(message.id) + " of n" +
+                 std::to_string(message.from.node.value) + ": " + read.error().message);
+}
+
+void Cluster::State::lose(const InFlight& message, Loss why) {
+  tell_message(FactKind::kDrop, message, why);
+}
+
+// Who hears whom well; kept, since it changes with commands alone.
+void Cluster::State::measure_links() {
+  for (auto& slot : nodes) {
+    slot->hears = 0;
+    for (const auto& other : nodes) {
+      if (other == slot) continue;
+      const Link link = link_or_default({other->id, 0}, {slot->id, 0});
+      const bool healthy = !link.cut && !link.held && link.quality.loss.numerator == 0 &&
+                           link.quality.delay.high <= kHealthyDelay;
+      if (!healthy) continue;
+      slot->hears = static_cast<std::uint16_t>(slot->hears | 1u << (other->id.value - 1));
+    }
+  }
+}
+
+// Held messages of the link go on for what is left of their way.
+void Cluster::State::release_held(Endpoint from, Endpoint to) {
+  for (auto& [id, message] : messages) {
+    if (message.from != from || message.to != to || !message.held) continue;
+    message.held = false;
+    message.due = now + message.remaining;
+    push(message.due, Phase::kDelivery, id, 0);
+  }
+}
+
+}  // namespace sim

@@ -1,0 +1,366 @@
+// The cluster as one looks at it.
+#include <algorithm>
+#include <bit>
+
+#include "app/simulation/cluster/cluster_state.h"
+#include "raft/quorum.h"
+
+namespace sim {
+namespace {
+
+const kv::Rows kNoRows;
+
+RoleName role_of(const raft::NodeStatus& status) {
+  switch (status.soft_state.role) {
+    case raft::Role::kFollower:
+      if (status.is_learner) return RoleName::kLearner;
+      // Not in the configuration that it knows: not yet, or no longer.
+      return raft::is_member(status.config, status.id) ? RoleName::kFollower : RoleName::kNone;
+    case raft::Role::kPreCandidate:
+      return RoleName::kPreCandidate;
+    case raft::Role::kCandidate:
+      return RoleName::kCandidate;
+    case raft::Role::kLeader:
+      return RoleName::kLeader;
+  }
+  return RoleName::kNone;
+}
+
+// `view` may show an earlier moment; its lists keep their memory.
+void view_running(const NodeSlot& slot, NodeView& view) {
+  const kv::Server& server = *slot.server;
+  const kv::Core& core = server.raft();
+  raft::NodeStatus status = core.status();
+  view.role = role_of(status);
+  view.term = status.hard_state.term;
+  view.vote = status.hard_state.vote;
+  view.leader = status.soft_state.leader;
+  view.commit = status.hard_state.commit;
+  view.applied = server.applied();
+  view.first = core.first_index();
+  view.last = core.last_index();
+  view.snapshot_index = raft::previous_index(view.first);
+  const auto term = core.term_at(view.snapshot_index);
+  view.snapshot_term = term ? *term : raft::Term{};
+  const kv::Core::Untold untold = core.untold();
+  view.timer = status.timer;
+  if (untold.timer) view.timer.reset();
+  view.unknown.role = untold.role;
+  view.unknown.leader = untold.leader;
+  if (view.role == RoleName::kCandidate || view.role == RoleName::kPreCandidate) {
+    view.votes = std::move(status.votes);
+  } else {
+    view.votes.granted.clear();
+    view.votes.rejected.clear();
+  }
+  view.votes_arrived = 0;
+  if (view.role == RoleName::kLeader) {
+    const NodeData::Votes& votes = slot.votes_arrived;
+    const int others = votes.term == view.term ? std::popcount(votes.voters) : 0;
+    view.votes_arrived = 1 + static_cast<std::uint64_t>(others);
+  }
+  view.transferee = status.transferee;
+  view.rows = &server.rows();
+  view.sessions = server.sessions().size();
+  view.config = std::move(status.config);
+  view.transfers = server.snapshots().transfers();
+  view.making_snapshot = server.snapshots().making();
+  const auto& staged = server.store().staged();
+  view.staged_chunks = staged ? staged->numbers.size() : 0;
+  view.staged_of = staged ? staged->id.chunks : 0;
+  const bool has_itself =
+      std::any_of(status.progress.begin(), status.progress.end(),
+                  [&slot](const auto& member) { return member.first == slot.id; });
+  if (untold.progress) return view.progress.clear();
+  view.progress.resize(status.progress.size() - (has_itself ? 1 : 0));
+  auto peer = view.progress.begin();
+  for (auto& [id, progress] : status.progress) {
+    if (id == slot.id) continue;
+    const auto answered = slot.last_answers.find(id);
+    peer->node = id;
+    peer->progress = std::move(progress);
+    peer->last_answer.reset();
+    if (answered != slot.last_answers.end()) peer->last_answer = answered->second;
+    ++peer;
+  }
+}
+
+void view_disk_only(const NodeSlot& slot, NodeView& view) {
+  view.role = RoleName::kNone;
+  view.rows = &kNoRows;
+  if (!slot.content) return;
+  const DiskContent& content = *slot.content;
+  view.term = content.hard_state.term;
+  view.vote = content.hard_state.vote;
+  view.commit = content.hard_state.commit;
+  view.applied = content.applied;
+  view.first = content.log.first_index();
+  view.last = content.log.last_index();
+  view.snapshot_index = raft::previous_index(view.first);
+  view.snapshot_term = content.truncated_term;
+  view.rows = &content.rows;
+  view.sessions = content.sessions;
+  view.config = content.config;
+}
+
+// Why a node that is up cannot do all its work.
+void view_ailment(const NodeSlot& slot, NodeView& view) {
+  const auto& store = static_cast<const storage::NodeStore&>(slot.server->store());
+  view.disk_is_full = slot.server->disk_is_full();
+  view.disk_is_stalled = slot.server->disk_is_stalled();
+  if (const auto& damage = store.damage()) {
+    view.damage = NodeView::LogDamage{damage->first, damage->end.index, damage->text};
+    view.reason = "its log is damaged from entry " + std::to_string(damage->first.value) +
+                  " on, and its peers refill it up to entry " +
+                  std::to_string(damage->end.index.value) + " (" + damage->text + ")";
+  } else if (view.disk_is_full) {
+    view.reason = "its disk is full: new entries wait until there is room";
+  } else if (view.disk_is_stalled) {
+    view.reason = "its disk is stalled: it does not lead until a write is finished";
+  }
+}
+
+NodeState state_of(const NodeSlot& slot) {
+  if (!slot.halted.empty()) return NodeState::kHalted;
+  if (!slot.server) return NodeState::kDown;
+  return slot.paused ? NodeState::kPaused : NodeState::kUp;
+}
+
+// Brings `node`, which may show an earlier moment, up to date.
+void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node) {
+  // What only a running node shows is nothing where none runs.
+  if (!slot.server) node = NodeView{};
+  node.id = slot.id;
+  node.state = state_of(slot);
+  node.reason = slot.halted;
+  node.damage.reset();
+  node.disk_is_full = false;
+  node.disk_is_stalled = false;
+  if (node.state == NodeState::kDown && slot.content) node.reason = slot.content->problem;
+  node.clock = slot.clock;
+  node.durable = slot.durable;
+  node.log = &slot;
+  node.role_since = slot.role_since;
+  node.disk_bytes =
+      slot.file.empty() ? slot.disk.bytes_used() : storage::NodeStore::file_size(slot.file);
+  node.pending_epochs = slot.disk.pending_epochs();
+  node.disk_busy_until = slot.syncs.empty() ? Instant{} : slot.last_sync_due;
+  node.transactions = slot.disk.transactions();
+  const storage::CrashedChunks& crashed = slot.disk.crashed();
+  node.crashed = {crashed.stored, crashed.lost, crashed.torn};
+  const std::vector<DiskFault> faults = disk_faults(slot.disk);
+  node.disk_fault = faults.empty() ? DiskFaultKind::kOk : faults.front().kind;
+  node.disk_faults.clear();
+  for (const DiskFault& fault : faults) node.disk_faults.push_back(fault_text(fault));
+  node.mistakes = slot.mistakes;
+  node.hears = slot.hears;
+  node.trap = slot.trap.has_value();
+  node.options = options;
+  node.printed = slot.printed;
+  node.printed_event = slot.printed_event;
+  if (slot.server) {
+    if (node.reason.empty()) view_ailment(slot, node);
+    view_running(slot, node);
+  } else {
+    view_disk_only(slot, node);
+  }
+}
+
+std::string verdict_text(kv::ChunkVerdict verdict) {
+  switch (verdict) {
+    case kv::ChunkVerdict::kStaged:
+      return "staged";
+    case kv::ChunkVerdict::kDamaged:
+      return "damaged";
+    case kv::ChunkVerdict::kNotNeeded:
+      return "not needed";
+    case kv::ChunkVerdict::kInstalled:
+      return "installed";
+  }
+  return "";
+}
+
+MessageView view_message(const InFlight& message, const Cluster::State& state) {
+  MessageView view;
+  view.id = message.id;
+  view.type = message.type;
+  view.from = message.from;
+  view.to = message.to;
+  view.sent = message.sent;
+  view.unwritten = message.unwritten_round != 0;
+  if (!message.held && !view.unwritten) view.due = message.due;
+  view.duplicate = message.duplicate;
+  view.fate = message.fate;
+  view.bytes = message.bytes;
+  view.cause = message.cause;
+  if (message.message) {
+    view.message = message.message.get();
+    view.wire = message.wire.get();
+    view.term = message.message->term;
+    view.refusal = message.message->reject;
+  } else if (message.chunk) {
+    view.term = message.chunk->term;
+    view.chunk = message.chunk->number;
+    view.chunks = message.chunk->count;
+    view.text = "chunk " + std::to_string(view.chunk) + " of " + std::to_string(view.chunks);
+  } else if (message.chunk_reply) {
+    view.term = message.chunk_reply->term;
+    view.chunk = message.chunk_reply->number;
+    view.refusal = message.chunk_reply->verdict == kv::ChunkVerdict::kDamaged ||
+                   message.chunk_reply->verdict == kv::ChunkVerdict::kNotNeeded;
+    view.text = verdict_text(message.chunk_reply->verdict);
+  } else if (message.type == "request") {
+    view.text = describe(state.request(message.traffic->request).request);
+  } else {
+    view.refusal = message.traffic->answer.error != kv::ErrorKind::kNone;
+    view.text = view.refusal ? "refused" : "ok";
+  }
+  return view;
+}
+
+}  // namespace
+
+std::vector<DiskFault> disk_faults(const storage::SimDisk& disk) {
+  const storage::DiskFaults& faults = disk.faults();
+  std::vector<DiskFault> out;
+  const auto add = [&out](DiskFaultKind kind) -> DiskFault& {
+    return out.emplace_back(DiskFault{.node = {}, .kind = kind});
+  };
+  if (faults.capacity_bytes != storage::DiskFaults::kUnlimited) {
+    add(DiskFaultKind::kFullAt).bytes = faults.capacity_bytes;
+  }
+  const auto add_calls = [&add](DiskFaultKind kind,
+                                const std::optional<storage::FailCalls>& calls) {
+    if (!calls || calls->times == 0) return;
+    DiskFault& fault = add(kind);
+    fault.after = calls->skip;
+    fault.always = calls->times == storage::FailCalls::kForGood;
+  };
+  add_calls(DiskFaultKind::kWriteError, faults.writes);
+  add_calls(DiskFaultKind::kSyncError, faults.syncs);
+  add_calls(DiskFaultKind::kReadError, faults.reads);
+  add_calls(DiskFaultKind::kMisdirect, faults.misdirects);
+  if (faults.lie) add(DiskFaultKind::kLie);
+  for (const storage::Rot& rot : disk.rots()) {
+    switch (rot.kind) {
+      case storage::RotKind::kLog:
+        add(DiskFaultKind::kRotLog).index = rot.index;
+        break;
+      case storage::RotKind::kVote:
+        add(DiskFaultKind::kRotVote);
+        break;
+      case storage::RotKind::kKv:
+        add(DiskFaultKind::kRotKv).key = rot.key;
+        break;
+    }
+  }
+  return out;
+}
+
+std::string fault_text(const DiskFault& fault) {
+  const auto calls = [&fault](std::string text) {
+    if (fault.after > 0) text += " after=" + std::to_string(fault.after);
+    return fault.always ? text + " always" : text;
+  };
+  switch (fault.kind) {
+    case DiskFaultKind::kFull:
+      return "full";
+    case DiskFaultKind::kFullAt:
+      return "full-at " + std::to_string(fault.bytes);
+    case DiskFaultKind::kWriteError:
+      return calls("write-error");
+    case DiskFaultKind::kSyncError:
+      return calls("sync-error");
+    case DiskFaultKind::kReadError:
+      return calls("read-error");
+    case DiskFaultKind::kMisdirect:
+      return calls("misdirect");
+    case DiskFaultKind::kLie:
+      return "lie";
+    case DiskFaultKind::kRotLog:
+      return "rot log " + std::to_string(fault.index);
+    case DiskFaultKind::kRotVote:
+      return "rot vote";
+    case DiskFaultKind::kRotKv:
+      return "rot kv " + fault.key;
+    case DiskFaultKind::kOk:
+      return "ok";
+  }
+  return "";
+}
+
+raft::EntryPtr NodeSlot::entry(raft::Index index) const {
+  return server ? server->raft().entry(index) : content->log.at(index);
+}
+
+const ClusterView& Cluster::nodes_view() const {
+  const State& state = *state_;
+  ClusterView& view = state.nodes_view;
+  const std::uint32_t outdated = state.outdated | state.touched;
+  state.outdated = 0;
+  view.position = position();
+  view.term = {};
+  view.commit = {};
+  view.leader = {};
+  view.nodes.resize(state.nodes.size());
+  raft::Term led_term;
+  for (std::size_t i = 0; i < state.nodes.size(); ++i) {
+    const NodeSlot& slot = *state.nodes[i];
+    NodeView& node = view.nodes[i];
+    if (node.id != slot.id || (outdated & 1u << (slot.id.value - 1)) != 0) {
+      view_node(slot, state.config.options[slot.id.value - 1], node);
+    }
+    node.committed = &state.committed;
+    node.trap_expired = slot.trap && state.now > slot.trap->deadline;
+    view.term = std::max(view.term, node.term);
+    if (node.state == NodeState::kUp) view.commit = std::max(view.commit, node.commit);
+    const bool leads = node.role == RoleName::kLeader &&
+                       (node.state == NodeState::kUp || node.state == NodeState::kPaused);
+    if (leads && node.term > led_term) {
+      led_term = node.term;
+      view.leader = node.id;
+    }
+  }
+  return view;
+}
+
+ClusterView Cluster::view() const {
+  ClusterView view = nodes_view();
+  view.config = state_->config;
+  view.network_preset = state_->preset;
+  view.partition = state_->partition;
+  view.messages.reserve(state_->messages.size());
+  view.links.reserve(state_->nodes.size() * state_->nodes.size());
+  for (const auto& [id, message] : state_->messages) {
+    view.messages.push_back(view_message(message, *state_));
+  }
+  for (const auto& a : state_->nodes) {
+    for (const auto& b : state_->nodes) {
+      if (a == b) continue;
+      const Endpoint from{a->id, 0};
+      const Endpoint to{b->id, 0};
+      const Link link = state_->link_or_default(from, to);
+      view.links.push_back({from, to, link.cut, link.held, link.quality});
+    }
+  }
+  for (const auto& [ends, link] : state_->links) {
+    if (ends.first.client == 0 && ends.second.client == 0) continue;
+    if (link.cut || link.held) {
+      view.links.push_back({ends.first, ends.second, link.cut, link.held, link.quality});
+    }
+  }
+  for (const auto& [ends, count] : state_->snapshots_begun) {
+    view.snapshots.push_back({ends.first, ends.second, count});
+  }
+  view.requests = state_->requests;
+  for (const auto& [id, client] : state_->clients) view.workload_clients += client.rng ? 1 : 0;
+  return view;
+}
+
+const RequestView* Cluster::request(std::uint64_t id) const {
+  return id == 0 || id > state_->requests.size() ? nullptr : &state_->request(id);
+}
+
+std::uint64_t Cluster::request_count() const { return state_->requests.size(); }
+
+}  // namespace sim

@@ -1,0 +1,168 @@
+// A consensus core that is the user's own program, as a server sees it. Each of its answers is
+// checked before anything is done by it; the clock, the disk and the network are the caller's.
+//
+// The program has at most one Ready open. The server gets it in two parts: what is to be written,
+// with the messages that wait for it, and, once that is durable, the entries to apply. Behind both
+// the program is told to advance. Calls that come meanwhile wait here, messages at the node
+// (takes_calls()).
+#pragma once
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "app/simulation/own_core/answer.h"
+#include "app/simulation/own_core/program.h"
+#include "app/simulation/own_core/reference.h"
+#include "kv/core.h"
+#include "kv/store.h"
+#include "raft/entry_list.h"
+
+namespace own {
+
+// All of a core that copies as it stands.
+class OwnState {
+ protected:
+  // Of the Ready that is open: what the server has still to do.
+  enum class Stage : std::uint8_t { kNone, kWrite, kWriting, kApply, kApplying };
+
+  std::shared_ptr<Program> program_;
+  const Step* at_ = nullptr;  // the last call of this process
+  Numbers numbers_ = Numbers::kTinyKv;
+  raft::NodeId id_;
+  raft::HardState hard_state_;
+  raft::SoftState soft_state_;
+  raft::Index commit_;
+  raft::Index applied_;
+  raft::EntryList log_;
+  raft::Term base_term_;  // of the entry before the log
+  raft::ConfState config_;
+  std::map<raft::NodeId, Peer> progress_;
+  std::optional<raft::Timer> timer_;
+  bool tells_role_ = false;
+  bool tells_leader_ = false;
+  raft::VoteTally votes_;
+  std::map<raft::NodeId, raft::Index> acknowledged_;  // to this leader, in its term
+  kv::Core::Votes told_votes_;
+  std::shared_ptr<const OwnReady> open_;
+  Stage stage_ = Stage::kNone;
+  std::uint64_t next_ready_ = 1;
+  std::uint64_t writing_ = 0;  // the server's Ready with what is to be written
+  struct Call {
+    std::string text;
+    std::shared_ptr<const raft::Message> message;  // of a step
+  };
+  std::deque<Call> waiting_;
+  // Snapshots that the program sends, until the server has made one of its state; and to whom one
+  // is on its way.
+  std::vector<raft::Message> snapshots_wanted_;
+  std::set<raft::NodeId> snapshots_sent_;
+  raft::SnapshotPtr offered_;  // the snapshot that it was handed with the last message
+  std::vector<kv::Note> notes_;
+  std::set<std::string> refusals_;  // the errors that this process has answered, up to a limit
+  std::string halted_;
+  std::string restart_due_;
+  raft::MistakeSet mistakes_;
+  std::uint64_t rules_ = raft::kNewestRules;
+};
+
+class OwnCore final : public kv::Core, private OwnState {
+ public:
+  // Starts the program on what the store durably holds.
+  static std::unique_ptr<kv::Core> start(std::shared_ptr<Program> program, Votes told_votes,
+                                         const raft::Config& config, const kv::Store& store,
+                                         raft::Observer* observer);
+  OwnCore(OwnState state, const raft::Storage& storage, raft::Observer* observer)
+      : OwnState(std::move(state)), storage_(&storage), observer_(observer) {}
+  ~OwnCore() override = default;
+  std::unique_ptr<kv::Core> clone(const raft::Storage& storage,
+                                  raft::Observer* observer) const override;
+
+  void tick() override { call({call_plain("tick"), nullptr}); }
+  Status campaign() override;
+  Status propose(std::string data) override;
+  Status propose_conf_change(const raft::ConfChange& change, bool first_version) override;
+  Result<raft::ConfState> apply_conf_change(const raft::ConfChange& change) override;
+  Status read_index(std::string context, std::optional<raft::ReadMode> mode) override;
+  Status transfer_leader(raft::NodeId to) override;
+  Status forget_leader() override;
+  Status step(const raft::Message& message) override;
+  void report_snapshot(raft::NodeId peer, bool delivered) override;
+
+  bool has_ready() const override;
+  raft::Ready ready() override;
+  void persisted(const raft::ReadyId& id) override;
+  void applied(raft::Index index) override;
+
+  Status set_timer(std::uint64_t ticks) override;
+  void set_may_lead(bool may_lead, raft::Reason reason) override;
+  void reconfigure(const raft::Config& config) override;
+
+  raft::NodeId id() const override { return id_; }
+  raft::Role role() const override { return soft_state_.role; }
+  raft::Term term() const override { return hard_state_.term; }
+  raft::NodeId vote() const override { return hard_state_.vote; }
+  raft::NodeId leader() const override { return soft_state_.leader; }
+  raft::Index commit() const override { return commit_; }
+  raft::Index last_index() const override { return log_.last_index(); }
+  raft::Index first_index() const override { return log_.first_index(); }
+  raft::EntryPtr entry(raft::Index index) const override { return log_.at(index); }
+  Result<raft::Term> term_at(raft::Index index) const override;
+  raft::NodeStatus status() const override;
+  const char* halted() const override { return halted_.empty() ? nullptr : halted_.c_str(); }
+  const raft::MistakeSet& mistakes() const override { return mistakes_; }
+  std::uint64_t rules() const override { return rules_; }
+  std::uint64_t hidden_state() const override;
+
+  bool reads_by_log() const override { return true; }
+  bool takes_calls() const override { return stage_ == Stage::kNone && waiting_.empty(); }
+  void compacted(raft::Index through, raft::Term term) override;
+  std::vector<kv::Note> take_notes() override { return std::exchange(notes_, {}); }
+  std::string restart_due() const override { return restart_due_; }
+  std::string last_call() const override;
+  void ended() override { program_->end(at_); }
+
+  Votes told_votes() const override { return told_votes_; }
+  Untold untold() const override {
+    return {!tells_role_, !tells_leader_, !timer_, progress_.empty()};
+  }
+
+ private:
+  // Now, or behind what waits.
+  void call(Call what);
+  // Asks, and takes over what is answered. Null: nothing was, and the node does not go on.
+  std::shared_ptr<const OwnReady> ask(const Call& what);
+  void halt(std::string why);
+  void note_refusal(const std::string& error);
+  void advance();
+  std::vector<raft::EntryPtr> to_apply() const;  // of the open Ready
+
+  // --- take_over.cc
+  // What is wrong with an answer, to go on behind "its answer to … "; empty: nothing.
+  std::string fault_in(const OwnReady& ready) const;
+  void take_over(const Answer& answer, const raft::Message* message);
+  // What it does not say of its role shows in what it sends.
+  void infer_role(const OwnReady& ready);
+  void count(const raft::Message& message, bool campaigns);
+  // Its log is as the Ready has it; false: it has lost what was applied.
+  bool take_over_log(const OwnReady& ready, const raft::Message* message);
+  void tell_role(raft::Role before, const raft::Message* message) const;
+  void tell_commit(raft::Index before, const Answer& answer, const raft::Message* message) const;
+  void tell_votes(const OwnReady& ready) const;
+  void tell(const raft::Event& event) const;
+
+  // --- What the rules have it (reference.h)
+  Standing standing() const;
+  std::optional<Expected> expected_of(const raft::Message* message) const;
+  void compare_with(const std::optional<Expected>& expected, const Standing& before,
+                    const raft::Message* message, const OwnReady& ready);
+  void remember_votes(const OwnReady& ready);
+
+  const raft::Storage* storage_;
+  raft::Observer* observer_;
+};
+
+}  // namespace own

@@ -1,0 +1,166 @@
+#include "app/simulation/own_core/program.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace own {
+namespace {
+
+constexpr std::size_t kShownBytes = 200;
+
+// FNV-1a, since it has to be the same everywhere, and small texts come in pieces.
+std::uint64_t digest_with(std::uint64_t digest, std::string_view text) {
+  for (const char c : text) {
+    digest ^= static_cast<unsigned char>(c);
+    digest *= 0x100000001b3;
+  }
+  return (digest ^ text.size()) * 0x100000001b3;
+}
+
+// Its first line and the last ones: where a program names the place of its mistake.
+std::string printed_text(const std::vector<std::string>& printed) {
+  constexpr std::size_t kLast = 3;
+  if (printed.empty()) return {};
+  std::string out = "; it printed: " + shortened(printed.front());
+  if (printed.size() > 1) out += " …";
+  for (std::size_t i = printed.size() - std::min(kLast, printed.size() - 1); i < printed.size();
+       ++i) {
+    const std::size_t text = std::min(printed[i].find_first_not_of(' '), printed[i].size());
+    out += (out.ends_with("…") ? " " : " / ") + shortened(printed[i].substr(text));
+  }
+  return out;
+}
+
+std::vector<const Step*> path_to(const Step* last) {
+  std::vector<const Step*> path;
+  for (const Step* at = last; at != nullptr; at = at->before) path.push_back(at);
+  std::reverse(path.begin(), path.end());
+  return path;
+}
+
+Step no_program() {
+  Step step;
+  step.failure = "it does not run, and what it has answered ends here";
+  return step;
+}
+
+}  // namespace
+
+std::string shortened(const std::string& text) {
+  if (text.size() <= kShownBytes) return text;
+  std::size_t end = kShownBytes;
+  // Not within a character.
+  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
+  return text.substr(0, end) + "…";
+}
+
+std::string call_name(const Step& step) {
+  // {"call":"step",…
+  const std::size_t from = std::string_view("{\"call\":\"").size();
+  const std::size_t to = step.call.find('"', from);
+  const std::string name = to == std::string::npos ? "" : step.call.substr(from, to - from);
+  return "call " + std::to_string(step.number) + " (" + name + ")";
+}
+
+Result<std::shared_ptr<Program>> Program::of_command(std::string command) {
+  auto program = std::make_shared<Program>();
+  RAFT_TRY(program->allow(std::move(command)));
+  return program;
+}
+
+Status Program::allow(std::string command) {
+  RAFT_TRY_ASSIGN(words_, split_command(command));
+  command_ = std::move(command);
+  live_.clear();
+  return ok();
+}
+
+std::shared_ptr<Program> Program::of_recording(std::string command) {
+  auto program = std::make_shared<Program>();
+  program->command_ = std::move(command);
+  return program;
+}
+
+const Step* Program::find(raft::NodeId node, const Step* before, std::string_view call) const {
+  if (before == nullptr) {
+    const auto found = first_.find(call);
+    return found == first_.end() || found->second->node != node ? nullptr : found->second;
+  }
+  const auto found = std::find_if(before->next.begin(), before->next.end(),
+                                  [call](const Step* step) { return step->call == call; });
+  return found == before->next.end() ? nullptr : *found;
+}
+
+const Step* Program::add(Step step) {
+  if (step.before != nullptr) step.number = step.before->number + 1;
+  step.digest =
+      digest_with(step.before != nullptr ? step.before->digest : 0xcbf29ce484222325, step.call);
+  step.digest = digest_with(step.digest, step.answer + step.failure);
+  step.place = steps_.size();
+  const Step* added = &steps_.emplace_back(std::move(step));
+  if (added->before == nullptr) {
+    first_.emplace(added->call, added);
+  } else {
+    // The parent is one of steps_, too.
+    const_cast<Step*>(added->before)->next.push_back(added);
+  }
+  return added;
+}
+
+Result<Program::Live*> Program::live_at(raft::NodeId node, const Step* before, Step& asked) {
+  const auto found = live_.find(node);
+  if (found != live_.end() && before != nullptr && found->second.at == before) {
+    return &found->second;
+  }
+  if (found != live_.end()) live_.erase(found);
+  RAFT_TRY_ASSIGN(Process process, Process::start(words_));
+  Live live{std::move(process), nullptr};
+  for (const Step* step : path_to(before)) {
+    const Process::Reply reply = live.process.ask(step->call, patience_);
+    if (reply.failure.empty() && reply.line == step->answer) {
+      live.at = step;
+      continue;
+    }
+    asked.not_repeated = true;
+    return Error{Code::kCorruption,
+                 "it did not repeat itself: " + call_name(*step) + " was answered with " +
+                     shortened(step->answer) + ", and now " +
+                     (reply.failure.empty() ? "with " + shortened(reply.line) : reply.failure)};
+  }
+  return &live_.emplace(node, std::move(live)).first->second;
+}
+
+const Step* Program::ask(raft::NodeId node, const Step* before, std::string call) {
+  if (const Step* known = find(node, before, call)) return known;
+  if (!may_run()) {
+    static const Step kNothing = no_program();
+    return &kNothing;
+  }
+  Step asked;
+  asked.before = before;
+  asked.node = node;
+  asked.call = std::move(call);
+  asked.number = before == nullptr ? 1 : before->number + 1;
+  const Result<Live*> live = live_at(node, before, asked);
+  if (!live) {
+    asked.failure = live.error().message;
+    return add(std::move(asked));
+  }
+  Process::Reply reply = (*live)->process.ask(asked.call, patience_);
+  asked.printed = std::move(reply.printed);
+  if (!reply.failure.empty()) {
+    asked.failure = reply.failure + " at " + call_name(asked) + printed_text(asked.printed);
+    live_.erase(node);
+    return add(std::move(asked));
+  }
+  asked.answer = std::move(reply.line);
+  const Step* added = add(std::move(asked));
+  (*live)->at = added;
+  return added;
+}
+
+void Program::end(const Step* at) {
+  std::erase_if(live_, [at](const auto& entry) { return entry.second.at == at; });
+}
+
+}  // namespace own

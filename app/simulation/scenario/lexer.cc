@@ -1,0 +1,224 @@
+#include "app/simulation/scenario/lexer.h"
+
+#include <utility>
+
+#include "app/simulation/scenario/text.h"
+#include "app/support/characters/meant.h"
+#include "app/support/characters/unicode.h"
+
+namespace scenario {
+namespace {
+
+// The longest are predicates that spell out a log; each word takes forty times its byte.
+constexpr std::size_t kMostWords = 100'000;
+
+// The kind of a character that is a token of its own.
+std::optional<TokenKind> bracket_kind(char c) {
+  switch (c) {
+    case '{':
+      return TokenKind::kOpenBrace;
+    case '}':
+      return TokenKind::kCloseBrace;
+    case '(':
+      return TokenKind::kOpenParen;
+    case ')':
+      return TokenKind::kCloseParen;
+    default:
+      return std::nullopt;
+  }
+}
+
+std::optional<int> hex_digit(char c) {
+  if (c >= '0' && c <= '9') return c - '0';
+  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
+  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
+  return std::nullopt;
+}
+
+class Lexer {
+ public:
+  Lexer(std::string_view line, Written written) : line_(line), written_(written) {}
+
+  LexedLine run() {
+    while (!out_.error) {
+      if (out_.tokens.size() > kMostWords) {
+        fail(column_, "the line has more than " + std::to_string(kMostWords) + " words");
+      }
+      while (!done() && at_blank()) advance();
+      if (done() || here() == '#') break;
+      read_tokens_until_blank();
+      out_.end_column = column_;
+    }
+    return std::move(out_);
+  }
+
+ private:
+  bool done() const { return at_ >= line_.size(); }
+  char here() const { return line_[at_]; }
+  bool at_blank() const {
+    if (static_cast<unsigned char>(here()) < 0x80) return here() == ' ' || here() == '\t';
+    return written_ == Written::kByPeople &&
+           characters::meant_by(characters::character_at(line_, at_).code).ascii == " ";
+  }
+
+  // Steps over one character. Errors are set once: what is not UTF-8, and control characters, may
+  // not stand anywhere in a line, since no reader could see them.
+  void advance() {
+    const std::size_t length = characters::character_at(line_, at_).bytes;
+    const auto byte = static_cast<unsigned char>(here());
+    if (length == 0) {
+      fail(column_,
+           "this byte is not UTF-8; write it as \\xHH inside quotes, or save the file in UTF-8");
+    } else if ((byte < 0x20 && byte != '\t') || byte == 0x7F) {
+      fail(column_, "a control character may not stand here; write it as \\xHH inside quotes");
+    }
+    at_ += length == 0 ? 1 : length;
+    ++column_;
+  }
+
+  void fail(std::uint64_t column, std::string message) {
+    if (!out_.error) out_.error = SyntaxError{column, std::move(message)};
+  }
+
+  void read_tokens_until_blank() {
+    while (!out_.error && !done() && !at_blank() && out_.tokens.size() <= kMostWords) {
+      if (const auto kind = bracket_kind(here())) {
+        read_bracket(*kind);
+      } else if (here() == '"') {
+        read_quoted();
+      } else {
+        read_word();
+      }
+    }
+  }
+
+  void read_bracket(TokenKind kind) {
+    out_.tokens.push_back({kind, std::string(1, here()), column_});
+    advance();
+    const bool closing = kind == TokenKind::kCloseBrace || kind == TokenKind::kCloseParen;
+    if (closing && !done() && here() == '#') {
+      fail(column_, "expected a blank before the comment");
+    }
+  }
+
+  void read_word() {
+    Token token{TokenKind::kWord, "", column_};
+    while (!done() && !at_blank() && !bracket_kind(here())) {
+      if (here() == '"') {
+        return fail(column_, "a quote inside a bare word; quote the whole word: \"…\"");
+      }
+      if (here() == '\\') {
+        return fail(column_, "a backslash inside a bare word; quote the whole word: \"…\"");
+      }
+      const std::size_t begin = at_;
+      refuse_other_than_meant();
+      advance();
+      if (out_.error) return;
+      token.text += line_.substr(begin, at_ - begin);
+    }
+    out_.tokens.push_back(std::move(token));
+  }
+
+  // No such character gets into a key or a value unless somebody says so by quotes.
+  void refuse_other_than_meant() {
+    if (written_ == Written::kByUs || static_cast<unsigned char>(here()) < 0x7F) return;
+    const characters::Character character = characters::character_at(line_, at_);
+    if (character.bytes < 2 || !stands_in_quotes(character.code)) return;
+    characters::Meant meant = characters::meant_by(character.code);
+    if (meant.ascii.empty()) {
+      if (meant.name.empty()) meant = {character.code, "a character that does not show", ""};
+      return fail(column_,
+                  characters::named(meant) + " in a bare word; delete it, or quote the word");
+    }
+    fail(column_, characters::named(meant) + " in a bare word; write " + std::string(meant.ascii) +
+                      " or, if it belongs there, quote the whole word: \"…\"");
+  }
+
+  void read_quoted() {
+    Token token{TokenKind::kQuoted, "", column_};
+    advance();
+    while (!done() && here() != '"') {
+      if (here() == '\\') {
+        read_escape(token.text);
+      } else {
+        const std::size_t begin = at_;
+        advance();
+        token.text += line_.substr(begin, at_ - begin);
+      }
+      if (out_.error) return;
+    }
+    if (done())
+      return fail(token.column, "this quote is not closed on its line" + other_end(token));
+    advance();
+    if (!done() && here() == '#') return fail(column_, "expected a blank before the comment");
+    if (!done() && !at_blank() && !bracket_kind(here())) {
+      const std::uint64_t column = column_;
+      refuse_other_than_meant();
+      advance();  // names what does not show
+      return fail(column, "expected a blank behind the closing quote");
+    }
+    out_.tokens.push_back(std::move(token));
+  }
+
+  // Editors that bend quotes often leave the first one straight.
+  static std::string other_end(const Token& token) {
+    for (std::size_t at = token.text.size(); at > 0;) {
+      const characters::Character character = characters::character_at(token.text, --at);
+      const characters::Meant meant = characters::meant_by(character.code);
+      if (character.bytes > 1 && meant.ascii == "\"") {
+        return "; " + characters::named(meant) + " does not end it, write \"";
+      }
+    }
+    return {};
+  }
+
+  void read_escape(std::string& text) {
+    const std::uint64_t column = column_;
+    advance();
+    const char escape = done() ? '\0' : here();
+    switch (escape) {
+      case '"':
+      case '\\':
+        text += escape;
+        break;
+      case 'n':
+        text += '\n';
+        break;
+      case 't':
+        text += '\t';
+        break;
+      case 'x':
+        return read_hex_escape(text, column);
+      default:
+        return fail(column, "expected \\\", \\\\, \\n, \\t or \\xHH");
+    }
+    advance();
+  }
+
+  void read_hex_escape(std::string& text, std::uint64_t column) {
+    advance();
+    int number = 0;
+    for (int i = 0; i < 2; ++i) {
+      const auto digit = done() ? std::nullopt : hex_digit(here());
+      if (!digit) return fail(column, "expected two hexadecimal digits behind \\x");
+      number = number * 16 + *digit;
+      advance();
+    }
+    text += static_cast<char>(static_cast<unsigned char>(number));
+  }
+
+  std::string_view line_;
+  Written written_;
+  std::size_t at_ = 0;
+  std::uint64_t column_ = 1;
+  LexedLine out_;
+};
+
+}  // namespace
+
+LexedLine lex(std::string_view line, Written written) {
+  if (!line.empty() && line.back() == '\r') line.remove_suffix(1);
+  return Lexer(line, written).run();
+}
+
+}  // namespace scenario

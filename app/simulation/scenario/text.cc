@@ -1,0 +1,122 @@
+#include "app/simulation/scenario/text.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+
+#include "app/support/characters/meant.h"
+#include "app/support/characters/unicode.h"
+
+namespace scenario {
+namespace {
+
+// Words that mean something where a value may stand: after `cas K`, after `=`, or behind a
+// predicate.
+bool is_reserved(std::string_view text) {
+  static constexpr std::array<std::string_view, 9> kReserved = {
+      "absent", "and", "as", "false", "for", "or", "true", "via", "within"};
+  return std::find(kReserved.begin(), kReserved.end(), text) != kReserved.end();
+}
+
+bool reads_back_bare(std::string_view text) {
+  if (text.empty() || text.front() == '#' || is_reserved(text)) return false;
+  for (std::size_t at = 0; at < text.size();) {
+    if (std::string_view(" \"\\{}()").find(text[at]) != std::string_view::npos) return false;
+    const characters::Character character = characters::character_at(text, at);
+    if (character.bytes == 0 || stands_in_quotes(character.code)) return false;
+    at += character.bytes;
+  }
+  return true;
+}
+
+void append_byte_escape(std::string& out, char c) {
+  static constexpr std::string_view kDigits = "0123456789abcdef";
+  const auto byte = static_cast<unsigned char>(c);
+  out += "\\x";
+  out += kDigits[byte >> 4];
+  out += kDigits[byte & 0xF];
+}
+
+}  // namespace
+
+bool stands_in_quotes(char32_t code) {
+  if (characters::is_unseen(code)) return true;
+  const characters::Meant meant = characters::meant_by(code);
+  if (meant.name.empty()) return false;
+  if (meant.ascii.empty()) return true;
+  const char c = meant.ascii.front();
+  const bool letter = (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
+  return c == ' ' || c == '"' || c == '\'' || meant.ascii == "-" || (letter && code >= 0xFF01);
+}
+
+namespace {
+
+std::string quoted_but(std::string_view text, bool (*escaped)(char32_t)) {
+  std::string out = "\"";
+  for (std::size_t at = 0; at < text.size();) {
+    const char c = text[at];
+    const characters::Character character = characters::character_at(text, at);
+    if (c == '"' || c == '\\') {
+      out += '\\';
+      out += c;
+    } else if (c == '\n') {
+      out += "\\n";
+    } else if (c == '\t') {
+      out += "\\t";
+    } else if (character.bytes == 0) {
+      append_byte_escape(out, c);
+    } else if (escaped(character.code)) {
+      for (std::size_t i = 0; i < character.bytes; ++i) append_byte_escape(out, text[at + i]);
+    } else {
+      out += text.substr(at, character.bytes);
+    }
+    at += std::max<std::size_t>(character.bytes, 1);
+  }
+  out += '"';
+  return out;
+}
+
+std::string printable_but(std::string_view text, std::string_view kept) {
+  std::string out;
+  std::size_t begin = 0;  // of what is copied as it is
+  for (std::size_t at = 0; at < text.size();) {
+    const auto byte = static_cast<unsigned char>(text[at]);
+    if (byte >= 0x20 && byte < 0x7F) {
+      ++at;
+      continue;
+    }
+    const characters::Character character = characters::character_at(text, at);
+    const bool seen = character.bytes != 0 && !characters::is_unseen(character.code);
+    if (seen || kept.find(text[at]) != std::string_view::npos) {
+      at += character.bytes;
+      continue;
+    }
+    out += text.substr(begin, at - begin);
+    if (character.bytes > 1 || byte == 0x7F) {
+      out += characters::unicode_escape(character.code);
+    } else {
+      append_byte_escape(out, text[at]);
+    }
+    at += std::max<std::size_t>(character.bytes, 1);
+    begin = at;
+  }
+  out += text.substr(begin);
+  return out;
+}
+
+}  // namespace
+
+std::string in_quotes(std::string_view text) { return quoted_but(text, characters::is_unseen); }
+
+std::string printable(std::string_view text) { return printable_but(text, ""); }
+
+std::string printable_lines(std::string_view text) { return printable_but(text, "\n\t"); }
+
+std::string printed_value(std::string_view text) {
+  if (reads_back_bare(text)) return std::string(text);
+  return quoted_but(text, [](char32_t code) {
+    return characters::is_unseen(code) || characters::shows_no_difference(code);
+  });
+}
+
+}  // namespace scenario

@@ -1,0 +1,47 @@
+# A browser starts no processes.
+set(child child.cc)
+if(EMSCRIPTEN)
+  set(child child_within.cc)
+endif()
+
+raftarium_library(session
+  PRECOMPILED app/simulation/session/session_state.h
+  ${child}
+  answers.cc
+  difference.cc
+  disk_images.cc
+  execute.cc
+  fact_window.cc
+  growing_recording.cc
+  history_follower.cc
+  journal.cc
+  line.cc
+  link.cc
+  link_file.cc
+  milestones.cc
+  narration.cc
+  own_program.cc
+  printed.cc
+  record_file.cc
+  record_log.cc
+  recording.cc
+  recording_file.cc
+  recording_write.cc
+  replay.cc
+  run_scenario.cc
+  scenario_text.cc
+  session.cc
+  session_branches.cc
+  session_seek.cc
+  state_json.cc
+  target.cc
+  timeline.cc
+  walk.cc
+  world.cc)
+
+# The records of a recording.
+raftarium_messages(recording_generated recording.proto .)
+
+target_link_libraries(session
+  PUBLIC check files readers scenario sim
+  PRIVATE os recording_generated nlohmann_json::nlohmann_json)

@@ -1,0 +1,185 @@
+#include "app/simulation/session/disk_images.h"
+
+#include <filesystem>
+#include <optional>
+#include <set>
+
+#include "app/simulation/cluster/config.h"
+#include "app/support/files/whole_file.h"
+#include "kv/command.h"
+#include "storage/database_check.h"
+#include "storage/folder_lock.h"
+#include "storage/plain_database.h"
+
+namespace session {
+namespace {
+
+std::string file_of(const std::string& folder, std::size_t node) {
+  return (std::filesystem::path(folder) / ("n" + std::to_string(node) + ".sqlite")).string();
+}
+
+// Writes whose outcome nobody knows are each of a client of its own, as for any history.
+constexpr std::uint64_t kNextUnknownClient = 1'000'000;
+
+std::optional<check::HistoryOp> write_of(kv::Op op) {
+  switch (op) {
+    case kv::Op::kPut:
+      return check::HistoryOp::kPut;
+    case kv::Op::kDelete:
+      return check::HistoryOp::kDelete;
+    case kv::Op::kCas:
+      return check::HistoryOp::kCas;
+    case kv::Op::kAppend:
+      return check::HistoryOp::kAppend;
+    case kv::Op::kRead:
+    case kv::Op::kScan:
+    case kv::Op::kBatch:
+    case kv::Op::kCompact:
+      return std::nullopt;
+  }
+  return std::nullopt;
+}
+
+// Nobody writes in the folder of `file` while this lives. A folder that cannot be locked is none
+// that a run writes in; what is wrong with it tells whoever opens the file.
+Result<std::optional<storage::FolderLock>> look_beside(const std::string& file) {
+  const std::string folder = std::filesystem::path(file).parent_path().string();
+  auto looking = storage::FolderLock::look(folder.empty() ? "." : folder);
+  if (looking) return std::optional(*std::move(looking));
+  if (looking.error().code == Code::kUnavailable) return looking.error();
+  return std::optional<storage::FolderLock>();
+}
+
+// The file as SQLite would read it: between two transactions, though another tool has it open or a
+// program has died over it.
+Result<std::string> read_settled(const std::string& file, std::uint64_t limit) {
+  RAFT_TRY_ASSIGN(const auto looking, storage::DatabaseLook::look(file));
+  RAFT_TRY_ASSIGN(std::string bytes, files::read_file(file, limit));
+  const std::string journal_file = file + "-journal";
+  std::error_code error;
+  const bool has_journal =
+      std::filesystem::is_regular_file(std::filesystem::symlink_status(journal_file, error));
+  if (!has_journal || !looking.nobody_writes()) return bytes;
+  RAFT_TRY_ASSIGN(const std::string journal, files::read_file(journal_file, limit));
+  if (journal.empty() || journal.front() == 0) return bytes;  // of a transaction that is over
+  auto before = storage::rolled_back(bytes, journal);
+  if (before) return before;
+  return Error{Code::kCorruption, file +
+                                      ": a program died while it wrote there, and its journal does "
+                                      "not undo that: " +
+                                      before.error().message};
+}
+
+}  // namespace
+
+Result<std::string> read_database(const std::string& file) {
+  RAFT_TRY_ASSIGN(const auto looking, look_beside(file));
+  return read_settled(file, storage::kMaxDatabaseBytes);
+}
+
+Status write_database(const std::string& file, std::string_view bytes) {
+  RAFT_TRY_ASSIGN(const auto looking, look_beside(file));
+  return files::write_file(file, bytes);
+}
+
+Result<DiskImages> read_disk_images(const std::string& folder) {
+  std::error_code error;
+  const auto kind = std::filesystem::status(folder, error).type();
+  if (kind == std::filesystem::file_type::not_found) {
+    return Error{Code::kNotFound, folder + ": there is no such folder"};
+  }
+  if (kind != std::filesystem::file_type::directory) {
+    return Error{Code::kIo, folder + ": is not a folder, or cannot be read"};
+  }
+  // What a run is writing could be read half old and half new.
+  RAFT_TRY_ASSIGN(const auto looking, storage::FolderLock::look(folder));
+  DiskImages images;
+  std::size_t missing = 0;  // the first that is not there
+  std::uint64_t bytes = 0;
+  for (std::size_t node = 1; node <= sim::kMaxNodes; ++node) {
+    const std::string file = file_of(folder, node);
+    const auto status = std::filesystem::symlink_status(file, error);
+    if (status.type() == std::filesystem::file_type::not_found) {
+      if (missing == 0) missing = node;
+      continue;
+    }
+    if (missing != 0) {
+      return Error{Code::kNotFound, file_of(folder, missing) + ": is missing, though n" +
+                                        std::to_string(node) + ".sqlite is there"};
+    }
+    if (status.type() == std::filesystem::file_type::symlink) {
+      return Error{Code::kIo, file + ": is a link to another file; put the database itself there"};
+    }
+    RAFT_TRY_ASSIGN(std::string image, read_settled(file, kMaxImagesBytes));
+    if (image.empty()) return Error{Code::kCorruption, file + ": is empty, and no database"};
+    bytes += image.size();
+    if (bytes > kMaxImagesBytes) {
+      return Error{Code::kIo, folder + ": its databases have more than " +
+                                  std::to_string(kMaxImagesBytes >> 20) + " MiB together"};
+    }
+    images.push_back(std::move(image));
+  }
+  if (images.empty()) {
+    return Error{Code::kNotFound, file_of(folder, 1) +
+                                      ": is missing; expected n1.sqlite, "
+                                      "n2.sqlite and so on, one for each node"};
+  }
+  return images;
+}
+
+Status check_disk_images(const DiskImages& images) {
+  for (std::size_t i = 0; i < images.size(); ++i) {
+    const Status usable = storage::usable_database(images[i]);
+    if (usable) continue;
+    return Error{Code::kCorruption,
+                 "the database of n" + std::to_string(i + 1) + ": " + usable.error().message};
+  }
+  return ok();
+}
+
+// Entries that nobody has applied may come to be applied, or not.
+std::vector<check::Operation> earlier_writes(const sim::ClusterView& booted) {
+  std::vector<check::Operation> out;
+  const sim::NodeView* newest = nullptr;
+  for (const sim::NodeView& node : booted.nodes) {
+    if (newest == nullptr || node.applied > newest->applied) newest = &node;
+  }
+  if (newest == nullptr) return out;
+  for (const auto& [key, row] : *newest->rows) {
+    check::Operation write;
+    write.op = check::HistoryOp::kPut;
+    write.key = key;
+    write.value = row.value;
+    write.effect = check::Effect::kDone;
+    out.push_back(std::move(write));
+  }
+  std::set<std::pair<raft::Index, raft::Term>> seen;
+  for (const sim::NodeView& node : booted.nodes) {
+    raft::Index at = std::max(node.first, raft::next_index(newest->applied));
+    for (; at <= node.last; at = raft::next_index(at)) {
+      const raft::EntryPtr entry = node.log->entry(at);
+      if (entry->type != raft::EntryType::kNormal || entry->data.empty()) continue;
+      const auto command = kv::decode(entry->data);
+      if (!command || !seen.emplace(entry->index, entry->term).second) continue;
+      const auto op = write_of(command->op);
+      if (!op) continue;
+      check::Operation write;
+      write.client = kNextUnknownClient * seen.size();
+      write.op = *op;
+      write.key = command->key;
+      write.value = command->value;
+      write.expect = command->expect;
+      out.push_back(std::move(write));
+    }
+  }
+  return out;
+}
+
+check::History history_of(Session& session) {
+  check::History history = check::history_of(session.view().requests);
+  const std::vector<check::Operation>& earlier = session.held_at_boot();
+  history.operations.insert(history.operations.begin(), earlier.begin(), earlier.end());
+  return history;
+}
+
+}  // namespace session

@@ -1,0 +1,133 @@
+#include "app/simulation/session/growing_recording.h"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+
+#include "app/simulation/session/records.h"
+
+namespace session {
+namespace {
+
+constexpr std::uint64_t kMostWaitingBytes = 1 << 16;
+
+}  // namespace
+
+GrowingRecording::GrowingRecording(std::string path, files::NewFile file, Telling telling)
+    : path_(std::move(path)), place_(std::move(file)), telling_(std::move(telling)) {}
+
+Result<std::unique_ptr<GrowingRecording>> GrowingRecording::begin(const std::string& path,
+                                                                  Telling telling) {
+  RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
+  return std::unique_ptr<GrowingRecording>(
+      new GrowingRecording(path, std::move(file), std::move(telling)));
+}
+
+Status GrowingRecording::follow(Session& session) {
+  session.set_journal(this);
+  if (problem_.empty()) return ok();
+  session.set_journal(nullptr);
+  return Error{Code::kIo, problem_};
+}
+
+// Only a second name: until the new file is in its place the old one stays there.
+Status GrowingRecording::keep_what_was_there(const std::string& target) {
+  if (::access(target.c_str(), F_OK) != 0) return ok();
+  // What a killed program left is a part of a run that is made once more now.
+  if (const auto old = read_recording(target); old && !old->note.empty()) return ok();
+  for (int number = 1;; ++number) {
+    before_ = files::with_mark(target, ".before" + (number == 1 ? "" : std::to_string(number)));
+    if (::link(target.c_str(), before_.c_str()) == 0) return ok();
+    if (errno == EEXIST) continue;
+    // A file system without second names.
+    if (::access(before_.c_str(), F_OK) == 0) continue;
+    if (::rename(target.c_str(), before_.c_str()) == 0) return ok();
+    const Error error{Code::kIo, path_ + ": cannot be kept as " + before_ +
+                                     " while the run goes on: " + std::strerror(errno)};
+    before_.clear();
+    return error;
+  }
+}
+
+Status GrowingRecording::replace(const Recording& recording) {
+  const std::string bytes = encode_unfinished(recording);
+  RAFT_TRY_ASSIGN(const std::uint64_t records, count_records(bytes));
+  if (!place_) {
+    RAFT_TRY_ASSIGN(place_, files::NewFile::begin(path_));
+  }
+  files::NewFile file = *std::exchange(place_, std::nullopt);
+  RAFT_TRY(file.write(bytes));
+  const std::string target = file.target();
+  if (target_.empty()) RAFT_TRY(keep_what_was_there(target));
+  const auto descriptor = file.place_and_keep_open();
+  if (!descriptor) {
+    if (target_.empty()) (void)put_back(target);
+    return descriptor.error();
+  }
+  target_ = target;
+  file_ = RecordFile(*descriptor, bytes.size(), records);
+  return ok();
+}
+
+bool GrowingRecording::put_back(const std::string& target) {
+  if (before_.empty()) return true;
+  const bool back = ::rename(before_.c_str(), target.c_str()) == 0;
+  // Of two names of one file it leaves both.
+  if (back) (void)::unlink(before_.c_str());
+  return back;
+}
+
+bool GrowingRecording::rewrite(const Recording& recording) {
+  if (!whole_) return false;
+  const Status replaced = replace(recording);
+  whole_ = replaced.has_value();
+  problem_ = whole_ ? "" : replaced.error().message;
+  return whole_;
+}
+
+bool GrowingRecording::append(std::string_view record, bool) {
+  if (!file_.add(record)) return false;
+  if (file_.waiting_bytes() > kMostWaitingBytes) (void)file_.write();
+  return true;
+}
+
+void GrowingRecording::tell() {
+  if (whole_) {
+    const int failed = file_.write();
+    problem_ = failed == 0 ? "" : path_ + ": cannot be written: " + std::strerror(failed);
+  }
+  telling_.tell(problem_);
+}
+
+Status GrowingRecording::finish(Session& session) {
+  session.set_journal(nullptr);
+  const Recording recording = session.recording();
+  struct stat before {};
+  const bool has_names = !before_.empty() && ::stat(before_.c_str(), &before) == 0 &&
+                         before.st_nlink > 1;  // others than ours, which it keeps
+  if (has_names && put_back(target_)) {
+    file_.close();
+    return write_recording(path_, recording);
+  }
+  Status written = write_recording(path_, recording);
+  // Where there is no room for a second copy, the growing one can be the whole one.
+  const bool no_room = !written && written.error().code == Code::kIo;
+  if (no_room && whole_ && !target_.empty()) {
+    const std::string end = encode_end(recording);
+    if (file_.write() == 0 && file_.add(end) && file_.write() == 0) written = ok();
+  }
+  file_.close();
+  if (before_.empty()) {
+    if (written || target_.empty()) return written;
+    return Error{written.error().code,
+                 written.error().message + "; it holds the beginning of the run"};
+  }
+  if (written) (void)::unlink(before_.c_str());
+  if (written || put_back(target_)) return written;
+  return Error{written.error().code,
+               written.error().message + "; what was there before is " + before_};
+}
+
+}  // namespace session

@@ -1,0 +1,310 @@
+// Writes recordings, whole or record by record.
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "app/simulation/session/answers.h"
+#include "app/simulation/session/recording.h"
+#include "app/simulation/session/records.h"
+#include "recording.pb.h"
+
+namespace session {
+namespace {
+
+void put_u32(std::string& out, std::uint32_t value) {
+  for (int shift = 0; shift < 32; shift += 8) {
+    out += static_cast<char>(static_cast<unsigned char>(value >> shift));
+  }
+}
+
+void put_body(std::string& out, RecordType type, std::string_view body) {
+  const std::size_t begin = out.size();
+  out += static_cast<char>(type);
+  put_u32(out, static_cast<std::uint32_t>(body.size()));
+  const std::uint32_t header_sum = checksum(std::string_view(out).substr(begin));
+  std::string covered = out.substr(begin);
+  covered += body;
+  put_u32(out, header_sum);
+  out += body;
+  put_u32(out, checksum(covered));
+}
+
+template <class Message>
+void put_record(std::string& out, RecordType type, const Message& message) {
+  put_body(out, type, message.SerializeAsString());
+}
+
+void fill(recording::Position* out, const sim::Position& position) {
+  out->set_at_millis(position.at.millis);
+  out->set_events(position.events);
+}
+
+void fill(recording::Digest* out, const sim::Digest& digest) {
+  out->set_high(digest.high);
+  out->set_low(digest.low);
+}
+
+recording::Header make_header(const Recording& recording) {
+  recording::Header header;
+  header.set_model_version(recording.config.rules);
+  header.set_seed(recording.config.seed);
+  header.set_nodes(recording.config.nodes);
+  const auto add = [&header](std::uint64_t node, const sim::OptionValue& option) {
+    recording::Option* out = header.add_options();
+    out->set_node(node);
+    out->set_key(option.key);
+    out->set_value(option.value);
+  };
+  const std::vector<sim::OptionValue> first = sim::option_values(recording.config, {1});
+  for (const sim::OptionValue& option : sim::option_values(recording.config, raft::kNoNode)) {
+    const bool of_nodes = std::any_of(
+        first.begin(), first.end(), [&](const sim::OptionValue& o) { return o.key == option.key; });
+    // Earlier versions do not know `wire`, and read what does not use it.
+    const bool plain = option.key == "wire" && !recording.config.wire;
+    if (!of_nodes && !plain) add(0, option);
+  }
+  for (std::uint64_t node = 1; node <= recording.config.nodes; ++node) {
+    for (const sim::OptionValue& option : sim::option_values(recording.config, {node})) {
+      add(node, option);
+    }
+  }
+  // Of nodes that a change of members may create: what is not as it is without a word.
+  const std::vector<sim::OptionValue> usual = sim::option_values(sim::ClusterConfig{}, {1});
+  for (std::uint64_t node = recording.config.nodes + 1; node <= sim::kMaxNodes; ++node) {
+    const std::vector<sim::OptionValue> values = sim::option_values(recording.config, {node});
+    for (std::size_t i = 0; i < values.size(); ++i) {
+      if (values[i].value != usual[i].value) add(node, values[i]);
+    }
+  }
+  return header;
+}
+
+void put_disk_images(std::string& out, const DiskImages& images) {
+  for (std::size_t i = 0; i < images.size(); ++i) {
+    for (std::size_t at = 0; at < images[i].size(); at += kImageRecordBytes) {
+      recording::DiskImage message;
+      message.set_node(i + 1);
+      message.set_data(images[i].substr(at, kImageRecordBytes));
+      put_record(out, RecordType::kDiskImage, message);
+    }
+  }
+}
+
+// The three lists of a branch merged by time. At one position a mark that was set before a command
+// has the smaller count of events; digests follow their command.
+void put_items(std::string& out, const Branch& branch) {
+  auto command = branch.commands.begin();
+  auto digest = branch.digests.begin();
+  auto mark = branch.marks.begin();
+  const auto key = [](const sim::Position& p) { return std::pair(p.at.millis, p.events); };
+  constexpr std::pair<std::uint64_t, std::uint64_t> kNever{UINT64_MAX, UINT64_MAX};
+  while (true) {
+    const auto at_command = command == branch.commands.end() ? kNever : key(command->at);
+    const auto at_digest = digest == branch.digests.end() ? kNever : key(digest->at);
+    const auto at_mark = mark == branch.marks.end() ? kNever : key(mark->at);
+    const auto first = std::min({at_command, at_digest, at_mark});
+    if (first == kNever) return;
+    if (first == at_digest) {
+      out += encode(*digest);
+      ++digest;
+    } else if (first == at_mark) {
+      out += encode(*mark);
+      ++mark;
+    } else {
+      out += encode(*command);
+      ++command;
+    }
+  }
+}
+
+std::string number_of(std::uint64_t count, std::string_view what) {
+  return std::to_string(count) + " " + std::string(what);
+}
+
+constexpr const char* kShorter = "delete branches that are of no use any more, or begin a new run";
+
+Error beyond(const std::string& what, const std::string& most, const std::string& remedy) {
+  return {Code::kInvalidArgument,
+          "the run has " + what + ", and a recording holds at most " + most + "; " + remedy};
+}
+
+// Of the run itself, in its own words.
+Status check_limits(const Recording& recording) {
+  if (recording.branches() > kMaxBranches) {
+    return beyond(number_of(recording.branches(), "branches"), std::to_string(kMaxBranches),
+                  "delete some that are of no use any more");
+  }
+  const std::size_t title = std::max(recording.title.size(), recording.author.size());
+  if (title > kMaxTitleBytes) {
+    return beyond("a title or an author of " + number_of(title, "bytes"),
+                  std::to_string(kMaxTitleBytes), "shorten it");
+  }
+  std::uint64_t images = 0;
+  for (const std::string& image : recording.disk_images) images += image.size();
+  if (images > kMaxImagesBytes) {
+    return beyond("booted from databases of " + number_of(images, "bytes"),
+                  std::to_string(kMaxImagesBytes), "begin with smaller ones");
+  }
+  std::uint64_t answers = 0;
+  if (const auto& program = recording.config.program) {
+    for (const own::Step& step : program->steps()) {
+      answers += step.call.size() + step.answer.size() + step.failure.size() + kBytesOfCall;
+      for (const std::string& line : step.printed) answers += line.size() + kBytesOfLine;
+    }
+  }
+  if (answers > kMaxAnswerBytes) {
+    return beyond("calls and answers of its own program of " + number_of(answers, "bytes"),
+                  std::to_string(kMaxAnswerBytes), "begin a new one");
+  }
+  for (std::size_t i = 0; i < recording.branches(); ++i) {
+    const std::uint64_t millis = end_position(recording.branch(i)).at.millis;
+    if (millis <= kMaxInstantMillis) continue;
+    return beyond(number_of(millis / 1000, "ticks"), std::to_string(kMaxInstantMillis / 1000),
+                  "begin a new one");
+  }
+  return ok();
+}
+
+}  // namespace
+
+Result<std::uint64_t> count_records(std::string_view bytes) {
+  if (bytes.size() > kMaxFileBytes) {
+    return beyond(number_of(bytes.size(), "bytes"), std::to_string(kMaxFileBytes), kShorter);
+  }
+  std::uint64_t count = 0;
+  for (std::size_t at = kPreambleBytes; at < bytes.size(); ++count) {
+    std::uint64_t length = 0;
+    for (std::size_t i = 4; i > 0; --i) {
+      length = length << 8 | static_cast<unsigned char>(bytes[at + i]);
+    }
+    if (length > kMaxRecordBytes) {
+      return beyond("a command or a note of " + number_of(length, "bytes"),
+                    std::to_string(kMaxRecordBytes), "begin one without it");
+    }
+    at += kRecordHeaderBytes + length + kRecordTrailerBytes;
+  }
+  if (count > 0) --count;  // the header
+  if (count > kMaxRecords) {
+    return beyond(number_of(count, "commands, marks and digests"), std::to_string(kMaxRecords),
+                  kShorter);
+  }
+  return count;
+}
+
+namespace {
+
+template <class Message>
+std::string one_record(RecordType type, const Message& message) {
+  std::string out;
+  put_record(out, type, message);
+  return out;
+}
+
+}  // namespace
+
+std::string encode_record(RecordType type, std::string_view body) {
+  std::string out;
+  put_body(out, type, body);
+  return out;
+}
+
+std::string encode(const RecordedCommand& command) {
+  recording::Command message;
+  fill(message.mutable_at(), command.at);
+  message.set_line(command.line);
+  return one_record(RecordType::kCommand, message);
+}
+
+std::string encode(const DigestMark& digest) {
+  recording::DigestMark message;
+  fill(message.mutable_at(), digest.at);
+  fill(message.mutable_digest(), digest.digest);
+  message.set_parts(digest.parts);
+  return one_record(RecordType::kDigest, message);
+}
+
+std::string encode(const Mark& mark) {
+  recording::Mark message;
+  fill(message.mutable_at(), mark.at);
+  message.set_kind(1 + static_cast<std::uint32_t>(mark.kind));
+  message.set_text(mark.text);
+  return one_record(RecordType::kMark, message);
+}
+
+std::string encode_reached(const sim::Position& at) {
+  recording::Reached message;
+  fill(message.mutable_at(), at);
+  return one_record(RecordType::kReached, message);
+}
+
+std::string encode_branch_begin(const Recording& recording, std::size_t number) {
+  const Branch& branch = recording.branch(number);
+  recording::BranchBegin message;
+  message.set_name(branch.name);
+  if (branch.fork) {
+    message.set_parent(recording.branch(branch.fork->parent).name);
+    fill(message.mutable_fork(), branch.fork->at);
+  }
+  return one_record(RecordType::kBranch, message);
+}
+
+std::string encode_branch(const Recording& recording, std::size_t number) {
+  std::string out = encode_branch_begin(recording, number);
+  const Branch& branch = recording.branch(number);
+  put_items(out, branch);
+  // Only a branch without an end says how far it has come.
+  if (branch.reached.events > 0 || branch.reached.at.millis > 0) {
+    out += encode_reached(branch.reached);
+  }
+  return out;
+}
+
+std::string encode_beginning(const Recording& recording) {
+  std::string out(kMagic);
+  const auto& program = recording.config.program;
+  put_u32(out, program ? kFormatVersion : kPlainFormatVersion);
+  put_record(out, RecordType::kHeader, make_header(recording));
+  put_disk_images(out, recording.disk_images);
+  if (program) out += encode_answers(*program, 0);
+  if (recording.title.empty() && recording.author.empty()) return out;
+  recording::About about;
+  about.set_title(recording.title);
+  about.set_author(recording.author);
+  put_record(out, RecordType::kAbout, about);
+  return out;
+}
+
+std::string encode_recording(const Recording& recording) {
+  std::string out = encode_beginning(recording);
+  for (std::size_t i = 0; i < recording.branches(); ++i) out += encode_branch(recording, i);
+  // A file that was cut short stays one.
+  if (recording.branch(recording.active).end) out += encode_end(recording);
+  return out;
+}
+
+std::string encode_end(const Recording& recording) {
+  recording::End end;
+  end.set_active(recording.branch(recording.active).name);
+  for (std::size_t i = 0; i < recording.branches(); ++i) {
+    const Branch& branch = recording.branch(i);
+    recording::BranchEnd* message = end.add_branches();
+    message->set_name(branch.name);
+    fill(message->mutable_at(), end_position(branch));
+    if (!branch.end) continue;
+    fill(message->mutable_digest(), branch.end->digest);
+    message->set_parts(branch.end->parts);
+  }
+  return one_record(RecordType::kEnd, end);
+}
+
+Result<std::string> encode_storable(const Recording& recording) {
+  RAFT_TRY(check_limits(recording));
+  std::string bytes = encode_recording(recording);
+  if (const auto counted = count_records(bytes); !counted) return counted.error();
+  // Whatever else the reader may come to mind: what it does not take replaces no file.
+  const auto read = decode_recording(bytes, "what would be written");
+  if (read) return bytes;
+  return Error{Code::kInvalidArgument, read.error().message + "; please report this"};
+}
+
+}  // namespace session

@@ -1,0 +1,446 @@
+#include "app/simulation/session/state_json.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "app/checking/checks/history_watch.h"
+#include "app/simulation/scenario/predicate.h"
+#include "app/simulation/scenario/text.h"
+#include "app/support/characters/unicode.h"
+#include "kv/command.h"
+
+namespace session {
+namespace {
+
+using OrderedJson = nlohmann::ordered_json;
+
+void add_hex(std::string& out, char c) {
+  static constexpr std::string_view kDigits = "0123456789abcdef";
+  const auto byte = static_cast<unsigned char>(c);
+  out += kDigits[byte >> 4];
+  out += kDigits[byte & 0xF];
+}
+
+std::string hex(std::string_view bytes) {
+  std::string out;
+  out.reserve(2 * bytes.size());
+  for (const char c : bytes) add_hex(out, c);
+  return out;
+}
+
+// JSON strings are text: what is not stands escaped, and so the escape sign itself.
+std::string text(std::string_view bytes) {
+  std::string out;
+  for (std::size_t at = 0; at < bytes.size();) {
+    const std::size_t length = characters::character_at(bytes, at).bytes;
+    if (length == 0) {
+      out += "\\x";
+      add_hex(out, bytes[at]);
+    } else if (bytes[at] == '\\') {
+      out += "\\\\";
+    } else {
+      out += bytes.substr(at, length);
+    }
+    at += std::max<std::size_t>(length, 1);
+  }
+  return out;
+}
+
+// A tick with three decimals is exact as the shortest decimal of a double; whole ones stand
+// without.
+OrderedJson tick(sim::Instant at) {
+  if (at.millis % 1000 == 0) return at.millis / 1000;
+  return static_cast<double>(at.millis) / 1000;
+}
+
+OrderedJson ids(const std::vector<raft::NodeId>& nodes) {
+  OrderedJson out = OrderedJson::array();
+  for (const raft::NodeId node : nodes) out.push_back(node.value);
+  return out;
+}
+
+OrderedJson text_or_null(const std::string& s) {
+  return s.empty() ? OrderedJson(nullptr) : OrderedJson(text(s));
+}
+
+OrderedJson endpoint(const sim::Endpoint& e) {
+  return e.client != 0 ? OrderedJson("c" + std::to_string(e.client)) : OrderedJson(e.node.value);
+}
+
+OrderedJson config(const raft::ConfState* config) {
+  const raft::ConfState none;
+  const raft::ConfState& c = config ? *config : none;
+  return {{"voters", ids(c.voters)},
+          {"outgoing", ids(c.outgoing)},
+          {"learners", ids(c.learners)},
+          {"learners_next", ids(c.learners_next)},
+          {"auto_leave", c.auto_leave}};
+}
+
+void add_command(OrderedJson& out, const kv::Command& command) {
+  switch (command.op) {
+    case kv::Op::kPut:
+      out["type"] = "put";
+      out["key"] = text(command.key);
+      out["value"] = text(command.value);
+      return;
+    case kv::Op::kDelete:
+      out["type"] = "delete";
+      out["key"] = text(command.key);
+      return;
+    case kv::Op::kCas:
+      out["type"] = "cas";
+      out["key"] = text(command.key);
+      out["expect"] = command.expect ? OrderedJson(text(*command.expect)) : OrderedJson(nullptr);
+      out["value"] = text(command.value);
+      return;
+    case kv::Op::kAppend:
+      out["type"] = "append";
+      out["key"] = text(command.key);
+      out["value"] = text(command.value);
+      return;
+    case kv::Op::kRead:
+      out["type"] = "read";
+      out["key"] = text(command.key);
+      return;
+    case kv::Op::kScan:
+      out["type"] = "scan";
+      out["key"] = text(command.key);
+      out["last_key"] = text(command.value);
+      return;
+    case kv::Op::kBatch:
+      out["type"] = "batch";
+      out["ops"] = OrderedJson::array();
+      for (const kv::Command& part : command.ops) {
+        OrderedJson op;
+        add_command(op, part);
+        out["ops"].push_back(std::move(op));
+      }
+      return;
+    case kv::Op::kCompact:
+      out["type"] = "compact";
+      out["to"] = command.compact_index.value;
+      return;
+  }
+}
+
+// ["+6","~5"]; none: it leaves a joint configuration.
+OrderedJson changes(const raft::Entry& e) {
+  OrderedJson out = OrderedJson::array();
+  const auto change = raft::decode_conf_change(e.type, e.data);
+  if (!change) return out;
+  for (const raft::ConfChangeSingle& single : change->changes) {
+    out.push_back(sim::change_text(single));
+  }
+  return out;
+}
+
+OrderedJson entry(const raft::Entry& e) {
+  OrderedJson out = {{"index", e.index.value}, {"term", e.term.value}};
+  if (e.type != raft::EntryType::kNormal) {
+    out["type"] = "conf-change";
+    out["changes"] = changes(e);
+  } else if (e.data.empty()) {
+    out["type"] = "noop";
+  } else if (const auto command = kv::decode(e.data)) {
+    add_command(out, *command);
+  } else {
+    out["type"] = "unreadable";
+    out["reason"] = command.error().message;
+  }
+  return out;
+}
+
+OrderedJson log(const sim::NodeView& node, std::uint64_t tail) {
+  OrderedJson out = OrderedJson::array();
+  if (node.last < node.first || tail == 0) return out;
+  const std::uint64_t length = node.last.value - node.first.value + 1;
+  raft::Index at{length > tail ? node.last.value - tail + 1 : node.first.value};
+  for (; at <= node.last; at = raft::next_index(at)) out.push_back(entry(*node.log->entry(at)));
+  return out;
+}
+
+// Without a look for each key among those before it: they are not the same.
+template <class Rows, class ValueOf>
+OrderedJson object_of(const Rows& rows, const ValueOf& value_of) {
+  OrderedJson out = OrderedJson::object();
+  auto& members = out.get_ref<OrderedJson::object_t&>();
+  for (const auto& [key, value] : rows) members.emplace_back(text(key), text(value_of(value)));
+  return out;
+}
+
+OrderedJson rows(const kv::Rows& rows) {
+  return object_of(rows, [](const auto& row) { return row.value; });
+}
+
+std::string_view progress_state(raft::ProgressState state) {
+  switch (state) {
+    case raft::ProgressState::kProbe:
+      return "probe";
+    case raft::ProgressState::kReplicate:
+      return "replicate";
+    case raft::ProgressState::kSnapshot:
+      return "snapshot";
+  }
+  return "probe";
+}
+
+OrderedJson progress(const sim::NodeView& node) {
+  OrderedJson out = OrderedJson::object();
+  for (const sim::ProgressView& p : node.progress) {
+    out[std::to_string(p.node.value)] = {{"match", p.progress.match.value},
+                                         {"next", p.progress.next.value},
+                                         {"state", progress_state(p.progress.state)},
+                                         {"inflight", p.progress.inflights.count()},
+                                         {"pending_snapshot", p.progress.pending_snapshot.value},
+                                         {"active", p.progress.recently_active}};
+  }
+  return out;
+}
+
+// Beyond the contract's keys, while a snapshot is made or under way.
+OrderedJson transfers(const sim::NodeView& node) {
+  OrderedJson out = OrderedJson::array();
+  for (const kv::TransferStatus& t : node.transfers) {
+    out.push_back({{"to", t.to.value},
+                   {"index", t.index.value},
+                   {"sent", t.sent},
+                   {"acked", t.acked},
+                   {"of", t.count},
+                   {"waiting", t.waiting}});
+  }
+  return out;
+}
+
+OrderedJson node_json(const sim::NodeView& node, const StateOptions& options) {
+  OrderedJson out;
+  out["id"] = node.id.value;
+  out["status"] = sim::node_state_name(node.state);
+  out["reason"] = text_or_null(node.reason);
+  out["role"] = sim::role_name(node.role);
+  out["term"] = node.term.value;
+  out["vote"] = node.vote.value;
+  out["leader"] = node.leader.value;
+  out["commit"] = node.commit.value;
+  out["applied"] = node.applied.value;
+  out["first"] = node.first.value;
+  out["last"] = node.last.value;
+  out["durable"] = node.durable.value;
+  out["snapshot"] = {{"index", node.snapshot_index.value}, {"term", node.snapshot_term.value}};
+  out["timer"] = nullptr;
+  if (node.timer) out["timer"] = {{"elapsed", node.timer->elapsed}, {"limit", node.timer->limit}};
+  out["votes"] = {{"granted", ids(node.votes.granted)}, {"rejected", ids(node.votes.rejected)}};
+  out["transferee"] = node.transferee.value;
+  out["clock"] =
+      std::to_string(node.clock.numerator) + "/" + std::to_string(node.clock.denominator);
+  out["disk"] = node.disk_faults;
+  if (node.crashed != sim::NodeView::Crashed{}) {
+    out["crashed"] = {
+        {"stored", node.crashed.stored}, {"lost", node.crashed.lost}, {"torn", node.crashed.torn}};
+  }
+  out["mistakes"] = OrderedJson::array();
+  for (const raft::Mistake mistake : node.mistakes.list()) {
+    out["mistakes"].push_back(raft::mistake_name(mistake));
+  }
+  out["log"] = log(node, options.log_tail);
+  out["kv"] = rows(*node.rows);
+  out["sessions"] = node.sessions;
+  out["progress"] = progress(node);
+  if (!node.transfers.empty() || node.making_snapshot) out["sending"] = transfers(node);
+  if (node.staged_of > 0) {
+    out["receiving"] = {{"chunks", node.staged_chunks}, {"of", node.staged_of}};
+  }
+  return out;
+}
+
+OrderedJson network(const sim::ClusterView& view) {
+  OrderedJson in_flight = OrderedJson::array();
+  for (const sim::MessageView& m : view.messages) {
+    in_flight.push_back({{"id", m.id},
+                         {"type", m.type},
+                         {"from", endpoint(m.from)},
+                         {"to", endpoint(m.to)},
+                         {"term", m.term.value},
+                         {"sent", tick(m.sent)},
+                         {"due", m.due ? tick(*m.due) : OrderedJson(nullptr)}});
+    if (m.wire != nullptr) in_flight.back()["wire"] = hex(*m.wire);
+  }
+  OrderedJson cuts = OrderedJson::array();
+  OrderedJson holds = OrderedJson::array();
+  for (const sim::LinkView& link : view.links) {
+    const OrderedJson pair = OrderedJson::array({endpoint(link.from), endpoint(link.to)});
+    if (link.cut) cuts.push_back(pair);
+    if (link.held) holds.push_back(pair);
+  }
+  OrderedJson out = {{"in_flight", in_flight}, {"cuts", cuts}, {"holds", holds}};
+  for (const auto& begun : view.snapshots) {
+    out["snapshots"].push_back(
+        {{"from", begun.from.value}, {"to", begun.to.value}, {"count", begun.count}});
+  }
+  return out;
+}
+
+std::string_view operation(sim::Operation op) {
+  switch (op) {
+    case sim::Operation::kPut:
+      return "put";
+    case sim::Operation::kGet:
+      return "get";
+    case sim::Operation::kDelete:
+      return "delete";
+    case sim::Operation::kCas:
+      return "cas";
+    case sim::Operation::kAppend:
+      return "append";
+    case sim::Operation::kScan:
+      return "scan";
+    case sim::Operation::kReadIndex:
+      return "read-index";
+  }
+  return "put";
+}
+
+// As histories have it: a text, null for absent, and of cas and delete true or false.
+OrderedJson output(const sim::RequestView& request) {
+  if (!request.output) return nullptr;
+  const bool boolean = request.request.operation == sim::Operation::kCas ||
+                       request.request.operation == sim::Operation::kDelete;
+  if (boolean) return *request.output == "true";
+  return text(*request.output);
+}
+
+OrderedJson request_json(const sim::RequestView& request) {
+  const sim::Request& asked = request.request;
+  OrderedJson out = {
+      {"id", request.id}, {"client", request.client}, {"op", operation(asked.operation)}};
+  if (asked.operation == sim::Operation::kReadIndex) {
+    out["key"] = nullptr;
+    out["node"] = asked.via.value;
+  } else {
+    out["key"] = text(asked.key);
+  }
+  if (asked.operation == sim::Operation::kScan) {
+    out["last_key"] = text(asked.value);
+  } else if (asked.operation == sim::Operation::kCas) {
+    out["expect"] = asked.expect ? OrderedJson(text(*asked.expect)) : OrderedJson(nullptr);
+  }
+  if (asked.operation == sim::Operation::kPut || asked.operation == sim::Operation::kCas ||
+      asked.operation == sim::Operation::kAppend) {
+    out["value"] = text(asked.value);
+  }
+  out["result"] = sim::outcome_name(request.outcome);
+  out["reason"] = text_or_null(request.reason);
+  if (request.has_output) out["output"] = output(request);
+  if (asked.operation == sim::Operation::kScan && request.outcome == sim::Outcome::kOk) {
+    out["output"] = object_of(request.rows, [](const auto& value) { return value; });
+  }
+  return out;
+}
+
+// JavaScript and jq read numbers as doubles. Beside one that those do not hold stands its text: a
+// program of somebody's own may begin any term, and a client have any number.
+void add_texts(OrderedJson& json) {
+  if (json.is_array()) {
+    for (OrderedJson& item : json) add_texts(item);
+  }
+  if (!json.is_object()) return;
+  const auto is_large = [](const OrderedJson& value) {
+    return value.is_number_unsigned() && value.get<std::uint64_t>() > check::kMostExact;
+  };
+  bool large = false;
+  for (OrderedJson& value : json) {
+    add_texts(value);
+    large = large || is_large(value);
+  }
+  if (!large) return;
+  OrderedJson out = OrderedJson::object();
+  for (auto& [name, value] : json.items()) {
+    out[name] = value;
+    if (is_large(value)) out[name + "_text"] = value.dump();
+  }
+  json = std::move(out);
+}
+
+}  // namespace
+
+std::string without_unseen(std::string_view json) {
+  std::string out;
+  std::size_t begin = 0;  // of what is taken over as it is
+  for (std::size_t at = 0; at < json.size();) {
+    const auto byte = static_cast<unsigned char>(json[at]);
+    if (byte < 0x7F) {  // lower control characters stand escaped, or between two members
+      ++at;
+      continue;
+    }
+    const characters::Character character = characters::character_at(json, at);
+    if (character.bytes != 0 && characters::is_unseen(character.code)) {
+      out += json.substr(begin, at - begin);
+      out += characters::unicode_escape(character.code);
+      begin = at + character.bytes;
+    }
+    at += std::max<std::size_t>(character.bytes, 1);
+  }
+  out += json.substr(begin);
+  return out;
+}
+
+std::string json_string(std::string_view bytes) {
+  return without_unseen(OrderedJson(text(bytes)).dump());
+}
+
+std::string json_seed(std::uint64_t seed) {
+  const std::string digits = std::to_string(seed);
+  return "\"seed\":" + digits + ",\"seed_text\":\"" + digits + '"';
+}
+
+namespace {
+
+// Marks the answers that no order of the requests explains. It adds nothing to the violations: they
+// are what somebody asked for.
+void mark_unexplained(const Session& session, const sim::ClusterView& view, OrderedJson& requests) {
+  constexpr std::uint64_t kSteps = 50'000'000;  // about a second
+  check::HistoryWatch watch(session.held_at_boot());
+  if (!watch.follow(view.requests, view.position.events, kSteps)) return;
+  for (const check::Unexplained& one : watch.unexplained()) {
+    if (!one.holds_at(view.position.events)) continue;
+    OrderedJson& request = requests[static_cast<std::size_t>(one.request - 1)];
+    request["unexplained"] = true;
+    if (one.newer != 0) request["newer"] = one.newer;
+  }
+}
+
+}  // namespace
+
+std::string state_json(Session& session, const StateOptions& options) {
+  const sim::ClusterView& view = session.view();
+  OrderedJson out;
+  out["model"] = view.config.rules;
+  out["seed"] = view.config.seed;
+  out["seed_text"] = std::to_string(view.config.seed);
+  out["tick"] = tick(view.position.at);
+  out["event"] = view.position.events;
+  out["branch"] = session.branch(session.active_branch()).name;
+  out["digest"] = session.cluster().digest().text();
+  out["config"] = config(scenario::effective_config(view));
+  out["nodes"] = OrderedJson::array();
+  for (const sim::NodeView& node : view.nodes) out["nodes"].push_back(node_json(node, options));
+  out["network"] = network(view);
+  out["requests"] = OrderedJson::array();
+  for (const sim::RequestView& request : view.requests) {
+    out["requests"].push_back(request_json(request));
+  }
+  mark_unexplained(session, view, out["requests"]);
+  out["violations"] = OrderedJson::array();
+  for (const check::Violation& violation : session.violations()) {
+    out["violations"].push_back({{"property", check::property_name(violation.property)},
+                                 {"event", violation.event},
+                                 {"text", text(violation.text.english())},
+                                 {"expected", violation.expected}});
+  }
+  add_texts(out["nodes"]);
+  add_texts(out["network"]);
+  add_texts(out["requests"]);
+  return without_unseen(out.dump());
+}
+
+}  // namespace session

@@ -1,0 +1,259 @@
+#include "app/support/files/text_file.h"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <optional>
+
+#include "app/support/characters/unicode.h"
+#include "app/support/files/whole_file.h"
+
+namespace files {
+namespace {
+
+constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+constexpr std::string_view kStandardInput = "/dev/stdin";
+
+// What people take for a text, since a program showed it as one.
+std::optional<std::string_view> other_kind(std::string_view bytes) {
+  struct Kind {
+    std::string_view begin, what;
+  };
+  using std::string_view_literals::operator""sv;
+  constexpr std::array<Kind, 10> kKinds = {{
+      {"\x89raftrec"sv, "a recording, not a text; give it a name that ends in .raftrec"},
+      {"pk\x03\x04"sv,
+       "a document of an office program or a zip file; save it as plain text, in UTF-8"},
+      {"\xD0\xCF\x11\xE0"sv, "an old Word or Excel document; save it as plain text, in UTF-8"},
+      {"{\\rtf"sv, "rich text (RTF); save it as plain text, in UTF-8"},
+      {"%pdf-"sv, "a PDF document; save the text itself in a file"},
+      {"\x1F\x8B"sv, "compressed; unpack it with gunzip first"},
+      {"<!doctype"sv, "a web page; download the file itself (on GitHub with the button Raw)"},
+      {"<html"sv, "a web page; download the file itself (on GitHub with the button Raw)"},
+      {"\xFF\xFE\0\0"sv, "a text in UTF-32; save it in UTF-8"},
+      {"\0\0\xFE\xFF"sv, "a text in UTF-32; save it in UTF-8"},
+  }};
+  for (const Kind& kind : kKinds) {
+    const std::string_view head = std::string_view(bytes).substr(0, kind.begin.size());
+    if (characters::in_small_letters(head) == kind.begin) return kind.what;
+  }
+  return std::nullopt;
+}
+
+enum class Encoding : std::uint8_t { kBytes, kLittleEndian, kBigEndian };
+
+// A text of ours begins with two characters of ASCII or more, so that zeros show UTF-16 without its
+// mark.
+Encoding encoding_of(std::string_view bytes) {
+  if (bytes.starts_with("\xFF\xFE")) return Encoding::kLittleEndian;
+  if (bytes.starts_with("\xFE\xFF")) return Encoding::kBigEndian;
+  const bool more = bytes.size() >= 4;
+  if (!more && bytes.size() != 2) return Encoding::kBytes;
+  const auto is_zero = [&](std::size_t i) { return bytes[i] == 0; };
+  const auto is_ascii = [&](std::size_t i) {
+    return !is_zero(i) && static_cast<unsigned char>(bytes[i]) < 0x80;
+  };
+  if (is_ascii(0) && is_zero(1) && (!more || (is_ascii(2) && is_zero(3)))) {
+    return Encoding::kLittleEndian;
+  }
+  if (is_zero(0) && is_ascii(1) && (!more || (is_zero(2) && is_ascii(3)))) {
+    return Encoding::kBigEndian;
+  }
+  return Encoding::kBytes;
+}
+
+Result<std::string> from_utf16(std::string_view bytes, Encoding encoding) {
+  const auto unit = [&](std::size_t i) -> char32_t {
+    const auto first = static_cast<unsigned char>(bytes[i]);
+    const auto second = static_cast<unsigned char>(bytes[i + 1]);
+    const bool little = encoding == Encoding::kLittleEndian;
+    return static_cast<char32_t>(little ? first | second << 8 : first << 8 | second);
+  };
+  std::string out;
+  out.reserve(bytes.size() / 2);
+  std::size_t line = 1;
+  for (std::size_t i = 0; i < bytes.size(); i += 2) {
+    const bool whole = i + 1 < bytes.size();
+    char32_t code = whole ? unit(i) : 0;
+    const bool high = code >= 0xD800 && code < 0xDC00;
+    if (high && i + 3 < bytes.size() && unit(i + 2) >= 0xDC00 && unit(i + 2) < 0xE000) {
+      code = 0x10000 + ((code - 0xD800) << 10) + (unit(i + 2) - 0xDC00);
+      i += 2;
+    } else if (!whole || (code >= 0xD800 && code < 0xE000)) {
+      return Error{Code::kInvalidArgument, "is a text in UTF-16 with half a character in line " +
+                                               std::to_string(line) + "; save it in UTF-8"};
+    }
+    line += code == '\n';
+    characters::append_utf8(out, code);
+  }
+  return out;
+}
+
+// Also behind the first line: files that were put together have a mark at the head of each.
+void drop_marks(std::string& text) {
+  std::size_t mark = text.find(kByteOrderMark);
+  if (mark == std::string::npos) return;
+  std::string out;
+  out.reserve(text.size());
+  std::size_t from = 0;
+  bool at_head = true;  // of a line, if `mark` lies at `from`
+  for (; mark != std::string::npos; mark = text.find(kByteOrderMark, mark)) {
+    const std::size_t end = mark + kByteOrderMark.size();
+    const bool head = mark == from ? at_head : text[mark - 1] == '\n' || text[mark - 1] == '\r';
+    out.append(text, from, (head ? mark : end) - from);
+    from = mark = end;
+    at_head = head;
+  }
+  out.append(text, from);
+  text = std::move(out);
+}
+
+// "\r\n" of Windows, "\r" of old Macs, "\r\r\n" of what was converted twice.
+void unify_line_ends(std::string& text) {
+  std::size_t to = text.find('\r');
+  if (to == std::string::npos) return;
+  for (std::size_t from = to; from < text.size();) {
+    if (text[from] != '\r') {
+      text[to++] = text[from++];
+      continue;
+    }
+    const std::size_t end = std::min(text.find_first_not_of('\r', from), text.size());
+    const bool one = end < text.size() && text[end] == '\n';
+    for (; from < end && !one; ++from) text[to++] = '\n';
+    from = end;
+  }
+  text.resize(to);
+}
+
+// What colours a terminal, of a text that was copied from one or redirected.
+void drop_colours(std::string& text) {
+  constexpr std::string_view kBegin = "\x1b[";
+  std::size_t from = text.find(kBegin);
+  if (from == std::string::npos) return;
+  std::string out = text.substr(0, from);
+  while (from < text.size()) {
+    const std::size_t code = from + kBegin.size();
+    const std::size_t end = std::min(text.find_first_not_of("0123456789;", code), text.size());
+    const bool colour = end < text.size() && (text[end] == 'm' || text[end] == 'K');
+    const std::size_t next = std::min(text.find(kBegin, code), text.size());
+    const std::size_t kept = colour ? end + 1 : from;
+    out.append(text, kept, next - kept);
+    from = next;
+  }
+  text = std::move(out);
+}
+
+// A chat and a README put a text between fences. Its lines keep their numbers.
+void empty_fences(std::string& text) {
+  constexpr std::string_view kFence = "```";
+  const std::size_t first = text.find_first_not_of(" \t\n");
+  if (first == std::string::npos || text.compare(first, kFence.size(), kFence) != 0) return;
+  const std::size_t last = text.find_last_not_of(" \t\n");
+  const std::size_t line = text.rfind('\n', last) + 1;
+  if (line <= first || text.substr(line, last + 1 - line) != kFence) return;
+  text.erase(line, kFence.size());
+  text.erase(first, text.find('\n', first) - first);
+}
+
+class Stream {
+ public:
+  explicit Stream(const std::string& path)
+      : fd_(path == kStandardInput ? ::dup(STDIN_FILENO)
+                                   : ::open(path.c_str(), O_RDONLY | O_CLOEXEC)) {}
+  Stream(const Stream&) = delete;
+  Stream& operator=(const Stream&) = delete;
+  ~Stream() {
+    if (fd_ >= 0) ::close(fd_);
+  }
+
+  // Of what cannot be told how long it is.
+  Result<std::string> read(std::uint64_t limit, std::uint64_t told) const {
+    if (fd_ < 0) return failed("cannot be opened");
+    std::string bytes;
+    std::array<char, 65536> buffer{};
+    while (true) {
+      const ssize_t count = ::read(fd_, buffer.data(), buffer.size());
+      if (count < 0 && errno == EINTR) continue;
+      if (count < 0) return failed("cannot be read");
+      if (count == 0) return bytes;
+      bytes.append(buffer.data(), static_cast<std::size_t>(count));
+      if (bytes.size() > limit) {
+        return Error{Code::kIo, "has more than " + size_text(told == 0 ? limit : told) +
+                                    " to say, which no text of this kind has"};
+      }
+    }
+  }
+
+ private:
+  static Error failed(const char* what) {
+    return {Code::kIo, std::string(what) + ": " + std::strerror(errno)};
+  }
+  int fd_;
+};
+
+}  // namespace
+
+Result<std::string> plain_text(std::string bytes) {
+  if (const auto other = other_kind(bytes)) {
+    return Error{Code::kInvalidArgument, "is " + std::string(*other)};
+  }
+  if (const Encoding encoding = encoding_of(bytes); encoding != Encoding::kBytes) {
+    RAFT_TRY_ASSIGN(bytes, from_utf16(bytes, encoding));
+  }
+  // DOS ended a text so, and Windows still does where it joins files with `copy a+b c`.
+  if (bytes.ends_with('\x1A')) bytes.pop_back();
+  drop_marks(bytes);
+  unify_line_ends(bytes);
+  drop_colours(bytes);
+  empty_fences(bytes);
+  return bytes;
+}
+
+bool is_stream(const std::string& path) {
+  struct stat status {};
+  return path == kStandardInput || (::stat(path.c_str(), &status) == 0 && S_ISFIFO(status.st_mode));
+}
+
+Result<std::string> read_text_file(const std::string& path, std::uint64_t limit,
+                                   std::uint64_t told) {
+  const auto of_file = [&path](const Error& error) {
+    return Error{error.code, path + ": " + error.message};
+  };
+  std::string bytes;
+  if (is_stream(path)) {
+    auto read = Stream(path).read(limit, told);
+    if (!read) return of_file(read.error());
+    bytes = *std::move(read);
+  } else {
+    RAFT_TRY_ASSIGN(bytes, read_file(path, limit, told));
+  }
+  auto text = plain_text(std::move(bytes));
+  if (!text) return of_file(text.error());
+  return text;
+}
+
+std::string ending_of(std::string_view path) {
+  const auto ending = [](const std::filesystem::path& name) {
+    return characters::in_small_letters(name.extension().string());
+  };
+  const std::filesystem::path name(path);
+  if (ending(name) != ".txt") return ending(name);
+  // Windows hides endings, and Notepad puts its own behind them.
+  constexpr std::array<std::string_view, 7> kOurs = {
+      ".scenario", ".jsonl", ".playlist", ".raftrec", ".raftlesson", ".md", ".json"};
+  const std::string before = ending(name.stem());
+  return std::find(kOurs.begin(), kOurs.end(), before) != kOurs.end() ? before : ".txt";
+}
+
+bool names_lesson(std::string_view path) {
+  const std::string ending = ending_of(path);
+  return ending == ".raftlesson" || ending == ".md";
+}
+
+}  // namespace files

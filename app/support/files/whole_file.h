@@ -1,0 +1,20 @@
+// Reads a file up to a size limit, and writes one completely or not at all.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "raft/result.h"
+
+namespace files {
+
+// Errors name `path`: it is a folder, cannot be read, or is larger than `limit`. If `told` is not
+// 0, the error names that limit instead. UTF-16 text needs this: it takes more bytes than it holds.
+Result<std::string> read_file(const std::string& path, std::uint64_t limit, std::uint64_t told = 0);
+// Writes a temporary file, syncs it and renames it. A failure leaves nothing behind.
+Status write_file(const std::string& path, std::string_view bytes);
+// A limit for an error message: "256 MiB", "64 KiB".
+std::string size_text(std::uint64_t bytes);
+
+}  // namespace files

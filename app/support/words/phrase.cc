@@ -1,0 +1,52 @@
+#include "app/support/words/phrase.h"
+
+#include "app/support/words/tr.h"
+
+namespace words {
+
+Phrase Phrase::as_is(std::string text) {
+  Phrase out;
+  out.own_ = std::move(text);
+  return out;
+}
+
+Phrase Phrase::of_key(std::string english) {
+  Phrase out = as_is(std::move(english));
+  out.own_is_key_ = true;
+  return out;
+}
+
+Phrase Phrase::capitalised() const {
+  Phrase out = *this;
+  out.capital_ = true;
+  return out;
+}
+
+std::string Phrase::said(bool translated) const {
+  std::string out;
+  if (key_.empty()) {
+    out = own_is_key_ && translated ? tr(own_) : own_;
+  } else {
+    std::vector<std::string> values;
+    values.reserve(arguments_.size());
+    for (const Phrase& argument : arguments_) values.push_back(argument.said(translated));
+    out = filled(translated ? translation(key_) : key_, values);
+  }
+  // "n3" is a name, and stays as it is.
+  const bool name = out.size() > 1 && out[1] >= '0' && out[1] <= '9';
+  if (capital_ && !name && !out.empty() && out[0] >= 'a' && out[0] <= 'z')
+    out[0] = static_cast<char>(out[0] - 'a' + 'A');
+  return out;
+}
+
+std::string Phrase::english() const { return said(false); }
+std::string Phrase::text() const { return said(language() != Language::kEnglish); }
+
+std::string names(const std::vector<raft::NodeId>& nodes) {
+  std::string out;
+  for (const raft::NodeId node : nodes)
+    out += (out.empty() ? "n" : " n") + std::to_string(node.value);
+  return out;
+}
+
+}  // namespace words

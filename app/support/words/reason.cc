@@ -1,0 +1,338 @@
+#include "app/support/words/reason.h"
+
+#include <utility>
+
+namespace words {
+
+using raft::Event;
+using raft::EventKind;
+using raft::Index;
+using raft::kNoNode;
+using raft::NodeId;
+using raft::Reason;
+using raft::Role;
+using raft::Term;
+
+namespace {
+
+Phrase entry(Term term, Index index) {
+  return index.value == 0 ? phrase("none, its log is empty")
+                          : phrase("term {1}, index {2}", term, index);
+}
+
+Phrase own_entry(Term term, Index index) {
+  return index.value == 0 ? phrase("none, my log is empty")
+                          : phrase("term {1}, index {2}", term, index);
+}
+
+Phrase not_promotable(const Event& event) {
+  if (event.kind == EventKind::kMessageIgnored && event.peer != kNoNode) {
+    return phrase("{1} cannot lead: it is no voter of its configuration", event.peer);
+  }
+  return phrase(
+      "I cannot lead: I am no voter of my configuration, wait for a snapshot, or my disk is "
+      "damaged, full or stalled");
+}
+
+Phrase log_up_to_date(const Event& event) {
+  const Phrase theirs = entry(event.term, event.index);
+  const Phrase mine = own_entry(event.other_term, event.other_index);
+  // Mistake: any log will do.
+  if (std::pair(event.term, event.index) < std::pair(event.other_term, event.other_index))
+    return phrase("its last entry ({1}) is older than mine ({2}), and I did not look", theirs,
+                  mine);
+  return event.pre_vote
+             ? phrase(
+                   "its last entry ({1}) is at least as new as mine ({2}), and a pre-vote "
+                   "binds nobody",
+                   theirs, mine)
+             : phrase("its last entry ({1}) is at least as new as mine ({2})", theirs, mine);
+}
+
+Phrase stale_reply(const Event& event) {
+  if (event.kind == EventKind::kVoteCounted) {
+    return phrase("{1} has answered before, only the first answer counts", event.peer);
+  }
+  return phrase("it answers an earlier message and tells nothing new");
+}
+
+Phrase vote_counted(const Event& event) {
+  const raft::VoteCount& votes = event.votes;
+  if (event.pre_vote) {
+    return event.granted
+               ? phrase("{1} granted its pre-vote, that makes {2} granted and {3} refused",
+                        event.peer, votes.granted, votes.refused)
+               : phrase("{1} refused its pre-vote, that makes {2} granted and {3} refused",
+                        event.peer, votes.granted, votes.refused);
+  }
+  return event.granted ? phrase("{1} granted its vote, that makes {2} granted and {3} refused",
+                                event.peer, votes.granted, votes.refused)
+                       : phrase("{1} refused its vote, that makes {2} granted and {3} refused",
+                                event.peer, votes.granted, votes.refused);
+}
+
+Phrase without_reason(const Event& event) {
+  switch (event.kind) {
+    case EventKind::kVoteCounted:
+      return vote_counted(event);
+    case EventKind::kAppended:
+      return phrase("the leader appends to its own log first");
+    case EventKind::kDurable:
+      return phrase("the disk has entries up to {1}", event.index);
+    case EventKind::kProgressChanged:
+      return phrase("{1} holds entries up to {2}, the next to send is {3}", event.peer, event.index,
+                    event.other_index);
+    case EventKind::kProgressLowered:
+      return phrase("{1} refused what follows entry {2}, so try from entry {3}", event.peer,
+                    event.index, event.other_index);
+    case EventKind::kSnapshotRestored:
+      return phrase("the snapshot from {1} replaces entries up to {2}", event.peer, event.index);
+    case EventKind::kReadConfirmed:
+      return phrase("a majority still follows me, so entry {1} is recent enough", event.index);
+    case EventKind::kConfigChanged:
+      return phrase("the voters are now {1}", names(event.members));
+    case EventKind::kTermChanged:
+    case EventKind::kRoleChanged:
+    case EventKind::kVoteGranted:
+    case EventKind::kVoteRefused:
+    case EventKind::kAppendRefused:
+    case EventKind::kTruncated:
+    case EventKind::kCommitAdvanced:
+    case EventKind::kCommitHeld:
+    case EventKind::kSnapshotSent:
+    case EventKind::kMessageIgnored:
+    case EventKind::kProposalDropped:
+    case EventKind::kTransferStarted:
+    case EventKind::kTransferAborted:
+    case EventKind::kHalted:
+      return {};
+  }
+  return {};
+}
+
+Phrase won_election(const Event& event) {
+  if (event.role != Role::kLeader) return phrase("a majority granted its pre-vote");
+  if (event.votes.needed == 1) return phrase("it is the only voter");
+  return phrase("it has {1} votes, {2} are a majority", event.votes.granted, event.votes.needed);
+}
+
+// A message that the paper rejects and this core, like etcd's, ignores.
+bool differs_from_paper(const Event& event) {
+  return event.kind == EventKind::kMessageIgnored && event.request;
+}
+
+Phrase term_older(const Event& event) {
+  if (differs_from_paper(event)) {
+    return phrase(
+        "it is of term {1}, mine is {2}; I stay silent as in etcd, while the paper rejects it with "
+        "the new term",
+        event.term, event.other_term);
+  }
+  if (event.request) {
+    return phrase("it is of term {1}, mine is {2}; my answer carries the new term", event.term,
+                  event.other_term);
+  }
+  return phrase("it is of term {1}, mine is {2}", event.term, event.other_term);
+}
+
+Phrase conflict(const Event& event) {
+  // Only a mistake cuts what no message contradicts.
+  if (event.other_term.value == 0)
+    return phrase("entries from {1} on stand behind those that were sent", event.index);
+  return phrase("entry {1} is of term {2} here and of term {3} on the leader", event.index,
+                event.term, event.other_term);
+}
+
+}  // namespace
+
+Phrase describe(const Event& event) {
+  switch (event.reason) {
+    case Reason::kNone:
+      return without_reason(event);
+    case Reason::kElectionTimeout:
+      return phrase("no leader was heard for an election timeout");
+    case Reason::kAskedToCampaign:
+      return phrase("it was told to campaign");
+    case Reason::kHigherTermSeen:
+      return phrase("a message of {1} has the higher term {2}", event.peer, event.term);
+    case Reason::kWonElection:
+      return won_election(event);
+    case Reason::kLostElection:
+      return phrase("so many refused that no majority is left");
+    case Reason::kLeaderHeard:
+      return event.kind == EventKind::kVoteRefused
+                 ? phrase("I already follow {1} as leader of this term", event.leader)
+                 : phrase("{1} leads term {2}", event.peer, event.term);
+    case Reason::kQuorumLost:
+      return phrase("no majority was heard for an election timeout");
+    case Reason::kRemovedFromConfig:
+      return phrase("it is no longer a voter");
+    case Reason::kLogUpToDate:
+      return log_up_to_date(event);
+    case Reason::kLogOlder:
+      return phrase("its last entry ({1}) is older than mine ({2})", entry(event.term, event.index),
+                    own_entry(event.other_term, event.other_index));
+    case Reason::kAlreadyVoted:
+      return phrase("I already voted for {1} in this term", event.voted_for);
+    case Reason::kTermOlder:
+      return term_older(event);
+    case Reason::kLeaseNotExpired:
+      return phrase("I have heard from the leader within the election timeout");
+    case Reason::kNotPromotable:
+      return not_promotable(event);
+    case Reason::kPendingConfChange:
+      return event.kind == EventKind::kProposalDropped
+                 ? phrase(
+                       "a change up to entry {1} may not be applied yet, I have applied up to "
+                       "{2}",
+                       event.index, event.other_index)
+                 : phrase("a membership change is committed and not applied yet");
+    case Reason::kStillJoint:
+      return phrase("the joint configuration has to be left first");
+    case Reason::kNotJoint:
+      return phrase("there is no joint configuration to leave");
+    case Reason::kFormerLease:
+      return phrase("the leader before me may still answer reads on its lease");
+    case Reason::kPreviousMissing:
+      return phrase("it follows entry {1}, but my log ends at {2}", event.index, event.other_index);
+    case Reason::kPreviousDiffers:
+      return phrase("it follows entry {1} of term {2}, but mine there is of term {3}", event.index,
+                    event.term, event.other_term);
+    case Reason::kAlreadyCommitted:
+      return phrase("entry {1} is not past my commit index {2}", event.index, event.other_index);
+    case Reason::kHeldByMajority:
+      return phrase("entry {1} of this term is on {2}", event.index, names(event.members));
+    case Reason::kLeaderSaid:
+      return event.kind == EventKind::kAppended
+                 ? phrase("the leader {1} sent entries that follow mine", event.peer)
+                 : phrase("the leader {1} says that entries up to {2} are committed", event.peer,
+                          event.index);
+    case Reason::kOldTermNotCounted:
+      return phrase(
+          "entry {1} is on {2}, but of term {3} and not of mine, {4}, so counting does not commit "
+          "it",
+          event.index, names(event.members), event.term, event.other_term);
+    case Reason::kConflict:
+      return conflict(event);
+    case Reason::kNoLeader:
+      return phrase("no leader is known here");
+    case Reason::kTransferring:
+      return phrase("the leader is handing over");
+    case Reason::kForwardingDisabled:
+      return phrase("this node does not lead and passes nothing on");
+    case Reason::kTooMuchUncommitted:
+      return phrase("too much is waiting to be committed already");
+    case Reason::kNotMember:
+      return phrase("this node is not a member of that configuration");
+    case Reason::kLogCompacted:
+      return phrase("the entries that {1} lacks were compacted away", event.peer);
+    case Reason::kDiskFull:
+      return phrase("its disk is full, so that it cannot store new entries");
+    case Reason::kDiskStalled:
+      return phrase("its disk has finished no write for an election timeout");
+    case Reason::kEntriesLost:
+      return phrase("rot took entries that {1} had stored, so it gets them again", event.peer);
+    case Reason::kStaleReply:
+      return stale_reply(event);
+    case Reason::kUnknownPeer:
+      return phrase("{1} is not a member", event.peer);
+    case Reason::kInconsistent:
+      return event.kind == EventKind::kHalted
+                 ? Phrase::of_key(event.text)
+                 : phrase("{1} claims to lead the term that I lead", event.peer);
+  }
+  return {};
+}
+
+std::string_view rule(const Event& event) {
+  switch (event.reason) {
+    case Reason::kNone:
+      switch (event.kind) {
+        case EventKind::kVoteCounted:
+          return event.pre_vote ? "thesis §9.6" : "§5.2";
+        case EventKind::kAppended:
+        case EventKind::kProgressChanged:
+        case EventKind::kProgressLowered:
+          return "§5.3";
+        case EventKind::kDurable:
+          return "figure 2";
+        case EventKind::kSnapshotSent:
+        case EventKind::kSnapshotRestored:
+          return "§7";
+        case EventKind::kReadConfirmed:
+          return "§8";
+        case EventKind::kConfigChanged:
+          return "§6";
+        case EventKind::kTransferStarted:
+        case EventKind::kTransferAborted:
+          return "thesis §3.10";
+        case EventKind::kTermChanged:
+        case EventKind::kRoleChanged:
+        case EventKind::kVoteGranted:
+        case EventKind::kVoteRefused:
+        case EventKind::kAppendRefused:
+        case EventKind::kTruncated:
+        case EventKind::kCommitAdvanced:
+        case EventKind::kCommitHeld:
+        case EventKind::kMessageIgnored:
+        case EventKind::kProposalDropped:
+        case EventKind::kHalted:
+          return "";
+      }
+      return "";
+    case Reason::kElectionTimeout:
+    case Reason::kAskedToCampaign:
+    case Reason::kWonElection:
+    case Reason::kLostElection:
+    case Reason::kLeaderHeard:
+    case Reason::kAlreadyVoted:
+      return event.pre_vote ? "thesis §9.6" : "§5.2";
+    case Reason::kHigherTermSeen:
+      return "§5.1";
+    case Reason::kTermOlder:
+      return differs_from_paper(event) ? "" : "§5.1";
+    case Reason::kQuorumLost:
+      return "thesis §6.2";
+    case Reason::kFormerLease:
+      return "thesis §6.4.1";
+    case Reason::kRemovedFromConfig:
+    case Reason::kNotMember:
+    case Reason::kNotPromotable:
+    case Reason::kPendingConfChange:
+    case Reason::kStillJoint:
+    case Reason::kNotJoint:
+    case Reason::kUnknownPeer:
+      return "§6";
+    case Reason::kLogUpToDate:
+    case Reason::kLogOlder:
+      return "§5.4.1";
+    case Reason::kLeaseNotExpired:
+      return "thesis §4.2.3";
+    case Reason::kPreviousMissing:
+    case Reason::kPreviousDiffers:
+    case Reason::kAlreadyCommitted:
+    case Reason::kHeldByMajority:
+    case Reason::kLeaderSaid:
+    case Reason::kConflict:
+    case Reason::kStaleReply:
+      return "§5.3";
+    case Reason::kOldTermNotCounted:
+      return "§5.4.2, figure 8";
+    case Reason::kNoLeader:
+    case Reason::kForwardingDisabled:
+      return "§8";
+    case Reason::kTransferring:
+      return "thesis §3.10";
+    case Reason::kLogCompacted:
+      return "§7";
+    case Reason::kTooMuchUncommitted:
+    case Reason::kDiskFull:
+    case Reason::kDiskStalled:
+    case Reason::kEntriesLost:
+    case Reason::kInconsistent:
+      return "";
+  }
+  return "";
+}
+
+}  // namespace words

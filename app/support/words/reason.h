@@ -1,0 +1,20 @@
+// Puts the core's decisions into words, for the inspector, the event list, narration and traces.
+#pragma once
+
+#include <string_view>
+
+#include "app/support/words/phrase.h"
+#include "raft/observer.h"
+
+namespace words {
+
+// Why, in one clause in plain words, lower case, no period: "its last entry (term 2, index 5) is
+// older than mine (term 2, index 7)". "I" is the node that decided. Empty if the event needs no
+// reason.
+Phrase describe(const raft::Event& event);
+
+// Where the rule behind it stands: "§5.4.1" is the paper's, "thesis §9.6" the dissertation's. Empty
+// if it is not in either.
+std::string_view rule(const raft::Event& event);
+
+}  // namespace words

@@ -1,0 +1,103 @@
+#include "app/support/words/tr.h"
+
+#include <algorithm>
+#include <unordered_map>
+
+namespace words {
+
+// Made from zh.txt by the build.
+extern const std::string_view kChineseTable;
+
+namespace {
+
+Language chosen = Language::kEnglish;
+
+struct Table {
+  std::vector<TrEntry> entries;
+  std::unordered_map<std::string_view, std::string_view> texts;
+};
+
+bool is_place(std::string_view text, std::size_t at) {
+  return at + 2 < text.size() && text[at] == '{' && text[at + 1] >= '1' && text[at + 1] <= '9' &&
+         text[at + 2] == '}';
+}
+
+// Two lines an entry: English at the margin, Chinese behind a tab.
+Table read_table(std::string_view file) {
+  Table table;
+  std::string_view english;
+  for (std::size_t start = 0; start < file.size();) {
+    const std::size_t end = std::min(file.find('\n', start), file.size());
+    const std::string_view line = file.substr(start, end - start);
+    start = end + 1;
+    if (line.empty() || line.front() == '#') continue;
+    if (line.front() != '\t') {
+      english = line;
+      continue;
+    }
+    const std::string_view chinese = line.substr(1);
+    table.entries.push_back({english, chinese});
+    table.texts.emplace(english, chinese);
+  }
+  return table;
+}
+
+const Table& table() {
+  static const Table kTable = read_table(kChineseTable);
+  return kTable;
+}
+
+}  // namespace
+
+std::optional<Language> find_language(std::string_view name) {
+  if (name == "en") return Language::kEnglish;
+  if (name == "zh") return Language::kChinese;
+  return std::nullopt;
+}
+
+std::string_view language_name(Language which) {
+  switch (which) {
+    case Language::kEnglish:
+      return "en";
+    case Language::kChinese:
+      return "zh";
+  }
+  return "en";
+}
+
+Language language() { return chosen; }
+void use_language(Language wanted) { chosen = wanted; }
+
+std::string_view translation(std::string_view english) {
+  if (chosen == Language::kEnglish) return english;
+  const auto found = table().texts.find(english);
+  return found == table().texts.end() ? english : found->second;
+}
+
+std::string tr(std::string_view english) { return std::string(translation(english)); }
+
+std::string filled(std::string_view text, std::span<const std::string> values) {
+  std::string out;
+  out.reserve(text.size() + 16);
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (is_place(text, i)) {
+      const auto place = static_cast<std::size_t>(text[i + 1] - '1');
+      if (place < values.size()) out += values[place];
+      i += 2;
+    } else {
+      out += text[i];
+    }
+  }
+  return out;
+}
+
+std::string tr_filled(std::string_view english, std::initializer_list<TrArgument> arguments) {
+  std::vector<std::string> values;
+  values.reserve(arguments.size());
+  for (const TrArgument& argument : arguments) values.push_back(argument.text);
+  return filled(translation(english), values);
+}
+
+const std::vector<TrEntry>& tr_table() { return table().entries; }
+
+}  // namespace words

@@ -1,0 +1,123 @@
+#include "app/teaching/lesson/library.h"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "app/simulation/scenario/cursor.h"
+#include "app/support/files/program_files.h"
+#include "app/support/files/text_file.h"
+
+namespace lesson {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::string_view kTranslations = "zh";
+
+bool is_lesson_file(const fs::path& path) {
+  return files::names_lesson(path.string()) && path.stem() != "README";
+}
+
+}  // namespace
+
+std::string lessons_folder() { return files::program_file("lessons", "lessons"); }
+
+std::string name_of(const std::string& path) { return fs::path(path).stem().string(); }
+
+std::optional<std::uint64_t> number_of(const std::string& path) {
+  const std::string name = name_of(path);
+  return scenario::to_number(name.substr(0, name.find('-')));
+}
+
+Result<std::vector<std::string>> lessons_in(const std::string& folder) {
+  std::vector<std::string> out;
+  std::error_code error;
+  fs::recursive_directory_iterator entry(folder, error);
+  for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error)) {
+    if (entry->is_regular_file(error) && is_lesson_file(entry->path())) {
+      out.push_back(entry->path().string());
+    }
+  }
+  if (error) return Error{Code::kNotFound, folder + ": cannot be read: " + error.message()};
+  if (out.empty()) {
+    return Error{Code::kNotFound, folder + ": there is no lesson in it, no NN-name.md"};
+  }
+  std::sort(out.begin(), out.end());
+  return out;
+}
+
+std::string next_beside(const std::string& path) {
+  const fs::path folder = fs::path(path).parent_path();
+  const auto all = lessons_in(folder.empty() ? "." : folder.string());
+  if (!all) return "";
+  const std::string name = fs::path(path).filename().string();
+  for (const std::string& other : *all) {
+    const fs::path file(other);
+    if (!folder.empty() && file.parent_path().filename() != folder.filename()) continue;
+    if (file.filename().string() > name) return other;
+  }
+  return "";
+}
+
+std::string translation_path(const std::string& path) {
+  const fs::path file(path);
+  return (file.parent_path() / kTranslations / file.filename()).string();
+}
+
+std::string original_path(const std::string& path) {
+  const fs::path file(path);
+  return (file.parent_path().parent_path() / file.filename()).string();
+}
+
+bool is_translation(const std::string& path) {
+  return fs::path(path).parent_path().filename() == kTranslations;
+}
+
+Result<std::string> picture_path(const std::string& lesson, const std::string& picture) {
+  const fs::path file = fs::path(picture).lexically_normal();
+  if (picture.empty() || file.is_absolute() || *file.begin() == "..") {
+    return Error{Code::kInvalidArgument,
+                 "a picture lies beside the lesson, not at '" + picture + "'"};
+  }
+  const fs::path beside = fs::path(lesson).parent_path() / file;
+  std::error_code ignored;
+  if (fs::is_regular_file(beside, ignored)) return beside.string();
+  if (is_translation(lesson)) {
+    const fs::path original = fs::path(original_path(lesson)).parent_path() / file;
+    if (fs::is_regular_file(original, ignored)) return original.string();
+  }
+  return Error{Code::kNotFound, "there is no picture " + beside.string()};
+}
+
+Result<std::string> find_lesson(const std::string& name, const std::string& folder) {
+  std::error_code ignored;
+  if (fs::exists(name, ignored)) return name;
+  if (name.find('/') != std::string::npos || files::names_lesson(name)) {
+    return Error{Code::kIo, name + ": there is no such file"};
+  }
+  if (folder.empty()) {
+    return Error{Code::kNotFound, "the program's lessons are not found; name a lesson by its path"};
+  }
+  RAFT_TRY_ASSIGN(const std::vector<std::string> all, lessons_in(folder));
+  const auto number = scenario::to_number(name);
+  std::vector<std::string> names;
+  for (const std::string& path : all) {
+    if (is_translation(path)) continue;
+    if (name_of(path) == name || (number && number_of(path) == number)) return path;
+    names.push_back(name_of(path));
+  }
+  std::string what = "there is no lesson '" + name + "'";
+  const std::string_view near = scenario::nearest_word(name, {names.begin(), names.end()});
+  what += near.empty() ? "; raftarium lesson list shows them"
+                       : "; did you mean " + std::string(near) + "?";
+  return Error{Code::kNotFound, what};
+}
+
+Loaded load_lesson(const std::string& path) {
+  // One byte more than is taken, so that what is too large is told as such.
+  const auto text = files::read_text_file(path, 16 * kMaxLessonBytes, kMaxLessonBytes);
+  if (!text) return {{}, text.error()};
+  return {parse_lesson(*text, path), std::nullopt};
+}
+
+}  // namespace lesson

@@ -1,0 +1,184 @@
+#include "app/teaching/lesson/play.h"
+
+#include <filesystem>
+#include <utility>
+
+#include "app/simulation/session/disk_images.h"
+#include "app/teaching/lesson/blocks.h"
+#include "app/teaching/lesson/given_away.h"
+
+namespace lesson {
+namespace {
+
+class Check {
+ public:
+  Check(session::Session session, const Lesson& lesson)
+      : session_(std::move(session)), lesson_(lesson), given_away_(lesson) {}
+
+  Checked run() && {
+    for (std::size_t i = 0; i < lesson_.steps.size(); ++i) {
+      if (!run(i)) break;
+    }
+    look_for_answers();
+    std::vector<std::string>& told = covers_ ? out_.errors : out_.notes;
+    told.insert(told.end(), shown_.begin(), shown_.end());
+    return std::move(out_);
+  }
+
+ private:
+  // False: something failed, and what follows would fail for that reason alone.
+  bool run(std::size_t number) {
+    const Step& step = lesson_.steps[number];
+    const Part* goal_at = last_of_goal(step);
+    for (const Part& part : step.parts) {
+      if (const auto* predict = std::get_if<Predict>(&part)) {
+        asked_.push_back(predict);
+        given_away_.ask(session_, number, static_cast<std::size_t>(&part - step.parts.data()));
+      }
+      if (const auto* slider = std::get_if<Slider>(&part)) {
+        check_slider(*slider, out_.errors, out_.notes);
+      }
+      if (const auto* cover = std::get_if<Cover>(&part)) look_at(*cover);
+      if (const auto* prose = std::get_if<Prose>(&part)) look_at(*prose);
+      if (const auto* commands = std::get_if<Commands>(&part)) {
+        const bool by_hand = commands->doing == Doing::kByHand;
+        if (by_hand && session_.holds(step.goal()->predicate)) {
+          out_.notes.push_back(step.goal()->place.text() +
+                               ": the goal holds before the learner has done anything");
+        }
+        given_away_.act(*commands);
+        if (!done(play(session_, *commands))) return false;
+        if (!by_hand) test_predictions();
+      }
+      if (&part == goal_at) {
+        if (!done(reach(session_, *step.goal()))) return false;
+        test_predictions();
+      }
+    }
+    return true;
+  }
+
+  bool done(const Status& status) {
+    if (!status) out_.errors.push_back(status.error().message);
+    return status.has_value();
+  }
+
+  // What was meant to be played would only be read.
+  void look_at(const Prose& prose) {
+    for (const Block& block : prose.blocks) {
+      const std::string_view meant = likely_meant(block.info);
+      if (block.kind != BlockKind::kCode || meant.empty()) continue;
+      out_.notes.push_back(lesson_.file + ":" + std::to_string(block.line) + ": the block `" +
+                           block.info + "` is shown as text; `" + std::string(meant) +
+                           "` alone would be carried out");
+    }
+  }
+
+  void look_at(const Cover& cover) {
+    covers_ = true;
+    for (const CoverItem& item : cover.items) {
+      if (item.node.value == 0 || session_.view().node(item.node)) continue;
+      out_.errors.push_back(lesson_.file + ":" + std::to_string(cover.line) +
+                            ": there is no node n" + std::to_string(item.node.value) + " to cover");
+    }
+  }
+
+  void look_for_answers() {
+    const std::vector<std::string> found = given_away_.test(session_);
+    shown_.insert(shown_.end(), found.begin(), found.end());
+  }
+
+  void test_predictions() {
+    look_for_answers();
+    for (const Predict* predict : std::exchange(asked_, {})) {
+      for (const Choice& choice : predict->choices) {
+        if (!choice.holds || session_.holds(*choice.holds) == choice.right) continue;
+        const std::string place =
+            choice.place.text() + ": the option '" + plain(choice.text) + "' is ";
+        const std::string tick = " at tick " + sim::short_text({session_.position().at.millis}) +
+                                 ": " + scenario::explain(*choice.holds, session_.view());
+        out_.errors.push_back(choice.right
+                                  ? place + "marked right, but " + scenario::print(*choice.holds) +
+                                        " is false" + tick
+                                  : place + "marked wrong, but " + scenario::print(*choice.holds) +
+                                        " is true" + tick);
+      }
+    }
+  }
+
+  session::Session session_;
+  const Lesson& lesson_;
+  std::vector<const Predict*> asked_;  // whose holds: are to be tested
+  GivenAway given_away_;
+  std::vector<std::string> shown_;  // answers that are
+  bool covers_ = false;             // the lesson has a block `cover`
+  Checked out_;
+};
+
+}  // namespace
+
+const Part* last_of_goal(const Step& step) {
+  const Part* last = nullptr;
+  for (const Part& part : step.parts) {
+    const auto* commands = std::get_if<Commands>(&part);
+    const bool by_hand = commands && commands->doing == Doing::kByHand;
+    if (by_hand || std::holds_alternative<Goal>(part)) last = &part;
+  }
+  return last;
+}
+
+Result<session::Session> boot(const Lesson& lesson) {
+  sim::ClusterConfig config = lesson.config;
+  session::DiskImages images;
+  if (lesson.disk_images) {
+    const std::string folder =
+        (std::filesystem::path(lesson.file).parent_path() / *lesson.disk_images).string();
+    RAFT_TRY_ASSIGN(images, session::read_disk_images(folder));
+    if (!lesson.nodes_given) config.nodes = images.size();
+    if (images.size() != config.nodes) {
+      return Error{Code::kInvalidArgument,
+                   lesson.file + ": the folder has databases of " + std::to_string(images.size()) +
+                       " nodes, the cluster has " + std::to_string(config.nodes)};
+    }
+  }
+  auto session = session::Session::start(config, std::move(images));
+  if (!session) return Error{session.error().code, lesson.file + ": " + session.error().message};
+  return session;
+}
+
+Status play(session::Session& session, const Commands& commands) {
+  for (const scenario::Statement& statement : commands.statements) {
+    RAFT_TRY(session.execute(statement));
+  }
+  return ok();
+}
+
+Status execute_up_to(session::Session& session, const scenario::Statement& statement,
+                     const Goal& goal) {
+  const auto* tick = std::get_if<scenario::Tick>(&statement.what);
+  if (tick == nullptr || session.holds(goal.predicate)) return session.execute(statement);
+  auto& stops = session.breakpoints();
+  auto kept = std::exchange(stops, {goal.predicate});
+  session.run(session.position().at + tick->by);
+  stops = std::move(kept);
+  return ok();
+}
+
+Status reach(session::Session& session, const Goal& goal) {
+  const Status reached =
+      session.execute({scenario::Until{goal.predicate, kGoalPatience}, goal.place});
+  if (reached) return ok();
+  return Error{reached.error().code, goal.place.text() + ": the goal was not reached within " +
+                                         sim::short_text(kGoalPatience) + " ticks, up to tick " +
+                                         sim::short_text({session.position().at.millis}) + ": " +
+                                         scenario::print(goal.predicate) + "; " +
+                                         scenario::explain(goal.predicate, session.view())};
+}
+
+Checked check_run(const Lesson& lesson) {
+  auto session = boot(lesson);
+  if (!session) return {{session.error().message}, {}};
+  return Check(*std::move(session), lesson).run();
+}
+
+}  // namespace lesson

@@ -1,0 +1,156 @@
+#include "app/teaching/lesson/playlist.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "app/simulation/scenario/cursor.h"
+#include "app/support/characters/meant.h"
+#include "app/support/characters/unicode.h"
+#include "app/support/files/text_file.h"
+#include "app/teaching/lesson/front_matter.h"
+#include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/markdown.h"
+
+namespace lesson {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::uint64_t kMostSceneMinutes = 600;
+
+bool is_file(std::string_view word) {
+  const std::string ending = files::ending_of(word);
+  return files::names_lesson(word) || ending == ".scenario" || ending == ".raftrec" ||
+         ending == ".jsonl";
+}
+
+// The first word, which is taken off.
+std::string_view next_word(std::string_view& line) {
+  line = trimmed(line);
+  const std::size_t end = std::min(line.find_first_of(" \t"), line.size());
+  const std::string_view word = line.substr(0, end);
+  line = trimmed(line.substr(end));
+  return word;
+}
+
+Result<Scene> parse_scene(std::string_view line) {
+  const auto wrong = [](std::string what) {
+    return Error{Code::kInvalidArgument, std::move(what)};
+  };
+  Scene scene;
+  std::string_view minutes = next_word(line);
+  scene.optional = minutes.ends_with('?');
+  if (scene.optional) minutes.remove_suffix(1);
+  const auto count = scenario::to_number(minutes);
+  if (!count || *count == 0 || *count > kMostSceneMinutes) {
+    return wrong("a scene begins with its minutes, 1 to " + std::to_string(kMostSceneMinutes) +
+                 ", found '" + std::string(characters::beginning(minutes, 40)) + "'");
+  }
+  scene.minutes = *count;
+  std::string_view rest = line;
+  std::string_view file = characters::take_quoted(rest);
+  if (!is_file(file)) {
+    rest = line;
+    file = next_word(rest);
+  }
+  if (is_file(file)) {
+    scene.file = file;
+    line = rest;
+    const std::string_view how = next_word(rest);
+    const bool lesson = files::names_lesson(file);
+    if (lesson && how == "step") {
+      const std::string_view number = next_word(rest);
+      const auto step = scenario::to_number(number);
+      if (!step || *step == 0) {
+        const bool meant = scenario::to_number(characters::as_meant(number)).has_value();
+        return wrong("behind step stands its number, from 1 on" +
+                     (meant ? ", found '" + std::string(number) + "'" : ""));
+      }
+      scene.step = static_cast<std::size_t>(*step);
+      line = rest;
+    } else if (!lesson && how == "at") {
+      // A bookmark's name may have blanks: it goes on to the end of the line.
+      if (rest.empty()) return wrong("behind at stands a moment: tick:30, event:7, bookmark:NAME");
+      scene.at = rest;
+      line = {};
+    }
+  }
+  scene.title = line;
+  if (scene.file.empty() && scene.title.empty())
+    return wrong("behind the minutes stands a lesson, a run, or what is to be said");
+  return scene;
+}
+
+}  // namespace
+
+std::uint64_t Playlist::minutes() const {
+  std::uint64_t sum = 0;
+  for (const Scene& scene : scenes) sum += scene.minutes;
+  return sum;
+}
+
+Result<Playlist> parse_playlist(std::string_view text, const std::string& file) {
+  const auto wrong = [&](std::size_t line, const std::string& what) {
+    return Error{Code::kInvalidArgument,
+                 file + ":" + std::to_string(line) + ": " + characters::explained(what)};
+  };
+  if (text.size() > kMaxPlaylistBytes) {
+    return wrong(1, "is larger than " + std::to_string(kMaxPlaylistBytes >> 10) +
+                        " KiB, which no playlist is");
+  }
+  Playlist out;
+  out.file = file;
+  const std::string clean = normalised(text);
+  std::size_t number = 0;
+  for (const std::string_view whole : lines_of(clean)) {
+    ++number;
+    const std::string plain = characters::with_plain_blanks(whole);
+    std::string_view line = trimmed(plain);
+    if (line.empty() || line.front() == '#') continue;
+    if (characters::take_label(line, "title")) {
+      out.title = trimmed(line);
+      continue;
+    }
+    auto scene = parse_scene(line);
+    if (!scene) return wrong(number, scene.error().message);
+    scene->line = number;
+    out.scenes.push_back(*std::move(scene));
+    if (out.scenes.size() > kMostScenes)
+      return wrong(number, "a playlist has at most " + std::to_string(kMostScenes) + " scenes");
+  }
+  if (out.scenes.empty())
+    return wrong(std::max<std::size_t>(1, number),
+                 "no scene is in it: a line such as 8 01-first-election.md");
+  if (out.title.empty()) out.title = fs::path(file).stem().string();
+  return out;
+}
+
+std::string path_of(const Playlist& playlist, const Scene& scene) {
+  return (fs::path(playlist.file).parent_path() / scene.file).string();
+}
+
+Result<Playlist> load_playlist(const std::string& path) {
+  RAFT_TRY_ASSIGN(const std::string text,
+                  files::read_text_file(path, 16 * kMaxPlaylistBytes, kMaxPlaylistBytes));
+  RAFT_TRY_ASSIGN(Playlist playlist, parse_playlist(text, path));
+  for (Scene& scene : playlist.scenes) {
+    if (scene.file.empty()) continue;
+    const std::string file = path_of(playlist, scene);
+    std::error_code ignored;
+    if (!fs::is_regular_file(file, ignored)) {
+      return Error{Code::kNotFound,
+                   path + ":" + std::to_string(scene.line) + ": there is no file " + file};
+    }
+    if (!scene.title.empty()) continue;
+    scene.title = fs::path(file).stem().string();
+    if (!files::names_lesson(file)) continue;
+    const auto lesson = files::read_text_file(file, 16 * kMaxLessonBytes);
+    std::vector<Complaint> told_when_opened;
+    const FrontMatter front = read_front_matter(lesson ? *lesson : "", told_when_opened);
+    if (!front.title.empty()) scene.title = front.title;
+  }
+  return playlist;
+}
+
+}  // namespace lesson

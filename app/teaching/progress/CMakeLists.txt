@@ -1,0 +1,10 @@
+raftarium_library(progress COLD
+  file_store.cc
+  hand_in.cc
+  learnt.cc
+  memory.cc
+  question.cc
+  report.cc
+  schedule.cc
+  text.cc)
+target_link_libraries(progress PUBLIC lesson session PRIVATE os)

@@ -1,0 +1,126 @@
+#include "app/teaching/progress/file_store.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <chrono>
+#include <filesystem>
+#include <thread>
+
+#include "app/simulation/session/journal.h"
+#include "app/simulation/session/recording.h"
+#include "app/support/files/new_file.h"
+#include "app/support/files/whole_file.h"
+#include "app/teaching/progress/text.h"
+#include "os/files.h"
+
+namespace progress {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t kMostAside = 20;
+
+// Held by one program at a time, for as long as this lives. The file itself cannot be locked, since
+// another one takes its place.
+class Turn {
+ public:
+  explicit Turn(const std::string& path)
+      : file_(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)) {}
+  ~Turn() {
+    if (file_ >= 0) ::close(file_);
+  }
+  Turn(const Turn&) = delete;
+  Turn& operator=(const Turn&) = delete;
+
+  // False: somebody else has it for longer than a write takes.
+  bool wait() const {
+    constexpr int kTries = 300;
+    constexpr std::chrono::milliseconds kBetween{10};
+    for (int i = 0; i < kTries; ++i) {
+      if (file_ < 0 || ::flock(file_, LOCK_EX | LOCK_NB) == 0) return true;
+      // On a file system without locks one window is all that there is to hope for.
+      if (errno != EWOULDBLOCK && errno != EINTR) return true;
+      std::this_thread::sleep_for(kBetween);
+    }
+    return false;
+  }
+
+ private:
+  int file_;
+};
+
+Status write_private(const std::string& path, const std::string& text) {
+  RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
+  if (::fchmod(file.descriptor(), S_IRUSR | S_IWUSR) != 0)
+    return files::io_error(path, "cannot be kept from others", errno);
+  RAFT_TRY(file.write(text));
+  return file.finish();
+}
+
+Status remove(const std::string& path) {
+  std::error_code error;
+  fs::remove(path, error);
+  if (!error) return ok();
+  return Error{Code::kIo, path + ": cannot be deleted: " + error.message()};
+}
+
+}  // namespace
+
+std::string learning_path() {
+  const std::string sessions = session::journal_folder();
+  if (sessions.empty()) return "";
+  return (fs::path(sessions).parent_path() / "learning.jsonl").string();
+}
+
+Result<std::string> FileStore::read() {
+  std::error_code error;
+  if (!fs::exists(path_, error)) return std::string();
+  return files::read_file(path_, kMostBytes);
+}
+
+Status FileStore::change(const Make& make) {
+  RAFT_TRY(files::make_private_folder(fs::path(path_).parent_path().string()));
+  const Turn turn(files::with_tail(path_, ".lock"));
+  if (!turn.wait()) {
+    return Error{Code::kUnavailable,
+                 path_ + ": another program writes into it; what is new is kept with the next"};
+  }
+  RAFT_TRY_ASSIGN(const std::string before, read());
+  RAFT_TRY_ASSIGN(const std::string text, make(before));
+  if (text == before) return ok();
+  return text.empty() ? remove(path_) : write_private(path_, text);
+}
+
+std::string FileStore::aside(std::size_t number) const {
+  return files::with_mark(path_, number < 2 ? ".damaged" : ".damaged-" + std::to_string(number));
+}
+
+Status FileStore::set_aside(const std::string& damaged) {
+  std::error_code error;
+  for (std::size_t i = 1; i <= kMostAside; ++i) {
+    if (!fs::exists(aside(i), error)) return write_private(aside(i), damaged);
+    const auto there = files::read_file(aside(i), kMostBytes);
+    if (there && *there == damaged) return ok();
+  }
+  return Error{Code::kIo, path_ + ": is damaged, and " + std::to_string(kMostAside) +
+                              " damaged ones lie beside it; delete those, so that it can be kept"};
+}
+
+Status FileStore::forget_set_aside() {
+  for (std::size_t i = 1; i <= kMostAside; ++i) RAFT_TRY(remove(aside(i)));
+  return ok();
+}
+
+std::string FileStore::stamp() {
+  struct stat now {};
+  if (::stat(path_.c_str(), &now) != 0) return "";
+  const timespec written = os::modified_at(now);
+  return std::to_string(now.st_ino) + " " + std::to_string(now.st_size) + " " +
+         std::to_string(written.tv_sec) + " " + std::to_string(written.tv_nsec);
+}
+
+}  // namespace progress

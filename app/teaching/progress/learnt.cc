@@ -1,0 +1,68 @@
+#include "app/teaching/progress/learnt.h"
+
+#include <algorithm>
+#include <iterator>
+#include <tuple>
+#include <utility>
+
+namespace progress {
+namespace {
+
+void merge(Question& into, const Question& more) {
+  const Seconds ours = into.answers.empty() ? 0 : into.answers.back().at;
+  const Seconds theirs = more.answers.empty() ? 0 : more.answers.back().at;
+  const auto place = [](const Question& question) {
+    return std::pair(question.step, question.number);
+  };
+  if (theirs > ours || (theirs == ours && place(more) > place(into))) {
+    into.step = more.step;
+    into.number = more.number;
+  }
+  std::vector<Answer> all;
+  std::set_union(into.answers.begin(), into.answers.end(), more.answers.begin(), more.answers.end(),
+                 std::back_inserter(all));
+  if (all.size() > kMostAnswers)
+    all.erase(all.begin(), all.end() - static_cast<std::ptrdiff_t>(kMostAnswers));
+  into.answers = std::move(all);
+}
+
+void merge(LessonLearnt& into, const LessonLearnt& more) {
+  // An edited lesson may have fewer steps than before: what was seen last counts.
+  const auto newer = [](const LessonLearnt& a, const LessonLearnt& b) {
+    return std::tie(a.at, a.steps, a.file) > std::tie(b.at, b.steps, b.file);
+  };
+  if (newer(more, into)) {
+    into.steps = more.steps;
+    into.file = more.file;
+  }
+  into.at = std::max(into.at, more.at);
+  into.step = std::max(into.step, more.step);
+  into.finished = into.finished || more.finished;
+  for (const auto& [marks, question] : more.questions) {
+    const auto [place, added] = into.questions.try_emplace(marks, question);
+    if (!added) merge(place->second, question);
+  }
+}
+
+}  // namespace
+
+void merge(Learnt& into, const Learnt& more) {
+  for (const auto& [name, lesson] : more.lessons) merge(into.lessons[name], lesson);
+  for (const auto& [name, puzzle] : more.puzzles) {
+    const auto [place, added] = into.puzzles.try_emplace(name, puzzle);
+    PuzzleLearnt& best = place->second;
+    if (!added && std::pair(puzzle.moves, puzzle.at) < std::pair(best.moves, best.at))
+      best = puzzle;
+  }
+}
+
+std::uint64_t right_answers(const LessonLearnt& lesson, const std::vector<std::string>& marks) {
+  return static_cast<std::uint64_t>(
+      std::count_if(marks.begin(), marks.end(), [&](const std::string& one) {
+        const auto found = lesson.questions.find(one);
+        return found != lesson.questions.end() && !found->second.answers.empty() &&
+               found->second.answers.back().right;
+      }));
+}
+
+}  // namespace progress

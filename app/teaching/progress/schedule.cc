@@ -1,0 +1,41 @@
+#include "app/teaching/progress/schedule.h"
+
+#include <algorithm>
+
+namespace progress {
+namespace {
+
+constexpr Seconds kHour = 3600, kDay = 24 * kHour;
+// Whoever comes a little earlier in the day than the last time is asked, too.
+constexpr Seconds kEarlier = 4 * kHour;
+
+}  // namespace
+
+std::optional<Seconds> asked_again_at(const std::vector<Answer>& answers) {
+  std::optional<Seconds> due;
+  std::size_t pause = 0;  // which of kDaysBetween lies before `due`
+  for (const Answer& answer : answers) {
+    if (!answer.right) {
+      pause = 0;
+    } else if (!due || answer.at < *due) {
+      continue;
+    } else if (++pause == kDaysBetween.size()) {
+      due.reset();
+      continue;
+    }
+    due = answer.at + kDaysBetween[pause] * kDay - kEarlier;
+  }
+  return due;
+}
+
+bool is_due(const std::vector<Answer>& answers, Seconds now) {
+  const auto due = asked_again_at(answers);
+  return due && (*due <= now || answers.back().at > now + kDay);
+}
+
+std::uint64_t days_until(Seconds then, Seconds now) {
+  const Seconds left = then > now ? then - now : 0;
+  return std::max<std::uint64_t>(1, (left + kDay - 1) / kDay);
+}
+
+}  // namespace progress

@@ -1,0 +1,140 @@
+#include "app/teaching/progress/text.h"
+
+#include <algorithm>
+
+#include "app/checking/readers/json_lines.h"
+#include "app/support/files/text_file.h"
+
+namespace progress {
+namespace {
+
+using check::JsonValue;
+
+constexpr std::string_view kFormat = "learning";
+constexpr std::size_t kMostNameBytes = 4096;  // of lessons, puzzles and paths
+
+// The members of a line; `whole` is false if one is missing or cannot be.
+class Members {
+ public:
+  explicit Members(const JsonValue& object) : object_(object) {}
+
+  bool has(std::string_view name) const { return !object_[name].is(JsonValue::Kind::kAbsent); }
+  std::string text(std::string_view name) {
+    auto value = object_[name].bytes(name);
+    whole = whole && value && !value->empty() && value->size() <= kMostNameBytes;
+    return whole ? *std::move(value) : "";
+  }
+  std::uint64_t number(std::string_view name, std::uint64_t least) {
+    const auto value = object_[name].number(name);
+    whole = whole && value && *value >= least;
+    return whole ? *value : least;
+  }
+  bool flag(std::string_view name) {
+    const JsonValue& value = object_[name];
+    whole = whole && (value.is(JsonValue::Kind::kTrue) || value.is(JsonValue::Kind::kFalse));
+    return value.is(JsonValue::Kind::kTrue);
+  }
+
+  bool whole = true;
+
+ private:
+  const JsonValue& object_;
+};
+
+void read_answer(Members& line, LessonLearnt& lesson) {
+  const std::string marks = line.text("question");
+  Question question;
+  question.step = line.number("step", 1);
+  question.number = line.number("number", 1);
+  Answer answer;
+  answer.choice = line.number("choice", 1);
+  answer.right = line.flag("right");
+  answer.at = line.number("at", 0);
+  question.answers.push_back(answer);
+  lesson.questions.emplace(marks, std::move(question));
+}
+
+void read_progress(Members& line, LessonLearnt& lesson) {
+  lesson.steps = line.number("steps", 1);
+  lesson.step = line.number("step", 1);
+  lesson.finished = line.flag("finished");
+  lesson.at = line.number("at", 0);
+  if (line.has("file")) lesson.file = line.text("file");
+}
+
+// False: the line is damaged.
+bool read_line(const JsonValue& object, Learnt& out) {
+  Members line(object);
+  Learnt one;
+  if (line.has("puzzle")) {
+    const std::string name = line.text("puzzle");
+    one.puzzles[name] = {line.number("moves", 0), line.number("at", 0)};
+  } else {
+    LessonLearnt& lesson = one.lessons[line.text("lesson")];
+    line.has("question") ? read_answer(line, lesson) : read_progress(line, lesson);
+  }
+  if (line.whole) merge(out, one);
+  return line.whole;
+}
+
+std::string member(std::string_view name, std::uint64_t value) {
+  return "," + check::json_number(name, value);
+}
+std::string member(std::string_view name, bool value) {
+  return ",\"" + std::string(name) + "\":" + (value ? "true" : "false");
+}
+
+void print_lesson(const std::string& name, const LessonLearnt& lesson, std::string& out) {
+  const std::string begin = "{\"lesson\":" + check::json_text(name);
+  if (lesson.step > 0) {
+    out += begin + member("step", lesson.step) + member("steps", lesson.steps) +
+           member("finished", lesson.finished) + member("at", lesson.at);
+    if (!lesson.file.empty()) out += ",\"file\":" + check::json_text(lesson.file);
+    out += "}\n";
+  }
+  for (const auto& [marks, question] : lesson.questions) {
+    for (const Answer& answer : question.answers) {
+      out += begin + ",\"question\":" + check::json_text(marks) + member("step", question.step) +
+             member("number", question.number) + member("choice", answer.choice) +
+             member("right", answer.right) + member("at", answer.at) + "}\n";
+    }
+  }
+}
+
+}  // namespace
+
+Read read_learnt(std::string_view kept) {
+  Read out;
+  // An editor may have saved it in another way.
+  const auto plain = files::plain_text(std::string(kept));
+  if (!plain || (plain->empty() && !kept.empty())) return {{}, kVersion, 1};
+  std::string_view text = *plain;
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find('\n'), text.size());
+    const std::string_view line = text.substr(0, end);
+    text.remove_prefix(std::min(end + 1, text.size()));
+    if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
+    const auto object = check::parse_json_object(line);
+    const auto version = object && (*object)["raftarium"].text == kFormat
+                             ? (*object)["version"].number("version")
+                             : Result<std::uint64_t>(Error{Code::kCorruption, ""});
+    if (version && *version > kVersion) return {{}, *version, 0};
+    if (version && *version == kVersion) continue;
+    if (!object || !read_line(*object, out.learnt)) ++out.damaged;
+  }
+  return out;
+}
+
+std::string print_learnt(const Learnt& learnt) {
+  if (learnt.empty()) return "";
+  std::string out =
+      "{\"raftarium\":" + check::json_text(kFormat) + member("version", kVersion) + "}\n";
+  for (const auto& [name, lesson] : learnt.lessons) print_lesson(name, lesson, out);
+  for (const auto& [name, puzzle] : learnt.puzzles) {
+    out += "{\"puzzle\":" + check::json_text(name) + member("moves", puzzle.moves) +
+           member("at", puzzle.at) + "}\n";
+  }
+  return out;
+}
+
+}  // namespace progress

@@ -1,0 +1,429 @@
+#include "app/teaching/puzzle/game.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/checking/explore/hand.h"
+#include "app/checking/explore/same.h"
+#include "app/simulation/scenario/print.h"
+#include "app/simulation/session/run_scenario.h"
+#include "app/support/words/tr.h"
+#include "raft/quorum.h"
+
+namespace puzzle {
+namespace {
+
+using explore::MoveKind;
+using explore::Step;
+using words::tr;
+using words::tr_later;
+
+std::string name(raft::NodeId node) { return "n" + std::to_string(node.value); }
+
+Error not_now(std::string why) { return {Code::kUnavailable, std::move(why)}; }
+
+const sim::MessageView* message_of(const sim::ClusterView& view,
+                                   const sim::MessageSelector& selector) {
+  std::uint64_t nth = 0;
+  for (const sim::MessageView& message : view.messages) {
+    const bool found = selector.id != 0
+                           ? message.id == selector.id
+                           : message.type == selector.type && message.from == selector.from &&
+                                 message.to == selector.to && ++nth == selector.nth;
+    if (found) return &message;
+  }
+  return nullptr;
+}
+
+// Whole nodes send their state in chunks: here it is one.
+bool is_state(const sim::MessageView& message) { return message.type == "snapshot-chunk"; }
+
+// By type, way and number among its like, so that it names the same message in every run.
+sim::MessageSelector selector_of(const sim::ClusterView& view, const sim::MessageView& wanted) {
+  sim::MessageSelector out{0, std::string(wanted.type), wanted.from, wanted.to, 0};
+  for (const sim::MessageView& message : view.messages) {
+    if (message.type == wanted.type && message.from == wanted.from && message.to == wanted.to)
+      ++out.nth;
+    if (message.id == wanted.id) break;
+  }
+  return out;
+}
+
+bool leads(const sim::NodeView* node) {
+  return node != nullptr && node->state == sim::NodeState::kUp &&
+         node->role == sim::RoleName::kLeader;
+}
+
+std::uint64_t newest_fact(const session::Session& session) {
+  return session.facts().empty() ? 0 : session.facts().back().id;
+}
+
+// A node makes and sends its state piece by piece, and sends it again while nobody answers. Here it
+// is there at once, and once.
+Status settle_snapshots(session::Session& session) {
+  constexpr int kLongest = 20;  // ticks
+  const auto makes = [](const sim::NodeView& node) { return node.making_snapshot; };
+  for (int tick = 0; tick < kLongest; ++tick) {
+    const std::vector<sim::NodeView>& nodes = session.view().nodes;
+    if (std::none_of(nodes.begin(), nodes.end(), makes)) break;
+    session.tick(sim::ticks(1));
+  }
+  const auto spare = [&session]() -> std::optional<sim::Command> {
+    const auto& messages = session.view().messages;
+    for (auto message = messages.begin(); message != messages.end(); ++message) {
+      const sim::MessageSelector one{message->id, {}, {}, {}, 1};
+      if (message->type == "snapshot-chunk-reply") return sim::Command{sim::Deliver{one}};
+      const bool again = std::any_of(messages.begin(), message, [&](const auto& other) {
+        return is_state(other) && other.from == message->from && other.to == message->to;
+      });
+      if (is_state(*message) && again) return sim::Command{sim::Drop{one}};
+    }
+    return std::nullopt;
+  };
+  while (const auto command = spare()) RAFT_TRY(session.act(*command));
+  return ok();
+}
+
+// What is left of one kind, or why there is none.
+Status spend(std::uint64_t left, const char* what) {
+  if (left > 0) return ok();
+  return not_now(tr(what));
+}
+
+Status allowed(const Left& left, MoveKind kind) {
+  switch (kind) {
+    case MoveKind::kCampaign:
+      return spend(left.elections, tr_later("there is no election left"));
+    case MoveKind::kPropose:
+      return spend(left.writes, tr_later("there is no write left"));
+    case MoveKind::kCrash:
+      return spend(left.crashes, tr_later("there is no crash left"));
+    case MoveKind::kChange:
+      return spend(left.changes, tr_later("there is no change of members left"));
+    case MoveKind::kTransfer:
+      return spend(left.transfers, tr_later("there is no handover left"));
+    case MoveKind::kRead:
+      return spend(left.reads, tr_later("there is no read left"));
+    case MoveKind::kCompact:
+      return spend(left.compactions, tr_later("there is no compaction left"));
+    case MoveKind::kDuplicate:
+      return spend(left.duplicates, tr_later("there is no duplicate left"));
+    case MoveKind::kSync:
+    case MoveKind::kDeliver:
+      return ok();
+  }
+  return ok();
+}
+
+// A command as the move that it is, if it is one.
+class MoveReader {
+ public:
+  MoveReader(const Puzzle& puzzle, const sim::ClusterView& view) : puzzle_(puzzle), view_(view) {}
+
+  Result<Step> operator()(const sim::Campaign& command) const {
+    RAFT_TRY_ASSIGN(const sim::NodeView* node, running(command.node));
+    if (leads(node)) return not_now(tr("{1} leads already", name(command.node)));
+    return Step{MoveKind::kCampaign, command.node, {}, {}};
+  }
+  Result<Step> operator()(const sim::Request& command) const {
+    const bool writes = command.operation == sim::Operation::kPut;
+    if (!writes && command.operation != sim::Operation::kGet)
+      return not_now(tr("clients put and get here, and nothing else"));
+    const raft::NodeId at = command.via.value == 0 ? view_.leader : command.via;
+    RAFT_TRY(leading(at));
+    return Step{writes ? MoveKind::kPropose : MoveKind::kRead, at, {}, {}};
+  }
+  Result<Step> operator()(const sim::Crash& command) const {
+    RAFT_TRY(running(command.node));
+    return Step{MoveKind::kCrash, command.node, {}, {}};
+  }
+  Result<Step> operator()(const sim::Sync& command) const {
+    RAFT_TRY_ASSIGN(const sim::NodeView* node, running(command.node));
+    if (puzzle_.bounds.sure_disks || node->pending_epochs == 0)
+      return not_now(tr("the disk of {1} has nothing to store", name(command.node)));
+    return Step{MoveKind::kSync, command.node, {}, {}};
+  }
+  Result<Step> operator()(const sim::Transfer& command) const {
+    RAFT_TRY(leading(view_.leader));
+    RAFT_TRY(running(command.node));
+    if (command.node == view_.leader) return not_now(tr("{1} leads already", name(command.node)));
+    return Step{MoveKind::kTransfer, view_.leader, command.node, {}};
+  }
+  Result<Step> operator()(const sim::Change& command) const {
+    RAFT_TRY(leading(view_.leader));
+    if (command.change.changes.size() != 1) return not_now(tr("one member changes at a time here"));
+    const raft::ConfChangeSingle& change = command.change.changes.front();
+    const raft::ConfState* members = view_.members();
+    const bool votes = members != nullptr && raft::is_voter(*members, change.node);
+    const auto fits = votes ? raft::ConfChangeType::kRemoveNode : raft::ConfChangeType::kAddNode;
+    if (change.node.value > puzzle_.bounds.nodes || change.type != fits)
+      return not_now(tr("a voter goes, or one that went comes back"));
+    return Step{MoveKind::kChange, view_.leader, change.node, {}};
+  }
+  Result<Step> operator()(const sim::Compact& command) const {
+    RAFT_TRY(leading(command.node));
+    return Step{MoveKind::kCompact, command.node, {}, {}};
+  }
+  Result<Step> operator()(const sim::Deliver& command) const {
+    return message(MoveKind::kDeliver, command.message);
+  }
+  Result<Step> operator()(const sim::Duplicate& command) const {
+    return message(MoveKind::kDuplicate, command.message);
+  }
+  template <class Other>
+  Result<Step> operator()(const Other&) const {
+    return not_now(
+        tr("that is no move here: you start elections, let messages arrive, write, and let nodes "
+           "crash; what you leave alone never arrives"));
+  }
+
+ private:
+  Result<const sim::NodeView*> running(raft::NodeId id) const {
+    const sim::NodeView* node = view_.node(id);
+    if (node == nullptr) return not_now(tr("there is no {1}", name(id)));
+    if (node->state != sim::NodeState::kUp) return not_now(tr("{1} does not run", name(id)));
+    return node;
+  }
+  Status leading(raft::NodeId id) const {
+    if (leads(view_.node(id))) return ok();
+    return not_now(id.value == 0 ? tr("nobody leads") : tr("{1} does not lead", name(id)));
+  }
+  Result<Step> message(MoveKind kind, const sim::MessageSelector& selector) const {
+    const sim::MessageView* message = message_of(view_, selector);
+    if (message != nullptr && is_state(*message)) {
+      raft::Message state;
+      state.type = raft::MessageType::kSnapshot;
+      state.from = message->from.node;
+      state.to = message->to.node;
+      return Step{kind, state.to, {}, state};
+    }
+    if (message == nullptr || message->message == nullptr)
+      return not_now(tr("no such message is under way"));
+    if (message->unwritten) {
+      return not_now(
+          tr("it waits for the disk of {1}, which has to store first", name(message->from.node)));
+    }
+    return Step{kind, message->to.node, {}, *message->message};
+  }
+
+  const Puzzle& puzzle_;
+  const sim::ClusterView& view_;
+};
+
+}  // namespace
+
+Result<session::Session> Game::begin() {
+  session::RunOutcome begun =
+      session::run_scenario_text(explore::header_of(puzzle_.bounds), puzzle_.file, {});
+  if (!begun.session) return Error{Code::kInvalidArgument, puzzle_.file + ": " + begun.message};
+  session::Session session = *std::move(begun.session);
+  made_.clear();
+  before_ = 0;
+  for (const MoveLine& move : puzzle_.before) {
+    if (const Status made = make(session, move.command); !made) {
+      return Error{made.error().code,
+                   puzzle_.file + ":" + std::to_string(move.line) + ": " + made.error().message};
+    }
+  }
+  before_ = made_.size();
+  begin_ = session.position();
+  return session;
+}
+
+Result<Step> Game::step_of(session::Session& session, const sim::Command& command) const {
+  if (solved()) return not_now(tr("it is solved"));
+  RAFT_TRY_ASSIGN(Step step, std::visit(MoveReader(puzzle_, session.view()), command));
+  RAFT_TRY(allowed(left(), step.kind));
+  return step;
+}
+
+Status Game::can(session::Session& session, const sim::Command& command) const {
+  const auto step = step_of(session, command);
+  return step ? ok() : Status(step.error());
+}
+
+Status Game::make(session::Session& session, const sim::Command& command) {
+  RAFT_TRY_ASSIGN(Step step, step_of(session, command));
+  Made move;
+  // Numbers of messages are another run's.
+  if (const auto* deliver = std::get_if<sim::Deliver>(&command)) {
+    const sim::ClusterView& view = session.view();
+    move.line = scenario::print(
+        sim::Command{sim::Deliver{selector_of(view, *message_of(view, deliver->message))}});
+  } else if (const auto* twice = std::get_if<sim::Duplicate>(&command)) {
+    const sim::ClusterView& view = session.view();
+    move.line = scenario::print(
+        sim::Command{sim::Duplicate{selector_of(view, *message_of(view, twice->message))}});
+  } else {
+    move.line = scenario::print(command);
+  }
+  const std::uint64_t newest = newest_fact(session);
+  const std::size_t violations = session.violations().size();
+  const Left now = left();
+  explore::Hand hand(session, puzzle_.bounds, puzzle_.bounds.crashes - now.crashes,
+                     puzzle_.bounds.writes - now.writes);
+  const sim::Position before = session.position();
+  Status made = hand.make(step);
+  if (made) made = hand.answer_clients();
+  if (!made) {
+    (void)session.seek(session::AtPosition{before});
+    return made;
+  }
+  if (puzzle_.bounds.reads > 0) (void)session.check_linearizability();
+  for (const sim::Fact& fact : session.facts()) {
+    if (fact.id <= newest || !fact.has_core) continue;
+    if (const auto rule = explore::defence_in(fact.core)) move.refusals.push_back({*rule, fact});
+  }
+  move.step = std::move(step);
+  move.reached = reached(session, move, violations);
+  // So that the moves do not stand at one instant; nothing happens meanwhile.
+  session.tick(sim::ticks(1));
+  if (puzzle_.bounds.compactions > 0) RAFT_TRY(settle_snapshots(session));
+  move.behind = session.position();
+  made_.push_back(std::move(move));
+  return ok();
+}
+
+bool Game::reached(session::Session& session, const Made& move, std::size_t violations) const {
+  const Goal& goal = puzzle_.goal;
+  if (goal.predicate) return session.holds(*goal.predicate);
+  if (goal.refused) {
+    return std::any_of(move.refusals.begin(), move.refusals.end(),
+                       [&](const Refusal& refusal) { return refusal.rule == *goal.refused; });
+  }
+  const std::vector<check::Violation>& all = session.violations();
+  return std::any_of(
+      all.begin() + static_cast<std::ptrdiff_t>(std::min(violations, all.size())), all.end(),
+      [&](const check::Violation& violation) { return violation.property == *goal.violation; });
+}
+
+std::vector<Move> Game::moves(session::Session& session) const {
+  std::vector<Move> out;
+  if (solved()) return out;
+  const sim::ClusterView& view = session.view();
+  const auto add = [&](sim::Command command, std::uint64_t message = 0) {
+    const auto step = std::visit(MoveReader(puzzle_, view), command);
+    if (step && allowed(left(), step->kind))
+      out.push_back({std::move(command), step->node, message});
+  };
+  for (const sim::NodeView& node : view.nodes) {
+    add(sim::Campaign{node.id});
+    sim::Request put;
+    put.key = "x";
+    put.value = std::to_string(puzzle_.bounds.writes - left().writes + 1);
+    put.via = node.id;
+    add(put);
+    sim::Request get;
+    get.operation = sim::Operation::kGet;
+    get.key = "x";
+    get.via = node.id;
+    add(get);
+    add(sim::Sync{node.id});
+    add(sim::Crash{node.id});
+    add(sim::Transfer{node.id});
+    add(sim::Compact{node.id});
+    const raft::ConfState* members = view.members();
+    const bool votes = members != nullptr && raft::is_voter(*members, node.id);
+    sim::Change change;
+    change.change.changes.push_back(
+        {votes ? raft::ConfChangeType::kRemoveNode : raft::ConfChangeType::kAddNode, node.id});
+    add(change);
+  }
+  for (const sim::MessageView& message : view.messages) {
+    if (message.message == nullptr && !is_state(message)) continue;
+    add(sim::Deliver{selector_of(view, message)}, message.id);
+    add(sim::Duplicate{selector_of(view, message)}, message.id);
+  }
+  return out;
+}
+
+Result<sim::Command> Game::command_of(session::Session& session, const Step& step) const {
+  for (Move& move : moves(session)) {
+    const auto found = step_of(session, move.command);
+    if (!found || found->kind != step.kind || found->node != step.node) continue;
+    const bool carries = step.kind == MoveKind::kDeliver || step.kind == MoveKind::kDuplicate;
+    const bool state = step.message.type == raft::MessageType::kSnapshot &&
+                       found->message.type == step.message.type &&
+                       found->message.from == step.message.from;
+    if (carries && !state && !explore::same(found->message, step.message)) continue;
+    const bool names = step.kind == MoveKind::kChange || step.kind == MoveKind::kTransfer;
+    if (names && found->other != step.other) continue;
+    return std::move(move.command);
+  }
+  return not_now("whole nodes cannot do what bare cores do");
+}
+
+void Game::look(const session::Session& session) {
+  const sim::Position now = session.position();
+  while (made_.size() > before_ && session::is_before(now, made_.back().behind)) made_.pop_back();
+}
+
+Status Game::resume(session::Session& session) {
+  look(session);
+  const sim::Position end = count() == 0 ? begin_ : made_.back().behind;
+  return session.position() == end ? ok() : session.seek(session::AtPosition{end});
+}
+
+bool Game::step_back(session::Session& session) {
+  look(session);
+  if (count() == 0) return false;
+  const sim::Position to = made_.size() == before_ + 1 ? begin_ : made_[made_.size() - 2].behind;
+  if (!session.seek(session::AtPosition{to})) return false;
+  made_.pop_back();
+  return true;
+}
+
+Left Game::left() const {
+  const explore::Bounds& bounds = puzzle_.bounds;
+  Left out{bounds.campaigns, bounds.writes,    bounds.crashes,     bounds.duplicates,
+           bounds.changes,   bounds.transfers, bounds.compactions, bounds.reads};
+  for (const Made& move : made_) {
+    switch (move.step.kind) {
+      case MoveKind::kCampaign:
+        --out.elections;
+        break;
+      case MoveKind::kPropose:
+        --out.writes;
+        break;
+      case MoveKind::kCrash:
+        --out.crashes;
+        break;
+      case MoveKind::kChange:
+        --out.changes;
+        break;
+      case MoveKind::kTransfer:
+        --out.transfers;
+        break;
+      case MoveKind::kRead:
+        --out.reads;
+        break;
+      case MoveKind::kCompact:
+        --out.compactions;
+        break;
+      case MoveKind::kDuplicate:
+        --out.duplicates;
+        break;
+      case MoveKind::kSync:
+      case MoveKind::kDeliver:
+        break;
+    }
+  }
+  return out;
+}
+
+std::string Game::solution() const {
+  std::string out;
+  for (std::size_t i = before_; i < made_.size(); ++i) out += made_[i].line + "\n";
+  return out;
+}
+
+explore::Question Game::question() const {
+  explore::Question out;
+  out.bounds = puzzle_.bounds;
+  out.bounds.refused = puzzle_.goal.refused;
+  out.until = puzzle_.goal.predicate;
+  for (const Made& move : made_) out.made.push_back(move.step);
+  return out;
+}
+
+}  // namespace puzzle

@@ -1,0 +1,353 @@
+// A puzzle's file: front matter, a story, the block `puzzle`, moves, hints, and what is behind it.
+#include <algorithm>
+#include <array>
+
+#include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/text.h"
+#include "app/support/characters/meant.h"
+#include "app/support/characters/unicode.h"
+#include "app/teaching/lesson/blocks.h"
+#include "app/teaching/lesson/front_matter.h"
+#include "app/teaching/lesson/lines.h"
+#include "app/teaching/puzzle/puzzle.h"
+
+namespace puzzle {
+namespace {
+
+using explore::Bounds;
+using lesson::Block;
+using lesson::Complaint;
+using lesson::lines_of;
+using lesson::trimmed;
+
+struct Count {
+  std::string_view word;
+  std::uint64_t Bounds::*field;
+  std::uint64_t least;
+  std::uint64_t most;
+};
+constexpr std::array kCounts = {
+    Count{"nodes", &Bounds::nodes, 1, explore::kMostNodes},
+    Count{"elections", &Bounds::campaigns, 1, explore::kMostTerms},
+    Count{"writes", &Bounds::writes, 0, explore::kMostOfAKind},
+    Count{"crashes", &Bounds::crashes, 0, explore::kMostOfAKind},
+    Count{"duplicates", &Bounds::duplicates, 0, explore::kMostOfAKind},
+    Count{"changes", &Bounds::changes, 0, explore::kMostOfAKind},
+    Count{"transfers", &Bounds::transfers, 0, explore::kMostOfAKind},
+    Count{"compactions", &Bounds::compactions, 0, explore::kMostOfAKind},
+    Count{"reads", &Bounds::reads, 0, explore::kMostReads},
+};
+constexpr std::uint64_t kMostMoves = 99;
+
+std::string first_word(std::string_view line, std::string_view& rest) {
+  const std::size_t end = std::min(line.find_first_of(" \t"), line.size());
+  rest = trimmed(line.substr(end));
+  return characters::in_small_letters(line.substr(0, end));
+}
+
+std::size_t control_character(std::string_view text) {
+  const auto found = std::find_if(text.begin(), text.end(), [](char c) {
+    return (static_cast<unsigned char>(c) < 0x20 && c != '\n' && c != '\t') || c == 0x7F;
+  });
+  return found == text.end() ? std::string::npos : static_cast<std::size_t>(found - text.begin());
+}
+
+// The lines of a block that say something, with their numbers.
+template <class Take>
+void each_line(const Block& block, const Take& take) {
+  const std::string plain = characters::with_plain_blanks(block.code);
+  std::size_t number = block.line;
+  for (const std::string_view line : lines_of(plain)) {
+    ++number;
+    const std::string_view text = trimmed(line);
+    if (!text.empty() && text.front() != '#') take(number, text);
+  }
+}
+
+class Reader {
+ public:
+  Reader(std::string text, const std::string& file) : text_(std::move(text)), file_(file) {
+    out_.file = file;
+    // What a player does not get is not there.
+    out_.bounds.campaigns = 0;
+    out_.bounds.crashes = 0;
+    out_.bounds.writes = 0;
+  }
+
+  Parsed read() && {
+    read_blocks();
+    if (complaints_.empty()) finish();
+    Parsed parsed;
+    std::stable_sort(complaints_.begin(), complaints_.end(),
+                     [](const Complaint& a, const Complaint& b) { return a.first < b.first; });
+    for (const auto& [line, what] : complaints_) {
+      const bool column = !what.empty() && what[0] >= '0' && what[0] <= '9';
+      parsed.errors.push_back(file_ + ":" + std::to_string(line) + (column ? ":" : ": ") +
+                              characters::explained(what));
+    }
+    if (parsed.errors.empty()) parsed.puzzle = std::move(out_);
+    return parsed;
+  }
+
+ private:
+  void complain(std::size_t line, std::string what) {
+    complaints_.emplace_back(line, std::move(what));
+  }
+
+  void read_blocks() {
+    if (text_.size() > lesson::kMaxLessonBytes) {
+      return complain(1, "is larger than " + std::to_string(lesson::kMaxLessonBytes >> 10) +
+                             " KiB, which no puzzle is");
+    }
+    if (const std::size_t at = control_character(text_); at != std::string::npos) {
+      const auto line =
+          std::count(text_.begin(), text_.begin() + static_cast<std::ptrdiff_t>(at), '\n');
+      return complain(static_cast<std::size_t>(line) + 1, "a control character, which is no text");
+    }
+    lesson::FrontMatter front = lesson::read_front_matter(text_, complaints_);
+    out_.title = std::move(front.title);
+    out_.point = std::move(front.goal);
+    std::string_view body = text_;
+    for (std::size_t i = 0; i < front.lines; ++i) {
+      const std::size_t end = body.find('\n');
+      body.remove_prefix(end == std::string_view::npos ? body.size() : end + 1);
+    }
+    auto blocks = lesson::parse_markdown(body, file_, front.lines + 1);
+    if (!blocks) return complain(front.lines + 1, blocks.error().message);
+    for (Block& block : *blocks) take(std::move(block));
+  }
+
+  void take(Block block) {
+    const bool fenced = block.kind == lesson::BlockKind::kCode && block.fenced;
+    if (fenced && take_fenced(block)) return;
+    (block_line_ == 0 ? out_.story : out_.behind).push_back(std::move(block));
+  }
+
+  // False: it is plain code.
+  bool take_fenced(const Block& block) {
+    const std::string word =
+        characters::in_small_letters(characters::with_plain_blanks(trimmed(block.info)));
+    if (word == "hint") {
+      out_.hints.push_back(lesson::read_hint(block, file_, complaints_));
+    } else if (word == "task") {
+      if (!out_.task.empty()) complain(block.line, "a puzzle has one task");
+      out_.task = lesson::read_hint(block, file_, complaints_).blocks;
+    } else if (word == "before") {
+      read_moves(block, out_.before);
+    } else if (word == "solution") {
+      read_moves(block, out_.solution);
+    } else if (word == "puzzle") {
+      if (block_line_ != 0) complain(block.line, "a file has one block `puzzle`");
+      block_line_ = block.line;
+      each_line(block, [this](std::size_t number, std::string_view line) { rule(number, line); });
+    } else {
+      return false;
+    }
+    if (!block.closed) complain(block.line, "no fence ends the block that begins here");
+    return true;
+  }
+
+  // A line of the block `puzzle`.
+  void rule(std::size_t number, std::string_view line) {
+    std::string_view rest;
+    const std::string word = first_word(line, rest);
+    const std::string name = characters::in_small_letters(rest);
+    const auto count = std::find_if(kCounts.begin(), kCounts.end(),
+                                    [&](const Count& each) { return each.word == word; });
+    if (count != kCounts.end()) {
+      if (const auto value = number_in(number, word, rest, count->least, count->most))
+        out_.bounds.*count->field = *value;
+    } else if (word == "mistake") {
+      const auto mistake = raft::mistake_of(name);
+      if (!mistake) return complain(number, "there is no mistake '" + shown(rest) + "'");
+      out_.bounds.mistakes.set(*mistake, true);
+    } else if (word == "disks") {
+      disks(number, name);
+    } else if (word == "pre-vote") {
+      out_.bounds.pre_vote = true;
+    } else if (word == "single-entries") {
+      out_.bounds.single_entries = true;
+    } else if (word == "goal") {
+      goal(number, rest);
+    } else if (word == "fewest") {
+      fewest(number, rest);
+    } else {
+      complain(
+          number,
+          "expected nodes, elections, writes, crashes, duplicates, changes, transfers, "
+          "compactions, reads, disks, single-entries, pre-vote, mistake, goal or fewest, found '" +
+              shown(word) + "'");
+    }
+  }
+
+  static std::string shown(std::string_view text) {
+    return std::string(characters::beginning(text, 40));
+  }
+
+  std::optional<std::uint64_t> number_in(std::size_t line, const std::string& word,
+                                         std::string_view text, std::uint64_t least,
+                                         std::uint64_t most) {
+    const auto value = scenario::to_number(text);
+    if (value && *value >= least && *value <= most) return value;
+    complain(line, word + " expects a number from " + std::to_string(least) + " to " +
+                       std::to_string(most) + ", found '" + shown(text) + "'");
+    return std::nullopt;
+  }
+
+  void disks(std::size_t line, std::string_view kind) {
+    Bounds& bounds = out_.bounds;
+    slow_disks_ = kind == "slow";
+    bounds.lost_disks = kind == "lost";
+    if (kind != "sure" && kind != "slow" && kind != "lost") {
+      complain(line,
+               "disks are sure (what is written stays), slow (it stays once the disk has stored "
+               "it) or lost (a crash takes the disk along), found '" +
+                   shown(kind) + "'");
+    }
+  }
+
+  void goal(std::size_t line, std::string_view text) {
+    if (!out_.goal.source.empty()) return complain(line, "a puzzle has one goal");
+    out_.goal.source = std::string(text);
+    out_.goal_line = line;
+    std::string_view rest;
+    const std::string word = first_word(text, rest);
+    if (word == "violation") {
+      out_.goal.violation = check::property_of(characters::in_small_letters(rest));
+      if (!out_.goal.violation) complain(line, "there is no property '" + shown(rest) + "'");
+    } else if (word == "refused") {
+      out_.goal.refused = explore::defence_of(characters::in_small_letters(rest));
+      if (out_.goal.refused) return;
+      std::string what = "there is no rule '" + shown(rest) + "'; there is";
+      for (const std::string_view name : explore::defence_names()) what += " " + std::string(name);
+      complain(line, what);
+    } else {
+      auto predicate = scenario::parse_predicate(text);
+      if (!predicate) {
+        return complain(line, "a goal is violation PROPERTY, refused RULE or a predicate; " +
+                                  predicate.error().message);
+      }
+      if (const Status known = explore::check_goal(*predicate); !known)
+        return complain(line, known.error().message);
+      out_.goal.predicate = *std::move(predicate);
+    }
+  }
+
+  void fewest(std::size_t line, std::string_view text) {
+    std::string_view rest;
+    const std::string number = first_word(text, rest);
+    out_.proven = rest != "known";
+    if (!rest.empty() && out_.proven)
+      complain(line, "fewest expects a number, and `known` behind it if it is not proven");
+    if (const auto value = number_in(line, "fewest", number, 1, kMostMoves)) out_.fewest = *value;
+  }
+
+  void read_moves(const Block& block, std::vector<MoveLine>& out) {
+    if (!out.empty()) complain(block.line, "a puzzle has one block of these");
+    each_line(block, [&](std::size_t number, std::string_view line) {
+      const scenario::ParsedLine parsed = scenario::parse_line(line, file_, number);
+      if (parsed.error) {
+        return complain(number,
+                        std::to_string(parsed.error->column) + ": " + parsed.error->message);
+      }
+      const auto* command =
+          parsed.statement ? std::get_if<sim::Command>(&parsed.statement->what) : nullptr;
+      if (command == nullptr) return complain(number, "only moves stand here, and time is none");
+      out.push_back({number, std::string(line), *command});
+    });
+  }
+
+  // The bounds hold for what was done before, too.
+  void finish() {
+    if (block_line_ == 0) return complain(1, "expected a block `puzzle`");
+    if (out_.goal.source.empty()) return complain(block_line_, "goal is missing");
+    if (out_.task.empty()) {
+      return complain(block_line_, "expected a block `task`: what is the player to bring about?");
+    }
+    // Whoever writes a puzzle gets both from its check.
+    if (out_.fewest == 0 && !out_.solution.empty()) {
+      return complain(block_line_, "fewest is missing");
+    }
+    Bounds& bounds = out_.bounds;
+    for (const MoveLine& move : out_.before) {
+      if (std::holds_alternative<sim::Campaign>(move.command)) ++bounds.campaigns;
+      if (std::holds_alternative<sim::Crash>(move.command)) ++bounds.crashes;
+      if (std::holds_alternative<sim::Duplicate>(move.command)) ++bounds.duplicates;
+      if (std::holds_alternative<sim::Change>(move.command)) ++bounds.changes;
+      if (std::holds_alternative<sim::Transfer>(move.command)) ++bounds.transfers;
+      if (std::holds_alternative<sim::Compact>(move.command)) ++bounds.compactions;
+      const auto* request = std::get_if<sim::Request>(&move.command);
+      if (request == nullptr) continue;
+      ++(request->operation == sim::Operation::kPut ? bounds.writes : bounds.reads);
+    }
+    bounds.sure_disks = !slow_disks_;
+    bounds.each_sync = slow_disks_;
+    // A message that hands over may arrive twice.
+    bounds.terms =
+        bounds.campaigns + bounds.transfers + (bounds.transfers > 0 ? bounds.duplicates : 0);
+    bounds.entries = bounds.terms + bounds.writes + bounds.changes + bounds.compactions;
+    if (bounds.campaigns == 0) return complain(block_line_, "elections is missing");
+    if (bounds.terms > explore::kMostTerms || bounds.entries > explore::kMostEntries) {
+      return complain(block_line_,
+                      "with what was done before there may be " +
+                          std::to_string(explore::kMostTerms) + " elections and transfers, and " +
+                          std::to_string(explore::kMostEntries) + " with writes and changes");
+    }
+    if (out_.goal.violation) bounds.ends = explore::only(*out_.goal.violation);
+    if (out_.goal.predicate) bounds.ends = 0;
+  }
+
+  const std::string text_;
+  const std::string& file_;
+  Puzzle out_;
+  std::vector<Complaint> complaints_;
+  std::size_t block_line_ = 0;  // of `puzzle`; 0: not yet
+  bool slow_disks_ = false;
+};
+
+std::string joined(const std::vector<MoveLine>& moves) {
+  std::string out;
+  for (const MoveLine& move : moves) out += move.text + "\n";
+  return out;
+}
+
+}  // namespace
+
+bool is_puzzle(std::string_view text) {
+  const std::string plain = lesson::normalised(text);
+  for (const std::string_view whole : lines_of(plain)) {
+    const std::string_view line = trimmed(whole);
+    std::string_view word = line;
+    while (!word.empty() && (word.front() == '`' || word.front() == '~')) word.remove_prefix(1);
+    const std::string meant =
+        characters::in_small_letters(trimmed(characters::with_plain_blanks(word)));
+    if (line.size() - word.size() >= 3 && meant == "puzzle") return true;
+  }
+  return false;
+}
+
+Parsed parse_puzzle(std::string_view text, const std::string& file) {
+  return Reader(lesson::normalised(text), file).read();
+}
+
+std::vector<std::string> differences(const Puzzle& original, const Puzzle& translation) {
+  std::vector<std::string> out;
+  const auto differ = [&](std::size_t line, const std::string& what) {
+    out.push_back(translation.file + ":" + std::to_string(line) + ": " + what + " than in " +
+                  original.file);
+  };
+  const bool same_rules =
+      original.bounds == translation.bounds && original.goal.source == translation.goal.source &&
+      original.fewest == translation.fewest && original.proven == translation.proven;
+  if (!same_rules) differ(translation.goal_line, "the block `puzzle` says other things");
+  if (joined(original.before) != joined(translation.before))
+    differ(translation.goal_line, "the block `before` has other moves");
+  if (joined(original.solution) != joined(translation.solution))
+    differ(translation.goal_line, "the block `solution` has other moves");
+  if (original.hints.size() != translation.hints.size())
+    differ(translation.goal_line, "there are more or fewer hints");
+  return out;
+}
+
+}  // namespace puzzle

@@ -1,0 +1,137 @@
+#include "app/teaching/puzzle/text_play.h"
+
+#include <algorithm>
+#include <string>
+
+#include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/print.h"
+#include "app/support/characters/meant.h"
+#include "app/support/words/narrate.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/typed.h"
+#include "app/teaching/lesson/wrap.h"
+#include "app/teaching/puzzle/game.h"
+
+namespace puzzle {
+namespace {
+
+using words::tr;
+
+class Player {
+ public:
+  Player(const Puzzle& puzzle, session::Session session, Game game, std::istream& in,
+         const std::function<void(std::string_view)>& out, std::size_t width)
+      : puzzle_(puzzle),
+        session_(std::move(session)),
+        game_(std::move(game)),
+        in_(in),
+        out_(out),
+        width_(width) {}
+
+  Result<bool> run() {
+    say(puzzle_.title);
+    say(puzzle_.story);
+    say(tr("Your task"));
+    say(puzzle_.task);
+    say(tr("Type the number of a move, or a command; back, again and hint help."));
+    for (bool shown = false; !game_.solved(); shown = true) {
+      if (!shown || moved_) show_moves();
+      moved_ = false;
+      const auto line = in_.line();
+      if (!line && !in_.ended()) return in_.ended().error();
+      if (!line) return false;
+      take(characters::as_meant(lesson::trimmed(*line)));
+    }
+    const std::string count = std::to_string(game_.count()),
+                      fewest = std::to_string(puzzle_.fewest);
+    out_("");
+    out_(game_.count() > puzzle_.fewest
+             ? tr("Solved with {1} moves; it can be done with {2}.", count, fewest)
+             : tr("Solved with {1} moves. There are no fewer.", count));
+    say(puzzle_.behind);
+    say(puzzle_.point);
+    return true;
+  }
+
+ private:
+  void say(const std::string& text) {
+    out_("");
+    for (const std::string& line : lesson::wrapped(text, width_)) out_(line);
+  }
+  void say(const std::vector<lesson::Block>& blocks) {
+    out_("");
+    for (const std::string& line : lesson::for_terminal(blocks, width_)) out_(line);
+  }
+
+  void show_moves() {
+    out_("");
+    shown_ = game_.moves(session_);
+    for (std::size_t i = 0; i < shown_.size(); ++i) {
+      const std::string number = std::to_string(i + 1);
+      out_((i < 9 ? "  " : " ") + number + "  " + scenario::print(shown_[i].command));
+    }
+    if (shown_.empty()) out_(tr("Nothing is left that could happen."));
+  }
+
+  void take(const std::string& text) {
+    if (text.empty()) return;
+    if (text == "hint") return show_hint();
+    if (text == "back" || text == "again") {
+      while (game_.step_back(session_) && text == "again") {
+      }
+      moved_ = true;
+      return;
+    }
+    if (const auto number = scenario::to_number(text)) {
+      if (*number >= 1 && *number <= shown_.size()) return make(shown_[*number - 1].command);
+      return out_(tr("There is no move {1}", text));
+    }
+    const auto command = scenario::parse_command(text);
+    if (!command) return out_(command.error().message);
+    make(*command);
+  }
+
+  void show_hint() {
+    if (hints_ < puzzle_.hints.size()) return say(puzzle_.hints[hints_++].blocks);
+    out_(tr("There is no further hint"));
+  }
+
+  // What came of it is told: the newest fact with a reason, and what a core refused.
+  void make(const sim::Command& command) {
+    const std::uint64_t before = session_.facts().empty() ? 0 : session_.facts().back().id;
+    if (const Status made = game_.make(session_, command); !made) return out_(made.error().message);
+    moved_ = true;
+    for (const sim::Fact& fact : session_.facts()) {
+      if (fact.id <= before || !fact.has_core) continue;
+      const words::Narration told = words::narrate(fact);
+      const std::string reason = told.reason.text();
+      if (reason.empty()) continue;
+      for (const std::string& line : lesson::wrapped(told.what.text() + ": " + reason, width_ - 4))
+        out_("    " + line);
+    }
+  }
+
+  const Puzzle& puzzle_;
+  session::Session session_;
+  Game game_;
+  lesson::Typed in_;
+  const std::function<void(std::string_view)>& out_;
+  std::size_t width_;
+  std::vector<Move> shown_;
+  std::size_t hints_ = 0;
+  bool moved_ = false;
+};
+
+}  // namespace
+
+Result<bool> play_as_text(const Puzzle& puzzle, std::istream& in,
+                          const std::function<void(std::string_view line)>& out,
+                          std::size_t width) {
+  Game game(puzzle);
+  RAFT_TRY_ASSIGN(session::Session session, game.begin());
+  return Player(puzzle, std::move(session), std::move(game), in, out, width).run();
+}
+
+}  // namespace puzzle

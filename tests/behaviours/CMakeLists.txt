@@ -1,3 +1,0 @@
-raftarium_test(behaviours_tests
-  behaviours_test.cc
-  LIBS behaviours session)

@@ -1,6 +1,0 @@
-raftarium_test(campaign_tests
-  campaign_test.cc
-  pool_test.cc
-  shrink_test.cc
-  LIBS campaign
-)

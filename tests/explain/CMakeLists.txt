@@ -1,0 +1,9 @@
+raftarium_test(explain_tests
+  answers_test.cc
+  forecast_test.cc
+  pace_test.cc
+  printed_log_test.cc
+  story_test.cc
+  truth_test.cc
+  wire_fields_test.cc
+  LIBS explain raft_wire protobuf::libprotobuf)

@@ -1,0 +1,315 @@
+// The picture that tells the story: cards of entries, what is gone, islands, moments.
+#include <gtest/gtest.h>
+
+#include <cmath>
+#include <tuple>
+
+#include "app/pictures/explain/gone_entries.h"
+#include "app/pictures/explain/moments.h"
+#include "app/pictures/explain/row_note.h"
+#include "app/pictures/explain/trace_run.h"
+#include "app/pictures/scene/entry_label.h"
+#include "app/pictures/scene/islands.h"
+#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/story_columns.h"
+#include "app/simulation/session/run_scenario.h"
+
+namespace explain {
+namespace {
+
+constexpr std::string_view kCut = R"(seed 7
+nodes 5
+campaign n1
+until leader n1
+put x 1
+until converged within 30
+tick 3
+partition {n1 n3} {n2 n4 n5}
+put x mine via n1
+tick 4
+campaign n4
+until leader n4 within 60
+put x new via n4
+tick 3
+)";
+constexpr std::string_view kHealed = R"(heal
+until value n1 x = "new" within 30
+)";
+
+session::Session story_of(const std::string& text) {
+  session::RunOutcome outcome = session::run_scenario_text(text, "test", {});
+  EXPECT_TRUE(outcome.message.empty()) << outcome.message;
+  return *std::move(outcome.session);
+}
+
+std::vector<std::string> labels(const std::vector<scene::GoneEntry>& gone) {
+  std::vector<std::string> out;
+  for (const scene::GoneEntry& entry : gone)
+    out.push_back("n" + std::to_string(entry.node.value) + " " + scene::entry_label(*entry.entry));
+  return out;
+}
+
+TEST(Gone, WhatANewLeaderReplacesStaysUntilTheNextMoment) {
+  session::Session session = story_of(std::string(kCut));
+  GoneEntries gone;
+  gone.update(session.facts(), session.view(), session.milestones());
+  EXPECT_TRUE(gone.list().empty());
+  EXPECT_EQ(row_note(session.view(), *session.view().node({1}), gone.list()), "will lose x=mine");
+  // As long as the rival is in its leader's memory alone either may stay.
+  session = story_of(R"(seed 7
+nodes 5
+campaign n1
+until leader n1
+put x 1
+until converged within 50
+partition {n1 n2} {n3 n4 n5}
+put x mine via n1
+tick 4
+campaign n3
+until leader n3
+)");
+  EXPECT_EQ(row_note(session.view(), *session.view().node({1}), {}), "may lose x=mine");
+
+  session = story_of(std::string(kCut) + std::string(kHealed));
+  gone = {};
+  gone.update(session.facts(), session.view(), session.milestones());
+  EXPECT_EQ(labels(gone.list()), (std::vector<std::string>{"n3 x=mine", "n1 x=mine"}));
+  EXPECT_FALSE(gone.list().front().crash);
+
+  session.tick(sim::ticks(10));
+  ASSERT_TRUE(session.act(sim::Crash{.node = {2}}));
+  session.tick(sim::ticks(1));
+  gone.update(session.facts(), session.view(), session.milestones());
+  EXPECT_EQ(labels(gone.list()), std::vector<std::string>{});
+}
+
+TEST(Gone, WhatACrashTakesIsNamed) {
+  session::Session session = story_of(R"(seed 7
+nodes 3
+campaign n1
+until leader n1
+until converged within 30
+crash n3 at=before-sync
+put x 8
+until not up n3 within 20
+)");
+  GoneEntries gone;
+  gone.update(session.facts(), session.view(), session.milestones());
+  ASSERT_EQ(labels(gone.list()), std::vector<std::string>{"n3 x=8"});
+  EXPECT_TRUE(gone.list().front().crash);
+  EXPECT_EQ(row_note(session.view(), *session.view().node({3}), gone.list()),
+            "lost x=8 in its crash");
+}
+
+TEST(Islands, EachKnowsWhetherItCanCommit) {
+  session::Session session = story_of(std::string(kCut));
+  const auto islands = scene::islands_of(session.view());
+  ASSERT_EQ(islands.size(), 2u);
+  EXPECT_EQ(islands[0], (std::vector<raft::NodeId>{{1}, {3}}));
+  EXPECT_FALSE(scene::strength_of(session.view(), islands[0]).majority);
+  EXPECT_TRUE(scene::strength_of(session.view(), islands[1]).majority);
+  EXPECT_EQ(scene::strength_of(session.view(), islands[1]).here, 3u);
+  EXPECT_TRUE(scene::leads_in_vain(session.view(), *session.view().node({1})));
+  EXPECT_FALSE(scene::leads_in_vain(session.view(), *session.view().node({4})));
+}
+
+TEST(EntryLabel, EndsBehindACharacter) {
+  raft::Entry entry;
+  for (int i = 0; i < 30; ++i) entry.data += "值";
+  std::string whole;
+  for (int i = 0; i < 13; ++i) whole += "值";
+  EXPECT_EQ(scene::entry_label(entry), whole + "…");
+}
+
+// Members change behind a cut: whoever has not heard of it elects a leader by the old list.
+TEST(Islands, EachCountsByItsOwnList) {
+  session::Session session = story_of(R"(nodes 3
+network perfect
+campaign n1
+until leader n1 and converged within 20
+change -n3
+until last n3 = 2 within 5
+cut n1 n3
+cut n2 n3
+until voters = {n1 n2} within 5
+)");
+  const auto islands = scene::islands_of(session.view());
+  ASSERT_EQ(islands.size(), 2u);
+  const scene::Strength here = scene::strength_of(session.view(), islands[0]),
+                        there = scene::strength_of(session.view(), islands[1]);
+  EXPECT_EQ(here.of, 2u);
+  EXPECT_EQ(there.here, 1u);
+  EXPECT_EQ(there.of, 3u);
+}
+
+// Three are no majority of five once one of them is down, and a leader who hears one other commits
+// nothing, whole as the network is.
+TEST(Islands, WhoeverIsDownCountsForNothing) {
+  session::Session session = story_of(std::string(kCut) + "crash n2\n");
+  const auto islands = scene::islands_of(session.view());
+  ASSERT_EQ(islands.size(), 2u);
+  EXPECT_FALSE(scene::strength_of(session.view(), islands[1]).majority);
+  EXPECT_EQ(scene::strength_of(session.view(), islands[1]).here, 2u);
+  EXPECT_TRUE(scene::leads_in_vain(session.view(), *session.view().node({4})));
+
+  const std::string two = "seed 7\nnodes 5\ncampaign n1\nuntil leader n1\ncrash n2\ncrash n3\n";
+  session = story_of(two);
+  EXPECT_FALSE(scene::leads_in_vain(session.view(), *session.view().node({1})));
+  session = story_of(two + "crash n4\n");
+  EXPECT_TRUE(scene::leads_in_vain(session.view(), *session.view().node({1})));
+}
+
+// One way, or one link, makes no island.
+TEST(Islands, WhoeverIsHeardSomewhereBelongsToTheRest) {
+  session::Session session = story_of("seed 1\nnodes 5\ntick 1\ncut *->n3\ncut n1->n2\n");
+  EXPECT_EQ(scene::islands_of(session.view()).size(), 1u);
+}
+
+TEST(Islands, LieApartOnEveryStage) {
+  for (const char* cut : {"{n1 n3} {n2 n4 n5}", "{n1} {n2 n3} {n4 n5}", "{n1} {n2} {n3} {n4} {n5}",
+                          "{n2} {n1 n3 n4 n5}"}) {
+    session::Session session =
+        story_of("seed 1\nnodes 5\ntick 1\npartition " + std::string(cut) + "\n");
+    for (const auto& [w, h, small] : {std::tuple{1412.0f, 600.0f, false},
+                                      {684.0f, 376.0f, true},
+                                      {632.0f, 300.0f, true},
+                                      {1000.0f, 420.0f, false},
+                                      {1018.0f, 580.0f, false},
+                                      {1260.0f, 580.0f, false}}) {
+      const scene::RingLayout layout =
+          scene::layout_ring(session.view(), {0, 0, w, h}, small, true);
+      ASSERT_GT(layout.islands.size(), 1u);
+      for (const scene::Island& island : layout.islands) {
+        for (const raft::NodeId node : island.nodes) {
+          const scene::Point p = layout.places.at(node);
+          EXPECT_GT(p.x - layout.r, 0) << cut << " " << w;
+          EXPECT_LT(p.x + layout.r, w) << cut << " " << w;
+          EXPECT_LT(p.y + layout.r, h) << cut << " " << w;
+          for (const auto& [other, q] : layout.places) {
+            if (other == node) continue;
+            EXPECT_GT(std::hypot(p.x - q.x, p.y - q.y), 2 * layout.r) << cut << " " << w;
+          }
+        }
+      }
+    }
+  }
+}
+
+TEST(StoryColumns, ShowEveryEntryOnceAndTheNewestAlone) {
+  for (const std::uint64_t writes : {0u, 1u, 5u, 40u, 400u}) {
+    std::string text = "seed 1\nnodes 3\ncampaign n1\nuntil leader n1\n";
+    for (std::uint64_t i = 0; i < writes; ++i) text += "put k" + std::to_string(i % 9) + " 1\n";
+    text += "until converged within 200\n";
+    session::Session session = story_of(text);
+    const std::uint64_t last = session.view().nodes[0].last.value;
+    for (const float width : {300.0f, 700.0f, 1500.0f}) {
+      const auto columns = scene::story_columns(session.view(), {}, {width, 84});
+      ASSERT_FALSE(columns.empty());
+      std::uint64_t next = 1;
+      float x = 0;
+      for (const scene::StoryColumn& column : columns) {
+        EXPECT_EQ(column.first, next);
+        EXPECT_NEAR(column.x, x, 0.01f);
+        next = column.last + 1;
+        x += column.w;
+      }
+      EXPECT_EQ(next, last + 1);
+      EXPECT_LE(x, width + 1) << writes << " writes";
+      EXPECT_FALSE(columns.back().folded);
+    }
+  }
+}
+
+std::string texts(const sim::ClusterView& view, scene::StoryLogsInput input) {
+  const scene::RoughMeasure measure;
+  scene::DisplayList list(measure);
+  const scene::StoryLayout layout = scene::layout_story_logs(view, input);
+  scene::build_story_logs(view, input, layout, scene::dark_theme(), list);
+  std::string out;
+  for (const scene::Shape& shape : list.shapes()) {
+    if (shape.kind == scene::ShapeKind::kText) out += std::string(list.text_of(shape)) + "|";
+  }
+  return out;
+}
+
+TEST(StoryLogs, SayWhatWasWrittenAndExplainOnlyWhatIsThere) {
+  session::Session session = story_of(std::string(kCut));
+  scene::StoryLogsInput input;
+  input.panel = {0, 0, 1400, 312};
+  input.legend = true;
+  const std::string cut = texts(session.view(), input);
+  for (const char* words :
+       {"|no-op|", "|x=1|", "|x=mine|", "|x=new|", "|committed: stays for ever|",
+        "|on this disk, not known to be committed|"})
+    EXPECT_NE(cut.find(words), std::string::npos) << words << " in " << cut;
+  EXPECT_EQ(cut.find("a crash takes it"), std::string::npos);
+  EXPECT_EQ(cut.find("replaced by"), std::string::npos);
+
+  session = story_of(std::string(kCut) + std::string(kHealed));
+  GoneEntries gone;
+  gone.update(session.facts(), session.view(), session.milestones());
+  scene::StoryLogsInput healed = input;
+  healed.gone = gone.list();
+  const std::string whole = texts(session.view(), healed);
+  EXPECT_NE(whole.find("|x=mine|"), std::string::npos) << whole;
+  EXPECT_NE(whole.find("replaced by the new leader's"), std::string::npos) << whole;
+}
+
+TEST(StoryLogs, HaveTheCommitAndAppliedIndexUnlessTheyAreCovered) {
+  session::Session session = story_of("until leader any\nput a 1\nput b 2\ntick 5\n");
+  sim::ClusterView view = session.view();
+  view.nodes[0].applied = {1};
+  view.nodes[1].unknown.commit = view.nodes[1].unknown.applied = sim::Untold::covered();
+  scene::StoryLogsInput input;
+  input.panel = {0, 0, 1000, 312};
+  const std::string all = texts(view, input);
+  for (const char* part : {"|commit|applied|", "|n1|3|1|", "|n2|?|?|", "|n3|3|3|"})
+    EXPECT_NE(all.find(part), std::string::npos) << part << " in " << all;
+}
+
+TEST(StoryLogs, ShortenAKeyBeforeItsValue) {
+  session::Session session = story_of("until leader any\nput color green\ntick 5\n");
+  scene::StoryLogsInput input;
+  input.panel = {0, 0, 372, 312};
+  const std::string narrow = texts(session.view(), input);
+  EXPECT_NE(narrow.find("…=green|"), std::string::npos) << narrow;
+  input.panel.w = 1400;
+  const std::string wide = texts(session.view(), input);
+  EXPECT_NE(wide.find("|color=green|"), std::string::npos) << wide;
+}
+
+TEST(Moments, TellTheRunInAFewLines) {
+  session::Session session = story_of(std::string(kCut) + std::string(kHealed));
+  std::vector<std::string> told;
+  for (const session::Milestone& milestone : session.milestones()) {
+    if (session::is_moment(milestone.kind)) told.push_back(moment_words(milestone).what);
+  }
+  EXPECT_EQ(told, (std::vector<std::string>{
+                      "n1 leads term 1", "Term 1 commits for the first time", "The network is cut",
+                      "n4 leads term 2", "Term 2 commits for the first time", "The network heals",
+                      "n3 drops its entries from 3 on", "n1 drops its entries from 3 on"}));
+}
+
+// Somebody else's Raft has the same moments, as far as its lines tell them.
+TEST(Moments, OfATraceAreThoseOfARun) {
+  const auto trace = TraceRun::read(
+      R"({"tick":1,"node":1,"kind":"role","term":1,"role":"leader"}
+{"tick":2,"node":1,"kind":"append","term":1,"entries":[[1,1,"a"]]}
+{"tick":3,"node":1,"kind":"commit","term":1,"commit":1}
+{"tick":4,"node":2,"kind":"append","term":1,"entries":[[1,1,"b"],[2,1,"c"]]}
+{"tick":5,"node":2,"kind":"truncate","term":1,"from":2}
+{"tick":6,"node":2,"kind":"crash","term":1}
+)",
+      "t.jsonl");
+  ASSERT_TRUE(trace) << trace.error().message;
+  std::vector<session::MilestoneKind> moments;
+  for (const session::Milestone& milestone : trace->milestones()) {
+    if (session::is_moment(milestone.kind)) moments.push_back(milestone.kind);
+  }
+  using enum session::MilestoneKind;
+  // Entry 1 has two contents: log matching broke.
+  EXPECT_EQ(moments, (std::vector{kLeader, kFirstCommit, kViolation, kOverwrite, kCrash}));
+}
+
+}  // namespace
+}  // namespace explain

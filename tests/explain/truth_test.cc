@@ -1,0 +1,114 @@
+// What the picture claims is so: doomed entries, counted votes, the headline, old terms.
+#include <gtest/gtest.h>
+
+#include "app/pictures/explain/row_note.h"
+#include "app/pictures/explain/trace_run.h"
+#include "app/pictures/scene/leadership.h"
+#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/ring.h"
+#include "app/simulation/session/run_scenario.h"
+#include "app/support/words/narrate.h"
+
+namespace explain {
+namespace {
+
+const std::string kCutOff = R"(nodes 5
+set election-tick 100
+network perfect
+campaign n1
+until leader n1 and converged within 30
+partition {n1 n2} {n3 n4 n5}
+put x mine via n1
+tick 4
+)";
+const std::string kOtherLeader = kCutOff + "campaign n3\nuntil commit n3 = 2 within 10\n";
+
+session::Session run_of(const std::string& text) {
+  session::RunOutcome outcome = session::run_scenario_text(text, "test", {});
+  EXPECT_EQ(outcome.exit, session::Exit::kOk) << outcome.message;
+  return std::move(outcome.session.value());
+}
+
+scene::CellView cell(const sim::ClusterView& view, std::uint64_t node, std::uint64_t index) {
+  return scene::cell_view(*view.node({node}), index, view.node(view.leader));
+}
+
+std::string ring_texts(const sim::ClusterView& view) {
+  const scene::RoughMeasure measure;
+  scene::DisplayList list(measure);
+  std::vector<scene::HitRegion> hits;
+  scene::RingInput input;
+  input.stage = {0, 0, 1200, 700};
+  input.story = true;
+  scene::build_ring(view, input, scene::dark_theme(), list, hits);
+  std::string texts;
+  for (const scene::Shape& shape : list.shapes()) {
+    if (shape.kind == scene::ShapeKind::kText) texts += std::string(list.text_of(shape)) + "|";
+  }
+  return texts;
+}
+
+TEST(Truth, AnEntryStaysDoomedWhenTheOnlyNodeThatKnewItCrashes) {
+  EXPECT_FALSE(cell(run_of(kCutOff).view(), 1, 2).doomed);
+  session::Session session = run_of(kOtherLeader + "crash n3\n");
+  const sim::ClusterView& view = session.view();
+  ASSERT_EQ(view.node({4})->commit, raft::Index{1});
+  EXPECT_TRUE(cell(view, 1, 2).doomed);
+  EXPECT_EQ(row_note(view, *view.node({2}), {}), "will lose x=mine");
+  // n1 is the only leader now, and n4's committed entry differs from its own.
+  EXPECT_EQ(cell(view, 4, 2).state, scene::CellState::kDurable);
+}
+
+TEST(Truth, SoItDoesInATraceAlsoAfterGoingBack) {
+  auto trace = TraceRun::read(
+      R"({"tick":1,"node":1,"kind":"append","term":1,"entries":[[1,1,"a"]]}
+{"tick":2,"node":2,"kind":"append","term":2,"entries":[[1,2,"b"]]}
+{"tick":3,"node":2,"kind":"commit","term":2,"commit":1}
+{"tick":4,"node":2,"kind":"crash","term":2}
+)",
+      "trace");
+  ASSERT_TRUE(trace);
+  EXPECT_TRUE(cell(trace->view(), 1, 1).doomed);
+  trace->seek(2);
+  EXPECT_FALSE(cell(trace->view(), 1, 1).doomed);
+}
+
+TEST(Truth, ALeaderShowsTheVotesThatHaveArrived) {
+  const std::string elected =
+      "nodes 5\nnetwork perfect\nhold n4->n1\nhold n5->n1\ncampaign n1\ntick 2\n"
+      "expect leader n1 and vote n5 = n1\n";
+  EXPECT_NE(ring_texts(run_of(elected).view()).find("|3 of 5 voted for it|"), std::string::npos);
+  EXPECT_NE(ring_texts(run_of(elected + "drop vote-reply n5->n1\nheal\ntick 2\n").view())
+                .find("|4 of 5 voted for it|"),
+            std::string::npos);
+}
+
+TEST(Truth, TheHeadlineNamesNoLeaderThatCannotCommit) {
+  const auto headline = [](const std::string& scenario) {
+    return scene::leader_words(run_of(scenario).view()).english();
+  };
+  EXPECT_EQ(headline(kCutOff), "n1, no majority");
+  EXPECT_EQ(headline(kCutOff + "campaign n3\n"), "n1 of term 1");
+  EXPECT_EQ(headline(kOtherLeader), "n3");
+}
+
+TEST(Truth, ThePaperIsCitedOnlyForWhatItSays) {
+  const auto caption = [](const std::string& options) {
+    session::Session session = run_of(options + kOtherLeader + "mend n1->n4\ntick 2\n");
+    for (const sim::Fact& fact : session.facts()) {
+      if (fact.has_core && fact.core.reason == raft::Reason::kTermOlder)
+        return words::narrate(fact);
+    }
+    return words::Narration();
+  };
+  const words::Narration ignores = caption("");
+  EXPECT_NE(ignores.reason.english().find("as in etcd, while the paper rejects"),
+            std::string::npos);
+  EXPECT_EQ(ignores.rule, "");
+  const words::Narration rejects = caption("set answer-old-terms on\n");
+  EXPECT_NE(rejects.reason.english().find("my answer carries the new term"), std::string::npos);
+  EXPECT_EQ(rejects.rule, "§5.1");
+}
+
+}  // namespace
+}  // namespace explain

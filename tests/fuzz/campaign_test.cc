@@ -1,0 +1,144 @@
+#include "app/checking/fuzz/campaign.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "app/checking/fuzz/healing.h"
+
+namespace fuzz {
+namespace {
+
+using session::Exit;
+
+TEST(Profiles, HaveNames) {
+  for (std::uint64_t i = 0; i < kProfiles; ++i) {
+    const auto profile = static_cast<Profile>(i);
+    EXPECT_EQ(profile_of(profile_name(profile)), profile);
+  }
+  EXPECT_EQ(profile_of("storm"), std::nullopt);
+}
+
+// Without a mistake nothing fails, in whatever weather.
+class Weather : public testing::TestWithParam<Profile> {};
+
+TEST_P(Weather, IsSurvived) {
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    const RunSpec spec{seed, 300, GetParam(), std::nullopt};
+    const Played run = play(spec);
+    EXPECT_EQ(run.outcome.exit, Exit::kOk) << command_of(spec) << ": " << run.outcome.text;
+    EXPECT_GE(run.session.position().at, sim::Instant{300'000});
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(All, Weather,
+                         testing::Values(Profile::kCalm, Profile::kNetwork, Profile::kDisk,
+                                         Profile::kClocks, Profile::kMembership, Profile::kReads,
+                                         Profile::kAll),
+                         [](const auto& shown) { return std::string(profile_name(shown.param)); });
+
+// What a classic mistake breaks is found within a dozen seeds.
+struct Known {
+  raft::Mistake mistake;
+  Profile profile;
+  check::Property breaks;
+  std::uint64_t first = 1;  // of the dozen
+};
+
+class KnownMistake : public testing::TestWithParam<Known> {};
+
+TEST_P(KnownMistake, IsFoundWithinADozenSeeds) {
+  const std::uint64_t first = GetParam().first;
+  for (std::uint64_t seed = first; seed < first + 12; ++seed) {
+    const Played run = play({seed, 500, GetParam().profile, GetParam().mistake});
+    if (run.outcome.exit == Exit::kOk) continue;
+    ASSERT_TRUE(run.outcome.property) << run.outcome.text;
+    EXPECT_EQ(check::property_name(*run.outcome.property), check::property_name(GetParam().breaks));
+    return;
+  }
+  FAIL() << "not found";
+}
+
+using check::Property;
+using raft::Mistake;
+INSTANTIATE_TEST_SUITE_P(
+    All, KnownMistake,
+    testing::Values(Known{Mistake::kVoteTwice, Profile::kNetwork, Property::kVoteOnce},
+                    Known{Mistake::kVoteNotDurable, Profile::kNetwork, Property::kDurableBeforeAck},
+                    Known{Mistake::kOwnVoteNotDurable, Profile::kNetwork,
+                          Property::kDurableBeforeAck},
+                    Known{Mistake::kAckBeforeSync, Profile::kNetwork, Property::kDurableBeforeAck},
+                    Known{Mistake::kCommitWithoutFloor, Profile::kNetwork, Property::kMonotonic},
+                    Known{Mistake::kMatchMayFall, Profile::kNetwork, Property::kMonotonic},
+                    Known{Mistake::kTermLostOnRestart, Profile::kNetwork, Property::kMonotonic},
+                    Known{Mistake::kNoDedupe, Profile::kNetwork, Property::kLinearizability},
+                    Known{Mistake::kLocalRead, Profile::kReads, Property::kLinearizability, 81},
+                    Known{Mistake::kPreVoteCounts, Profile::kNetwork, Property::kElectionSafety},
+                    Known{Mistake::kPageLimitSkips, Profile::kNetwork, Property::kAppliedEqualsLog},
+                    Known{Mistake::kAnyMessageResetsTimer, Profile::kNetwork, Property::kLiveness},
+                    Known{Mistake::kVoteClearedOnStepDown, Profile::kAll, Property::kVoteOnce, 13},
+                    Known{Mistake::kSeveralChangesPending, Profile::kAll, Property::kMembership}),
+    [](const auto& shown) {
+      std::string name(raft::mistake_name(shown.param.mistake));
+      std::replace(name.begin(), name.end(), '-', '_');
+      return name;
+    });
+
+TEST(Campaign, SameSeedSameRunAndItsRecordingReplays) {
+  const RunSpec spec{3, 300, Profile::kAll, raft::Mistake::kAckBeforeSync};
+  Played one = play(spec);
+  const Played two = play(spec);
+  EXPECT_TRUE(one.session.recording() == two.session.recording());
+  EXPECT_EQ(one.outcome.exit, Exit::kViolated);
+  EXPECT_EQ(one.session.commands()[1].line, "mistake ack-before-sync on");
+
+  auto replayed = session::Session::replay(one.session.recording());
+  ASSERT_TRUE(replayed) << replayed.error().message;
+  const Outcome outcome = outcome_of(*replayed);
+  EXPECT_EQ(outcome.exit, one.outcome.exit);
+  EXPECT_EQ(outcome.property, one.outcome.property);
+  EXPECT_EQ(outcome.event, one.outcome.event);
+  EXPECT_EQ(replayed->recording().title,
+            "raftarium fuzz --seeds 3..3 --ticks 300 --mistake ack-before-sync");
+}
+
+TEST(Campaign, EveryKindOfTroubleComes) {
+  // Each by the beginning of the line that it becomes; forget-leader is too rare for so few seeds.
+  std::vector<std::string> awaited = {
+      "crash n", "restart n", "pause n",  "resume n",   "partition {", "links only", "cut n",
+      "mend n",  "heal",      "link n",   "hold n",     "release n",   "drop ",      "dup ",
+      "delay ",  "deliver ",  "timer n",  "campaign n", "transfer ",   "compact n",  "read-index ",
+      "clock n", "change +",  "change -", "disk n",     "clients ",    "network "};
+  for (std::uint64_t seed = 1; seed <= 16; ++seed) {
+    const Played run = play({seed, 400, Profile::kAll, std::nullopt});
+    for (const session::RecordedCommand& command : run.session.commands()) {
+      std::erase_if(awaited,
+                    [&](const std::string& begin) { return command.line.starts_with(begin); });
+    }
+  }
+  EXPECT_TRUE(awaited.empty()) << awaited.front();
+}
+
+TEST(Healing, WhatStandsStillForEverIsFound) {
+  sim::ClusterConfig config;
+  config.nodes = 3;
+  auto session = session::Session::start(config);
+  ASSERT_TRUE(session);
+  session->tick(sim::ticks(60));
+  EXPECT_EQ(heal_and_demand(*session), std::nullopt);
+
+  // Whoever lost its disk for good cannot be healed; two of three cannot lead.
+  for (const std::uint64_t node : {1u, 2u}) {
+    for (int copy = 0; copy < 2; ++copy) {
+      ASSERT_TRUE(session->act(sim::DiskFault{{node}, sim::DiskFaultKind::kRotVote}));
+    }
+    ASSERT_TRUE(session->act(sim::Crash{{node}}));
+    ASSERT_TRUE(session->act(sim::Restart{{node}}));
+  }
+  const auto missing = heal_and_demand(*session);
+  ASSERT_TRUE(missing);
+  EXPECT_NE(missing->find("not converged"), std::string::npos) << *missing;
+}
+
+}  // namespace
+}  // namespace fuzz

@@ -1,8 +1,0 @@
-raftarium_test(memory_tests
-  file_store_test.cc
-  hand_in_test.cc
-  learnt_test.cc
-  memory_test.cc
-  question_test.cc
-  schedule_test.cc
-  LIBS memory)

@@ -1,9 +1,0 @@
-raftarium_test(reading_tests
-  answers_test.cc
-  forecast_test.cc
-  pace_test.cc
-  printed_log_test.cc
-  story_test.cc
-  truth_test.cc
-  wire_fields_test.cc
-  LIBS reading raft_wire protobuf::libprotobuf)
