@@ -10,7 +10,9 @@ raftarium_test(ui_test
   contrast_test.cc
   cover_test.cc
   cutting_test.cc
+  dialogs_fit_test.cc
   disk_test.cc
+  every_size.cc
   export_test.cc
   search_test.cc
   harness.cc

@@ -41,48 +41,13 @@ raftarium_library(ui
   panels/own_sentence.cc
   panels/quick_row.cc
   panels/sequence.cc
+  panels/splitters.cc
   panels/stage.cc
   panels/stage_head.cc
   panels/story_logs.cc
   panels/transport.cc
   panels/waiting.cc
   panels/window.cc
-  panels/dialogs/dialogs.cc
-  panels/dialogs/export.cc
-  panels/dialogs/file_dialog.cc
-  panels/dialogs/hand_in.cc
-  panels/dialogs/keys_dialog.cc
-  panels/dialogs/own_dialog.cc
-  panels/dialogs/palette.cc
-  panels/dialogs/search.cc
-  panels/dialogs/settings.cc
-  panels/dialogs/time_dialogs.cc
-  panels/lessons/asked_again.cc
-  panels/lessons/guide_pane.cc
-  panels/lessons/lesson.cc
-  panels/lessons/lesson_focus.cc
-  panels/lessons/lesson_list.cc
-  panels/lessons/lesson_slider.cc
-  panels/lessons/notes.cc
-  panels/lessons/puzzle.cc
-  panels/lessons/puzzle_list.cc
-  panels/lessons/question.cc
-  panels/lessons/welcome.cc
-  panels/pages/checks.cc
-  panels/pages/clients.cc
-  panels/pages/covered.cc
-  panels/pages/disk.cc
-  panels/pages/events.cc
-  panels/pages/fact_inspector.cc
-  panels/pages/faults.cc
-  panels/pages/inspector.cc
-  panels/pages/message_inspector.cc
-  panels/pages/mistakes.cc
-  panels/pages/moments.cc
-  panels/pages/own_core.cc
-  panels/pages/right_pane.cc
-  panels/pages/store.cc
-  panels/pages/wire_bytes.cc
   platform/clipboard.cc
   platform/complete_frame.cc
   platform/composing.cc
@@ -104,23 +69,29 @@ raftarium_library(ui
   state/ui_state.cc
   state/violations.cc
   widgets/code_boxes.cc
+  widgets/column.cc
+  widgets/dialog_box.cc
   widgets/discs.cc
   widgets/fonts.cc
   widgets/gui.cc
   widgets/imgui_back_end.cc
   widgets/kept_drawings.cc
   widgets/pictures.cc
+  widgets/pieces.cc
   widgets/rich_text.cc
   widgets/stand_ins.cc
   widgets/style.cc
   widgets/widgets.cc
   ${on_desktops}
 )
+add_subdirectory(panels/dialogs)
+add_subdirectory(panels/lessons)
+add_subdirectory(panels/pages)
 # Two halves, for two cores.
 get_target_property(sources ui SOURCES)
 set_target_properties(ui PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP app)
-list(FILTER sources INCLUDE REGEX "^panels/")
+list(FILTER sources INCLUDE REGEX "(^|/)panels/")
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP panels)
 # The loops that write corners by the ten thousand.
 set_source_files_properties(widgets/imgui_back_end.cc widgets/kept_drawings.cc PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)

@@ -5,6 +5,7 @@
 
 #include "app/front_ends/window/actions/keys.h"
 #include "app/front_ends/window/app_layout.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/state/violations.h"

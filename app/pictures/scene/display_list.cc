@@ -223,6 +223,13 @@ float DisplayList::text_within(float x, float y, std::string_view source, float 
   return text(x, y, shortened(*measure_, source, room, style), style);
 }
 
+void DisplayList::send_back(std::size_t first, std::size_t below) {
+  const auto at = [this](std::size_t i) {
+    return shapes_.begin() + static_cast<std::ptrdiff_t>(i);
+  };
+  std::rotate(at(std::min(below, first)), at(first), shapes_.end());
+}
+
 void DisplayList::push_clip(Box box) {
   Shape shape;
   shape.kind = ShapeKind::kClip;

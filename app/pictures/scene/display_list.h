@@ -123,6 +123,8 @@ class DisplayList {
   float runs(float x, float y, const std::vector<Run>& runs, Anchor anchor = Anchor::kStart);
   // The same, cut to `room` with an ellipsis where it does not fit.
   float text_within(float x, float y, std::string_view text, float room, Style style);
+  // Moves the shapes from `first` on below those from `below` on: a background that is drawn last.
+  void send_back(std::size_t first, std::size_t below);
   void push_clip(Box box);
   void pop_clip();
 

@@ -157,9 +157,11 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   options.active = &active;
   const scene::Box field{box.x + 16, box.y, box.w - 16, box.h};
   s.list().rect(box, 6, {.fill = t.sunken, .stroke = t.divider, .width = 1});
-  if (input(s, "console", field, console.text, options, edit, &console,
-            ImGuiInputTextFlags_CallbackHistory | ImGuiInputTextFlags_CallbackAlways |
-                ImGuiInputTextFlags_CallbackCompletion)) {
+  options.callback = edit;
+  options.user = &console;
+  options.flags = ImGuiInputTextFlags_CallbackHistory | ImGuiInputTextFlags_CallbackAlways |
+                  ImGuiInputTextFlags_CallbackCompletion;
+  if (input(s, "console", field, console.text, options)) {
     c.out.emplace_back(RunLines{{console.text}});
     // The next line follows; over the picture of a demonstration the answer is to be seen.
     console.focus = !c.state.demo.on;

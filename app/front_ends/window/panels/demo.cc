@@ -4,6 +4,7 @@
 
 #include "app/front_ends/window/learning/lecture.h"
 #include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/leadership.h"

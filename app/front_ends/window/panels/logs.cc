@@ -2,6 +2,7 @@
 #include <cmath>
 #include <utility>
 
+#include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/pictures/explain/entry_words.h"

@@ -65,6 +65,11 @@ struct PanelContext {
   Outbox& out;
   PuzzleRun* puzzle = nullptr;                        // none is open
   const std::vector<PuzzleEntry>* puzzles = nullptr;  // that come with the program
+
+  // A callback for a button, which puts the request into `out`.
+  std::function<void()> sends(Request request) const {
+    return [&to = out, request = std::move(request)] { to.push_back(request); };
+  }
 };
 
 }  // namespace ui

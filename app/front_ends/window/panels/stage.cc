@@ -5,6 +5,7 @@
 
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/learning/puzzle_run.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/front_ends/window/state/drift.h"

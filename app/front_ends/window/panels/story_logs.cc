@@ -1,6 +1,7 @@
 // The logs as cards that say what was written; the other depth is in logs.cc.
 #include "app/pictures/scene/story_logs.h"
 
+#include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/explain/row_note.h"
 #include "app/pictures/scene/islands.h"

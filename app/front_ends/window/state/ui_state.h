@@ -122,9 +122,12 @@ enum class Writing : std::uint8_t { kRun, kExport, kAnswers };
 
 struct DialogState {
   Dialog open = Dialog::kNone;
-  bool fresh = false;  // opened in this frame
-  std::string path;    // or what is looked for in the palette
-  int chosen = 0;      // in the palette, or a branch
+  bool fresh = false;                      // opened in this frame
+  std::string path;                        // or what is looked for in the palette
+  int chosen = 0;                          // the row of the list; -1: none
+  int first = 0;                           // the first row in sight
+  float scroll = 0;                        // of a dialog that is higher than the window
+  float body_height = 0, foot_height = 0;  // in the last frame
   std::string seed = "1", nodes = "5";
   std::string name;       // of who hands something in
   std::string overwrite;  // the path that is there already, once that was said
@@ -139,7 +142,6 @@ struct DialogState {
   bool listed = false;
   std::string folder;
   std::vector<FolderEntry> entries;
-  int first = 0;             // row that is shown
   bool select_name = false;  // in the path, as soon as its field has the keyboard
 };
 

@@ -116,6 +116,8 @@ class Surface {
   float h() const { return size_.y / gui_.k; }
   // In pixels.
   ImVec2 at(float x, float y) const { return {origin_.x + x * gui_.k, origin_.y + y * gui_.k}; }
+  // Things below `height` count as out of sight from now on.
+  void set_height(float height) { size_.y = height * gui_.k; }
   scene::Point mouse() const;
   bool visible(const scene::Box& box) const;
 

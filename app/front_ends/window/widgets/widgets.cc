@@ -89,14 +89,16 @@ bool button(Surface& s, const std::string& name, const Box& box, const ButtonOpt
     s.list().rect({box.x - 3, box.y - 3, box.w + 6, box.h + 6}, 8,
                   {.stroke = t.accent.faded(0.6f), .width = 1.5f * t.line});
   }
-  const float tw = options.label.empty() ? 0 : s.list().width(options.label, label_style(ink));
   const float kw = options.key.empty() ? 0 : keycap_width(s, options.key) + 8;
   const float iw = options.icon == nullptr ? 0 : options.label.empty() ? 14 : 22;
+  const std::string label =
+      scene::shortened(s.list().measure(), options.label, box.w - kw - iw, label_style(ink));
+  const float tw = options.label.empty() ? 0 : s.list().width(label, label_style(ink));
   float x = box.x + (box.w - tw - kw - iw) / 2;
   const float mid = box.y + box.h / 2;
   if (options.icon != nullptr) scene::draw_icon(s.pen(), *options.icon, x + 7, mid, ink);
   x += iw;
-  if (tw > 0) s.list().text(x, mid + 5, options.label, label_style(ink));
+  if (tw > 0) s.list().text(x, mid + 5, label, label_style(ink));
   if (kw > 0) keycap(s, x + tw + 8, mid, options.key, ink);
   if (!options.enabled) s.list().pop_alpha();
   return touch.clicked;
@@ -188,8 +190,7 @@ float slider(Surface& s, const std::string& name, float x, float y, float w, flo
 }
 
 bool input(Surface& s, const std::string& name, const Box& box, std::string& text,
-           const InputOptions& options, ImGuiInputTextCallback callback, void* user,
-           ImGuiInputTextFlags flags) {
+           const InputOptions& options) {
   const scene::Theme& t = s.t();
   const float k = s.gui().k;
   const Face face = options.mono ? Face::kMono : Face::kSans;
@@ -207,14 +208,15 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
   if (options.focus || reached) imgui::focus_next_field();
   const std::string id = "##" + name;
   FieldText shown = for_field(text);
-  if (!shown.whole) flags |= ImGuiInputTextFlags_ReadOnly;
+  const ImGuiInputTextFlags flags =
+      options.flags | (shown.whole ? 0 : ImGuiInputTextFlags_ReadOnly);
   const std::string before = shown.text;
   bool entered = false;
   {
     const clipboard::InField in_field;
-    entered =
-        ImGui::InputTextWithHint(id.c_str(), options.hint.c_str(), &shown.text,
-                                 flags | ImGuiInputTextFlags_EnterReturnsTrue, callback, user);
+    entered = ImGui::InputTextWithHint(id.c_str(), options.hint.c_str(), &shown.text,
+                                       flags | ImGuiInputTextFlags_EnterReturnsTrue,
+                                       options.callback, options.user);
   }
   if (shown.text != before) text = from_field(shown.text);
   const bool active = ImGui::IsItemActive();

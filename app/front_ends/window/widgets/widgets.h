@@ -58,10 +58,13 @@ struct InputOptions {
   bool focus = false;  // take the keyboard now
   bool mono = true;
   bool* active = nullptr;
+  // Passed on to ImGui::InputText().
+  ImGuiInputTextCallback callback = nullptr;
+  void* user = nullptr;
+  ImGuiInputTextFlags flags = 0;
 };
 bool input(Surface& s, const std::string& name, const scene::Box& box, std::string& text,
-           const InputOptions& options, ImGuiInputTextCallback callback = nullptr,
-           void* user = nullptr, ImGuiInputTextFlags flags = 0);
+           const InputOptions& options);
 
 // For its callback, since the field may hold other characters than the text (stand_ins.h). A text
 // that it cannot hold changes nothing.

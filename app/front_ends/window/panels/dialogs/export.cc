@@ -1,7 +1,5 @@
 // File > Export: what to write, of which part, and where.
-#include <cmath>
-
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/platform/outside.h"
 
 namespace ui {
@@ -9,7 +7,6 @@ namespace {
 
 using exporter::Format;
 using exporter::View;
-using scene::Box;
 
 struct FormatWords {
   Format format;
@@ -30,12 +27,6 @@ constexpr FormatWords kFormatWords[] = {
     {Format::kTrace, tr_later("Trace"), tr_later("Every fact with its vector clock, a line each")},
 };
 
-std::size_t place_of(Format format) {
-  std::size_t i = 0;
-  while (i + 1 < std::size(kFormatWords) && kFormatWords[i].format != format) ++i;
-  return i;
-}
-
 void choose_format(ExportState& state, Format format) {
   const std::string before = "." + std::string(exporter::format_ending(state.format));
   const std::string after = "." + std::string(exporter::format_ending(format));
@@ -45,131 +36,87 @@ void choose_format(ExportState& state, Format format) {
   state.format = format;
 }
 
-void draw_progress(PanelContext& c, Surface& s, const Box& box) {
-  const ExportState& state = c.state.exporting;
-  const scene::Theme& t = s.t();
-  const float x = box.x + 24, w = box.w - 48;
-  s.list().text_within(x, box.y + 96, tr("Writing {1}", state.path), w,
-                       {.size = 14, .color = t.ink});
-  const Box bar{x, box.y + 116, w, 8};
-  s.list().rect(bar, 4, {.fill = t.sunken, .stroke = t.divider});
-  const float share = static_cast<float>(state.permille) / 1000;
-  if (share > 0)
-    s.list().rect({bar.x, bar.y, std::max(8.0f, bar.w * share), bar.h}, 4, {.fill = t.accent});
-  s.list().text(x, box.y + 150, std::to_string(state.permille / 10) + " %",
-                {.size = 13, .color = t.ink2, .face = scene::Face::kMono});
-  const std::string no = tr("Cancel");
-  const float cancel = button_width(s, no, "Esc");
-  if (button(s, "dialog.no", {box.right() - 24 - cancel, box.bottom() - 50, cancel, 30},
-             {.label = no, .key = "Esc"}))
-    c.out.emplace_back(Action::kEscape);
+void draw_export_progress(const ExportState& state, DialogBox& box) {
+  constexpr float kPermille = 1000;
+  box.line({piece::text(tr("Writing {1}", state.path), box.type().body)});
+  box.flow(
+      {piece::progress(static_cast<float>(state.permille) / kPermille),
+       piece::label(std::to_string(state.permille / 10) + " %", box.type().small_code, "100 %")});
+  box.foot(Foot{});
 }
 
-void draw_written(PanelContext& c, Surface& s, const Box& box) {
-  const scene::Theme& t = s.t();
-  scene::draw_icon(s.pen(), scene::Icon::kCheck, box.x + 34, box.y + 92, t.ink);
-  s.list().text(box.x + 54, box.y + 97, tr("Written"), {.size = 16, .color = t.ink, .weight = 600});
-  paragraph(s, box.x + 24, box.y + 130, c.state.exporting.written, box.w - 48,
-            {.size = 14, .color = t.ink, .face = scene::Face::kMono}, 20);
-  if (!c.state.dialog.error.empty())
-    paragraph(s, box.x + 24, box.bottom() - 100, c.state.dialog.error, box.w - 48,
-              {.size = 13, .color = t.danger}, 18);
-  const std::string yes = tr("Open it"), no = tr("Close");
-  const float open = button_width(s, yes, ""), close = button_width(s, no, "Esc");
-  const float foot = box.bottom() - 50;
-  if (button(s, "export.open", {box.right() - 24 - open, foot, open, 30},
-             {.label = yes, .kind = ButtonKind::kPrimary}))
-    c.out.emplace_back(OpenExported{});
-  if (button(s, "dialog.no", {box.right() - 34 - open - close, foot, close, 30},
-             {.label = no, .key = "Esc"}))
-    c.out.emplace_back(Action::kEscape);
+void draw_written(PanelContext& c, DialogBox& box) {
+  box.line({piece::icon(scene::Icon::kCheck, box.theme().ink),
+            piece::label(tr("Written"), box.type().subtitle)});
+  box.paragraph(c.state.exporting.written, box.type().code);
+  box.error();
+  box.foot(
+      Pieces{piece::fill(), box.close_button(tr("Close")),
+             piece::button("export.open", {.label = tr("Open it"), .kind = ButtonKind::kPrimary},
+                           c.sends(OpenExported{}))});
+}
+
+void draw_format_choice(ExportState& state, Column& box) {
+  std::vector<piece::Option> options;
+  std::string about;
+  for (const FormatWords& words : kFormatWords) {
+    const bool chosen = words.format == state.format;
+    options.push_back({words.label, chosen, [&] { choose_format(state, words.format); }});
+    if (chosen) about = tr(words.what);
+  }
+  const bool drawn = exporter::is_still(state.format) || exporter::is_film(state.format);
+  box.line({piece::choice("export.format", std::move(options))});
+  box.paragraph(kInBrowser && drawn ? why_not_here() : about, box.type().small);
+}
+
+void draw_view_choice(ExportState& state, Column& box) {
+  const auto option = [&](const char* label, View view) {
+    return piece::Option{label, state.view == view, [&state, view] { state.view = view; }};
+  };
+  std::vector<piece::Option> options = {option(tr_later("Ring"), View::kRing),
+                                        option(tr_later("Sequence"), View::kSequence)};
+  // A page cannot show the sequence.
+  if (state.format == Format::kHtml) {
+    options = {option(tr_later("Ring and logs"), View::kRing)};
+    options.front().chosen = state.view != View::kLogs;
+  }
+  options.push_back(option(tr_later("Logs"), View::kLogs));
+  box.flow({piece::choice("export.view", std::move(options))});
 }
 
 }  // namespace
 
-void draw_export(PanelContext& c, Surface& s, const Box& box) {
+void draw_export(PanelContext& c, DialogBox& box) {
   ExportState& state = c.state.exporting;
-  DialogState& dialog = c.state.dialog;
-  if (state.running) return draw_progress(c, s, box);
-  if (!state.written.empty()) return draw_written(c, s, box);
-  const scene::Theme& t = s.t();
-  const float x = box.x + 24, w = box.w - 48;
-  const scene::Style small{.size = 13, .color = t.ink2};
-
-  std::vector<std::string> formats;
-  for (const FormatWords& words : kFormatWords) formats.push_back(tr(words.label));
-  const auto chosen = static_cast<int>(place_of(state.format));
-  const int format = segmented(s, "export.format", x, box.y + 62, formats, chosen, 30);
-  if (format != chosen) choose_format(state, kFormatWords[format].format);
-  const FormatWords& words = kFormatWords[place_of(state.format)];
-  const bool drawn = exporter::is_still(state.format) || exporter::is_film(state.format);
-  s.list().text_within(x, box.y + 116, kInBrowser && drawn ? why_not_here() : tr(words.what), w,
-                       small);
-
-  float y = box.y + 144;
+  if (state.running) return draw_export_progress(state, box);
+  if (!state.written.empty()) return draw_written(c, box);
+  draw_format_choice(state, box);
   const bool whole = state.format == Format::kApp;
-  const bool data = whole || state.format == Format::kJson || state.format == Format::kTrace;
-  if (!data) {
-    std::vector<std::string> views = {tr("Ring"), tr("Sequence"), tr("Logs")};
-    // A page has them all but the sequence.
-    if (state.format == Format::kHtml) views = {tr("Ring and logs"), tr("Logs")};
-    int at = state.view == View::kRing ? 0 : state.view == View::kSequence ? 1 : 2;
-    if (state.format == Format::kHtml) at = state.view == View::kLogs ? 1 : 0;
-    const int view = segmented(s, "export.view", x, y, views, at, 30);
-    if (view != at) {
-      state.view = view == 0                       ? View::kRing
-                   : state.format == Format::kHtml ? View::kLogs
-                   : view == 1                     ? View::kSequence
-                                                   : View::kLogs;
-    }
-    y += 46;
-  }
+  if (!whole && state.format != Format::kJson && state.format != Format::kTrace)
+    draw_view_choice(state, box);
   if (whole || exporter::is_still(state.format)) {
-    s.list().text(x, y + 16,
-                  tr("At tick {1}, where time stands", sim::screen_text(c.view.position.at)),
-                  small);
-    y += 42;
+    box.paragraph(tr("At tick {1}, where time stands", sim::screen_text(c.view.position.at)),
+                  box.type().small);
   } else {
-    const float half = (w - 12) / 2;
-    s.list().text(x, y + 12, tr("From"), small);
-    s.list().text(x + half + 12, y + 12, tr("To"), small);
-    input(s, "export.from", {x, y + 20, half, 32}, state.from, {.hint = "tick:0"});
-    input(s, "export.to", {x + half + 12, y + 20, half, 32}, state.to, {.hint = "end"});
-    y += 72;
+    box.fields({{tr("From"), piece::input("export.from", state.from, {.hint = "tick:0"})},
+                {tr("To"), piece::input("export.to", state.to, {.hint = "end"})}});
   }
-  // The desktop asks for the file when all else is chosen.
-  const bool asks_later = c.state.desktop_chooses;
-  bool entered = false;
-  if (!asks_later) {
-    s.list().text(x, y + 4, tr("File to write"), small);
-    const std::string before = state.path;
-    entered =
-        draw_path_field(c, s, "export.path", {x, y + 12, w, 32}, state.path, Writing::kExport);
-    if (state.path != before) state.overwrite.clear();
+  // The desktop's dialog asks for the file after everything else is chosen.
+  if (c.state.desktop_chooses) {
+    box.error();
+    return box.foot({.yes = tr("Export…"), .on_yes = c.sends(BrowseFor{Writing::kExport})});
   }
-  if (!dialog.error.empty()) {
-    const auto lines = wrapped(s.list().measure(), dialog.error, w, {.size = 13});
-    for (std::size_t i = 0; i < lines.size() && i < 3; ++i)
-      s.list().text(x, y + 66 + 18 * static_cast<float>(i), lines[i],
-                    {.size = 13, .color = t.danger});
-  }
-  const bool over = !asks_later && !state.overwrite.empty() && state.overwrite == state.path;
-  const std::string yes = tr(asks_later ? "Export…"
-                             : over     ? "Overwrite"
-                                        : "Export"),
-                    no = tr("Cancel");
-  const float yes_w = button_width(s, yes, over ? "" : "Enter"), no_w = button_width(s, no, "Esc");
-  const float foot = box.bottom() - 50;
-  const bool pressed = button(s, "dialog.yes", {box.right() - 24 - yes_w, foot, yes_w, 30},
-                              {.label = yes,
-                               .key = over ? "" : "Enter",
-                               .kind = over ? ButtonKind::kDanger : ButtonKind::kPrimary});
-  if (button(s, "dialog.no", {box.right() - 34 - yes_w - no_w, foot, no_w, 30},
-             {.label = no, .key = "Esc"}))
-    c.out.emplace_back(Action::kEscape);
-  // Enter confirms nothing that loses a file.
-  if (!pressed && (over || (!entered && !enter_is_free(c.gui)))) return;
-  c.out.push_back(asks_later ? Request(BrowseFor{Writing::kExport}) : StartExport{});
+  const auto overwrites = [&] { return !state.overwrite.empty() && state.overwrite == state.path; };
+  const std::string before = state.path;
+  // Enter never confirms the loss of a file.
+  box.field(tr("File to write"), path_field(c, "export.path", state.path, Writing::kExport, [&] {
+              if (!overwrites()) c.out.emplace_back(StartExport{});
+            }));
+  if (state.path != before) state.overwrite.clear();
+  box.error();
+  box.foot({.yes = tr(overwrites() ? "Overwrite" : "Export"),
+            .on_yes = c.sends(StartExport{}),
+            .dangerous = overwrites()});
 }
 
 }  // namespace ui

@@ -1,20 +1,11 @@
-// Every key, as this keyboard has it, by what it acts on: some keys do several things, each at its
-// time.
+// Help > Keys: every key, grouped by what it acts on. One key can stand in several groups.
 #include <algorithm>
 #include <array>
-#include <cmath>
 
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/dialogs/dialogs.h"
 
 namespace ui {
 namespace {
-
-using scene::Box;
-
-constexpr float kKeyLine = 20, kAboveHeading = 10;  // between lines; above a heading
-constexpr float kKeysHead = 76, kFoot = 58;         // of the dialog
-constexpr float kSide = 24, kApart = 20;            // beside the columns, and between them
-constexpr scene::Style kWords{.size = 14};
 
 struct Line {
   std::string keys;  // empty: a heading
@@ -62,127 +53,46 @@ std::vector<Group> groups() {
   return out;
 }
 
-int columns_in(float w) { return w >= 900 ? 3 : 2; }
-
-// The least height at which all groups, one behind the other, stand in so many columns.
-float height_in(const std::vector<float>& heights, int columns) {
-  float room = *std::max_element(heights.begin(), heights.end());
-  while (true) {
-    float used = 0, more = INFINITY;  // how much higher the next try must be
-    int column = 1;
-    for (const float height : heights) {
-      if (used + height > room) {
-        more = std::min(more, used + height - room);
-        used = 0;
-        ++column;
-      }
-      used += height;
+// Splits the groups into at most `count` columns, and keeps the longest column short.
+std::vector<Group> in_columns(const std::vector<Group>& groups, std::size_t count) {
+  for (std::size_t most = 1;; ++most) {
+    std::vector<Group> columns;
+    for (const Group& group : groups) {
+      if (columns.empty() || columns.back().size() + group.size() > most) columns.emplace_back();
+      columns.back().insert(columns.back().end(), group.begin(), group.end());
     }
-    if (column <= columns) return room;
-    room += std::max(more, 1.0f);
+    if (columns.size() <= count) return columns;
   }
 }
 
-// All groups in columns, in a dialog of that width.
-struct Columns {
-  std::vector<Group> groups = ui::groups();
-  int count = 0;
-  float w = 0, wide = 0;  // of a column, and of the keys in it
-  std::vector<float> heights;
-  float height = 0;
-
-  Columns(const scene::TextMeasure& measure, float dialog) : count(columns_in(dialog)) {
-    const auto all = static_cast<float>(count);
-    w = (dialog - 2 * kSide - (all - 1) * kApart) / all;
-    for (const Group& group : groups) {
-      for (const Line& line : group)
-        wide = std::max(wide, measure.width(line.keys, 14, scene::Face::kMono, 400));
-    }
-    for (const Group& group : groups) {
-      std::size_t lines = 0;
-      for (const Line& line : group) lines += words_of(measure, line).size();
-      heights.push_back(kAboveHeading + kKeyLine * static_cast<float>(lines));
-    }
-    height = height_in(heights, count);
-  }
-
-  // Beside its keys, in as many lines as they need.
-  std::vector<std::string> words_of(const scene::TextMeasure& measure, const Line& line) const {
-    return wrapped(measure, line.label, w - indent(line), kWords);
-  }
-  float indent(const Line& line) const { return line.keys.empty() ? 0 : wide + 10; }
-};
-
-// Lines that stand below each other.
-struct Column {
-  Surface& s;
-  const Columns& layout;
-  Box box;          // what can be seen
-  float moved = 0;  // so far it is scrolled
-
-  void draw(const Group& group, float& y) const {
-    y += kAboveHeading;
-    for (const Line& line : group) {
-      const bool heading = line.keys.empty();
-      put(0, y, line.keys, {.size = 14, .color = s.t().ink, .face = scene::Face::kMono});
-      for (const std::string& part : layout.words_of(s.list().measure(), line)) {
-        put(layout.indent(line), y, part,
-            {.size = 14, .color = heading ? s.t().ink : s.t().ink2, .weight = heading ? 600 : 400});
-        y += kKeyLine;
-      }
+void draw_key_lines(Column& column, const Group& lines) {
+  const Type& type = column.type();
+  const auto width = [&](const Line& line) {
+    return column.surface().list().width(line.keys, type.code);
+  };
+  const Line& widest =
+      *std::max_element(lines.begin(), lines.end(),
+                        [&](const Line& a, const Line& b) { return width(a) < width(b); });
+  for (const Line& line : lines) {
+    if (line.keys.empty()) {
+      column.heading(line.label);
+    } else {
+      column.between({piece::label(line.keys, type.code, widest.keys)},
+                     [&](Column& words) { words.text(line.label, type.soft); });
     }
   }
-
-  void put(float x, float y, const std::string& text, const scene::Style& style) const {
-    const float at = box.y + y - moved;
-    if (at >= box.y && at + kKeyLine <= box.bottom() && !text.empty())
-      s.list().text(box.x + x, at + 14, text, style);
-  }
-};
-
-// By wheel and keys, whole lines at a time. Returns how far.
-float scrolled(DialogState& dialog, const Box& box, float height) {
-  const int most = static_cast<int>(std::ceil(std::max(0.0f, height - box.h) / kKeyLine));
-  const int page = std::max(1, static_cast<int>(box.h / kKeyLine) - 2);
-  if (dialog.fresh) dialog.first = 0;
-  if (key_pressed(key::kDown)) ++dialog.first;
-  if (key_pressed(key::kUp)) --dialog.first;
-  if (key_pressed(key::kPageDown)) dialog.first += page;
-  if (key_pressed(key::kPageUp)) dialog.first -= page;
-  dialog.first -= static_cast<int>(ImGui::GetIO().MouseWheel * 3);
-  dialog.first = std::clamp(dialog.first, 0, most);
-  return kKeyLine * static_cast<float>(dialog.first);
 }
 
 }  // namespace
 
-scene::Point keys_dialog_size(const scene::TextMeasure& measure, float room) {
-  const float w = std::min(room, 1160.0f);
-  return {w, kKeysHead - kKeyLine + Columns(measure, w).height + kFoot};
-}
-
-void draw_keys(PanelContext& c, Surface& s, const Box& box) {
-  const Columns layout(s.list().measure(), box.w);
-  const Box seen{box.x + kSide, box.y + kKeysHead - kKeyLine, layout.w,
-                 box.h - kKeysHead - kFoot + kKeyLine};
-  const float moved = scrolled(c.state.dialog, seen, layout.height);
-  Column column{s, layout, seen, moved};
-  float y = 0;
-  for (std::size_t i = 0; i < layout.groups.size(); ++i) {
-    if (y + layout.heights[i] > layout.height + 1) {
-      column.box.x += layout.w + kApart;
-      y = 0;
-    }
-    column.draw(layout.groups[i], y);
-  }
-  if (layout.height > seen.h + 1) {
-    const float share = seen.h / layout.height;
-    s.list().rect({box.right() - 10, seen.y + moved * share, 3, seen.h * share}, 1.5f,
-                  {.fill = s.t().control});
-  }
-  if (button(s, "dialog.no", {box.right() - 24 - 96, box.bottom() - 46, 96, 30},
-             {.label = tr("Close"), .key = "Esc"}))
-    c.out.emplace_back(Action::kEscape);
+void draw_keys(PanelContext& /*c*/, DialogBox& box) {
+  constexpr std::size_t kMostColumns = 3;
+  const std::vector<Group> columns =
+      in_columns(groups(), box.cells_in_row(kMostColumns, Cell::kText));
+  box.grid(columns.size(), kMostColumns, Cell::kText,
+           [&](Column& column, std::size_t i) { draw_key_lines(column, columns[i]); });
+  box.scroll_with_arrows();
+  box.foot({.no = tr("Close")});
 }
 
 }  // namespace ui

@@ -4,7 +4,7 @@
 
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 
@@ -17,7 +17,7 @@ struct Item {
   std::optional<sim::Command> command;
   std::string typed;      // a line of the language as it was typed
   std::string open;       // a file
-  std::string also = {};  // what it is called in English
+  std::string also = {};  // the English label, which is searched too
 };
 
 std::string lowered(std::string text) {
@@ -25,7 +25,7 @@ std::string lowered(std::string text) {
   return text;
 }
 
-// Every word that was typed stands somewhere in it.
+// True if `hay` contains every word of the query.
 bool fits(const std::string& hay, const std::string& query) {
   for (std::size_t start = 0; start < query.size();) {
     const std::size_t end = std::min(query.find(' ', start), query.size());
@@ -97,66 +97,41 @@ void run(PanelContext& c, const Item& item) {
   if (!item.open.empty()) c.out.emplace_back(OpenFile{item.open});
 }
 
+void draw_palette_row(Column& row, const Item& item) {
+  const Type& type = row.type();
+  const bool on = item.why_off.empty();
+  row.line({piece::label(item.label, on ? type.body : colored(type.body, row.theme().ink3)),
+            piece::fill(),
+            on ? piece::text(item.line, type.small_code) : piece::text(item.why_off, type.faint),
+            piece::key(item.key, on ? row.theme().ink2 : row.theme().ink3)});
+}
+
 }  // namespace
 
-void draw_palette(PanelContext& c, Surface& s, const scene::Box& box) {
-  const scene::Theme& t = s.t();
+void draw_palette(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
-  InputOptions options;
-  options.focus = dialog.fresh;
-  options.mono = false;
-  options.hint = tr("what to do: crash n2, sequence, heal, put x 1…");
+  const InputOptions options{.hint = tr("what to do: crash n2, sequence, heal, put x 1…"),
+                             .focus = dialog.fresh,
+                             .mono = false};
   const std::string before = dialog.path;
-  const bool enter =
-      input(s, "palette.text", {box.x + 16, box.y + 16, box.w - 32, 36}, dialog.path, options);
+  bool enter = false;
+  box.line({piece::input("palette.text", dialog.path, options, [&] { enter = true; })});
   if (before != dialog.path) {
-    dialog.chosen = 0;
+    dialog.chosen = dialog.first = 0;
     dialog.error.clear();
   }
   const std::vector<Item> items = items_of(c, dialog.path);
-  const int count = static_cast<int>(items.size());
-  constexpr float kRow = 32;
-  const int rows = std::max(1, static_cast<int>((box.h - 100) / kRow));
-  if (key_pressed(key::kDown)) dialog.chosen = std::min(dialog.chosen + 1, count - 1);
-  if (key_pressed(key::kUp)) dialog.chosen = dialog.chosen - 1;
-  dialog.chosen = std::clamp(dialog.chosen, 0, std::max(0, count - 1));
-  const int first = std::clamp(dialog.chosen - rows / 2, 0, std::max(0, count - rows));
-  float y = box.y + 64;
-  for (int i = first; i < std::min(count, first + rows); ++i, y += kRow) {
-    const Item& item = items[static_cast<std::size_t>(i)];
-    const scene::Box row{box.x + 10, y, box.w - 20, kRow};
-    const Touch touch = s.touch("palette:" + item.label, row);
-    const bool on = i == dialog.chosen;
-    if (on || touch.hovered)
-      s.list().rect(
-          row, 5,
-          {.fill = t.select, .stroke = on ? t.accent : scene::Color{}, .width = 1.5f * t.line});
-    if (!item.why_off.empty()) s.list().push_alpha(0.42f);
-    const float end =
-        s.list().text(row.x + 12, y + 21, item.label, {.size = 14, .color = on ? t.accent : t.ink});
-    float right = row.right() - 12;
-    if (!item.key.empty()) {
-      right -= keycap_width(s, item.key);
-      keycap(s, right, y + kRow / 2, item.key, t.ink2);
-      right -= 12;
-    }
-    const scene::Style mono{.size = 13, .color = t.ink3, .face = scene::Face::kMono};
-    const std::string& side = item.why_off.empty() ? item.line : item.why_off;
-    scene::Style style = item.why_off.empty() ? mono : scene::Style{.size = 13, .color = t.ink3};
-    const std::string shown =
-        scene::shortened(s.list().measure(), side, std::max(20.0f, right - end - 24), style);
-    style.anchor = scene::Anchor::kEnd;
-    if (right - end > 60) s.list().text(right, y + 21, shown, style);
-    if (!item.why_off.empty()) s.list().pop_alpha();
-    if (touch.clicked) run(c, item);
-  }
-  if (items.empty())
-    s.list().text(box.x + 24, y + 20, tr("Nothing is called so."), {.size = 14, .color = t.ink2});
-  const std::string foot =
-      dialog.error.empty() ? tr("Enter does it, Up and Down choose, Esc closes") : dialog.error;
-  s.list().text_within(box.x + 24, box.bottom() - 14, foot, box.w - 48,
-                       {.size = 13, .color = dialog.error.empty() ? t.ink3 : t.danger});
-  if (enter && !items.empty()) run(c, items[static_cast<std::size_t>(dialog.chosen)]);
+  const auto clicked =
+      box.pick_list({.count = items.size(),
+                     .name = [&](std::size_t i) { return "palette:" + items[i].label; },
+                     .row = [&](Column& row, std::size_t i) { draw_palette_row(row, items[i]); },
+                     .empty = items.empty() ? tr("Nothing is called so.") : ""});
+  box.foot(Pieces{
+      dialog.error.empty()
+          ? piece::text(tr("Enter does it, Up and Down choose, Esc closes"), box.type().faint)
+          : piece::text(dialog.error, box.type().error)});
+  if (clicked || (enter && !items.empty()))
+    run(c, items[clicked.value_or(static_cast<std::size_t>(dialog.chosen))]);
 }
 
 }  // namespace ui

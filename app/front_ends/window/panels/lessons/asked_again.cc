@@ -1,7 +1,7 @@
 // Above a lesson while a question of it is asked again after days: which of how many it is, when it
 // comes back, and the way to the next.
 #include "app/front_ends/window/learning/learning.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/teaching/progress/schedule.h"
 
 namespace ui {

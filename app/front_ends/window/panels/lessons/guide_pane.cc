@@ -1,7 +1,7 @@
 // What lessons, puzzles and their lists have in common: they stand in the same place.
 #include <algorithm>
 
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
 
 namespace ui {
 

@@ -4,7 +4,8 @@
 
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/simulation/scenario/print.h"

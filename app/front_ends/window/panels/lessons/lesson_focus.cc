@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/pictures/scene/ring.h"
 #include "app/teaching/lesson/lesson.h"

@@ -6,7 +6,7 @@
 #include "app/front_ends/window/learning/learning.h"
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/learning/puzzle_run.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
 
 namespace ui {
 namespace {

@@ -4,7 +4,8 @@
 #include <utility>
 
 #include "app/front_ends/window/learning/puzzle_run.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/ring.h"

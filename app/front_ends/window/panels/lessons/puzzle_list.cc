@@ -4,7 +4,7 @@
 #include "app/front_ends/window/learning/learning.h"
 #include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/learning/puzzling.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
 
 namespace ui {
 

@@ -4,7 +4,7 @@
 
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/hands.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/teaching/lesson/lesson.h"
 
 namespace ui {

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/ring.h"
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/panels/answer_look.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/explain/answers.h"
 #include "app/pictures/scene/answer_sign.h"
 #include "app/pictures/scene/ring.h"

@@ -1,5 +1,5 @@
 // What stands in the place of something that a question of a lesson keeps covered.
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/log_cells.h"
 

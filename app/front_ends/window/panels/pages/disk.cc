@@ -2,7 +2,7 @@
 // its database.
 #include <algorithm>
 
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"

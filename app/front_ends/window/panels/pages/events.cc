@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/explain/event_log.h"
 #include "app/pictures/scene/fact_sign.h"

@@ -1,7 +1,7 @@
 // A fact: what happened, why, and what came of it; and the list of causes that checks share.
 #include <algorithm>
 
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"

@@ -1,7 +1,7 @@
 // Wrong rules of Raft, each with a switch, as `mistake NAME on|off` has them.
 #include <algorithm>
 
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"
 #include "raft/mistakes.h"

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/explain/checks.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/term_mark.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/actions/own_cores.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/explain/moments.h"
 #include "app/pictures/explain/printed_log.h"
 #include "app/pictures/scene/ring.h"

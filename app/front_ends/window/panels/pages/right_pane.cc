@@ -2,7 +2,7 @@
 // clients and events.
 #include <algorithm>
 
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 

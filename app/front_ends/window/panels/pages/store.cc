@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/explain/entry_words.h"
 #include "app/pictures/explain/wire_fields.h"
 #include "app/simulation/scenario/print.h"

@@ -1,0 +1,26 @@
+// The dialogs. dialogs.cc has the table of their titles and widths.
+#pragma once
+
+#include "app/front_ends/window/widgets/dialog_box.h"
+
+namespace ui {
+
+void draw_new_run(PanelContext& c, DialogBox& box);
+void draw_file_dialog(PanelContext& c, DialogBox& box);
+void draw_overwrite(PanelContext& c, DialogBox& box);
+void draw_unsaved(PanelContext& c, DialogBox& box);
+void draw_export(PanelContext& c, DialogBox& box);
+void draw_keys(PanelContext& c, DialogBox& box);
+void draw_palette(PanelContext& c, DialogBox& box);
+void draw_settings(PanelContext& c, DialogBox& box);
+void draw_stops(PanelContext& c, DialogBox& box);
+void draw_branches(PanelContext& c, DialogBox& box);
+void draw_search(PanelContext& c, DialogBox& box);
+void draw_own_dialog(PanelContext& c, DialogBox& box);
+void draw_hand_in(PanelContext& c, DialogBox& box);
+
+// A field for the path of a file to write, and a button that opens the file dialog.
+Pieces path_field(PanelContext& c, const std::string& name, std::string& path, Writing what,
+                  const Callback& on_enter);
+
+}  // namespace ui

@@ -1,0 +1,60 @@
+// Session > New run, and the question that comes before a run is left unsaved.
+#include <charconv>
+
+#include "app/front_ends/window/actions/own_cores.h"
+#include "app/front_ends/window/panels/dialogs/dialogs.h"
+
+namespace ui {
+namespace {
+
+std::optional<std::uint64_t> whole_number(const std::string& text) {
+  std::uint64_t value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  if (error != std::errc() || end != text.data() + text.size() || text.empty()) return std::nullopt;
+  return value;
+}
+
+void start_typed_run(PanelContext& c) {
+  DialogState& dialog = c.state.dialog;
+  const auto seed = whole_number(dialog.seed), nodes = whole_number(dialog.nodes);
+  if (!seed) {
+    dialog.error = tr("the seed is a whole number from 0 on");
+  } else if (!nodes || *nodes < 1 || *nodes > sim::kMaxNodes) {
+    dialog.error = tr("a cluster has 1 to 9 nodes");
+  } else {
+    c.out.emplace_back(StartRun{*seed, *nodes});
+  }
+}
+
+}  // namespace
+
+void draw_new_run(PanelContext& c, DialogBox& box) {
+  DialogState& dialog = c.state.dialog;
+  const Callback start = [&] { start_typed_run(c); };
+  box.fields(
+      {{tr("Seed"),
+        piece::input("dialog.seed", dialog.seed, {.hint = "1", .focus = dialog.fresh}, start)},
+       {tr("Nodes, 1 to 9"), piece::input("dialog.nodes", dialog.nodes, {.hint = "5"}, start)}});
+  if (c.view.config.program != nullptr && !lacks_program(c.run.session())) {
+    box.line({piece::either("core.which", tr_later("Your program"), tr_later("The built-in core"),
+                            c.state.core.go_on)});
+  }
+  box.error();
+  box.foot({.yes = tr("Start"), .on_yes = start});
+}
+
+void draw_unsaved(PanelContext& c, DialogBox& box) {
+  box.paragraph(tr("What you did in it since it was last saved is in no file, and would be lost."),
+                box.type().soft);
+  box.error();
+  const ButtonOptions discard{.label = tr("Don't save"), .key = "D", .kind = ButtonKind::kDanger};
+  box.foot({.yes = tr("Save"),
+            .on_yes = c.sends(LeaveRun{true}),
+            .left = piece::button("dialog.discard", discard, c.sends(LeaveRun{false}))});
+  // A field of the dialog before may still have the keyboard, so these do not wait for it.
+  if (c.state.dialog.fresh || !c.gui.focus.empty()) return;
+  if (key_pressed(key::kEnter, false) && !enter_is_free(c.gui)) c.out.emplace_back(LeaveRun{true});
+  if (key_pressed('D', false)) c.out.emplace_back(LeaveRun{false});
+}
+
+}  // namespace ui

@@ -1,0 +1,103 @@
+// Panels say what they show, from top to bottom, and a Column decides where it goes. Everything
+// measures itself and adapts to the width, so no panel needs a coordinate.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "app/front_ends/window/widgets/pieces.h"
+
+namespace ui {
+
+// Neighbouring gaps do not add up: the largest wins. There is none before the first block.
+enum class Gap : std::uint8_t { kNone = 0, kSmall = 6, kMedium = 12, kLarge = 20 };
+// The least width of a cell in a grid.
+enum class Cell : std::uint16_t { kFigure = 64, kField = 96, kText = 280 };
+
+struct ItemOptions {
+  bool chosen = false;    // has a frame
+  bool focusable = true;  // Tab reaches it
+  Tip tip{};
+  scene::Color fill{};  // while the mouse is elsewhere
+};
+
+struct TableColumn {
+  std::string head;
+  scene::Anchor align = scene::Anchor::kStart;
+};
+
+class Column {
+ public:
+  using Content = std::function<void(Column&)>;
+  using EachContent = std::function<void(Column&, std::size_t)>;
+
+  // The whole width of the surface, less `margin` at both sides.
+  Column(Surface& s, float margin, Gap top);
+  // Starts at `corner`.
+  Column(Surface& s, scene::Point corner, float width);
+
+  Surface& surface() const { return s_; }
+  const scene::Theme& theme() const { return s_.t(); }
+  const Type& type() const { return type_; }
+  float width() const { return width_; }
+  // What has been added so far.
+  scene::Box used() const { return {x_, top_, width_, y_ - top_}; }
+  // How many more lines of this height fit into the surface, if `reserved` must stay free below.
+  std::size_t lines_left(float line, float reserved) const;
+  // Makes the surface scroll if the column is higher.
+  void scroll_if_needed();
+
+  void gap(Gap gap);
+  void rule();
+  // A section's title, with a remark at the right.
+  void heading(const std::string& title, const std::string& aside = "");
+  // Wraps. An empty text adds nothing.
+  void paragraph(std::string_view text, const scene::Style& style);
+  // The same without a gap around it.
+  void text(std::string_view text, const scene::Style& style);
+
+  // One line without a gap around it. Texts shrink when room is short.
+  scene::Box line(const Pieces& pieces);
+  // A row of buttons or words. It breaks into more lines when room is short, at a fill() if it can.
+  void flow(const Pieces& pieces);
+  // A label with a hint below it, and controls at the right. They move below when room is short.
+  void row(const std::string& label, const std::string& hint, const Pieces& controls);
+  // A label with a line of controls below it.
+  void field(const std::string& label, const Pieces& controls);
+  // Several of them side by side.
+  void fields(const std::vector<std::pair<std::string, Piece>>& fields);
+  // A narrower column, with pieces beside its first line.
+  void between(const Pieces& left, const Content& middle, const Pieces& right = {});
+
+  // Cards and items paint their background last, so they cannot hold a text field or an image.
+  scene::Box card(const scene::Paint& paint, const Content& content);
+  // A block of a list that the user can point at and click. Buttons inside it come first.
+  Touch item(const std::string& name, const ItemOptions& options, const Content& content);
+  std::size_t cells_in_row(std::size_t most, Cell cell) const;
+  // Cells of equal width, at most `most` in a row.
+  void grid(std::size_t count, std::size_t most, Cell cell, const EachContent& content);
+  // Columns are as wide as their cells. Returns the box of each row.
+  std::vector<scene::Box> table(const std::vector<TableColumn>& columns,
+                                const std::vector<Pieces>& rows);
+  // Many rows of equal height. Only the first and those in sight are drawn.
+  void long_list(std::size_t count, const EachContent& content);
+  // Reserves the whole width for a picture that has coordinates of its own.
+  scene::Box picture(float height);
+
+ private:
+  // Ends the gap, and returns where the next block begins.
+  float begin();
+  Column inner(float left, float right, float down);
+  scene::Box place(const Piece* pieces, std::size_t count, const scene::Box& room);
+  float width_of(const Pieces& pieces);
+
+  Surface& s_;
+  Type type_;
+  float x_, top_, width_, y_;
+  Gap gap_ = Gap::kNone;
+};
+
+}  // namespace ui

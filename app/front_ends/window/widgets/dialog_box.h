@@ -1,0 +1,64 @@
+// The frame of a dialog: a column that is as high as its content, with a row of buttons at its
+// foot. In a low window the content scrolls and the foot stays.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "app/front_ends/window/panels/panels.h"
+
+namespace ui {
+
+enum class DialogWidth : std::uint16_t { kNarrow = 480, kUsual = 560, kWide = 640, kSheet = 1160 };
+
+struct Foot {
+  std::string yes{};  // empty: the dialog can only be closed
+  Callback on_yes{};
+  bool dangerous = false;  // Enter never presses it
+  bool any_enter = true;   // Enter presses it even when no field or button has the keyboard
+  std::string no = tr("Cancel");
+  Callback on_no{};  // empty: the same as Esc
+  Piece left{};
+};
+
+// A list in which one row is chosen, with the arrows or a click (DialogState::chosen).
+struct PickList {
+  std::size_t count = 0;
+  std::function<std::string(std::size_t)> name;  // of the row's widget
+  Column::EachContent row;
+  std::string empty{};       // a remark below the rows, when there are none to choose
+  bool arrows = true;        // false: a field needs them
+  bool optional = false;     // Up in the first row chooses none
+  bool above_field = false;  // it leaves room for one
+};
+
+class DialogBox : public Column {
+ public:
+  // Opens the popup and calls `content` in it.
+  static void show(PanelContext& c, DialogWidth width, const std::string& title,
+                   const std::function<void(DialogBox&)>& content);
+
+  // Returns the row that was clicked.
+  std::optional<std::size_t> pick_list(const PickList& list);
+  // The dialog's error, if there is one.
+  void error();
+  // Up and Down scroll the dialog, as Page Up and Page Down always do.
+  void scroll_with_arrows();
+  // Ends the content.
+  void foot(const Foot& foot);
+  void foot(const Pieces& pieces);
+  Piece close_button(const std::string& label) const;
+
+ private:
+  DialogBox(PanelContext& c, Surface& s, const scene::Box& room);
+  void end_content();
+  void draw_frame();
+
+  PanelContext& c_;
+  scene::Box room_;  // the dialog at its highest
+  float bottom_;     // of the dialog, or of its content before the foot is added
+  bool ended_ = false;
+};
+
+}  // namespace ui

@@ -1,0 +1,84 @@
+// A piece is something that stands in a line of a Column: a text, a button, an icon. It knows its
+// size, and the column decides where it goes. Callbacks run while the piece is drawn.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "app/front_ends/window/widgets/widgets.h"
+
+namespace ui {
+
+// The text styles of panels, in the colours of one theme.
+struct Type {
+  explicit Type(const scene::Theme& t);
+
+  scene::Style title, subtitle, heading;
+  scene::Style body, soft;        // soft: for a remark
+  scene::Style small, faint;      // labels, and what matters least
+  scene::Style error;             // small, in the colour of danger
+  scene::Style code, small_code;  // commands, ids and numbers
+  scene::Style figure;            // a large number
+};
+scene::Style colored(scene::Style style, scene::Color color);
+scene::Style bold(scene::Style style);
+float line_height(const scene::Style& style);
+
+struct Piece {
+  // What happens to its width when the line is too narrow, or has room left.
+  enum class Stretch : std::uint8_t { kFixed, kShrinks, kGrows };
+
+  // `room` is the width of the whole line.
+  scene::Point size(Surface& s, float room) const;
+  // Plain text is shortened to its box, and shares the baseline of the largest text in the line.
+  void draw(Surface& s, const scene::Box& box, float largest_text) const;
+
+  std::string text{};  // plain text, if there is no `paint`
+  scene::Style style{};
+  Stretch stretch = Stretch::kFixed;
+  std::function<scene::Point(Surface&, float room)> measure{};
+  std::function<void(Surface&, const scene::Box&)> paint{};
+};
+using Pieces = std::vector<Piece>;
+using Callback = std::function<void()>;
+
+namespace piece {
+
+// One line that ends in "…" when room is short. A label keeps its width as long as possible.
+Piece text(std::string text, const scene::Style& style);
+Piece label(std::string text, const scene::Style& style);
+// As wide as `sample` at least, so that what follows lines up or stands still.
+Piece label(std::string text, const scene::Style& style, std::string sample);
+// Empty space that pushes the following pieces to the right.
+Piece fill();
+// Takes no room. Use it as `shown ? piece : piece::none()`.
+Piece none();
+Piece grown(Piece piece);
+// The piece with a tooltip, and with a click if there is a callback.
+Piece touchable(std::string name, Piece piece, Tip tip, Callback on_click = {});
+
+Piece icon(scene::Icon icon, scene::Color color);
+Piece key(std::string key, scene::Color color);
+Piece picture(scene::Point size, std::function<void(const scene::Box&)> draw);
+// `share` is from 0 to 1.
+Piece progress(float share);
+
+Piece button(std::string name, ButtonOptions options, Callback on_click);
+Piece toggle(std::string name, bool on, std::function<void(bool)> on_change);
+Piece toggle(std::string name, bool& on);
+struct Option {
+  std::string label;  // in English: it is translated, and is part of the widget's name
+  bool chosen = false;
+  Callback on_choose;
+};
+// It breaks into rows when room is short.
+Piece choice(std::string name, std::vector<Option> options);
+// A choice of two.
+Piece either(std::string name, const char* first, const char* second, bool& is_first);
+// `value` is from 0 to 1.
+Piece slider(std::string name, float value, std::function<void(float)> on_change);
+Piece input(std::string name, std::string& text, InputOptions options, Callback on_enter = {});
+
+}  // namespace piece
+}  // namespace ui

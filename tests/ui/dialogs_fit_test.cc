@@ -1,0 +1,59 @@
+// Every dialog fits every screen.
+#include <gtest/gtest.h>
+
+#include "tests/ui/every_size.h"
+
+namespace ui {
+namespace {
+
+// With an error that needs several lines, and a path that is wider than a phone.
+void expect_dialog_fits(Dialog dialog, const std::function<void(Harness&)>& prepare = {}) {
+  expect_fits_everywhere(two_futures, [&](Harness& h) {
+    const std::string path = "/no/such/folder/with/a/name/that/is/wider/than/a/phone/run.raftrec";
+    h.state().dialog.open = dialog;
+    h.state().dialog.fresh = true;
+    if (dialog != Dialog::kPalette) h.state().dialog.path = path;
+    h.frame();
+    h.state().dialog.error = path + ": cannot be opened: No such file or directory";
+    if (prepare) prepare(h);
+    return "###dialog";
+  });
+}
+
+TEST(DialogFits, NewRun) { expect_dialog_fits(Dialog::kNew); }
+TEST(DialogFits, Open) { expect_dialog_fits(Dialog::kOpen); }
+TEST(DialogFits, Save) { expect_dialog_fits(Dialog::kSave); }
+TEST(DialogFits, Overwrite) { expect_dialog_fits(Dialog::kOverwrite); }
+TEST(DialogFits, Unsaved) { expect_dialog_fits(Dialog::kUnsaved); }
+TEST(DialogFits, Export) { expect_dialog_fits(Dialog::kExport); }
+TEST(DialogFits, Keys) { expect_dialog_fits(Dialog::kKeys); }
+TEST(DialogFits, Palette) { expect_dialog_fits(Dialog::kPalette); }
+TEST(DialogFits, Settings) { expect_dialog_fits(Dialog::kSettings); }
+TEST(DialogFits, Stops) { expect_dialog_fits(Dialog::kStops); }
+TEST(DialogFits, Branches) { expect_dialog_fits(Dialog::kBranches); }
+TEST(DialogFits, Search) { expect_dialog_fits(Dialog::kSearch); }
+TEST(DialogFits, OwnCore) { expect_dialog_fits(Dialog::kOwnCore); }
+TEST(DialogFits, HandIn) { expect_dialog_fits(Dialog::kHandIn); }
+
+TEST(DialogFits, Exported) {
+  expect_dialog_fits(Dialog::kExport,
+                     [](Harness& h) { h.state().exporting.written = h.state().dialog.path; });
+}
+
+TEST(DialogFits, TheButtonsStayInSightWhileTheContentScrolls) {
+  Harness h(with_leader(), 844, 300);
+  h.app().perform(Action::kSettings);
+  h.frame(3);
+  EXPECT_TRUE(h.has("dialog.no"));
+  EXPECT_FALSE(h.has("settings.forget"));
+  h.key(key::kPageDown);
+  h.key(key::kPageDown);
+  h.frame();
+  EXPECT_TRUE(h.has("settings.forget"));
+  EXPECT_FALSE(h.has("settings.theme:Dark"));
+  ASSERT_TRUE(h.click("dialog.no"));
+  EXPECT_EQ(h.state().dialog.open, Dialog::kNone);
+}
+
+}  // namespace
+}  // namespace ui
