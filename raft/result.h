@@ -23,7 +23,9 @@ template <class T>
 class [[nodiscard]] Result {
  public:
   Result(T value) : v_(std::move(value)) {}
-  Result(Error error) : v_(std::move(error)) {}
+  // Cold: the compiler then spends little time and space on the code that leads to an error.
+  [[gnu::cold, gnu::noinline]] Result(const Error& error) : v_(error) {}
+  [[gnu::cold, gnu::noinline]] Result(Error&& error) : v_(std::move(error)) {}
   bool has_value() const { return v_.index() == 0; }
   explicit operator bool() const { return has_value(); }
   T& operator*() & { return std::get<0>(v_); }

@@ -1,4 +1,3 @@
-// What a program of the user's own does beside what Raft's rules have it, in a sentence.
 #include "app/support/words/difference.h"
 
 #include "app/support/words/reason.h"

@@ -1,4 +1,4 @@
-// Where a program of the user's own does something else than Raft's rules have it.
+// Describes where the user's own core differs from Raft's rules.
 #pragma once
 
 #include "app/support/words/narrate.h"

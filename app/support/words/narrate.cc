@@ -81,7 +81,7 @@ Phrase changed_role(const Fact& fact) {
   return {};
 }
 
-// What the core has decided, where the decision has no kind of fact of its own.
+// Describes a decision of the core that has no kind of fact of its own.
 Phrase decided(const raft::Event& event) {
   switch (event.kind) {
     case EventKind::kVoteCounted:
@@ -125,7 +125,7 @@ Phrase decided(const raft::Event& event) {
     case EventKind::kDurable:
     case EventKind::kSnapshotRestored:
     case EventKind::kConfigChanged:
-      break;  // have kinds of their own
+      break;  // these have their own kinds of fact
   }
   return {};
 }
@@ -139,7 +139,7 @@ Phrase voted(const raft::Event& event) {
                         : phrase("refuses {1} its vote", event.peer);
 }
 
-// What its disk does that nobody may rely on.
+// Describes a fault of a node's disk.
 Narration disk_words(const Fact& fact, const sim::DiskFault& fault) {
   const Phrase unread = phrase("nobody sees it until it is read");
   switch (fault.kind) {
@@ -166,7 +166,7 @@ Narration disk_words(const Fact& fact, const sim::DiskFault& fault) {
   return {phrase("{1}'s disk: {2}", fact.node, fact.text), {}, "", {}};
 }
 
-// What somebody did; empty if the sentence is about something else.
+// Describes what a node did, without its name. Empty for other facts.
 Phrase deed(const Fact& fact) {
   const raft::Event& event = fact.core;
   switch (fact.kind) {
@@ -229,7 +229,7 @@ Phrase other_sentence(const Fact& fact) {
       return phrase("{1} from {2} to {3} is lost", message(fact), name(fact.from), name(fact.to));
     case FactKind::kDuplicate:
       return phrase("{1} from {2} to {3} is a copy", message(fact), name(fact.from), name(fact.to));
-    case FactKind::kCommand:  // of a disk: see disk_words()
+    case FactKind::kCommand:  // for disk commands, see disk_words()
       return Phrase::as_is(fact.text);
     case FactKind::kRequest:
       return Phrase::as_is("c" + std::to_string(fact.client) + ": r" +
@@ -258,7 +258,7 @@ Narration narrate(const Fact& fact) {
   Narration out = did.empty() ? Narration{other_sentence(fact), {}, "", {}}
                               : subject_and_deed(name(who), std::move(did));
   if (fact.has_core) {
-    // Who the members are is said already.
+    // A change of configuration already names the members.
     if (fact.kind != FactKind::kConfig) out.reason = describe(fact.core);
     out.rule = rule(fact.core);
   } else if (const auto* loss = std::get_if<sim::Loss>(&fact.detail)) {

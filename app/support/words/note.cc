@@ -12,7 +12,7 @@ Phrase in_chunks(std::uint64_t n) {
   return n == 1 ? phrase("{1} chunk", n) : phrase("{1} chunks", n);
 }
 
-// Behind an escape: "[1;31m" and the like.
+// Returns the end of a terminal escape such as "[1;31m".
 std::size_t end_of_sequence(const std::string& text, std::size_t at) {
   if (at >= text.size() || text[at] != '[') return at;
   ++at;
@@ -20,7 +20,7 @@ std::size_t end_of_sequence(const std::string& text, std::size_t at) {
   return std::min(at + 1, text.size());
 }
 
-// In one line, for a list.
+// Joins the output into one line, for a list.
 std::string in_one_line(const std::string& printed) {
   std::string out;
   for (const std::string& line : printed_lines(printed)) out += (out.empty() ? "" : " / ") + line;

@@ -4,6 +4,21 @@
 
 namespace words {
 
+Phrase::Phrase(const Phrase& other) = default;
+Phrase::Phrase(Phrase&& other) noexcept = default;
+Phrase& Phrase::operator=(const Phrase& other) = default;
+Phrase& Phrase::operator=(Phrase&& other) noexcept = default;
+Phrase::~Phrase() = default;
+
+Phrase::Phrase(std::string_view key, std::size_t arguments) : key_(key) {
+  arguments_.reserve(arguments);
+}
+
+void Phrase::add(const Phrase& value) { arguments_.push_back(value); }
+void Phrase::add(const std::string& value) { arguments_.push_back(as_is(value)); }
+void Phrase::add(std::string_view value) { arguments_.push_back(as_is(std::string(value))); }
+void Phrase::add(raft::NodeId value) { add("n" + std::to_string(value.value)); }
+
 Phrase Phrase::as_is(std::string text) {
   Phrase out;
   out.own_ = std::move(text);

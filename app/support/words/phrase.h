@@ -1,7 +1,6 @@
-// A sentence as what it says: an English text with places, which is its key in
-// app/support/words/zh.txt, and what stands in them. English and Chinese are made of the same
-// values, and only when somebody reads: files and the command line take english(), whoever draws
-// takes text().
+// A sentence that is not yet put into a language: an English template, which is its key in zh.txt,
+// and the values for its places. Files and the command line call english(). The window calls
+// text().
 #pragma once
 
 #include <concepts>
@@ -18,7 +17,7 @@ namespace words {
 
 class Phrase;
 
-// An English text of the program with so many places {1}, {2}, …; the compiler counts them.
+// An English template with `Places` places {1}, {2}, …. The compiler checks the count.
 template <std::size_t Places>
 class Template {
  public:
@@ -34,25 +33,31 @@ class Template {
   constexpr std::string_view english() const { return english_; }
 
  private:
-  static void wrong_number_of_arguments() {}  // no constant: the compiler stops here
+  static void wrong_number_of_arguments() {}  // not constexpr, so a call fails to compile
   std::string_view english_;
 };
 
 class Phrase {
  public:
-  Phrase() = default;  // says nothing
+  Phrase() = default;  // an empty sentence
+  // Not inline: hundreds of places make phrases, and each would compile these again.
+  Phrase(const Phrase& other);
+  Phrase(Phrase&& other) noexcept;
+  Phrase& operator=(const Phrase& other);
+  Phrase& operator=(Phrase&& other) noexcept;
+  ~Phrase();
 
-  // The same in every language: a name, a figure, what somebody typed.
+  // Text that is the same in every language: a name, a number, a user's input.
   static Phrase as_is(std::string text);
-  // A whole text that a lower layer keeps and digests as it is, such as why a node halted. What the
-  // table does not know is quoted.
+  // Text that a lower layer stores and digests, such as the reason why a node halted. It is
+  // translated as a whole, or shown in English if zh.txt lacks it.
   static Phrase of_key(std::string english);
 
   std::string english() const;
-  // In the chosen language, at this moment.
+  // In the language that is chosen now.
   std::string text() const;
   bool empty() const { return key_.empty() && own_.empty(); }
-  // With a capital letter where it begins with an English word: for a line of its own.
+  // Starts with a capital letter, unless the first word is a name such as n3.
   Phrase capitalised() const;
 
   bool operator==(const Phrase&) const = default;
@@ -60,35 +65,32 @@ class Phrase {
  private:
   template <class... Arguments>
   friend Phrase phrase(Template<sizeof...(Arguments)> english, const Arguments&... arguments);
-  static Phrase argument(const Phrase& value) { return value; }
-  static Phrase argument(const std::string& value) { return as_is(value); }
-  static Phrase argument(std::string_view value) { return as_is(std::string(value)); }
-  static Phrase argument(raft::NodeId value) { return as_is("n" + std::to_string(value.value)); }
-  static Phrase argument(raft::Index value) { return as_is(std::to_string(value.value)); }
-  static Phrase argument(raft::Term value) { return as_is(std::to_string(value.value)); }
+  Phrase(std::string_view key, std::size_t arguments);
+  void add(const Phrase& value);
+  void add(const std::string& value);
+  void add(std::string_view value);
+  void add(raft::NodeId value);
+  void add(raft::Index value) { add(value.value); }
+  void add(raft::Term value) { add(value.value); }
   template <std::integral T>
-  static Phrase argument(T value) {
-    return as_is(std::to_string(value));
+  [[gnu::noinline]] void add(T value) {
+    add(std::to_string(value));
   }
-  // A word in a literal would stay English: it is a phrase, too.
-  static Phrase argument(const char*) = delete;
+  // A word in a literal would stay English: make it a phrase, too.
+  void add(const char*) = delete;
   std::string said(bool translated) const;
 
-  std::string_view key_;           // of static storage; empty: `own_` says it
+  std::string_view key_;           // a string literal; if empty, `own_` is the text
   std::string own_;                //
-  bool own_is_key_ = false;        // and is looked up as a whole
+  bool own_is_key_ = false;        // `own_` is translated as a whole
   bool capital_ = false;           //
-  std::vector<Phrase> arguments_;  // of `key_`
+  std::vector<Phrase> arguments_;  // the values for the places in `key_`
 };
 
 template <class... Arguments>
 Phrase phrase(Template<sizeof...(Arguments)> english, const Arguments&... arguments) {
-  Phrase out;
-  out.key_ = english.english();
-  if constexpr (sizeof...(Arguments) > 0) {
-    out.arguments_.reserve(sizeof...(Arguments));
-    (out.arguments_.push_back(Phrase::argument(arguments)), ...);
-  }
+  Phrase out(english.english(), sizeof...(Arguments));
+  (out.add(arguments), ...);
   return out;
 }
 

@@ -37,7 +37,7 @@ Phrase not_promotable(const Event& event) {
 Phrase log_up_to_date(const Event& event) {
   const Phrase theirs = entry(event.term, event.index);
   const Phrase mine = own_entry(event.other_term, event.other_index);
-  // Mistake: any log will do.
+  // A wrong rule is on that accepts any log.
   if (std::pair(event.term, event.index) < std::pair(event.other_term, event.other_index))
     return phrase("its last entry ({1}) is older than mine ({2}), and I did not look", theirs,
                   mine);
@@ -136,7 +136,7 @@ Phrase term_older(const Event& event) {
 }
 
 Phrase conflict(const Event& event) {
-  // Only a mistake cuts what no message contradicts.
+  // Only a wrong rule truncates entries that do not conflict.
   if (event.other_term.value == 0)
     return phrase("entries from {1} on stand behind those that were sent", event.index);
   return phrase("entry {1} is of term {2} here and of term {3} on the leader", event.index,

@@ -13,8 +13,7 @@ namespace words {
 // reason.
 Phrase describe(const raft::Event& event);
 
-// Where the rule behind it stands: "§5.4.1" is the paper's, "thesis §9.6" the dissertation's. Empty
-// if it is not in either.
+// The source of the rule: "§5.4.1" in the paper, or "thesis §9.6". Empty if neither has it.
 std::string_view rule(const raft::Event& event);
 
 }  // namespace words

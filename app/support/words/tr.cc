@@ -22,7 +22,7 @@ bool is_place(std::string_view text, std::size_t at) {
          text[at + 2] == '}';
 }
 
-// Two lines an entry: English at the margin, Chinese behind a tab.
+// Each entry has two lines: the English text, then a tab and the Chinese.
 Table read_table(std::string_view file) {
   Table table;
   std::string_view english;

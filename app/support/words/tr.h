@@ -1,7 +1,6 @@
-// The words of the window in the language that was chosen. The English text is the key, as with
-// gettext; app/support/words/zh.txt holds the Chinese and is compiled in. No code joins words: what
-// stands between figures is one text with {1}, {2}, … in it, so that another language can order
-// them.
+// Translates the window's texts. The English text is the key, as with gettext, and zh.txt holds the
+// Chinese. Never join translated words in code: write one text with {1}, {2}, …, so that another
+// language can order them differently.
 #pragma once
 
 #include <concepts>
@@ -22,11 +21,11 @@ enum class Language : std::uint8_t { kEnglish, kChinese };
 std::optional<Language> find_language(std::string_view name);
 std::string_view language_name(Language language);
 
-// The language that tr() answers in: one for the whole program, as a window has one.
+// The language that tr() uses. There is one for the whole program.
 Language language();
 void use_language(Language language);
 
-// For as long as it lives; then what was before.
+// Switches the language until the end of the scope.
 class LanguageScope {
  public:
   explicit LanguageScope(Language wanted) : before_(language()) { use_language(wanted); }
@@ -42,7 +41,7 @@ class LanguageScope {
 std::string tr(std::string_view english);
 std::string_view translation(std::string_view english);
 
-// What stands for {1}, {2}, …: a text, or a whole number.
+// A value for {1}, {2}, …: a text or a whole number.
 struct TrArgument {
   TrArgument(std::string value) : text(std::move(value)) {}  // NOLINT: meant to convert
   TrArgument(std::string_view value) : text(value) {}        // NOLINT
@@ -57,12 +56,12 @@ std::string tr_filled(std::string_view english, std::initializer_list<TrArgument
 std::string filled(std::string_view text, std::span<const std::string> values);
 
 template <class... Arguments>
-requires(sizeof...(Arguments) > 0) std::string
+requires(sizeof...(Arguments) > 0) [[gnu::noinline]] std::string
     tr(std::string_view english, const Arguments&... arguments) {
   return tr_filled(english, {TrArgument(arguments)...});
 }
 
-// Marks a text of a table, which is handed to tr() where it is drawn.
+// Marks a text for translation without translating it. Pass it to tr() when it is drawn.
 constexpr const char* tr_later(const char* english) { return english; }
 
 // All texts of the table, for its tests and for the glyphs of the fonts.

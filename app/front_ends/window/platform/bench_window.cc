@@ -15,7 +15,7 @@
 namespace ui {
 namespace {
 
-constexpr int kBenchWidth = 1600, kBenchHeight = 900, kRounds = 7;
+constexpr int kBenchWidth = 1600, kBenchHeight = 900, kWindowRounds = 7;
 
 // A window that is drawn to once and closed. `prepare` makes what it shows, `frame` draws one.
 template <class Prepare, class Frame>
@@ -90,7 +90,7 @@ Result<double> whole_window() {
 
 Status bench_window(const BenchEmit& emit) {
   std::vector<double> ours, empty;
-  for (int round = 0; round <= kRounds; ++round) {
+  for (int round = 0; round <= kWindowRounds; ++round) {
     RAFT_TRY_ASSIGN(const double b, empty_window());
     RAFT_TRY_ASSIGN(const double a, whole_window());
     if (round == 0) continue;  // the first loads drivers and files
