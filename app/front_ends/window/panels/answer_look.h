@@ -1,4 +1,4 @@
-// How the verdict on an answer is drawn, wherever it stands.
+// The colour and sign for the verdict on a client's answer.
 #pragma once
 
 #include "app/pictures/explain/answers.h"

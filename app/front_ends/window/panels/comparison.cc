@@ -1,5 +1,5 @@
-// Two branches side by side: a stage and logs for each, and between them, in words, where they part
-// and what differs now. Nothing can be done to either meanwhile.
+// Two branches side by side, read-only. Each has a stage and logs, and a pane describes how they
+// differ.
 #include <algorithm>
 #include <cmath>
 
@@ -89,7 +89,7 @@ void draw_side_logs(PanelContext& c, Surface& s, const scene::Box& box, const Si
   }
   for (const explain::LogDifference& entry : all.entries)
     input.boxed.emplace_back(entry.node, entry.index);
-  // Both show the same indexes.
+  // Both logs show the same range of indexes.
   const std::uint64_t last =
       std::max(scene::last_index(c.view), scene::last_index(c.compare->b().view()));
   const scene::LogsLayout g = scene::layout_logs(side.view, box, true);
@@ -97,7 +97,7 @@ void draw_side_logs(PanelContext& c, Surface& s, const scene::Box& box, const Si
   scene::build_logs(side.view, input, s.t(), s.list());
 }
 
-// What A and B are there, under each other.
+// Draws the values of A and B, one below the other.
 float draw_pair(Surface& s, float x, float y, float w, const std::string& a, const std::string& b) {
   const scene::Theme& t = s.t();
   for (const auto& [letter, words] : {std::pair{"A", a}, std::pair{"B", b}}) {
@@ -107,7 +107,7 @@ float draw_pair(Surface& s, float x, float y, float w, const std::string& a, con
   return y;
 }
 
-// Returns where the row of buttons ends but for its height.
+// Returns the top of the last row of buttons.
 float draw_buttons(PanelContext& c, Surface& s, float x, float y, float w) {
   float at = x;
   const struct {
@@ -142,7 +142,7 @@ void draw_words(PanelContext& c, Surface& s, const explain::Differences& all) {
   const float x = c.layout.tabbed ? 14.0f : 22.0f, w = s.w() - 2 * x;
   const bool dense = c.layout.tabbed;
   float y = 38;
-  // A low pane: what can be done stands above what is told.
+  // In a low pane the buttons come before the text.
   if (dense) y = draw_buttons(c, s, x, 8, w) + 56;
   scene::draw_not_equal(s.pen(), x + 11, y - 6, 11, true);
   s.list().text(x + 32, y, tr("Two runs"),
@@ -160,7 +160,7 @@ void draw_words(PanelContext& c, Surface& s, const explain::Differences& all) {
   if (first) {
     const float top = y - 8;
     scene::DisplayList words(*c.gui.fonts);
-    std::swap(words, s.list());  // its box is known when they are
+    std::swap(words, s.list());  // the box is drawn once the text's size is known
     y += 14;
     s.list().text(x + 12, y, tr("First difference"), {.size = 14, .color = t.ink, .weight = 600});
     s.list().text(x + w - 12, y, tr("event {1}", scene::grouped(first->at.events)),
@@ -205,7 +205,7 @@ void draw_words(PanelContext& c, Surface& s, const explain::Differences& all) {
     y += 22;
   }
   if (all.fields.empty()) {
-    // Stores, disks and what chance has in store may differ all the same.
+    // Stores, disks and random state may still differ.
     const bool parted = first && c.view.position.events >= first->at.events;
     s.list().text(x, y, tr(parted ? "Nothing of what is listed here" : "Nothing"),
                   {.size = 14, .color = t.ink2});
@@ -247,7 +247,7 @@ void draw_comparison(PanelContext& c) {
     s.list().line({half, 0}, {half, s.h()}, {.stroke = t.divider, .width = 1});
     s.flush();
   }
-  const bool beside = !c.layout.has_pane;  // the words stand beside the logs
+  const bool beside = !c.layout.has_pane;  // the text goes beside the logs
   const scene::Box& lower = c.layout.has_logs ? c.layout.logs : c.layout.pane;
   const float words = beside ? std::min(360.0f, lower.w * 0.42f) : 0;
   {

@@ -33,7 +33,7 @@ int edit(ImGuiInputTextCallbackData* data) {
     const std::string word = common_prefix(found.candidates);
     const std::size_t typed = before.size() - found.start;
     if (word.size() > typed) insert_text(*data, word.substr(typed));
-    // Nothing more can follow a whole word but a blank.
+    // Add a blank after a completed word.
     const bool whole = found.candidates.size() == 1 && word.back() != '=';
     if (whole) insert_text(*data, " ");
     return 0;
@@ -49,8 +49,7 @@ int edit(ImGuiInputTextCallbackData* data) {
   return 0;
 }
 
-// Several lines from the clipboard run one after the other; the first that fails stops them, and
-// the field holds it.
+// Runs pasted lines in order. It stops at the first that fails, and leaves that one in the field.
 bool paste_lines(PanelContext& c) {
   const ImGuiIO& io = ImGui::GetIO();
   if (!c.state.console.active || !io.KeyCtrl || !key_pressed('V', false)) return false;
@@ -71,7 +70,7 @@ bool paste_lines(PanelContext& c) {
   return true;
 }
 
-// How the command goes on, above the line.
+// Shows the command's syntax above the line.
 void draw_help(PanelContext& c, Surface& s, const scene::Box& box) {
   const ConsoleState& console = c.state.console;
   const Completion help =
@@ -142,7 +141,7 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   InputOptions options;
   options.focus = console.focus;
   options.hint = console_hint(s, console.active, box.w - 44);
-  // What the last action was, or what went wrong, stands in the same line, at the right.
+  // The last action or error appears at the right end of the line.
   std::string note = !console.error.empty()    ? console.error
                      : !c.state.notice.empty() ? c.state.notice
                                                : console.echo;
@@ -163,7 +162,8 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
                   ImGuiInputTextFlags_CallbackCompletion;
   if (input(s, "console", field, console.text, options)) {
     c.out.emplace_back(RunLines{{console.text}});
-    // The next line follows; over the picture of a demonstration the answer is to be seen.
+    // Keep the keyboard for the next line, except in demo mode, where the console would hide the
+    // result.
     console.focus = !c.state.demo.on;
   } else {
     console.focus = false;

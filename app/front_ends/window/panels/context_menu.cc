@@ -8,13 +8,13 @@
 namespace ui {
 namespace {
 
-// Puts the beginning of a line into the console, to be gone on with behind `caret` characters.
+// A menu entry that starts a line in the console, with the caret at `caret`.
 struct Typed {
   std::string text;
   std::size_t caret = 0;
 };
 
-// Nothing: a line between entries, or one that is off. A page: another one of the menu.
+// What an entry does. monostate: a separator or a disabled entry. NodePage: opens that page.
 using Chosen = std::variant<std::monostate, sim::Command, NodePage, Typed>;
 struct Entry {
   MenuItem item;
@@ -65,7 +65,7 @@ void node_entries(Builder& b, NodePage page, const sim::NodeView& node,
   }
   page_entries(b, page, node, view);
   b.separator();
-  // Without a keyboard, too: a value that no other write of this kind has.
+  // Write a unique value, so that the entry needs no typing.
   sim::Request put;
   put.key = "x";
   put.value = std::to_string(view.requests.size() + 1);
@@ -163,7 +163,7 @@ void draw_context_menu(PanelContext& c) {
       break;
   }
   if (b.entries.empty()) {
-    // What it was about is gone: an empty list says so.
+    // The menu's target is gone. Say so in a disabled entry.
     b.add("menu.gone", tr("It is no longer there"), "", std::nullopt,
           tr("It has arrived or was lost meanwhile"));
   }

@@ -11,7 +11,7 @@
 namespace ui {
 namespace {
 
-// `partition` would mend what is cut within an island.
+// True if no link inside an island is cut. `partition` would restore such a link.
 bool is_whole(const sim::ClusterView& view, const std::vector<std::vector<raft::NodeId>>& islands) {
   return std::none_of(view.links.begin(), view.links.end(), [&](const sim::LinkView& link) {
     return link.cut && std::any_of(islands.begin(), islands.end(), [&](const auto& island) {
@@ -33,7 +33,7 @@ void cut(PanelContext& c, scene::Parting parting) {
 
 bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
                     const scene::RingLayout& layout, const scene::Target& over) {
-  constexpr float kShortest = 24;  // a click with an unsteady hand is none
+  constexpr float kShortest = 24;  // a shorter drag counts as a click
   std::optional<scene::Point>& begun = c.state.cut_from;
   if (touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
     const bool free =

@@ -1,5 +1,5 @@
-// Demo mode: the ring in the size of the window, a caption, the tape; for the last row of a lecture
-// hall. A clicker's keys go from bookmark to bookmark.
+// Demo mode for a lecture hall: a large ring, a caption and the tape. A clicker's keys go from
+// bookmark to bookmark.
 #include <algorithm>
 
 #include "app/front_ends/window/learning/lecture.h"
@@ -14,7 +14,7 @@
 namespace ui {
 namespace {
 
-// The headline ends with the highest term.
+// The headline, up to the highest term that ends it.
 std::string words_before_term(const sim::ClusterView& view) {
   const std::string leader = scene::node_name(view.leader);
   switch (scene::leadership_of(view)) {
@@ -34,7 +34,7 @@ std::string words_before_term(const sim::ClusterView& view) {
   return tr("{1} leads term", leader);
 }
 
-// The last bookmark or the lesson at the left, who leads at the right.
+// The last bookmark or the lesson at the left, the leader at the right.
 void draw_head(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
   UiState::Demo demo = c.state.demo;
@@ -97,7 +97,7 @@ void draw_tape(PanelContext& c) {
     if (wanted != input.now) c.out.emplace_back(GoToInstant{wanted});
   }
   if (c.state.notice.empty()) return;
-  // Over the figures of the tape, which has no room below them.
+  // Draw over the tape's numbers, because there is no room below them.
   const scene::Style style{.size = 13, .color = t.ink2};
   const float room = s.w() - 48;
   const float w = std::min(room, s.list().width(c.state.notice, style));
@@ -147,7 +147,7 @@ void draw_caption(PanelContext& c) {
   const std::size_t fit = high ? most : lines.size() > 1 ? 1 : 2;
   if (lines.size() > most) lines.resize(most);
   if (more.size() > fit) {
-    // What is left of a long reason is cut where the room ends.
+    // Cut a long reason where the room ends.
     more.resize(fit);
     more.back() += " …";
   }

@@ -19,7 +19,7 @@ constexpr std::pair<Menu, const char*> kMenus[] = {{Menu::kFile, tr_later("File"
                                                    {Menu::kLesson, tr_later("Lesson")},
                                                    {Menu::kHelp, tr_later("Help")}};
 
-// What stands in the middle: term, leader, commit.
+// One figure in the middle of the header: term, leader or commit.
 struct Headline {
   std::string label, value;
   bool term = false;
@@ -29,7 +29,7 @@ std::vector<Headline> status_of(const PanelContext& c) {
   std::vector<Headline> facts = {
       {tr("term"), std::to_string(c.view.term.value), true},
       {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text()}};
-  // They lead a term below the leader's, and have not heard yet.
+  // Leaders of older terms that have not yet heard of the new one.
   const std::string also = scene::leader_names(c.view, c.view.leader);
   if (!several && !also.empty()) facts.push_back({tr("also claims"), also});
   const bool commit_told =
@@ -70,7 +70,7 @@ void draw_menu(PanelContext& c, Menu which, const char* id, ImVec2 at) {
   if (chosen >= 0) c.out.emplace_back(actions[static_cast<std::size_t>(chosen)]);
 }
 
-// Menus of the title line. The mouse moves between open ones without another click.
+// The menu bar. Once a menu is open, hovering opens the others.
 float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
   std::optional<std::pair<Menu, float>> wanted;
   const auto id_of = [](Menu which) -> const char* {
@@ -128,7 +128,7 @@ void draw_header(PanelContext& c) {
   const float gap_between = c.layout.narrow ? 11 : dense ? 15 : 24;
   x = draw_menus(c, s, x + (c.layout.narrow ? 6.0f : dense ? 20.0f : 28.0f), gap_between);
 
-  // Right: tick and seed; they keep their place while they count.
+  // Tick and seed at the right. They do not move as their digits change.
   const Style word{.size = 14, .color = t.ink2, .anchor = Anchor::kEnd};
   float right = s.w() - (dense ? 16.0f : 24.0f);
   const std::string seed = std::to_string(c.view.config.seed);
@@ -153,7 +153,7 @@ void draw_header(PanelContext& c) {
   const std::string now = sim::screen_text(c.view.position.at);
   s.list().text(right, 28.4f, now, tick);
   right -= s.list().width(now, tick) + 8;
-  // On a phone the menus have the room.
+  // On a phone, leave the word out to make room for the menus.
   const float tick_w = s.list().width(tr("tick"), word);
   if (right - tick_w > x) {
     s.list().text(right, 28, tr("tick"), word);
@@ -171,7 +171,7 @@ void draw_header(PanelContext& c) {
            s.list().width(fact.value, with_face(value, fact.value)) + gap;
     return w;
   };
-  // What does not fit goes: commit first, then the second claim.
+  // Drop what does not fit: first the commit index, then the second leader.
   while (!facts.empty() && total() > right - x - 8) facts.pop_back();
   float at = std::max(x + 8, s.w() / 2 - total() / 2 + (dense ? 0.0f : 40.0f));
   at = std::min(at, std::max(x + 8, right - total() - 8));

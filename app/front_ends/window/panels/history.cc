@@ -18,7 +18,7 @@ using scene::Box;
 
 double ticks_of(sim::Instant at) { return static_cast<double>(at.millis) / 1000; }
 
-// Keys in the order of how much is asked of them.
+// The keys, ordered by their number of requests.
 std::vector<std::string> keys_of(const sim::ClusterView& view) {
   std::map<std::string, std::size_t> count;
   const std::size_t all = view.requests.size(), first = all > 4000 ? all - 4000 : 0;
@@ -74,7 +74,7 @@ scene::BarLook look_of(const PanelContext& c, const sim::RequestView& request) {
   return scene::BarLook::kOpen;
 }
 
-// What an operation leaves in the key, as far as its answer tells.
+// The key's value after an operation, if its answer shows that.
 std::optional<std::optional<std::string>> value_behind(const sim::RequestView& request) {
   using Value = std::optional<std::string>;
   switch (request.request.operation) {
@@ -97,7 +97,7 @@ std::optional<std::optional<std::string>> value_behind(const sim::RequestView& r
 
 void fill_lanes(PanelContext& c, scene::HistoryInput& input) {
   std::map<std::uint64_t, scene::HistoryLane> lanes;
-  std::map<raft::Index, scene::HistoryValue> values;  // by the entry that left them
+  std::map<raft::Index, scene::HistoryValue> values;  // by the entry that wrote them
   const sim::Requests& requests = c.view.requests;
   for (std::size_t i = 0; i < requests.size(); ++i) {
     const sim::RequestView& request = requests[i];
@@ -138,7 +138,7 @@ std::vector<sim::Instant> cuts_of(const PanelContext& c) {
   return cuts;
 }
 
-// Which key, in buttons as far as there is room, and the rest by going round.
+// One button for each key that fits, and one that cycles through the rest.
 void choose_key(PanelContext& c, Surface& s, float x, float y, float room) {
   const std::vector<std::string> keys = keys_of(c.view);
   HistoryState& state = c.state.history;
@@ -196,8 +196,7 @@ void draw_lanes(PanelContext& c, Surface& s, const Box& box) {
   fill_lanes(c, input);
   const Touch touch = s.touch("history", box, true, false);
   std::vector<scene::HistoryHit> hits;
-  // One pass to learn where the bars are would cost as much as the picture: the hovered one is of
-  // the frame before.
+  // Use the hovered bar of the last frame. Finding it first would cost as much as drawing.
   input.hovered = state.hovered;
   scene::build_history(input, t, s.list(), hits);
   const scene::Point mouse = s.mouse();
@@ -282,7 +281,7 @@ scene::ChartInput traffic_chart(const PanelContext& c, const Box& box) {
   constexpr const char* kNames[explain::kTrafficKinds] = {"append", "heartbeat", "vote", "snapshot",
                                                           "request"};
   const auto now = static_cast<std::uint64_t>(input.now);
-  // Several ticks a bar where they are too many for the pixels.
+  // One bar covers several ticks if there are more ticks than pixels.
   const std::uint64_t per =
       std::max<std::uint64_t>(1, static_cast<std::uint64_t>(c.state.history.ticks / 80));
   for (std::size_t kind = 0; kind < explain::kTrafficKinds; ++kind) {
@@ -307,7 +306,7 @@ scene::ChartInput traffic_chart(const PanelContext& c, const Box& box) {
   return input;
 }
 
-// Of each node, from its steps: how far it lies behind the leader, or what its log holds.
+// One node's row of a chart: its lag behind the leader, or the length of its log.
 template <class Value>
 scene::ChartRow node_row(const PanelContext& c, const sim::NodeView& node, Value value) {
   scene::ChartRow row;
@@ -343,7 +342,7 @@ scene::ChartInput lag_chart(const PanelContext& c, const Box& box) {
   input.kind = scene::ChartKind::kSteps;
   input.title = tr("Follower lag");
   input.unit = tr("entries behind; now");
-  // The leader of the highest term at each instant: who led then, and how long its log was.
+  // The leader of the highest term at an instant, and the length of its log.
   struct Led {
     sim::Instant at;
     std::uint64_t last;
@@ -375,7 +374,7 @@ scene::ChartInput lag_chart(const PanelContext& c, const Box& box) {
     const auto found = c.figures.held().find(node.id);
     std::uint64_t lag = 0;
     if (found != c.figures.held().end()) {
-      // Steps of the node and of the leader, in one order.
+      // Merge the steps of the node and of the leader by time.
       std::size_t tip = 0;
       const std::vector<explain::RunFigures::Held>& steps = found->second;
       for (std::size_t i = 0; i < steps.size(); ++i) {
@@ -399,7 +398,7 @@ scene::ChartInput lag_chart(const PanelContext& c, const Box& box) {
   return input;
 }
 
-// The highest term that any node believes in, and who led.
+// The highest term on any node, and its leader.
 scene::ChartInput terms_chart(const PanelContext& c, const Box& box) {
   scene::ChartInput input = chart(c, box);
   input.kind = scene::ChartKind::kSteps;
@@ -435,7 +434,7 @@ scene::ChartInput terms_chart(const PanelContext& c, const Box& box) {
 constexpr float kChartGap = 36, kLineGap = 14;
 constexpr float kLeastChart = 134;  // five rows of a chart
 
-// As many beside each other as keep a readable width, and how high a line of them is at least.
+// A grid with as many columns as stay readable, and its least row height.
 struct ChartGrid {
   std::size_t charts, columns, lines;
   float least() const {
@@ -448,8 +447,7 @@ ChartGrid chart_grid(float w, std::size_t charts) {
   return {charts, columns, (charts + columns - 1) / columns};
 }
 
-// How many of the charts one sees at once where the height is too little for all of them: about
-// the same number on each page.
+// The number of charts on one page when not all fit. The pages are about equally full.
 std::size_t charts_a_page(float w, float h, std::size_t charts) {
   const auto lines = static_cast<std::size_t>((h + kLineGap) / (kLeastChart + kLineGap));
   const std::size_t fit = chart_grid(w, charts).columns * std::max<std::size_t>(1, lines);
@@ -457,7 +455,7 @@ std::size_t charts_a_page(float w, float h, std::size_t charts) {
   return (charts + pages - 1) / pages;
 }
 
-// `first`: of the charts, which the others follow.
+// Draws the charts from number `first` on.
 void draw_charts(PanelContext& c, Surface& s, const Box& box, const ChartGrid& grid,
                  std::size_t first = 0) {
   const float w =
@@ -477,7 +475,7 @@ void draw_charts(PanelContext& c, Surface& s, const Box& box, const ChartGrid& g
   }
 }
 
-// The charts without the terms, as many as there is room for; the others by a button at (`x`, `y`).
+// Draws one page of the charts, without that of the terms. A button at (`x`, `y`) turns the page.
 void draw_chart_page(PanelContext& c, Surface& s, float x, float y, const Box& box) {
   constexpr std::size_t kCharts = 4;
   HistoryState& state = c.state.history;
@@ -505,7 +503,7 @@ void draw_history(PanelContext& c, Surface& s, const Box& box) {
     return;
   }
   HistoryState& state = c.state.history;
-  // All need height; without it one of them is shown, and the terms have a page of their own.
+  // If lanes and charts do not both fit, show one of them. The terms then get their own page.
   constexpr float kLanes = 200, kBetween = 24, kHead = 38;
   const ChartGrid all = chart_grid(w, 5);
   const bool both = bottom - top >= std::max(470.0f, all.least() + kLanes + kBetween + kHead);

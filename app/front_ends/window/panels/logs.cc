@@ -14,7 +14,7 @@ namespace ui {
 
 namespace {
 
-// An entry that somebody asked for stands in the middle, unless it is in sight.
+// Centres the requested entry, unless it is already in sight.
 void bring_into_sight(LogsState& state, const scene::LogsLayout& g, double tail) {
   if (const auto show = std::exchange(state.show, std::nullopt)) {
     const auto columns = static_cast<double>(g.columns), place = static_cast<double>(*show);
@@ -26,7 +26,7 @@ void bring_into_sight(LogsState& state, const scene::LogsLayout& g, double tail)
   }
 }
 
-// What the lines in the rows are, said by the heads of their figures.
+// Tooltips on the column heads that explain the marks in the rows.
 void explain_heads(Surface& s, const scene::LogsLayout& g) {
   const std::pair<const char*, const char*> kLines[] = {
       {tr_later("Durable: up to here the entries are on the node's disk"),

@@ -1,4 +1,4 @@
-// What a client has just heard, at the node that said it.
+// A bubble with a client's newest answer, beside the node that gave it.
 #include <algorithm>
 #include <cmath>
 #include <optional>
@@ -48,7 +48,7 @@ bool meet(const scene::Box& a, const scene::Box& b) {
   return a.x < b.right() && b.x < a.right() && a.y < b.bottom() && b.y < a.bottom();
 }
 
-// What stands in the picture already.
+// The parts of the picture that the bubble must not cover.
 struct Taken {
   const scene::DisplayList& list;
   const std::vector<scene::HitRegion>& hits;
@@ -61,7 +61,7 @@ struct Taken {
       return meet(box, {shape.box.x, shape.box.y - size, shape.box.w, 1.3f * size});
     });
   }
-  // The box, or the line to it from the rim of its node at `from`.
+  // True if the box, or its line from the node at `from`, would cover something.
   bool hides(scene::Box box, scene::Point from, float rim) const {
     const bool over = std::any_of(hits.begin(), hits.end(), [&](const scene::HitRegion& region) {
       const float r = region.reach;
@@ -78,8 +78,7 @@ struct Taken {
   }
 };
 
-// Beside the node, towards the middle first, then further towards the middle of the ring. Nullopt:
-// there is no place that is free.
+// Finds a free place beside the node, or else nearer to the middle of the ring.
 std::optional<scene::Box> free_box(const Surface& s, const Taken& taken,
                                    const scene::RingLayout& ring, raft::NodeId node, float w,
                                    float h) {
@@ -88,7 +87,7 @@ std::optional<scene::Box> free_box(const Surface& s, const Taken& taken,
   const scene::Box left{p.x - away - w, low, w, h}, right{p.x + away, low, w, h},
       below{p.x - w / 2, p.y + away, w, h}, above{p.x - w / 2, p.y - away - ring.r - h, w, h};
   const bool inwards = p.x > s.w() / 2;
-  // At its outer side it stands above or below the node's words, away from those of the next node.
+  // On the outer side, go above or below the node's label, away from the next node's.
   scene::Box outer = inwards ? right : left;
   outer.y = p.y < ring.centre.y ? p.y - 22 - h : p.y + 28;
   std::vector<scene::Box> boxes{inwards ? left : right, below, above, outer};
@@ -106,7 +105,7 @@ std::optional<scene::Box> free_box(const Surface& s, const Taken& taken,
   return std::nullopt;
 }
 
-// In two lines what needs a reason; in one what went well, or where there is no room.
+// An answer that needs a reason takes two lines, if there is room.
 struct Bubble {
   std::string heard, verdict;
 };
@@ -146,7 +145,7 @@ void draw_bubble(Surface& s, const std::vector<scene::HitRegion>& hits,
 }  // namespace
 
 void tell_answer(const PanelContext& c, scene::Told& told) {
-  // Of all that is told only the end of a request has no reason.
+  // The end of a request is the only narrated event without a reason.
   if (c.run.session() == nullptr || told.what.empty() || !told.why.empty()) return;
   const auto answer = explain::newest_answer(c.view.requests, c.run.session()->history_known());
   if (!answer || answer->value.empty()) return;
@@ -168,7 +167,7 @@ void draw_newest_answer(PanelContext& c, Surface& s, const scene::RingLayout& ri
   const auto answer = explain::newest_answer(c.view.requests, c.run.session()->history_known(),
                                              {now - std::min(now, kStays)});
   if (!answer || ring.places.count(answer->node) == 0) return;
-  // What is not checked yet is a value, and no more.
+  // An answer that is not checked yet shows only its value.
   std::string verdict = answer->verdict == AnswerVerdict::kUnchecked
                             ? ""
                             : tr(explain::verdict_name(answer->verdict));

@@ -1,5 +1,5 @@
-// A sentence over the stage about the user's own program: where it first does something else than
-// Raft's rules, or that nothing goes on before it runs.
+// A sentence above the stage about the user's own core: where it first differs from Raft's rules,
+// or that it must be started.
 #include <algorithm>
 
 #include "app/front_ends/window/panels/panels.h"
@@ -98,7 +98,7 @@ float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
   if (closing.hovered) s.list().rect(close, 5, {.fill = t.raised});
   scene::draw_icon(s.pen(), scene::Icon::kCross, close.x + 14, close.y + 14, t.ink2, 0.7f);
   if (closing.clicked) (c.state.core.asked ? c.state.core.asked : c.state.core.closed) ^= true;
-  // The ring has its own room for the head of the stage, and its top node a crown.
+  // The stage's head already has room above the ring. Add some for the top node's crown.
   return box.h + (small ? 24.0f : 34.0f);
 }
 

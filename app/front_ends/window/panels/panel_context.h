@@ -1,5 +1,5 @@
-// What every panel is handed. A panel includes what it draws of it, and asks for what it wants
-// changed through `out`.
+// The argument of every panel. A panel includes the headers of the parts that it uses, and requests
+// changes through `out`.
 #pragma once
 
 #include <functional>
@@ -46,25 +46,25 @@ struct PanelContext {
   const sim::ClusterView& view;
   const ShownRun& run;
   const explain::ChecksView& checks;
-  // Read off the run so far.
+  // Derived from the run so far.
   explain::EventLog& events;
   explain::TapeBuilder& tape;
   scene::SequenceModel& sequence;
   explain::RunFigures& figures;
   const Changes& changes;
   Drift& drift;
-  const std::vector<scene::GoneEntry>& gone;  // entries that were replaced, or taken by a crash
-  explain::PrintedLog& printed;               // by the user's own program
-  explain::Comparison* compare;               // two branches are shown side by side; null: one
+  const std::vector<scene::GoneEntry>& gone;  // entries that were replaced, or lost in a crash
+  explain::PrintedLog& printed;               // the output of the user's own core
+  explain::Comparison* compare;               // null unless two branches are compared
   LessonRun* lesson;                          // null: none is open
   Lecture& lecture;
-  Learning& learning;                       // what somebody has learnt so far
-  const std::vector<LessonEntry>& lessons;  // that come with the program, once somebody asked
+  Learning& learning;                       // the learner's progress
+  const std::vector<LessonEntry>& lessons;  // the built-in lessons; loaded on first use
   // Why an action is off (empty: it is not), and the scenario line it makes.
   std::function<std::string(Action)> why_off, line_of;
   Outbox& out;
-  PuzzleRun* puzzle = nullptr;                        // none is open
-  const std::vector<PuzzleEntry>* puzzles = nullptr;  // that come with the program
+  PuzzleRun* puzzle = nullptr;                        // null: none is open
+  const std::vector<PuzzleEntry>* puzzles = nullptr;  // the built-in puzzles
 
   // A callback for a button, which puts the request into `out`.
   std::function<void()> sends(Request request) const {

@@ -1,4 +1,4 @@
-// Every panel is a function: it gets the view and what the window remembers, draws, and asks for
+// Every panel is a function. It gets the cluster's view and the window's state, draws, and sends
 // commands through the outbox.
 #pragma once
 
@@ -22,22 +22,22 @@ namespace ui {
 
 struct Waiting;
 
-// All of them, as the layout has them.
+// Draws all panels where the layout puts them.
 void draw_window(PanelContext& c);
 
 void draw_header(PanelContext& c);
-// The logs as cards that say what was written.
+// The logs as cards that show what was written.
 void draw_story_logs(PanelContext& c, const scene::Box& box);
 // The tip of an entry of a node's log.
 void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId where_it_is,
                    std::uint64_t index);
 void draw_rail(PanelContext& c);
 void draw_stage(PanelContext& c);
-// Above the picture, from `x` on beside the choice of views.
+// The line above the picture, from `x` on: checks, wrong rules and the inbox.
 void draw_stage_head(PanelContext& c, Surface& s, float x, float y);
-// Below that, if there is something to say. Returns the height used.
+// A sentence about the user's own core, if there is one. Returns the height used.
 float draw_own_sentence(PanelContext& c, Surface& s, float x, float y);
-// The difference that it tells; null: none.
+// The difference that this sentence reports, or null.
 const session::Milestone* told_difference(const PanelContext& c);
 // Stage, logs and pane while two branches are compared.
 void draw_comparison(PanelContext& c);
@@ -46,29 +46,29 @@ void draw_demo(PanelContext& c);
 // What happened last and why, in large letters.
 void draw_caption(PanelContext& c);
 void draw_time(PanelContext& c);
-// Write, Crash, Partition and Compact, from the left of `room` on. Returns where they end.
+// The buttons Write, Crash, Partition and Compact. Returns their right edge.
 float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room);
 void draw_splitters(PanelContext& c);
 void draw_context_menu(PanelContext& c);
 void draw_dialogs(PanelContext& c);
-// The whole window, while a program is waited for.
+// Covers the window while it waits for the user's own core.
 void draw_waiting(const Gui& gui, const Waiting& waiting);
 
-// Says what a client read, if that is what happened last.
+// If the last event was a client's read, adds the value to the narration.
 void tell_answer(const PanelContext& c, scene::Told& told);
-// `hits`: nodes and messages, over which it does not lie.
+// A bubble with a client's newest answer. It avoids the nodes and messages in `hits`.
 void draw_newest_answer(PanelContext& c, Surface& s, const scene::RingLayout& ring,
                         const std::vector<scene::HitRegion>& hits);
-// Whether the mouse draws a line across the ring: its end is no click then. `over`: what lies
-// below the mouse.
+// Returns true while the user drags a line across the ring, so that the release is no click. `over`
+// is the target under the mouse.
 bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
                     const scene::RingLayout& layout, const scene::Target& over);
 
-// A part of the stage; leaves what answers to the mouse in `hits`.
+// Draws the sequence view, and adds its clickable regions to `hits`.
 void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
                    std::vector<scene::HitRegion>& hits);
 
-// Instead of it: the clients' operations and charts.
+// The history view: the clients' operations, and charts.
 void draw_history(PanelContext& c, Surface& s, const scene::Box& box);
 
 void draw_console(PanelContext& c, Surface& s, const scene::Box& box);

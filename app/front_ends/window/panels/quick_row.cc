@@ -1,4 +1,4 @@
-// Write, Crash, Partition, Compact: a row of buttons beside or above those for time.
+// Write, Crash, Partition, Compact: a row of buttons beside or above the time controls.
 #include <algorithm>
 
 #include "app/front_ends/window/actions/quick_actions.h"

@@ -16,7 +16,7 @@ namespace {
 
 constexpr float kFewest = 2.5f, kMost = 900;  // units a tick
 
-// What the chosen fact needs: it comes into sight, and its causes are lit.
+// Scrolls the chosen fact into sight and highlights its causes.
 void follow_choice(PanelContext& c, SequenceState& state, const scene::TimeAxis& axis,
                    double ticks) {
   const scene::Target& chosen = c.state.selected;
@@ -51,7 +51,7 @@ void steer(PanelContext& c, Surface& s, const Touch& touch, double now,
       state.left = at - static_cast<double>((mouse.x - g.plot.x) / g.plot.w) * ticks;
       input.ticks = ticks;
     }
-    // Whoever zooms while time passes goes on watching the present.
+    // Zooming while time runs keeps following the present.
     state.follow = state.follow && c.state.playing && !io.KeyShift;
     if (state.follow) state.left = now - input.ticks * 0.94;
   }
@@ -59,7 +59,7 @@ void steer(PanelContext& c, Surface& s, const Touch& touch, double now,
     state.left -= static_cast<double>(io.MouseWheelH) * input.ticks * 0.08;
     state.follow = false;
   }
-  // What brought the mouse here is no drag, however quickly the button followed.
+  // Mouse movement in the frame of the click does not count as a drag.
   if (touch.held && !ImGui::IsMouseClicked(ImGuiMouseButton_Left) && io.MouseDelta.x != 0) {
     state.left -= static_cast<double>(io.MouseDelta.x / s.gui().k / state.zoom);
     state.follow = false;
@@ -68,7 +68,7 @@ void steer(PanelContext& c, Surface& s, const Touch& touch, double now,
   if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) state.dragged = false;
 }
 
-// What the mouse is over.
+// The tooltip for the target under the mouse.
 void explain(PanelContext& c, Surface& s, const Touch& touch, const scene::Target& over) {
   if (over.kind == scene::Target::Kind::kFact) {
     if (const sim::Fact* fact = scene::find_fact(c.run.facts(), over.fact)) {
@@ -136,7 +136,7 @@ void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
   };
   state.left = bounded(state.left);
 
-  // The button answers to the mouse before the picture it lies on, and is drawn after it.
+  // The button takes the mouse before the picture does, but is drawn on top of it.
   scene::DisplayList over_it(*c.gui.fonts);
   std::swap(over_it, s.list());
   const float button_w = button_width(s, tr("Now"), "");
@@ -149,7 +149,7 @@ void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
   const Touch touch = s.touch("sequence", box, true, false);
   input.left = state.left;
   steer(c, s, touch, now, input);
-  // Whoever drags the present back into sight follows it again.
+  // Dragging the present back into sight follows it again.
   const double tail = now - input.ticks * 0.94;
   state.left = bounded(state.left);
   if (!state.follow && touch.held && state.left >= tail - 0.01 && state.left <= tail + 0.3)

@@ -115,7 +115,7 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
   input.jumps = c.state.reduced_motion;
   input.story = !c.state.details;
   input.stage = box;
-  // The card of the first start lies right of the ring, never over a node.
+  // The welcome card lies to the right of the ring, never over a node.
   if (state.welcome_open && !c.layout.tabbed) input.stage.w = std::max(500.0f, box.w - 596);
   if (state.welcome_open && c.layout.tabbed && !c.layout.narrow && !c.layout.has_logs)
     input.stage.h = std::max(200.0f, box.h - kWelcomeFoot);
@@ -134,13 +134,13 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
   input.tick_share = c.changes.tick_share();
   if (state.stage_view == StageView::kRing && !state.demo.on && !c.gui.picture &&
       !c.layout.has_caption) {
-    // What stands above the ring is not said again below it.
+    // Do not repeat below the ring what is said above it.
     const session::Milestone* above = told_difference(c);
     if (above == nullptr || above->at.events != state.told.event) input.told = state.told;
   }
   if (const explain::CheckRow* row = c.checks.first_unexpected())
     input.broken = (*c.checks.violations)[row->first].nodes;
-  // In a demonstration sentence and controls stand elsewhere, and leave their room to the ring.
+  // Demo mode shows the sentence and controls elsewhere, so the ring gets their room.
   scene::Box room = input.stage;
   if (input.story && (state.demo.on || c.gui.picture)) {
     const float above = scene::islands_of(c.view).size() < 2 ? 0.0f : small ? 24.0f : 34.0f;
@@ -198,13 +198,13 @@ std::string place_name(const scene::Target& target) {
   return "";
 }
 
-// Tests find what is on the stage by its name; in other frames nobody asks.
+// Registers the things on the stage by name. This runs only when a test asks.
 void name_places(PanelContext& c, Surface& s, std::vector<scene::HitRegion> hits) {
   if (c.gui.picture) return;
   const ImVec2 origin = s.at(0, 0);
   const float k = c.gui.k;
   c.gui.widgets.add_later([hits = std::move(hits), origin, k](WidgetRegistry::Places& places) {
-    // What is drawn later lies on top: of two of a name it is meant.
+    // If two regions have the same name, the one drawn last wins.
     for (auto region = hits.rbegin(); region != hits.rend(); ++region) {
       const float along = !region->is_lane                                    ? 0
                           : region->target.kind == scene::Target::Kind::kLink ? 0.3f
@@ -242,7 +242,7 @@ void draw_stage(PanelContext& c) {
     return;
   }
 
-  // What lies on the stage answers to the mouse before it.
+  // Controls on the stage take the mouse before the stage does.
   const float x = small ? 12.0f : 24.0f, y = small ? 8.0f : 18.0f, h = small ? 26.0f : 28.0f;
   std::vector<std::string> views = {tr_later("Ring"), tr_later("Sequence")};
   std::vector<StageView> which = {StageView::kRing, StageView::kSequence};
@@ -256,12 +256,12 @@ void draw_stage(PanelContext& c) {
   const int view = segmented(s, "view", x, y, views, at, h);
   if (view != at) state.stage_view = which[static_cast<std::size_t>(view)];
   scene::DisplayList over(*c.gui.fonts);
-  // It changes places with a list that has room.
+  // Reuse the memory of a spare list.
   if (!c.gui.spare_lists.empty() && &c.gui.spare_lists.back().measure() == c.gui.fonts) {
     over = std::move(c.gui.spare_lists.back());
     c.gui.spare_lists.pop_back();
   }
-  // Not where the card of the node on top, or a candidate's votes, may stand.
+  // Avoid the label of the top node and a candidate's votes.
   const std::string hidden =
       tr(state.heartbeat_replies ? "heartbeat answers shown" : "heartbeat answers hidden");
   const scene::Style hidden_style{.size = 13, .color = s.t().ink3};
@@ -273,7 +273,7 @@ void draw_stage(PanelContext& c) {
   }
   draw_stage_head(c, s, x + segmented_width(s, views) + 24, y);
   const float top = draw_own_sentence(c, s, x, y + h + 8);
-  // They are drawn behind the pictures all the same.
+  // Set the controls aside, to draw them after the pictures.
   std::swap(over, s.list());
 
   std::vector<scene::HitRegion> hits, ring_hits;
@@ -291,7 +291,7 @@ void draw_stage(PanelContext& c) {
         b.y > stage.y ? scene::Point{b.right(), b.y} : scene::Point{b.x, b.bottom()};
     s.list().line({b.x, b.y}, end, {.stroke = s.t().divider, .width = 1});
   }
-  // In both, a node is found in the ring.
+  // If both views are shown, a node's name refers to the ring.
   hits.insert(hits.end(), ring_hits.begin(), ring_hits.end());
   name_places(c, s, std::move(hits));
   s.flush();

@@ -1,4 +1,4 @@
-// What stands above the picture: what the nodes run, which properties hold, wrong rules, the inbox.
+// The line above the picture: the nodes' core, the properties, wrong rules and the inbox.
 #include <algorithm>
 #include <cmath>
 #include <set>
@@ -15,7 +15,8 @@
 namespace ui {
 namespace {
 
-// All hold; or which one broke, in a frame round the stage. Returns its left edge.
+// Says that all properties hold, or names the broken one and frames the stage. Returns its left
+// edge.
 float draw_verdict(PanelContext& c, Surface& s) {
   const scene::Theme& t = s.t();
   const explain::ChecksView& checks = c.checks;
@@ -56,7 +57,7 @@ float draw_verdict(PanelContext& c, Surface& s) {
   const float edge = 3 * std::min(t.line, 1.3f);
   s.list().rect({edge / 2, edge / 2, s.w() - edge, s.h() - edge}, 0,
                 {.stroke = frame, .width = edge});
-  // In a small window the card of the node on top stands beside it.
+  // In a small window the label of the top node leaves little room.
   const std::string words =
       small ? tr("{1} broken", checks.unexpected)
             : tr(c.run.speech().broken, tr(explain::words_of(broken->property).title));
@@ -74,8 +75,8 @@ float draw_verdict(PanelContext& c, Surface& s) {
   return box.x;
 }
 
-// Wrong rules that are switched on: outlined, since they may break something and need not have.
-// Returns the left edge of what it has drawn, or `right`.
+// Names the wrong rules that are on, in an outline: they may not have broken anything yet. Returns
+// its left edge, or `right` if there are none.
 float draw_mistakes(PanelContext& c, Surface& s, float right, float y) {
   if (c.lesson != nullptr && c.lesson->hides_mistakes()) return right;
   if (c.puzzle != nullptr && c.puzzle->hides_mistakes()) return right;
@@ -97,7 +98,7 @@ float draw_mistakes(PanelContext& c, Surface& s, float right, float y) {
   if (on.size() > 1) words = tr("{1} mistakes are on", on.size());
   const scene::Style style{.size = 13, .color = t.danger, .weight = 500};
   constexpr float kNodeOnTop = 84, kLeft = 24;
-  // Nor at its left side does it lie over the node on top.
+  // Use fewer words if the text would cover the top node.
   if (c.layout.small || kLeft + s.list().width(words, style) + 46 > s.w() / 2 - kNodeOnTop + 20)
     words = on.size() > 1 ? tr("{1} mistakes", on.size()) : tr("mistake");
   const float w = s.list().width(words, style);
@@ -108,7 +109,7 @@ float draw_mistakes(PanelContext& c, Surface& s, float right, float y) {
   scene::Box box{end - w - 46, top, w + 46, 28};
   const bool aside = !c.layout.small && box.x < s.w() / 2 + kNodeOnTop;
   if (aside) {
-    top += c.view.partition.empty() ? 40.0f : 62.0f;  // below what the partition is
+    top += c.view.partition.empty() ? 40.0f : 62.0f;  // below the label of the partition
     box = {kLeft, top, box.w, box.h};
   }
   const Touch touch = s.touch("mistakes", box, true, false);
@@ -124,7 +125,7 @@ float draw_mistakes(PanelContext& c, Surface& s, float right, float y) {
   return c.layout.small || aside ? right : box.x - 14;
 }
 
-// That time stands and one chooses; a click ends it. Returns the left edge.
+// A banner while the inbox is on. A click turns the inbox off. Returns its left edge.
 float draw_inbox_banner(PanelContext& c, Surface& s, float right, float y) {
   if (!c.state.inbox || c.state.playing || c.state.stage_view == StageView::kSequence) return right;
   const scene::Theme& t = s.t();
@@ -152,7 +153,7 @@ float draw_inbox_banner(PanelContext& c, Surface& s, float right, float y) {
   return c.layout.small ? right : box.x - 14;
 }
 
-// What is lit in the sequence, and that Esc ends it.
+// Names the causal past that is highlighted in the sequence. Esc clears it.
 void draw_past(PanelContext& c, Surface& s, float right, float y) {
   const scene::Theme& t = s.t();
   if (c.state.stage_view == StageView::kRing || c.state.stage_view == StageView::kHistory ||
@@ -174,7 +175,7 @@ void draw_past(PanelContext& c, Surface& s, float right, float y) {
   keycap(s, box.right() - cap - 12, y + 14, "Esc", t.ink2);
 }
 
-// "python3 …/raft.py": where it lies is seldom the question.
+// Shortens paths in a command: "python3 …/raft.py".
 std::string without_folders(const std::string& command) {
   std::string out;
   for (std::size_t from = 0; from < command.size();) {
@@ -187,7 +188,7 @@ std::string without_folders(const std::string& command) {
   return out;
 }
 
-// Whose program decides. In a small window its command has no room.
+// Names the user's own core. A small window has no room for its command.
 void draw_runs(PanelContext& c, Surface& s, float x, float right, float y) {
   if (c.view.config.program == nullptr || c.layout.small) return;
   const scene::Theme& t = s.t();

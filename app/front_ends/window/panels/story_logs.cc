@@ -1,4 +1,4 @@
-// The logs as cards that say what was written; the other depth is in logs.cc.
+// The logs as cards that show what was written. logs.cc has the detailed view.
 #include "app/pictures/scene/story_logs.h"
 
 #include "app/front_ends/window/panels/lessons/lessons.h"
@@ -10,7 +10,7 @@
 namespace ui {
 namespace {
 
-// Entries that folded open where there is a mark for each.
+// Shows a folded range of entries in the detailed view.
 void unfold(PanelContext& c, const scene::StoryColumn& column) {
   c.state.details = true;
   c.state.logs.show = column.last;
@@ -38,7 +38,7 @@ void draw_story_logs(PanelContext& c, const scene::Box& box) {
   input.gone = c.gone;
   input.pointed = focused_entries(c);
   input.islands = scene::islands_of(c.view);
-  // They tell what will become of entries.
+  // These notes give away what will happen to entries.
   const bool foretold = !c.run.covers().hides(lesson::Coverable::kForecast);
   for (const sim::NodeView& node : c.view.nodes) {
     if (!foretold) break;

@@ -16,7 +16,7 @@ Tip tip_for(Action action) {
   return {what, tr(row.more), ""};
 }
 
-// At which of its lines a trace stands, to be dragged; what there is to say stands beside it.
+// A slider for the current line of a trace, with a note beside it.
 void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const scene::Box& box) {
   const scene::Theme& t = s.t();
   const float lines = static_cast<float>(place.all);
@@ -39,7 +39,7 @@ void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const
     s.list().text_within(end, box.y + 20, note, box.right() - end, {.size = 13, .color = t.ink3});
 }
 
-// At the foot, where nothing else stands: of a run that is not played by today's rules, by which.
+// If the run uses the rules of an older model, says so at the bottom.
 void draw_rules(PanelContext& c, Surface& s, float pad) {
   if (c.run.session() == nullptr) return;
   const std::uint64_t rules = session::rules_of(*c.run.session());
@@ -54,7 +54,7 @@ void draw_rules(PanelContext& c, Surface& s, float pad) {
          tr("A new run is played by today's rules, those of model {1}.", sim::kModelVersion), ""});
 }
 
-// Back, play, on by an event or a tick. Returns where they end.
+// The buttons for back, play, one event and one tick. Returns their right edge.
 float draw_steps(PanelContext& c, Surface& s, float x, float cy) {
   const struct {
     Action action;
@@ -107,7 +107,7 @@ float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
   return x;
 }
 
-// Where in the run one is, at the right. Returns how wide that is.
+// The current position in the run, at the right. Returns its width.
 float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
   const scene::Theme& t = s.t();
   const bool past = c.tape.input.now < c.tape.input.tip;
@@ -123,7 +123,7 @@ float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
                    .weight = past ? 600 : 400,
                    .anchor = scene::Anchor::kEnd});
   if (past) {
-    // The past looks like the past, wherever one looks in this pane.
+    // Mark the whole pane while it shows the past.
     s.list().line({0, 2}, {s.w(), 2}, {.stroke = t.warn, .width = 4});
     s.tip("past", s.touch("past", {s.w() - pad - event_w, cy - 14, event_w, 28}),
           {tr("This is the past: what follows is known"),
@@ -153,12 +153,12 @@ void draw_kept(PanelContext& c, Surface& s) {
     if (lane.clicked || words.clicked) c.out.emplace_back(OpenBranch{branch.number});
     const Tip tip{
         tr("Branch {1}, up to tick {2}", branch.name, sim::short_text({branch.tip.millis})),
-        // While two are compared N goes to where they part.
+        // During a comparison, N goes to the first difference instead.
         tr(c.compare ? "A click opens it." : "A click opens it; N goes from branch to branch."),
         ""};
     s.tip(name, lane, tip);
     s.tip(name + ".name", words, tip);
-    // The sign lies on the name: its own tip comes last.
+    // The sign lies on top of the name, so its tooltip must be set last.
     s.tip(name + ".compare", compares,
           {tr("Compare {1}, which is open, with {2}", input.name, branch.name),
            tr("Both side by side, at the same tick. V takes one branch after the other."), ""});

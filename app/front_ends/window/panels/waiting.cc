@@ -1,5 +1,5 @@
-// Instead of the window while a program is waited for: who it is, and how to give up. It lies over
-// everything, since no panel is drawn meanwhile.
+// Covers the window while it waits for the user's own core, and says how to cancel. No panel is
+// drawn meanwhile.
 #include <algorithm>
 
 #include "app/front_ends/window/actions/own_cores.h"

@@ -1,4 +1,4 @@
-// The whole window: which panels stand in it.
+// Draws every panel of the window.
 #include "app/front_ends/window/app_layout.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"

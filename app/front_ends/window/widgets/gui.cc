@@ -12,7 +12,8 @@ namespace {
 
 constexpr double kTipDelay = 0.35;  // seconds
 
-// Begins the ImGui window before Surface looks at it; the comma in the initialiser needs a value.
+// Begins the ImGui window. Returns `gui`, so that it can run in Pane's initialiser, before Surface
+// reads the window.
 Gui& begun(Gui& gui, const char* id, const scene::Box& box, bool scrolls) {
   ImGui::SetNextWindowPos(
       {gui.origin.x + std::round(box.x * gui.k), gui.origin.y + std::round(box.y * gui.k)});
@@ -22,7 +23,7 @@ Gui& begun(Gui& gui, const char* id, const scene::Box& box, bool scrolls) {
   ImGuiWindowFlags flags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
                            ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoBackground |
                            ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoNav |
-                           ImGuiWindowFlags_NoFocusOnAppearing;  // nobody's typing ends by it
+                           ImGuiWindowFlags_NoFocusOnAppearing;  // do not interrupt typing
   if (!scrolls) flags |= ImGuiWindowFlags_NoScrollWithMouse;
   ImGui::Begin(gui.picture ? (std::string(id) + "@wall").c_str() : id, nullptr, flags);
   return gui;
@@ -93,7 +94,7 @@ Touch Surface::touch(const std::string& name, const scene::Box& box, bool enable
   touch.clicked = enabled && pressed && left;
   touch.right_clicked = enabled && pressed && right && !left;
   touch.double_clicked = touch.hovered && ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left);
-  // What is scrolled out of sight cannot be clicked, so it counts only as far as it can be seen.
+  // Register only the visible part, because the rest cannot be clicked.
   const ImVec2 clip_low = ImGui::GetWindowDrawList()->GetClipRectMin(),
                clip_high = ImGui::GetWindowDrawList()->GetClipRectMax();
   const ImVec2 seen_low{std::max(low.x, clip_low.x), std::max(low.y, clip_low.y)};
@@ -142,7 +143,7 @@ Pane::Pane(Gui& gui, const char* id, const scene::Box& box, scene::Color backgro
 
 Pane::~Pane() {
   flush();
-  // Three pixels that tell that there is more below.
+  // A thin scroll bar.
   const float most = ImGui::GetScrollMaxY();
   if (scrolls_ && most > 1) {
     const ImVec2 pos = ImGui::GetWindowPos();
@@ -159,7 +160,7 @@ void draw_tooltip(Gui& gui) {
   const double now = ImGui::GetTime();
   const std::string owner = gui.tip ? gui.tip_owner : "";
   if (gui.tip_waiting != owner) {
-    // At once if another one is open, else after the delay.
+    // If a tooltip is already open, the next one shows without delay.
     const bool open = !gui.tip_waiting.empty() && now - gui.tip_since > kTipDelay;
     gui.tip_waiting = owner;
     gui.tip_since = open ? now - 1 : now;
@@ -185,9 +186,9 @@ void draw_tooltip(Gui& gui) {
   const float w = wide + 28, h = 18 + 20 * static_cast<float>(what.size()) + 18 * lines;
   const ImVec2 mouse = ImGui::GetIO().MousePos, display = gui.display;
   const float sw = display.x / gui.k, sh = display.y / gui.k;
-  const bool low = mouse.y / gui.k > sh - 150;  // below lies the tape, which it would cover
+  const bool low = mouse.y / gui.k > sh - 150;  // it would cover the tape there
   float x = mouse.x / gui.k + 14, y = mouse.y / gui.k + (low ? -h - 12 : 20);
-  // Of what the keyboard has reached: below it.
+  // A widget with the keyboard focus gets its tooltip below it, not at the mouse.
   if (!gui.focus.empty() && gui.tip_owner == gui.focus) {
     if (const auto place = gui.widgets.find(gui.focus)) {
       x = place->min.x / gui.k;

@@ -24,7 +24,7 @@ namespace ui {
 using words::tr;
 using words::tr_later;
 
-// Where each widget of the last frame stands, by name, in pixels: how tests find them.
+// The place of each widget in the last frame, by name, in pixels. Tests find widgets with it.
 class WidgetRegistry {
  public:
   struct Place {
@@ -38,21 +38,21 @@ class WidgetRegistry {
     later_.clear();
   }
   void add(const std::string& name, ImVec2 min, ImVec2 max, bool enabled);
-  // Of hundreds that nobody may ask for in this frame: `fill` is called when somebody does. Names
-  // that are there stay as they are.
+  // For panels with hundreds of widgets: `fill` runs only if a test asks for one. It does not
+  // replace names that were already added.
   void add_later(std::function<void(Places&)> fill) { later_.push_back(std::move(fill)); }
   std::optional<Place> find(const std::string& name) const;
   const Places& all() const;
 
  private:
-  // Few frames are asked: what is added is put in order when somebody does.
-  std::vector<std::pair<std::string, Place>> new_;  // the first `added_` of them
+  // Most frames are never asked about, so new entries are sorted into `places_` only on demand.
+  std::vector<std::pair<std::string, Place>> new_;  // only the first `added_` are valid
   mutable std::size_t added_ = 0;
   mutable Places places_;
   mutable std::vector<std::function<void(Places&)>> later_;
 };
 
-// A tooltip says what this is, then what follows from it; the paper's section stands at the right.
+// A tooltip: what the thing is, a second line with more, and the paper's section at the right.
 struct Tip {
   std::string what;
   std::string more;
@@ -68,29 +68,28 @@ struct Gui {
   const Fonts* fonts = nullptr;
   float k = 1;           // pixels per unit
   ImVec2 display{0, 0};  // this window, in pixels
-  // What is drawn now is for another window: a picture that answers to nobody, which begins at
-  // `origin`.
+  // True while the window for the class is drawn. It takes no input, and starts at `origin`.
   bool picture = false;
   ImVec2 origin{0, 0};
   WidgetRegistry widgets;
-  // Widgets that the keyboard reaches, in the order in which they are drawn; Tab goes through them,
-  // Enter presses. What lies below an open menu or dialog is not among them.
+  // The widgets that Tab goes through, in drawing order. Widgets under an open menu or dialog are
+  // left out.
   std::vector<std::string> order, order_before;
   std::string focus;         // empty: none
-  bool press = false;        // Enter went down on it, this frame
-  bool focus_moved = false;  // a field takes the keyboard when it gets the focus
+  bool press = false;        // Enter was pressed on `focus` in this frame
+  bool focus_moved = false;  // if `focus` is a field, it takes the keyboard
   bool menu_open = false;    // a menu was drawn in the last frame
-  bool close_menus = false;  // asked for by a key
-  std::optional<Tip> tip;    // of what the mouse is over, this frame
-  std::string tip_owner;     // its widget: another one starts the delay again
-  std::string tip_waiting;   // the owner of the frames before
-  double tip_since = 0;      // when it was first hovered, in seconds of the interface
-  // Empty lists that have been drawn; their room serves the next frame.
+  bool close_menus = false;  // a key asked to close them
+  std::optional<Tip> tip;    // of the widget under the mouse, in this frame
+  std::string tip_owner;     // that widget; a new one restarts the delay
+  std::string tip_waiting;   // `tip_owner` in the last frame
+  double tip_since = 0;      // when the hover began, in ImGui's seconds
+  // Cleared lists, kept so that the next frame can reuse their memory.
   std::vector<scene::DisplayList> spare_lists;
   KeptDrawings kept;
 };
 
-// How the mouse stands to a widget.
+// What the mouse and the keyboard did to a widget in this frame.
 struct Touch {
   bool hovered = false;
   bool held = false;
@@ -114,24 +113,24 @@ class Surface {
   scene::Pen pen() { return {list_, *gui_.theme}; }
   float w() const { return size_.x / gui_.k; }
   float h() const { return size_.y / gui_.k; }
-  // In pixels.
+  // Converts units to pixels of the screen.
   ImVec2 at(float x, float y) const { return {origin_.x + x * gui_.k, origin_.y + y * gui_.k}; }
   // Things below `height` count as out of sight from now on.
   void set_height(float height) { size_.y = height * gui_.k; }
   scene::Point mouse() const;
   bool visible(const scene::Box& box) const;
 
-  // A place that answers to the mouse. `name` is ours, never a person's text.
-  // `focusable`: the keyboard reaches it; not so places that are only pointed at.
+  // Makes `box` react to the mouse. `name` must never be text from a user. Tab reaches the box if
+  // it is `focusable`.
   Touch touch(const std::string& name, const scene::Box& box, bool enabled = true,
               bool focusable = true);
   // Shows `tip` while the widget just touched is hovered.
   void tip(const std::string& name, const Touch& touch, Tip tip);
-  // Draws what is on the list so far: before an ImGui widget that draws by itself.
+  // Draws the list and clears it. Call it before an ImGui widget that draws itself.
   void flush();
   // Draws the list so far, and above it the image.
   void image(const scene::Box& box, const Image& image);
-  // How tall the content is; what exceeds the window scrolls.
+  // Sets the height of the content. The window scrolls if it is lower.
   void content(float height);
 
  protected:
@@ -141,7 +140,7 @@ class Surface {
   ImVec2 size_;
 };
 
-// A fixed place of the window. Begins and ends an ImGui window.
+// A surface at a fixed place. It begins and ends an ImGui window.
 class Pane : public Surface {
  public:
   Pane(Gui& gui, const char* id, const scene::Box& box, scene::Color background,

@@ -313,7 +313,7 @@ int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
   for (const MenuItem& item : items) h += item.name.empty() ? 11.0f : kMost;
   h += 6;
   const ImVec2 display = gui.display;
-  // A long menu in a low window has lower rows.
+  // Shrink the rows if the menu is higher than the window.
   const auto rows = static_cast<float>(std::count_if(
       items.begin(), items.end(), [](const MenuItem& item) { return !item.name.empty(); }));
   const float lacking = h + 12 - display.y / gui.k;

@@ -11,18 +11,19 @@ namespace ui {
 
 enum class ButtonKind : std::uint8_t { kPlain, kPrimary, kQuiet, kDanger, kChosen };
 
-// Figures stand in the even face, words in the other one, which has the letters of all languages.
+// Switches from the monospaced face to the sans face if the text is not ASCII: only that face has
+// all scripts.
 scene::Style with_face(scene::Style style, std::string_view text);
 
 struct ButtonOptions {
   std::string label{};
-  std::string key{};  // shown in a cap
+  std::string key{};  // shown as a key cap
   ButtonKind kind = ButtonKind::kPlain;
   const scene::Icon* icon = nullptr;
   bool enabled = true;
   Tip tip{};
 };
-// Enter went down, and neither a field nor a button has the keyboard: it presses what shows it.
+// True if Enter was pressed and no field or button has the keyboard.
 bool enter_is_free(const Gui& gui);
 bool button(Surface& s, const std::string& name, const scene::Box& box,
             const ButtonOptions& options);
@@ -34,25 +35,25 @@ int segmented(Surface& s, const std::string& name, float x, float y,
               const std::vector<std::string>& items, int chosen, float h = 28);
 float segmented_width(Surface& s, const std::vector<std::string>& items);
 
-// Text tabs with a line under the chosen one. Returns the new choice, or `chosen`.
+// Tabs are words, with a line under the chosen one. tabs() returns the new choice, or `chosen`.
 struct TabsLook {
   float gap = 26;
   float size = 14;
-  int marked = -1;  // behind this item
-  float room = 0;   // stays so much room,
-  float at = 0;     // out: from here on
+  int marked = -1;  // the item that has a mark after it
+  float room = 0;   // the width of that mark
+  float at = 0;     // set by tabs(): where the mark starts
 };
 int tabs(Surface& s, const std::string& name, float x, float y,
          const std::vector<std::string>& items, int chosen, TabsLook& look);
 
 bool toggle(Surface& s, const std::string& name, float x, float y, bool on);
-// 0 to 1; returns the new value.
+// `value` is from 0 to 1. Returns the new value.
 float slider(Surface& s, const std::string& name, float x, float y, float w, float value);
 // A cap with the key's name; returns its right end.
 float keycap(Surface& s, float x, float y, const std::string& key, scene::Color color);
 float keycap_width(Surface& s, const std::string& key);
 
-// One line of typed text; ImGui edits it, we draw the rest. Returns true on Enter.
+// input() is a field for one line of text. It returns true on Enter.
 struct InputOptions {
   std::string hint{};
   bool focus = false;  // take the keyboard now
@@ -66,18 +67,19 @@ struct InputOptions {
 bool input(Surface& s, const std::string& name, const scene::Box& box, std::string& text,
            const InputOptions& options);
 
-// For its callback, since the field may hold other characters than the text (stand_ins.h). A text
-// that it cannot hold changes nothing.
+// Use these in a field's callback: the field may hold stand-ins for some characters (stand_ins.h).
+// A text that the field cannot hold changes nothing.
 std::string text_before_caret(const ImGuiInputTextCallbackData& field);
 void insert_text(ImGuiInputTextCallbackData& field, std::string_view text);  // at the caret
 void replace_text(ImGuiInputTextCallbackData& field, std::string_view text);
 
-// Surface of menus, tooltips and dialogs; the only thing with a shadow.
+// The background of menus, tooltips and dialogs, with a shadow.
 void draw_floating(const scene::Pen& pen, scene::Box box, float radius);
-// Words to lines of at most `room`.
+// Breaks the text into lines that are at most `room` wide.
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
                                  float room, const scene::Style& style);
-// Draws the lines, returns the baseline behind the last.
+// Draws wrapped text from the baseline `y` on, and returns the next free baseline. This is for
+// pictures: panels use Column::paragraph().
 float paragraph(Surface& s, float x, float y, std::string_view text, float room,
                 const scene::Style& style, float lead);
 
@@ -90,7 +92,7 @@ struct MenuItem {
   std::string why_off;  // tooltip when disabled
   std::string line;     // the scenario line it makes, as tooltip
 };
-// The popup `id` if it is open. Returns the chosen item's place, or -1.
+// Draws the popup `id` if it is open. Returns the index of the chosen item, or -1.
 int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
          const std::vector<MenuItem>& items);
 

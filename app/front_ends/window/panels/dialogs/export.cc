@@ -1,4 +1,4 @@
-// File > Export: what to write, of which part, and where.
+// File > Export: the format, the part of the run, and the file.
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/platform/outside.h"
 

@@ -1,4 +1,4 @@
-// Open and Save: a path to type, and below it what lies there.
+// Open and Save: a field for the path, and the list of that folder.
 #include <algorithm>
 #include <filesystem>
 #include <utility>

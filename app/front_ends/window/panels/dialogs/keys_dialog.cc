@@ -1,4 +1,4 @@
-// Help > Keys: every key, grouped by what it acts on. One key can stand in several groups.
+// Help > Keys: every key, grouped by what it acts on. One key can appear in several groups.
 #include <algorithm>
 #include <array>
 
