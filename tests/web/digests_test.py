@@ -46,14 +46,20 @@ def difference(file: Path, here: dict[str, Any], there: dict[str, Any]) -> str:
     return f"{str(here)[:300]} against {str(there)[:300]}"
 
 
+def files_to_play(program: Path, folder: Path) -> list[Path]:
+    """All scenarios, the kept recordings, and the golden runs of the oldest model, which are recorded into `folder`."""
+    subprocess.run([sys.executable, ROOT / "scripts" / "golden", "--binary", program, "--record", folder], check=True)
+    return [*sorted(ROOT.glob("tests/**/*.scenario")), *sorted(ROOT.glob("assets/**/*.scenario")),
+            *sorted(ROOT.glob("tests/golden/*/*.raftrec")), *sorted(folder.glob("model-5/*/*.raftrec"))]
+
+
 def main() -> int:
     program, pages = Path(sys.argv[1]).resolve(), Path(sys.argv[2]).resolve()
-    files = sorted(ROOT.glob("tests/**/*.scenario")) + sorted(ROOT.glob("assets/**/*.scenario"))
-    files += sorted(ROOT.glob("tests/golden/*.raftrec"))
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        desktop = list(pool.map(lambda file: on_desktop(program, file), files))
     failed = 0
-    with tempfile.TemporaryDirectory() as folder:
+    with tempfile.TemporaryDirectory() as runs, tempfile.TemporaryDirectory() as folder:
+        files = files_to_play(program, Path(runs))
+        with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+            desktop = list(pool.map(lambda file: on_desktop(program, file), files))
         browser = Chromium(folder)
         user = User(browser)
         user.open((pages / "raftarium.html").as_uri())
@@ -61,7 +67,7 @@ def main() -> int:
             here = user.run(PLAY, base64.b64encode(file.read_bytes()).decode())
             if wrong := difference(file, here, there):
                 failed += 1
-                print(f"{file.relative_to(ROOT)}: {wrong}")
+                print(f"{file}: {wrong}")
         browser.quit()
     print(f"{len(files) - failed} of {len(files)} runs end alike")
     return 1 if failed or len(files) < 200 else 0
