@@ -1,0 +1,36 @@
+# Builds and tests each push. docs/testing.md lists the parts that a container skips.
+name: Test
+
+on:
+  push:
+    branches: ['**']
+  pull_request:
+  workflow_call: # release.yml tests a tag before it publishes
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    container:
+      image: debian:12 # not the slim image: the browser edition includes licences from /usr/share/doc
+      # --init reaps the processes that tests kill. The leak sanitizer needs ptrace.
+      options: --init --cap-add SYS_PTRACE --shm-size 1g
+    env:
+      LANG: C.UTF-8
+    steps:
+      # Without git, the checkout has no history. .ci/run installs the other packages.
+      - name: Install git
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends ca-certificates git xauth
+          git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0 # scripts/lint compares with an old commit
+          persist-credentials: false
+      # Firefox refuses to run as root in the home folder of another user.
+      - name: Build and test
+        run: HOME=/root .ci/run
