@@ -54,13 +54,14 @@ ONCE = ["--label-exclude", "smoke|tidy"]
 # What plays many seeds, kills under load, draws every page or drives a browser is slow there, and the build dev
 # has played it. The scenarios are played by the part `digests`, which fails where a sanitizer speaks.
 SLOW_UNDER_SANITIZERS = [r"^scenario\.", "ClusterChecks", "Lab/", "RandomCluster", "KnownMistake", "Weather", "Shrink",
-                         "Forecasts", "Language", "DrawnText", "cli.kill_", "cli.fuzz", "export.",
+                         "Forecasts", "Language", "DrawnText", "Fits\\.", "cli.kill_", "cli.fuzz", "export.",
                          r"^cores\.", r"^puzzle\.", r"^lesson\.", "NoLessonOfTheProgram"]
 
 PARTS = [
     Part("format", 30, ["scripts/format", "--check"]),
     Part("shell", 30, ["bash", "-c", "shellcheck -x -P SCRIPTDIR scripts/*.sh "
                         "$(grep -d skip -lE '^#!.*bash' scripts/* .ci/* tests/*/*.sh)"]),
+    Part("workflows", 20, where_possible("tests/tidy/workflows.sh", "actionlint")),
     # New are the lines since a commit, which a checkout without history does not have.
     Part("lint", 340, ["bash", "-c", "if git cat-file -e '35ada65^{commit}'; then scripts/lint; "
                                      "else echo 'not linted: this checkout lacks the history'; fi"]),

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs one check of the tree, or all: tidy.py [layers|listed|determinism|portable|places|length|words|steps|cited|links|literature|manual]..."""
+"""Runs one check of the tree, or all: tidy.py [layers|listed|determinism|portable|places|length|literals|words|steps|cited|links|literature|manual]..."""
 
 import sys
 from pathlib import Path
@@ -10,6 +10,7 @@ import layers
 import length
 import links
 import listed
+import literals
 import literature
 import manual
 import places
@@ -17,8 +18,8 @@ import portable
 import steps
 import words
 
-CHECKS = {module.__name__: module.check for module in (layers, listed, determinism, portable, places, length, words, steps,
-                                                      cited, links, literature, manual)}
+CHECKS = {module.__name__: module.check for module in (layers, listed, determinism, portable, places, length, literals, words,
+                                                      steps, cited, links, literature, manual)}
 ROOT = Path(__file__).resolve().parent.parent.parent
 
 

@@ -11,6 +11,7 @@ import layers
 import length
 import links
 import listed
+import literals
 import literature
 import manual
 import places
@@ -48,6 +49,15 @@ class TreeTest(unittest.TestCase):
     def assert_good(self, module, path, text):
         self.assertEqual(self.messages(module, {path: text}), [])
         (self.root / path).unlink()
+
+
+class Literals(TreeTest):
+    def test_a_panel_has_few_numbers_and_a_drawing_any(self):
+        pages = literals.PANELS + "pages/"
+        seven = "f(1, 2.5f, 0x3, 4, 5, 6, 7);\n" + 'g("{1} of 2", n3);  // 8\n' * 99
+        self.assert_good(literals, pages + "a.cc", seven)
+        self.assert_bad(literals, pages + "a.cc", "f(0);" + seven, pages + "a.cc:1", "8 numbers in 100 lines")
+        self.assert_good(literals, pages + "drawings/a.cc", "f(0);" + seven)
 
 
 class Portable(TreeTest):

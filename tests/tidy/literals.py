@@ -1,0 +1,25 @@
+"""Panels say what they show, and a Column decides where. A panel with many numbers is laid out by hand again."""
+
+import re
+from pathlib import Path
+
+from sources import Problem, code_only, files, read
+
+PANELS = "app/front_ends/window/panels/"
+FOLDERS = (PANELS + "dialogs", PANELS + "pages", PANELS + "lessons")
+LIMIT = 8  # in 100 lines
+STRING = re.compile(r'"(?:\\.|[^"\\\n])*"')
+NUMBER = re.compile(r"(?<![\w.])\d[\w.']*")
+
+
+def check(root: Path) -> list[Problem]:
+    problems = []
+    for path in files(root, ".cc", ".h", below=FOLDERS):
+        if "/drawings/" in path:  # pictures keep their coordinates
+            continue
+        text = read(root, path)
+        numbers, lines = len(NUMBER.findall(STRING.sub('""', code_only(text)))), text.count("\n")
+        if 100 * numbers >= LIMIT * lines:
+            problems.append(Problem(path, 1, f"{numbers} numbers in {lines} lines; a panel has fewer than {LIMIT} in 100. "
+                                             "Let a Column place things (widgets/column.h), or move a picture to drawings/"))
+    return problems
