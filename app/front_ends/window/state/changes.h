@@ -1,4 +1,5 @@
-// What the last step changed, which the panels mark, and how far each timer is between two ticks.
+// Tracks what the last step changed, so that panels can highlight it. Also tracks how far each
+// timer is between two ticks.
 #pragma once
 
 #include <map>
@@ -11,14 +12,15 @@ namespace ui {
 
 class Changes {
  public:
-  // Before a step, and behind it.
+  // Call remember() before a step and note() after it.
   void remember(const sim::ClusterView& view);
   void note(const sim::ClusterView& view);
-  // Time has passed: nothing is marked.
+  // Removes the highlights. Call it when time runs.
   void unmark() { changed_.clear(); }
-  // Time stands somewhere else: nothing that was remembered holds.
+  // Drops all remembered state. Call it after a jump in time.
   void forget();
-  // Each frame. Timers count whole ticks; between two of them the arc goes on evenly.
+  // Call once per frame. Timers count whole ticks; this interpolates so that their arcs move
+  // smoothly.
   void follow_ticks(const sim::ClusterView& view);
 
   const std::vector<scene::LogsInput::Changed>& changed() const { return changed_; }

@@ -1,4 +1,4 @@
-// What the window remembers of nodes that run the user's own program.
+// The window's state for nodes that run the user's own program.
 #pragma once
 
 #include <cstdint>
@@ -8,15 +8,15 @@
 namespace ui {
 
 struct CoreState {
-  // As it stands in the dialog; at first the last one that was started. Nothing is ever started
-  // from here by itself.
+  // The text in the dialog's field, initially the last started command. It never runs unless the
+  // user starts it.
   std::string command;
-  std::string started;               // kept for the next start of the window
-  bool go_on = true;                 // of a dialog: with what is there, instead of something new
-  bool asked = false;                // for something new, which the program would have to answer
-  bool closed = false;               // the sentence about the first difference
-  std::string find;                  // among the lines that were printed
-  std::uint64_t shown = 0;           // the event at which the list was looked at last
+  std::string started;               // last started command; saved in the settings
+  bool go_on = true;                 // dialog option: continue the current run
+  bool asked = false;                // the last request needs the program, which is not running
+  bool closed = false;               // the user closed the note about the first difference
+  std::string find;                  // search text for the program's output
+  std::uint64_t shown = 0;           // the event at which the list was last shown
   std::set<std::uint64_t> unfolded;  // events whose lines are all shown
 };
 

@@ -8,7 +8,7 @@ std::map<std::uint64_t, float> Departures::follow(const sim::ClusterView& view, 
                                                   bool jumps) {
   constexpr double kSeconds = 0.5;
   if (view.position.events != event_) {
-    // Nothing has sent what is there at first, or after a step back.
+    // Do not animate the first view, or a view after a step back.
     const bool moved = event_ != 0 && view.position.events > event_;
     event_ = view.position.events;
     flying_.clear();

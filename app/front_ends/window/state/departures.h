@@ -1,4 +1,5 @@
-// Messages that a move has sent fly to where they wait, so that one sees who answers what.
+// Animates newly sent messages from the sender to the place where they wait. This shows the user
+// which node replies to which message.
 #pragma once
 
 #include <cstdint>
@@ -11,14 +12,14 @@ namespace ui {
 
 class Departures {
  public:
-  // How far each message has flown that was sent a moment ago, from 0 to 1; `now` in seconds.
-  // `jumps`: they are there at once.
+  // Returns the progress of each flying message, from 0 to 1. `now` is in seconds. `jumps` turns
+  // the animation off.
   std::map<std::uint64_t, float> follow(const sim::ClusterView& view, double now, bool jumps);
   bool moving() const { return !flying_.empty(); }
 
  private:
   std::set<std::uint64_t> flying_, known_;
-  std::uint64_t event_ = 0;  // of the view before
+  std::uint64_t event_ = 0;  // event count of the previous view
   double begun_ = 0;
 };
 

@@ -11,7 +11,7 @@ void Drift::follow(scene::RingLayout& to, double now, bool jumps) {
   for (const scene::Island& island : to.islands) groups.push_back(island.nodes);
   std::sort(groups.begin(), groups.end());
   if (groups != groups_) {
-    // What was never drawn has nowhere to come from.
+    // The first frame has no earlier positions to animate from.
     share_ = jumps || shown_.empty() ? 1 : 0;
     from_ = shown_;
     begun_ = now;
@@ -28,7 +28,7 @@ void Drift::follow(scene::RingLayout& to, double now, bool jumps) {
                from->second.y + (place.y - from->second.y) * eased};
     }
   }
-  // Each frame: the nodes are nearly always the same, and so are their places in memory.
+  // This runs every frame, and the set of nodes rarely changes, so reuse the map's entries.
   if (shown_.size() != to.places.size()) shown_.clear();
   for (const auto& [node, place] : to.places) shown_[node] = place;
 }

@@ -1,4 +1,5 @@
-// Nodes go where the islands of a cut network are, so that one sees who was parted from whom.
+// Moves nodes smoothly to their islands when the network is partitioned, so that the user sees
+// which nodes were separated.
 #pragma once
 
 #include <map>
@@ -10,7 +11,8 @@ namespace ui {
 
 class Drift {
  public:
-  // The places of `to` as they are drawn at `now`, in seconds. `jumps`: they are there at once.
+  // Replaces the positions in `to` with the animated ones at `now` (seconds). `jumps` turns the
+  // animation off.
   void follow(scene::RingLayout& to, double now, bool jumps);
   bool moving() const { return share_ < 1; }
 

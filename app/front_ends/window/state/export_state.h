@@ -1,4 +1,4 @@
-// What the export dialog remembers.
+// The state of the export dialog.
 #pragma once
 
 #include <array>
@@ -12,12 +12,12 @@ namespace ui {
 struct ExportState {
   exporter::Format format = exporter::Format::kHtml;
   exporter::View view = exporter::View::kRing;
-  std::string from, to;  // positions as on the command line; empty: the beginning, the end
+  std::string from, to;  // positions as on the command line; empty: start and end of the run
   std::string path;
-  std::string overwrite;  // the path that is there already, once that was said
+  std::string overwrite;  // an existing file that the user was warned about
   bool running = false;
   std::uint64_t permille = 0;
-  std::string written;  // where the file lies; empty: it is not written yet
+  std::string written;  // path of the finished export; empty until then
 };
 
 }  // namespace ui

@@ -26,7 +26,7 @@ using words::tr;
 
 namespace {
 
-// The name comes first: where room is short the end of a notice is cut off.
+// The file name comes first, because a long notice is cut off at its end.
 std::string saved_words(const std::string& path) {
   if (kInBrowser) return tr("saved {1}", path);
   const TypedPath place = split_path(absolute_path(path));
@@ -39,7 +39,7 @@ void close_dialog_if(UiState& state, const Status& done) {
   DialogState& dialog = state.dialog;
   dialog.error = done ? "" : done.error().message;
   if (done) dialog.open = Dialog::kNone;
-  // From a list or the card there is no dialog that could say it.
+  // Lists and the welcome card open files without a dialog, so show the error as a notice.
   if (!done && dialog.open == Dialog::kNone) state.notice = dialog.error;
   state.stale = true;
 }
@@ -54,7 +54,7 @@ void Files::begin(session::Session run) {
   settle();
 }
 
-// Another run is shown: what was remembered of the one before goes.
+// Clears the state that belonged to the previous run.
 void Files::settle() {
   playback_.own_run().lesson.reset();
   if (playback_.own_run().puzzle != nullptr) state_.inbox = false;
@@ -89,7 +89,8 @@ Status Files::open_scenario(const std::string& path, const session::Target& at,
     RAFT_TRY_ASSIGN(outcome.session, session::Session::replay(outcome.session->recording(), at));
   }
   begin(*std::move(outcome.session));
-  // A failed expectation is part of the run: it stands where it failed, and says so.
+  // A failed expectation is not an error here. The run stops at that point, and the notice shows
+  // why.
   state_.notice = outcome.message;
   state_.file.clear();
   return ok();
@@ -111,8 +112,8 @@ Status Files::open_recording(const std::string& path, const session::Target& at)
   if (!opened) return Error{opened.error().code, name + ": " + opened.error().message};
   begin(std::move(opened->session));
   state_.notice = opened->note.empty() ? loaded.note : name + ": " + opened->note;
-  // What a crash left behind is in this program's own journal now, unless some of it could not be
-  // played.
+  // A recovered session is now in our own journal, so delete its old file. Keep that file if part
+  // of it could not be replayed.
   const bool left_behind = std::filesystem::path(path).parent_path() == session::journal_folder();
   const bool whole = opened->note.empty();
   if (left_behind && whole && journal_ != nullptr && journal_->problem().empty()) {
@@ -121,7 +122,8 @@ Status Files::open_recording(const std::string& path, const session::Target& at)
   }
   if (left_behind) saved_work_.reset();
   if (path == offered_) offered_.clear();
-  // Saving must not put a part in the place of the whole, and a link is no place.
+  // Ctrl+S must not write to a journal or a link, or overwrite a recording that was only partly
+  // replayed.
   state_.file = left_behind || !whole || session::is_link(path) ? "" : path;
   return ok();
 }
@@ -153,7 +155,7 @@ Status Files::show_trace(explain::TraceRun trace, const std::string& path,
 }
 
 Status Files::save(const std::string& path) {
-  // A lesson holds the branch alone: the run stays unsaved.
+  // A lesson holds only the current branch, so the run still counts as unsaved.
   if (files::names_lesson(path)) {
     RAFT_TRY(lesson::save_skeleton(session_.recording(), path));
     hand_over(path);
@@ -203,7 +205,8 @@ void Files::answer_unsaved(bool save_first) {
   if (dialog.open == Dialog::kNone) go_on_leaving();
 }
 
-// The run was saved. As a lesson it is not: that holds one branch of it.
+// Continues leave() after a save. Saving as a lesson keeps only one branch, so leave() then asks
+// again.
 void Files::go_on_leaving() {
   if (leaving_) leave(std::exchange(leaving_, nullptr));
 }
@@ -227,7 +230,8 @@ void Files::pulse() {
   if (journal_ == nullptr) return;
   const auto now = std::chrono::steady_clock::now();
   const bool due = now - pulsed_ >= std::chrono::seconds(1);
-  // What is about to be drawn is kept first. Where there is no room, all would be tried again.
+  // Write the position to the journal before it is drawn. After a journal error (a full disk, say)
+  // retry only once a second, because each retry writes everything.
   const sim::Position at = session_.position();
   if (due || (at != kept_ && journal_->problem().empty())) {
     kept_ = at;

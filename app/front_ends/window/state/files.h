@@ -1,5 +1,5 @@
-// The run as something that one keeps: where it lies, what no file holds, and what is asked before
-// it is left. Whatever puts another run in its place comes by here.
+// Opens and saves runs, tracks unsaved changes, and asks the user before they are lost. All code
+// that replaces the current run goes through this class.
 #pragma once
 
 #include <chrono>
@@ -24,52 +24,53 @@ struct UiState;
 
 class Files {
  public:
-  // All must outlive it.
+  // The arguments must outlive this object.
   Files(session::Session& session, UiState& state, Playback& playback);
 
-  // `leaves` is called whenever another run takes the place of the one that is there.
+  // `leaves` is called whenever the current run is replaced.
   void watch(std::function<void()> leaves) { leaves_ = std::move(leaves); }
 
-  // Puts a run in the place of the one that is there; it counts as saved.
+  // Replaces the current run. The new run counts as saved.
   void begin(session::Session run);
-  // Errors of all of these: why not; then nothing has changed.
-  // `program`: that the nodes run; null: the built-in core. One that does not come up is an error.
+  // Each of these replaces the current run; on an error nothing changes. `program` is the program
+  // that the nodes run, or null for the built-in core. It is an error if the program does not
+  // start.
   Status start(std::uint64_t seed, std::uint64_t nodes,
                std::shared_ptr<own::Program> program = nullptr);
   Status open_recording(const std::string& path, const session::Target& at);
   Status open_scenario(const std::string& path, const session::Target& at,
                        const std::string& core = {});
-  // The same of a text; `name` is for messages.
+  // Like open_scenario(), but takes the text. `name` is used in error messages.
   Status play_scenario(const std::string& text, const std::string& name);
-  // A trace of any implementation; the session is kept beside it and goes on when it is left.
+  // Opens a trace from any Raft implementation. The session stays in memory while the trace is
+  // shown.
   Status open_trace(const std::string& path, const session::Target& at);
-  // Bare cores that a file drives, shown as a trace.
+  // Runs an interaction file on bare cores and shows the result as a trace.
   Status open_interaction(const std::string& path, const session::Target& at);
-  // A recording; a lesson if it ends in .md.
+  // Saves a recording, or a lesson if `path` ends in .md.
   Status save(const std::string& path);
-  // Writes where the run lies; false: it lies nowhere yet.
+  // Saves to the run's current file. Returns false if the run has no recording file yet.
   bool save_again();
 
-  // Whether there is something that no file holds.
+  // Returns true if the run has unsaved changes.
   bool unsaved() const;
-  // What there is by now is nobody's to lose.
+  // Marks the run as saved without writing it.
   void forgive();
 
-  // Goes over to something else, which takes the place of this run: at once if nothing is unsaved,
-  // else once somebody has said what is to become of it. What fails is told in the dialog or below
-  // the stage.
+  // Calls `next`, which replaces the current run. If there are unsaved changes, first asks the user
+  // whether to save them. Errors appear in the dialog or below the stage.
   void leave(std::function<Status()> next);
   void answer_unsaved(bool save_first);
   void stay() { leaving_ = nullptr; }
-  // Asked for by a dialog, which closes when it is done.
+  // Saves, and closes the dialog on success.
   void save_from_dialog(const std::string& path);
 
-  // Keeps the session in a journal, also the one that replaces it. Not owned.
+  // Records this session and all later ones in `journal`, which the caller owns.
   void keep(session::Journal* journal);
-  void pulse();  // each frame
-  // An earlier session that its program left behind: Ctrl+O begins with it.
+  void pulse();  // call once per frame; updates the journal
+  // Offers to recover an unsaved session from an earlier start. Ctrl+O then proposes its file.
   void offer(const session::LeftBehind& session);
-  // Its file; empty: there is none.
+  // The file of the offered session, or an empty string.
   const std::string& offered() const { return offered_; }
 
  private:
@@ -80,16 +81,16 @@ class Files {
   session::Session& session_;
   UiState& state_;
   Playback& playback_;
-  std::optional<std::uint64_t> saved_work_ = 0;  // Session::work() that a file holds; none: no file
-  std::function<Status()> leaving_;              // what follows once the run is saved or given up
+  std::optional<std::uint64_t> saved_work_ = 0;  // Session::work() at the last save, if any
+  std::function<Status()> leaving_;              // runs after the run is saved or discarded
   std::function<void()> leaves_;
-  std::string offered_;  // a session that was left behind
+  std::string offered_;
   session::Journal* journal_ = nullptr;
   std::chrono::steady_clock::time_point pulsed_;
-  sim::Position kept_;  // how far the journal says that the run has come
+  sim::Position kept_;  // the last position written to the journal
 };
 
-// The dialog that asked closes if it is done, else it says why not.
+// Closes the dialog on success, and shows the error otherwise.
 void close_dialog_if(UiState& state, const Status& done);
 
 }  // namespace ui

@@ -13,7 +13,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// However an editor has encoded it.
+// Returns the start of the file as UTF-8, whichever encoding the editor used.
 std::string head_of(const fs::path& path) {
   std::ifstream in(path, std::ios::binary);
   std::string head(4096, '\0');
@@ -25,7 +25,7 @@ std::string head_of(const fs::path& path) {
 
 bool begins_like_a_lesson(const fs::path& path) { return head_of(path).starts_with("---"); }
 
-// Its first command is not far, and a line of dashes ends its input.
+// An interaction file has a line of dashes after its first command, close to the start.
 bool drives_cores(const fs::path& path) {
   return head_of(path).find("\n----") != std::string::npos;
 }
@@ -33,7 +33,7 @@ bool drives_cores(const fs::path& path) {
 std::optional<FileKind> kind_of(const fs::directory_entry& entry, const std::string& also_ending) {
   std::error_code error;
   if (entry.is_directory(error)) return FileKind::kFolder;
-  // A pipe would keep whoever looks into it waiting.
+  // Reading from a pipe would block.
   if (!entry.is_regular_file(error)) return std::nullopt;
   const std::string ending = files::ending_of(entry.path().string());
   if (ending == ".raftrec") return FileKind::kRecording;
@@ -107,7 +107,7 @@ std::string folder_above(const std::string& folder) {
   std::error_code error;
   const fs::path here = fs::absolute(folder.empty() ? "." : folder, error).lexically_normal();
   if (error) return "";
-  // With a slash at its end a path is its own parent.
+  // parent_path() of "a/b/" is "a/b", so remove a trailing slash first.
   const fs::path bare = here.has_filename() ? here : here.parent_path();
   if (!bare.has_relative_path()) return "";
   const std::string above = bare.parent_path().string();

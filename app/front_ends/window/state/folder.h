@@ -1,4 +1,4 @@
-// What lies in a folder that the window can open.
+// Lists the files in a folder that the window can open.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ enum class FileKind : std::uint8_t {
   kLesson,
   kPlaylist,
   kInteraction,
-  kOther  // it has the ending of what is about to be written
+  kOther  // has the extension of the file that is being saved
 };
 
 struct FolderEntry {
@@ -24,30 +24,31 @@ struct FolderEntry {
   bool operator==(const FolderEntry&) const = default;
 };
 
-// A path that is being typed: the folder, with its slash, and what is behind it. No folder: the
-// current one.
+// A typed path, split after its last slash. An empty `folder` means the current folder.
 struct TypedPath {
   std::string folder, rest;
 };
 TypedPath split_path(const std::string& path);
 
-// With the home folder for a "~/" at its head.
+// Replaces a leading "~/" with the home folder.
 std::string meant_path(const std::string& typed);
-// An empty path is the current folder. A folder keeps its slash.
+// An empty path means the current folder. A trailing slash is kept.
 std::string absolute_path(const std::string& path);
-// Adds `ending` to a name that has none.
+// Appends `ending` if the path has no extension.
 std::string with_ending(const std::string& path, const std::string& ending);
 
-// Folders, then files, each by name, without hidden ones; at most kMostEntries. Nothing: it cannot
-// be read, or there is nothing to open. A Markdown file is a lesson if it begins like one.
+// openable_in() lists folders first, then files, each sorted by name, up to kMostEntries. It skips
+// hidden entries, and returns nothing for an unreadable folder. A Markdown file counts as a lesson
+// if it starts with "---".
 inline constexpr std::size_t kMostEntries = 5000;
 std::vector<FolderEntry> openable_in(const std::string& folder,
                                      const std::string& also_ending = "");
 
-// Those that go on as `rest` does, whatever its case; all of them if it is the name of one.
+// Returns the entries whose names start with `rest`, ignoring case. Returns all entries if `rest`
+// is exactly one of the names.
 std::vector<FolderEntry> that_go_on(const std::vector<FolderEntry>& all, const std::string& rest);
 
-// The folder around this one; empty: there is none.
+// Returns the parent folder, or an empty string if there is none.
 std::string folder_above(const std::string& folder);
 
 }  // namespace ui

@@ -14,7 +14,7 @@ namespace ui {
 
 namespace {
 
-// In a demonstration the ring has the window for itself; it is as large as there is room.
+// Enlarges `natural` by up to the factor `most`, as long as `w` x `h` em still fit in the window.
 float scale_within(float natural, float width, float height, float w, float h, float most) {
   return natural *
          std::clamp(std::min(width / (natural * w * 16), height / (natural * h * 16)), 1.0f, most);
@@ -95,8 +95,8 @@ double Look::scale_with_room(float width, float height) const {
       1.0, std::min(static_cast<double>(width) / least_w, static_cast<double>(height) / least_h));
 }
 
-// What a chosen scale comes to: the window may have less room, and the projector theme is larger by
-// itself, as far as the layout has room for it.
+// Returns the scale that is actually used. A small window reduces the chosen scale. Demo mode and
+// the projector theme increase it as far as the layout fits.
 float Look::shown_scale(double chosen, float width, float height) const {
   const auto natural = static_cast<float>(std::min(chosen, scale_with_room(width, height)));
   if (state_.demo.on) return demo_scale(natural, width, height);
@@ -118,7 +118,7 @@ void Look::follow_screen(int percent) {
 void Look::larger() {
   const float now = shown_scale();
   if (state_.scale > state_.room + 0.005) {
-    scaled_ = 0;  // said again
+    scaled_ = 0;  // makes prepare() show its notice again
     return;
   }
   do {
@@ -157,7 +157,7 @@ Settings Look::settings() const {
   Settings out = settings_;
   out.theme = state_.theme->name;
   const int scale = static_cast<int>(std::lround(state_.scale * 100));
-  // What the screen said is not a choice.
+  // Save the scale only if the user chose it, not if it came from the screen.
   if (settings_.scale != 0 || scale != natural_scale_) out.scale = scale;
   if (lent_ != state_.language) out.language = words::language_name(state_.language);
   out.reduced_motion = state_.reduced_motion;

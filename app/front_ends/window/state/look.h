@@ -1,5 +1,4 @@
-// How the window speaks and how large it is: language, fonts, scale, theme, and what of it is kept
-// for the next start.
+// Manages the window's language, fonts, scale and theme, and converts them to and from Settings.
 #pragma once
 
 #include <chrono>
@@ -27,41 +26,42 @@ struct UiState;
 
 class Look {
  public:
-  // Both must outlive it.
+  // The arguments must outlive this object.
   Look(UiState& state, Gui& gui);
   ~Look();
 
-  // Speaks the chosen language from here on. True: it is another one than before.
+  // Switches to the selected language. Returns true if the language changed.
   bool speak();
-  // Loads fonts and style for a window of so many pixels, if what is there does not fit. Errors:
-  // fonts missing.
+  // Reloads fonts and style if they do not suit a window of this size in pixels. Errors: fonts are
+  // missing.
   Status prepare(float width, float height);
-  // Whether it was prepared once.
+  // Returns true once prepare() has succeeded.
   bool ready() const { return fonts_ != nullptr; }
-  // Characters were drawn that the fonts have not loaded yet.
+  // Returns true if a frame used characters that the fonts have not loaded yet.
   bool waits() const;
-  // Counts up whenever the font atlas was built anew: the display must upload it again.
+  // Increases whenever the font atlas is rebuilt. The display must then upload it again.
   std::uint64_t atlas_version() const { return atlas_version_; }
-  // The atlas has these characters from the next frame on, instead of after a frame of boxes.
+  // Loads the characters of `text` before the next frame, so that they never appear as boxes.
   void expect_drawn(std::string_view text);
 
-  // What a person chose about the window, from the last start and for the next.
+  // adopt() applies saved settings, and settings() returns the ones to save.
   void adopt(const Settings& settings);
   Settings settings() const;
-  // A language for this time; it is kept for the next start only if somebody chooses another.
+  // Sets the language for this start only, without changing the saved setting.
   void lend_language(words::Language language);
-  // Why there can be no Chinese; empty: there can.
+  // Returns why Chinese is unavailable, or an empty string if it is available.
   std::string why_no_chinese();
 
-  // The scale that the screen asks for, in per cent; it holds as long as nobody chose another.
+  // Sets the screen's scale in per cent. It is the default until the user chooses a scale.
   void set_natural_scale(int percent) { natural_scale_ = percent; }
-  // The same, and the window takes that scale unless somebody has chosen one.
+  // Like set_natural_scale(), but also applies the scale unless the user has chosen one.
   void follow_screen(int percent);
-  // The next step that can be seen; where the window has no room for one it says so.
+  // Increases the scale by one visible step. Shows a notice if the window is too small for that.
   void larger();
-  // From what is seen, should that be less than what was asked for.
+  // Decreases the scale by one visible step, starting from the scale that is actually shown.
   void smaller();
-  // Of the second window: pixels in a unit, and its fonts. REQUIRES: it was there in prepare().
+  // The second window's pixels per unit, and its fonts. REQUIRES: that window was open during
+  // prepare().
   float wall_scale() const { return wall_scale_; }
   const Fonts* wall_fonts() const { return wall_fonts_.get(); }
   // The width of the window in units.
@@ -77,17 +77,17 @@ class Look {
   std::unique_ptr<Pictures> pictures_;
   std::unique_ptr<Fonts> fonts_;
   std::uint64_t atlas_version_ = 0;
-  std::set<std::uint16_t> characters_;  // beyond Latin-1, that the fonts shall have
+  std::set<std::uint16_t> characters_;  // characters beyond Latin-1 that the fonts must load
   float loaded_scale_ = 0;
   std::unique_ptr<Fonts> wall_fonts_;
   float wall_scale_ = 0;
   const scene::Theme* styled_ = nullptr;
-  double scaled_ = 0;  // the scale of the frame before
+  double scaled_ = 0;  // the previous frame's scale
   Settings settings_;
   int natural_scale_ = 100;
   words::Language spoken_ = words::Language::kEnglish;
   std::optional<words::Language> lent_;
-  // The face for Chinese is looked for now and then, not in each frame.
+  // Caches the search for the Chinese font, which need not run in every frame.
   bool han_there_ = false;
   std::optional<std::chrono::steady_clock::time_point> han_looked_;
 };

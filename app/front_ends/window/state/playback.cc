@@ -15,7 +15,7 @@ namespace {
 using words::tr;
 using words::tr_later;
 
-// Says for a frame's share of time whether there is some left.
+// Returns a function that is true until this frame's time budget is used up.
 std::function<bool()> frame_share() {
   constexpr std::chrono::milliseconds kSlice{8};
   return [end = std::chrono::steady_clock::now() + kSlice] {
@@ -73,7 +73,7 @@ void Playback::move(explain::Pace pace, double rest) {
 }
 
 void Playback::move_on(double seconds) {
-  // A frame that took long must not swallow what one is to see.
+  // Limit the step, so that a slow frame does not skip part of the movement.
   constexpr double kLongestFrame = 0.15;
   const double passed = std::min(seconds, kLongestFrame);
   if (moved_ < 0) {
@@ -81,7 +81,7 @@ void Playback::move_on(double seconds) {
     if (moved_ < 0) return;
     state_.playing = true;
   }
-  // Whoever lets time run when it has just begun by itself does not mean to stop it.
+  // If the user presses Space just after an automatic start, they meant to start and not to pause.
   constexpr double kMeant = 1;
   if (by_itself_ && moved_ < kMeant) state_.playing = true;
   if (!state_.playing) return;
@@ -137,7 +137,7 @@ void Playback::pass(double seconds) {
   tell_end();
 }
 
-// Behind the end of a recording a program of the user's own would have to say what comes next.
+// At the end of a recording, only the user's program could continue. Asks the user to start it.
 void Playback::tell_end() {
   if (ends_here(run().session())) state_.core.asked = true;
 }
@@ -158,7 +158,7 @@ void Playback::lay_tape() {
   Run::Futures futures = run().futures();
   explain::TapeBuilder& tape = readings_.tape;
   if (pace_) {
-    // What is on its way is not told before it comes.
+    // During a movement, hide the milestones that have not been reached yet.
     std::vector<session::Milestone> so_far = run().milestones();
     std::erase_if(so_far, [&](const auto& one) { return session::is_before(here, one.at); });
     futures.tip = now;
@@ -181,7 +181,6 @@ void Playback::lay_tape() {
   }
 }
 
-// The last bookmark, and what was said since the last event that is told.
 void Playback::tell_demo() {
   UiState::Demo& demo = state_.demo;
   demo.title.clear();
@@ -310,7 +309,7 @@ void Playback::arrive() {
   state_.sequence.lit.clear();
   state_.sequence.shown = 0;
   state_.told = {};
-  // A node is there at any time; a message or a fact may not be.
+  // A selected node still exists after a jump, but a message or a fact may not.
   if (state_.selected.kind != scene::Target::Kind::kNode) state_.selected = {};
   state_.hovered = {};
 }

@@ -1,5 +1,5 @@
-// Time in the window: the run that is shown, how time passes in it, going to other moments, and the
-// comparison of two branches.
+// Controls time in the window: playing and stepping the shown run, jumping to other moments, and
+// comparing two branches.
 #pragma once
 
 #include <array>
@@ -22,7 +22,7 @@ namespace ui {
 
 struct UiState;
 
-// What panels have read off the run so far; it goes on from frame to frame.
+// Data that panels derive from the run. It is kept between frames and updated incrementally.
 struct Readings {
   explain::EventLog events;
   explain::TapeBuilder tape;
@@ -31,59 +31,62 @@ struct Readings {
   Changes changes;
   explain::GoneEntries gone;
   explain::PrintedLog printed;
-  std::array<Drift, 2> drift;  // in this window, and in that for the class
+  std::array<Drift, 2> drift;  // for the main window and the second window
 };
 
 class Playback {
  public:
-  // Both must outlive it.
+  // The arguments must outlive this object.
   Playback(session::Session& session, UiState& state);
 
   Run& run();
-  // The one of the session, which is kept beside a trace that is shown.
+  // Returns the session's run, even while a trace is shown.
   SessionRun& own_run() { return own_run_; }
   Readings& readings() { return readings_; }
-  // Another run is there: that of the session, or a trace.
+  // Starts showing a new run: the session's run, or a trace.
   void begin();
   void begin(explain::TraceRun trace);
 
   // --- Each frame
   void pass(double seconds);
-  // Goes on with what takes several frames: seeks, and the comparison.
+  // Continues work that takes several frames: seeking and comparing.
   void follow();
   bool busy() const;
   void lay_tape();
-  // Title and caption of a demonstration.
+  // Updates the title and note for demo mode: the last bookmark, and the last note since the last
+  // narrated event.
   void tell_demo();
 
-  // --- Steps. What cannot be is told in the console's line.
+  // --- Steps. Errors appear as a notice in the console's line.
   void one_event();
   void one_tick();
   void event_back();
   void tick_back();
   void go_to(const session::Target& target);
-  // `none`: what to say if there is none; for tr().
+  // `none` is the notice to show if there is no such landmark. It is passed to tr().
   void go_to_next(session::Landmark kind, const char* none);
-  // The same, but the last ticks before it are played, so that one sees what leads there.
+  // Like go_to_next(), but plays the last few ticks so that the user sees what leads to the
+  // landmark.
   void walk_to_next(session::Landmark kind, const char* none);
   void go_to_previous(session::Landmark kind, const char* none);
   bool has_next(session::Landmark kind) { return run().landmark(kind, true).has_value(); }
-  // Lets the run of the session go on to where the pace ends, so that one can follow. Space stops
-  // it and lets it go on; a step or a jump by hand ends it where it is.
-  // `rest`: nobody has asked for it, and it begins so many seconds later, or with Space.
+  // Plays the session's run to the end of `pace`, slowly enough to follow. Space pauses and
+  // resumes; a manual step or jump cancels the movement. If `rest` > 0, the movement starts by
+  // itself after that many seconds, or earlier on Space.
   void move(explain::Pace pace, double rest = 0);
   bool moves() const { return pace_.has_value(); }
-  // At once to where it ends.
+  // Jumps to the end of the movement.
   void finish_moving();
-  // Whoever acts meanwhile does so where what he sees ends: not before commands that are recorded.
+  // Ends the movement before the user acts. If recorded commands lie ahead, jumps to the end of the
+  // movement so that the action comes after them.
   void make_way();
-  // Nothing is under way any more: time stands where it is.
+  // Cancels any movement at the current position.
   void stand();
   bool cancel_seek();
-  // Time stands somewhere else: nothing that was remembered of the frames before holds.
+  // Drops the data cached from earlier frames. Call it after a jump in time.
   void arrive();
   void bookmark();
-  // Lets time run until the predicate comes true.
+  // Runs until the predicate is true.
   Status stop_when(const std::string& predicate);
 
   // --- Branches
@@ -93,7 +96,7 @@ class Playback {
   void open_next_branch();
   explain::Comparison* comparison() { return compare_.get(); }
   void compare_with(std::size_t number);
-  // The next one, and behind the last it ends.
+  // Compares with the next branch. After the last branch, ends the comparison.
   void compare_with_next();
   void end_comparison() { compare_.reset(); }
   void go_to_first_difference();
@@ -113,15 +116,15 @@ class Playback {
   Readings readings_;
   struct Walk {
     sim::Position to;
-    double speed = 0;  // thousandths of a tick in a second
+    double speed = 0;  // thousandths of a tick per second
   };
   std::optional<Walk> walk_;
-  std::optional<explain::Pace> pace_;  // of the session's run, which goes on by it
-  double moved_ = 0;                   // seconds of it that have passed; below 0: it has not begun
+  std::optional<explain::Pace> pace_;  // the movement in progress, if any
+  double moved_ = 0;                   // seconds since it started; negative before its start
   bool by_itself_ = false;
-  double owed_ = 0;  // simulated thousandths of a tick still to pass
+  double owed_ = 0;  // thousandths of a tick still to simulate
   std::unique_ptr<explain::Comparison> compare_;
-  bool compare_there_ = false;  // it has nothing more to do
+  bool compare_there_ = false;  // the comparison has caught up
 };
 
 }  // namespace ui

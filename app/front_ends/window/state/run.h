@@ -1,4 +1,4 @@
-// The run that is shown, with what can be done to it: Playback moves through it, commands act on
+// The shown run, with the operations that change it. Playback moves through it, and commands act on
 // it.
 #pragma once
 
@@ -24,13 +24,13 @@ class PuzzleRun;
 
 class Run : public ShownRun {
  public:
-  // Valid until somebody moves or acts.
+  // The view is valid until the next move or command.
   virtual const sim::ClusterView& view() = 0;
   virtual explain::ChecksView checks(const std::optional<explain::HistoryCheck>& asked) const = 0;
-  // It has answers of clients that no order explains.
+  // Returns true if the clients' history was found not to be linearizable.
   virtual bool found_unordered() const { return false; }
   virtual std::vector<session::Mark> marks() const { return {}; }
-  // What the tape shows beside the run itself.
+  // Data for the tape: the end of this branch, and the other branches.
   struct Futures {
     sim::Instant tip;
     std::optional<sim::Instant> known;
@@ -39,26 +39,26 @@ class Run : public ShownRun {
   };
   virtual Futures futures() = 0;
 
-  // Errors: why not; then nothing has changed.
+  // On an error nothing changes.
   virtual Status act(const sim::Command& command) = 0;
   virtual Status execute(const scenario::Statement& statement) = 0;
 
-  // One event. Errors: there is none more.
+  // Runs one event. Fails if there is no next event.
   virtual Status step() = 0;
   virtual void tick() = 0;
-  // So many thousandths of a tick, or as many as there is time for in a frame.
+  // pass() advances by `millis` thousandths of a tick, or less if the frame's time budget runs out.
   struct Passed {
     bool stopped = false, slowed = false;
-    std::string why;  // it stopped
+    std::string why;  // the reason for stopping
   };
   virtual Passed pass(std::uint64_t millis) = 0;
-  // On the way there the session may still be seeking. Errors: it has no such place.
+  // The session may still be seeking when this returns. Fails if the run has no such position.
   virtual Status go_to(const session::Target& target) = 0;
-  // The next one of the kind, ahead or behind.
+  // Returns the next landmark of this kind, or the previous one if `ahead` is false.
   virtual std::optional<session::Target> landmark(session::Landmark kind, bool ahead) = 0;
 };
 
-// A run of ours.
+// A run of our own simulator.
 class SessionRun final : public Run {
  public:
   explicit SessionRun(session::Session& session);
@@ -87,28 +87,28 @@ class SessionRun final : public Run {
   Status go_to(const session::Target& target) override { return session_.begin_seek(target); }
   std::optional<session::Target> landmark(session::Landmark kind, bool ahead) override;
 
-  // Held in this run: it hides some of what happens, and waits for goals. Null: none.
+  // The open lesson, or null. A lesson hides parts of the run and waits for goals.
   std::unique_ptr<LessonRun> lesson;
-  // Likewise: whatever somebody does is a move, and time stands still between two. Null: none.
+  // The open puzzle, or null. In a puzzle each command is a move, and time stops between moves.
   std::unique_ptr<PuzzleRun> puzzle;
 
  private:
   bool hides(std::uint64_t event) const override;
   session::Session& session_;
   mutable explain::Forecasts forecasts_;
-  // The moment as it is seen with something covered, and what that was.
+  // A cached view with the covered parts removed, and the covers and moment that it was made for.
   struct Covered {
     lesson::Covers covers;
     sim::Cluster::Moment at;
     sim::ClusterView view;
   };
   Covered covered_;
-  mutable std::vector<session::Milestone> milestones_;  // without those that are covered
+  mutable std::vector<session::Milestone> milestones_;  // excludes the covered ones
   mutable lesson::Covers told_;
   mutable std::uint64_t telling_ = 0;
 };
 
-// Somebody else's, of which there is a trace: nobody can act on it.
+// A run read from a trace file. The user can look at it but cannot act on it.
 class TracedRun final : public Run {
  public:
   explicit TracedRun(explain::TraceRun trace);

@@ -1,4 +1,4 @@
-// What the search dialog remembers.
+// The state of the search dialog.
 #pragma once
 
 #include <cstdint>
@@ -7,12 +7,12 @@
 namespace ui {
 
 struct SearchState {
-  bool from_here = false;  // at the moment that is shown; else with new nodes
+  bool from_here = false;  // start at the shown moment instead of with a new cluster
   std::string terms = "2", entries = "2", crashes = "1";
-  std::string goal;  // a predicate; empty: whatever breaks a rule
+  std::string goal;  // a predicate; empty: look for any violation
   bool running = false;
   std::uint64_t states = 0, depth = 0;
-  std::string told;  // how the last one ended that has found nothing
+  std::string told;  // the message of the last search that found nothing
 };
 
 }  // namespace ui

@@ -48,7 +48,7 @@ SessionRun::~SessionRun() = default;
 
 lesson::Covers SessionRun::covers() const {
   if (puzzle != nullptr && !puzzle->game().solved()) {
-    // What breaks first tells which rule is missing.
+    // Hide the checks, because the first violation would give away which rule is missing.
     lesson::Covers out;
     out.add({lesson::Coverable::kChecks, {}});
     return out;
@@ -68,7 +68,7 @@ const sim::ClusterView& SessionRun::view() {
   const sim::ClusterView& whole = session_.view();
   const lesson::Covers now = covers();
   if (!now.any()) return whole;
-  // Whoever holds the view of this moment goes on with it.
+  // Rebuild the covered view only when needed, because callers may still hold references into it.
   const sim::Cluster::Moment moment = session_.cluster().moment();
   // Time may pass without an event.
   const bool same = covered_.at == moment && covered_.view.position == whole.position;
@@ -109,7 +109,7 @@ const RunWords& SessionRun::speech() const {
   return kWords;
 }
 
-// What clients heard is checked as far as there is time for in a frame.
+// Also continues the linearizability check, within a time budget per frame.
 explain::ChecksView SessionRun::checks(const std::optional<explain::HistoryCheck>& asked) const {
   if (covers().hides(lesson::Coverable::kChecks)) {
     explain::ChecksView covered;
@@ -118,7 +118,7 @@ explain::ChecksView SessionRun::checks(const std::optional<explain::HistoryCheck
     return covered;
   }
   constexpr std::chrono::microseconds kSlice{1500};
-  constexpr std::uint64_t kSteps = 2000;  // some tenths of a millisecond
+  constexpr std::uint64_t kSteps = 2000;  // takes a few tenths of a millisecond
   const auto start = std::chrono::steady_clock::now();
   while (!session_.follow_history(kSteps) && std::chrono::steady_clock::now() - start < kSlice) {
   }
@@ -133,11 +133,11 @@ bool SessionRun::found_unordered() const {
   });
 }
 
-// The branches that are not open, those that end last first.
+// Lists the other branches, sorted so that the one that ends latest comes first.
 Run::Futures SessionRun::futures() {
   Futures futures{
       session_.tip().at, session_.known(), session_.branch(session_.active_branch()).name, {}};
-  // What a player has taken back is no future.
+  // A puzzle does not show undone moves as branches.
   const std::size_t branches = puzzle == nullptr ? session_.branches() : 0;
   for (std::size_t i = 0; i < branches; ++i) {
     if (i == session_.active_branch()) continue;
@@ -154,7 +154,7 @@ Status SessionRun::act(const sim::Command& command) {
   return puzzle == nullptr ? session_.act(command) : puzzle->act(session_, command);
 }
 
-// A tick of any length stops at the goal of a lesson, as time that passes does.
+// In a lesson, a `tick` statement stops at the goal, just as playing does.
 Status SessionRun::execute(const scenario::Statement& statement) {
   if (puzzle != nullptr) {
     const auto* command = std::get_if<sim::Command>(&statement.what);
@@ -178,7 +178,7 @@ void SessionRun::tick() {
 }
 
 Run::Passed SessionRun::pass(std::uint64_t millis) {
-  constexpr std::chrono::milliseconds kSlice{8};  // of simulation per frame
+  constexpr std::chrono::milliseconds kSlice{8};  // simulation time budget per frame
   const auto start = std::chrono::steady_clock::now();
   if (puzzle != nullptr) return {true, false, tr(kStandsStill)};
   if (ends_here(&session_)) return {true, false, tr(kEndsHere)};
@@ -192,7 +192,7 @@ Run::Passed SessionRun::pass(std::uint64_t millis) {
     millis -= piece;
     if (std::chrono::steady_clock::now() - start > kSlice) break;
   }
-  // What cannot be done in time is not owed: virtual time slows, and the window says so.
+  // Drop the time that did not fit the budget. The run slows down, and the window reports that.
   return {false, millis > 0, ""};
 }
 

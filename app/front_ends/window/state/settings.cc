@@ -25,7 +25,7 @@ constexpr std::string_view kSettingsFile = "/raftarium/settings.ini";
 bool read_number(std::string_view text, int low, int high, int& out) {
   int value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  // 0 stands for: as it comes.
+  // 0 is always allowed and means the default.
   if (error != std::errc() || end != text.data() + text.size()) return false;
   if (value != 0 && (value < low || value > high)) return false;
   out = value;
@@ -39,7 +39,7 @@ bool read_switch(std::string_view text, bool& out) {
   return true;
 }
 
-// False: the value is none that the key takes. `known` is false if there is no such key.
+// Returns false if the value is invalid for the key. Sets `known` to false if there is no such key.
 bool read_value(std::string_view section, std::string_view key, std::string_view value,
                 Settings& out, bool& known) {
   const auto is = [&](std::string_view in, std::string_view name) {
@@ -83,7 +83,7 @@ bool read_value(std::string_view section, std::string_view key, std::string_view
   return false;
 }
 
-// The name of a folder may hold any bytes. Those after a line break would be read as settings.
+// A folder name may contain any bytes. Text after a line break would be read back as settings.
 bool is_one_line(std::string_view text) {
   for (std::size_t at = 0; at < text.size();) {
     const characters::Character one = characters::character_at(text, at);
@@ -95,7 +95,7 @@ bool is_one_line(std::string_view text) {
 
 std::string absolute(const char* variable) {
   const char* value = std::getenv(variable);
-  // The rules say: a path that is not absolute is ignored.
+  // The XDG specification says to ignore relative paths.
   return value != nullptr && value[0] == '/' ? value : "";
 }
 
@@ -141,11 +141,11 @@ Settings parse_settings(std::string_view text, const Settings& before,
     const std::string key =
         characters::as_meant(characters::unquoted(characters::shown_part(line.substr(0, equals))));
     std::string_view value = characters::shown_part(line.substr(equals + 1));
-    // In a command quotes part its words.
+    // Keep the quotes in a command, because they group its arguments.
     if (section != "core") value = characters::unquoted(value);
     bool known = false;
     if (read_value(section, key, value, settings, known)) continue;
-    // A newer version may have more keys; they are no fault.
+    // Ignore unknown keys, which may come from a newer version.
     if (!known) continue;
     remark(characters::explained(key + " cannot be '" +
                                  std::string(characters::beginning(value, 40)) +
@@ -182,7 +182,7 @@ LoadedSettings load_settings() {
   LoadedSettings loaded;
   const char* dirs = std::getenv("XDG_CONFIG_DIRS");
   const std::string list = dirs != nullptr && *dirs != '\0' ? dirs : "/etc/xdg";
-  // The first folder named counts most, so it is read last.
+  // The first folder in the list has the highest priority, so read it last.
   for (std::size_t end = list.size(); end > 0;) {
     const std::size_t colon = list.rfind(':', end - 1);
     const std::size_t start = colon == std::string::npos ? 0 : colon + 1;

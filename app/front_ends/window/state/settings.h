@@ -1,6 +1,5 @@
-// What a person chose about the window, kept from one start to the next in an ini file of the
-// user's config folder (XDG base directories). Values of runs are not here: they stand in
-// recordings.
+// The user's window settings. They are saved in an ini file in the user's config folder (XDG base
+// directories). The options of a run are not here; recordings hold those.
 #pragma once
 
 #include <string>
@@ -13,24 +12,25 @@ namespace ui {
 
 struct Settings {
   std::string theme = "dark";   // dark, light, projector
-  int scale = 0;                // per cent, 75 to 300; 0: as the screen says
+  int scale = 0;                // per cent, 75 to 300; 0: use the screen's scale
   std::string language = "en";  // en, zh
   bool reduced_motion = false;
-  bool details = false, legend = true;  // as UiState has them
-  int width = 0, height = 0;            // of the window in pixels; 0: as the screen allows
-  // Of panes, in sixteenths of an em; 0: as the layout has it.
+  bool details = false, legend = true;  // see UiState
+  int width = 0, height = 0;            // window size in pixels; 0: fit the screen
+  // Pane sizes in 1/16 em; 0: use the layout's default.
   int pane_width = 0, logs_height = 0;
-  bool welcomed = false;  // the card of the first start was put away
+  bool welcomed = false;  // the user has closed the welcome card
   std::string folder;     // where a file was last opened or written
-  std::string page;       // where links to runs begin, up to the '#'
-  // The program that somebody last let nodes run. It fills in a field, and starts nothing.
+  std::string page;       // base address for links to runs, up to the '#'
+  // The last program that the user started as a core. It only prefills a field and is never started
+  // automatically.
   std::string core;
 
   bool operator==(const Settings&) const = default;
 };
 
-// What the text of a settings file says; keys it lacks keep the value of `before`. A line that
-// cannot be understood, or a value out of range, is left out and named in `remarks`.
+// Parses a settings file. Missing keys keep their value from `before`. Invalid lines and values out
+// of range are skipped and reported in `remarks`.
 Settings parse_settings(std::string_view text, const Settings& before,
                         std::vector<std::string>& remarks);
 std::string print_settings(const Settings& settings);
@@ -42,10 +42,10 @@ struct LoadedSettings {
   Settings settings;
   std::vector<std::string> remarks;  // files and lines that could not be read
 };
-// The system's files ($XDG_CONFIG_DIRS), then the user's own. Never fails: what cannot be read is
-// as if it were not there, and named.
+// Reads the system's files ($XDG_CONFIG_DIRS), then the user's file. Never fails: unreadable files
+// are skipped and reported in `remarks`.
 LoadedSettings load_settings();
-// Whole or not at all; makes the folder. Errors: kIo.
+// Writes the file atomically, and creates its folder if needed. Errors: kIo.
 Status save_settings(const Settings& settings, const std::string& path);
 
 }  // namespace ui

@@ -1,5 +1,5 @@
-// The run that is shown, as panels see it: one of ours, or the trace of somebody else's. What can
-// be seen of it, and what it does not tell, is asked here, whichever it is.
+// The read-only interface through which panels see the shown run. It hides whether the run is
+// simulated or comes from a trace.
 #pragma once
 
 #include <cstdint>
@@ -29,12 +29,12 @@ struct Milestone;
 
 namespace ui {
 
-enum class Needs : std::uint8_t;  // of an action: see actions.h
+enum class Needs : std::uint8_t;  // defined in actions.h
 
-// Of what some runs tell nothing.
+// Kinds of data that some runs (traces) do not have.
 enum class Part : std::uint8_t { kRequests, kDisks, kStores };
 
-// How one speaks of the run; texts for tr().
+// Texts that differ between a simulated run and a trace. Pass them to tr().
 struct RunWords {
   const char* place;   // "event {1}"
   const char* held;    // "{1} properties hold since event 1."
@@ -48,37 +48,38 @@ class ShownRun {
   virtual const std::deque<sim::Fact>& facts() const = 0;
   virtual const std::vector<session::Milestone>& milestones() const = 0;
   virtual words::Narration words(const sim::Fact& fact) const = 0;
-  // Of a message of the view. Valid until somebody moves or acts, or asks for another one.
+  // Predicts what the receiver will do with a message from the view. The result is valid until the
+  // next move, command or call.
   virtual const explain::Forecast& forecast(const sim::MessageView& message) const = 0;
-  // The sentence below the stage.
+  // Returns the sentence shown below the stage.
   scene::Told told(const sim::Position& now) const;
   virtual const RunWords& speech() const = 0;
-  // What a lesson keeps covered until its question is answered. View, checks and words have it
-  // covered already; panels ask for what stands nowhere there.
+  // Returns the parts that a lesson hides until its question is answered. View, checks and words
+  // already omit them. Panels need this only for data from other sources.
   virtual lesson::Covers covers() const { return {}; }
-  // Another number whenever other things are covered: what was made of words is to be made anew.
+  // Returns a number that changes whenever covers() does. Cached texts must then be rebuilt.
   virtual std::uint64_t telling() const { return 0; }
-  // Why it does not give what an action needs; empty: it does.
+  // Returns why the run does not support what an action needs, or an empty string if it does.
   virtual std::string why_not(Needs needs) const = 0;
-  // Why a part of it cannot be shown; empty: it can.
+  // Returns why this part cannot be shown, or an empty string if it can.
   virtual std::string why_untold(Part part) const = 0;
 
-  // Branches, breakpoints and rules, to be read: what changes them goes through the outbox. Null:
-  // it has none.
+  // Returns the session, or null for a trace. Panels only read branches, breakpoints and rules from
+  // it; changes go through the outbox.
   virtual session::Session* session() const { return nullptr; }
 
-  // The file that it is a picture of; empty: it is known by its seed.
+  // Returns the name of the trace file, or an empty string for a simulated run.
   virtual std::string file() const { return ""; }
-  // Of a run that is a list of lines: how many have happened, and how many there are.
+  // For a trace: the number of lines played so far, and the total.
   struct Lines {
     std::size_t now = 0, all = 0;
   };
   virtual std::optional<Lines> lines() const { return std::nullopt; }
-  // The line that shows the violation, where one can go there.
+  // Returns the trace line that shows the violation, if there is one.
   virtual std::optional<std::uint64_t> line_of(const check::Violation& violation) const;
 
  protected:
-  // Told by a lesson only at its end.
+  // Returns true if a lesson hides this event until its end.
   virtual bool hides(std::uint64_t event) const;
 };
 

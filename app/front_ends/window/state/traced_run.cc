@@ -99,8 +99,8 @@ Run::Passed TracedRun::pass(std::uint64_t millis) {
 
 Status TracedRun::go_to(const session::Target& target) { return trace_->go_to(target); }
 
-// Its milestones are known up to where it stands: the whole is looked through from the end. One
-// stands right behind what was looked for.
+// A trace knows its milestones only up to its current position, so seek to the end to search them
+// all. The target is just after the milestone.
 std::optional<session::Target> TracedRun::landmark(session::Landmark kind, bool ahead) {
   if (kind != session::Landmark::kElection && kind != session::Landmark::kMoment)
     return std::nullopt;
@@ -114,7 +114,7 @@ std::optional<session::Target> TracedRun::landmark(session::Landmark kind, bool 
     if (ahead ? behind > here && !found : behind < here) found = session::AtTick{behind};
   }
   trace_->seek(line);
-  trace_->run_until(here);  // the clock may stand between two lines
+  trace_->run_until(here);  // the time may be between two lines
   return found;
 }
 

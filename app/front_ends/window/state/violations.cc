@@ -15,7 +15,7 @@ namespace ui {
 
 namespace {
 
-// What the running check has found already; nullopt: nothing here.
+// Returns the violation that the running check already found at this position, if any.
 std::optional<check::LinearizabilityReport> found_already(const session::Session& session,
                                                           const sim::Requests& requests,
                                                           const check::History& history) {
@@ -58,7 +58,7 @@ void check_history(session::Session& session, UiState& state) {
 }
 
 void notice_violations(const explain::ChecksView& checks, bool elsewhere, UiState& state) {
-  constexpr double kAlarmSeconds = 1.6;  // two pulses of the frame
+  constexpr double kAlarmSeconds = 1.6;  // two pulses of the border
   const explain::CheckRow* first = checks.first_unexpected();
   if (checks.unexpected > state.unexpected_seen && first != nullptr) {
     if (state.unexpected_seen == 0) state.check_chosen = first->property;
@@ -70,7 +70,7 @@ void notice_violations(const explain::ChecksView& checks, bool elsewhere, UiStat
     state.stale = true;
   }
   state.unexpected_seen = checks.unexpected;
-  if (checks.checking) state.stale = true;  // the next frame knows more
+  if (checks.checking) state.stale = true;  // the check continues in the next frame
 }
 
 }  // namespace ui

@@ -1,4 +1,4 @@
-// Draws attention to what the checks have found.
+// Draws the user's attention to violations that the checks found.
 #pragma once
 
 namespace explain {
@@ -12,11 +12,10 @@ namespace ui {
 
 struct UiState;
 
-// Asks whether there is an order that explains what the clients saw, and marks the answer in the
-// history.
+// Checks whether the clients' history is linearizable, and marks the result in the history view.
 void check_history(session::Session& session, UiState& state);
-// A property that broke unexpectedly shows itself once: the checks open on it, the frame pulses.
-// `elsewhere`: something else is to be looked at, and they do not open.
+// On a new unexpected violation, opens the checks page and makes the window's border pulse. If
+// `elsewhere` is true, the page stays closed because the user should look at something else.
 void notice_violations(const explain::ChecksView& checks, bool elsewhere, UiState& state);
 
 }  // namespace ui
