@@ -1,4 +1,4 @@
-// What it costs to build the window's frames, against ImGui's own demo window.
+// Measures the cost of building the window's frames, compared with ImGui's demo window.
 #include <imgui.h>
 #include <imgui_internal.h>
 #include <time.h>
@@ -48,7 +48,7 @@ struct Context {
   ImGuiContext* context;
 };
 
-// What opens in ImGui 1.86's demo, besides its sections: nodes of the window, and of its tables.
+// The labels to open in ImGui 1.86's demo: its sections, their tree nodes, and the table nodes.
 constexpr std::array kSections = {"Help",
                                   "Configuration",
                                   "Window options",
@@ -128,8 +128,8 @@ constexpr std::array kTableNodes = {"Basic",
 
 class Demo {
  public:
-  // `open`: as large as the display, everything open; else as it appears, its sections open, but
-  // not what is folded in them. Closed it has next to nothing to draw.
+  // With `open`, the demo fills the display and has all tree nodes open. Otherwise it has its
+  // default size and only its sections open; fully closed, it would draw almost nothing.
   explicit Demo(bool open) {
     imgui::build(*ImGui::GetIO().Fonts, 0, '?');
     frame();
@@ -170,14 +170,14 @@ class Ours {
     ++frames_;
     return ok();
   }
-  // Lets a frame's time pass, as it does while the window plays, but outside of what is measured.
+  // Advances the run by one frame's time, as playing would, but outside the measurement.
   Status pass() {
-    constexpr sim::Duration kFrame{17};  // a tick a second, sixty frames a second
+    constexpr sim::Duration kFrame{17};  // one tick per second at 60 frames per second
     const auto stop = session_.run(session_.position().at + kFrame);
     if (stop) return Error{Code::kInvalidArgument, "the run has stopped"};
     return ok();
   }
-  // Chooses the message that was sent last: the inspector tells what its receiver will make of it.
+  // Selects the newest message, so that the inspector computes a forecast for it.
   void choose_message() {
     const sim::ClusterView& view = session_.view();
     if (view.messages.empty()) return;
@@ -185,7 +185,7 @@ class Ours {
     app_.state().selected.kind = scene::Target::Kind::kMessage;
     app_.state().selected.message = view.messages.back().id;
   }
-  // Messages in flight, the mean of the frames.
+  // Returns the mean number of messages in flight per frame.
   double in_flight() const { return in_flight_ / std::max(1.0, frames_); }
   App& app() {
     context_.use();
@@ -199,7 +199,7 @@ class Ours {
   double in_flight_ = 0, frames_ = 0;
 };
 
-// Five nodes with a leader, everything slow on the way: some 200 messages at once.
+// Five nodes with a leader and slow links, so that about 200 messages are in flight.
 Result<session::Session> busy_session() {
   RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
   const auto play = [&](const std::string& line) -> Status {
@@ -209,12 +209,12 @@ Result<session::Session> busy_session() {
   RAFT_TRY(play("until leader any within 60"));
   RAFT_TRY(play("clients 27 think=1..2"));
   RAFT_TRY(play("link *->* delay=3..6"));
-  // Until as many are sent as arrive.
+  // Run until the number of messages in flight is steady.
   session.tick(sim::ticks(40));
   return session;
 }
 
-// A trace of five nodes that hold so many entries each, all come in as many appends.
+// Writes a trace in which each of five nodes gets `entries` entries in `appends` appends.
 Status write_trace(const std::string& path, std::uint64_t entries, std::uint64_t appends) {
   std::ofstream out(path);
   for (int node = 1; node <= 5; ++node)
@@ -242,12 +242,12 @@ double median(std::vector<double> values) {
 
 struct Case {
   std::function<Status()> frame;
-  std::function<Status()> before = [] { return ok(); };  // each frame, not measured
+  std::function<Status()> before = [] { return ok(); };  // runs before each frame, unmeasured
   std::vector<double> rounds{};
   double cpu_ns() const { return median(rounds); }
 };
 
-// All in turns, so that a busy machine slows all; CPU time a frame.
+// Measures CPU time per frame. The cases take turns, so that load on the machine affects all alike.
 Status measure(std::initializer_list<Case*> cases) {
   for (int round = 0; round < kRounds; ++round) {
     for (Case* const one : cases) {
@@ -264,7 +264,7 @@ Status measure(std::initializer_list<Case*> cases) {
   return ok();
 }
 
-// Five nodes and what flies between them, while time passes and while it stands, beside the demo.
+// Measures a busy cluster, both playing and paused, and compares it with ImGui's demo.
 Status bench_busy(const BenchEmit& emit) {
   RAFT_TRY_ASSIGN(session::Session session, busy_session());
   Ours window(std::move(session));
@@ -298,7 +298,7 @@ Status bench_busy(const BenchEmit& emit) {
   return ok();
 }
 
-// A trace is all there is to see in its window, which stands at the trace's end.
+// Creates a window that shows the end of a trace.
 Result<std::unique_ptr<Ours>> trace_window(const std::string& path) {
   RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
   auto window = std::make_unique<Ours>(std::move(session));
@@ -308,8 +308,8 @@ Result<std::unique_ptr<Ours>> trace_window(const std::string& path) {
   return window;
 }
 
-// A long log beside a short one that has come in as many appends, so that both windows show the
-// same; and beside one that has come in a single append, whose window shows less, too.
+// Compares a long log with two short ones. The first has the same number of appends, so its window
+// shows as much. The second has a single append, so its window shows less.
 Status bench_logs(const BenchEmit& emit) {
   const std::string folder = std::filesystem::temp_directory_path().string() + "/raftarium-bench-" +
                              std::to_string(::getpid());

@@ -1,4 +1,5 @@
-// How long the first picture takes, against an empty ImGui window of the same size.
+// Measures the time until the first frame appears, compared with an empty ImGui window of the same
+// size.
 #include <GLFW/glfw3.h>
 #include <imgui_impl_opengl3.h>
 
@@ -17,7 +18,8 @@ namespace {
 
 constexpr int kBenchWidth = 1600, kBenchHeight = 900, kRounds = 7;
 
-// A window that is drawn to once and closed. `prepare` makes what it shows, `frame` draws one.
+// Opens a window, draws one frame, and returns the seconds that took. `prepare` creates the
+// content, and `frame` draws it.
 template <class Prepare, class Frame>
 Result<double> first_picture(Prepare prepare, Frame frame) {
   const auto start = std::chrono::steady_clock::now();
@@ -61,7 +63,7 @@ Result<double> empty_window() {
                        });
 }
 
-// As the program starts: a session, the fonts, the first start.
+// Does the same work as a real start: creates a session, loads the fonts and shows the first frame.
 Result<double> whole_window() {
   struct Made {
     std::unique_ptr<session::Session> session;
@@ -93,7 +95,7 @@ Status bench_window(const BenchEmit& emit) {
   for (int round = 0; round <= kRounds; ++round) {
     RAFT_TRY_ASSIGN(const double b, empty_window());
     RAFT_TRY_ASSIGN(const double a, whole_window());
-    if (round == 0) continue;  // the first loads drivers and files
+    if (round == 0) continue;  // the first round loads drivers and files
     ours.push_back(a);
     empty.push_back(b);
   }

@@ -1,21 +1,21 @@
-// The clipboard that ImGui copies to and pastes from. There is one for the program.
+// The clipboard that ImGui copies to and pastes from. The whole program shares it.
 #pragma once
 
 namespace ui::clipboard {
 
 struct Outside {
-  const char* (*get)() = nullptr;  // null as its result: it holds no text
+  const char* (*get)() = nullptr;  // returns null if the clipboard has no text
   void (*set)(const char* text) = nullptr;
 };
-// The desktop's or the browser's. Without one the text stays within the program.
+// Connects the desktop's or browser's clipboard. Without one, copied text stays inside the program.
 void connect(Outside outside);
 
-// Null: there is nothing to paste. The text lasts until the next call.
+// Returns null if there is nothing to paste. The text is valid until the next call.
 const char* get();
 void set(const char* text);
 
-// While it lives, the stand-ins of a field (stand_ins.h) are copied as what they mean, and text is
-// pasted with stand-ins.
+// While an InField exists, copying converts stand-ins (stand_ins.h) to the real characters, and
+// pasting converts them the other way.
 class InField {
  public:
   InField();

@@ -5,7 +5,7 @@
 namespace ui {
 
 Status complete_frame(App& app, float width, float height, const std::function<void()>& loaded) {
-  // Letters are narrower than boxes, so the second try may have room for more text.
+  // Letters are narrower than boxes, so a redraw may fit more text and need more characters.
   constexpr int kTries = 3;
   for (int i = 0; i < kTries && app.look().waits(); ++i) {
     RAFT_TRY(app.prepare(width, height));

@@ -1,5 +1,5 @@
-// Nobody shall see boxes where letters belong: characters that are drawn for the first time, such
-// as pasted Chinese, are loaded before the frame is shown.
+// Loads missing characters, such as pasted Chinese, before a frame is shown. Otherwise the user
+// would see boxes in their place.
 #pragma once
 
 #include <functional>
@@ -10,8 +10,8 @@ namespace ui {
 
 class App;
 
-// Behind App::frame(): draws the frame once more, as long as it has characters that the fonts have
-// not. No time passes. `loaded` is called when the font atlas is another one than before.
+// Call after App::frame(). Redraws the frame while it uses characters that are not loaded, without
+// advancing time. Calls `loaded` after each rebuild of the font atlas.
 Status complete_frame(App& app, float width, float height, const std::function<void()>& loaded);
 
 }  // namespace ui

@@ -5,7 +5,7 @@
 namespace ui {
 namespace {
 
-constexpr int kFirstPress = 1;  // GLFW's name of it; 2 is a repetition
+constexpr int kFirstPress = 1;  // GLFW_PRESS; 2 is GLFW_REPEAT
 
 }  // namespace
 
@@ -13,7 +13,7 @@ void Composing::key(const Keyboard::Event& event, bool taken, std::uint64_t time
   std::deque<Waiting>& waiting = waiting_[event.scancode];
   if (event.down && event.action == kFirstPress) told_.erase(event.scancode);
   if (event.down && taken) {
-    constexpr std::size_t kMost = 100;  // those with which somebody composed never come back
+    constexpr std::size_t kMost = 100;  // keys used for composing never come back
     if (waiting.size() == kMost) waiting.pop_front();
     waiting.push_back({time, event, std::nullopt});
     return;
@@ -22,7 +22,7 @@ void Composing::key(const Keyboard::Event& event, bool taken, std::uint64_t time
     waiting.clear();
     return hand_on(event);
   }
-  // What came before it may still be given back.
+  // Remember the release, because its press may still be given back.
   if (!waiting.empty()) waiting.back().release = event;
   if (down_.count(event.scancode) != 0) hand_on(event);
 }
@@ -34,14 +34,15 @@ void Composing::given_back(int scancode, std::uint64_t time) {
   if (found == waiting.end()) return;
   const Waiting waited = *found;
   waiting.erase(waiting.begin(), found + 1);
-  // The window repeats by itself what is held: a repetition behind the end would be one too many.
+  // The window repeats held keys by itself, so drop a repeat that arrives after the release.
   const bool late = waited.press.action != kFirstPress && told_.count(scancode) != 0 &&
                     down_.count(scancode) == 0;
-  // Of a modifier that came and went only what was pressed meanwhile matters, and brings it along.
+  // Also drop a modifier that is already released. Keys pressed with it carry it in their `mods`.
   if (late || (modifier_of(waited.press.code) != 0 && waited.release)) return;
   hand_on(waited.press);
   if (!waited.release) return;
-  // Ctrl may have come up since. The window would go on believing that it is down.
+  // Ctrl may have been released since. With the old modifiers, the window would see it as still
+  // down.
   Keyboard::Event release = *waited.release;
   release.mods = held_modifiers();
   hand_on(release);
@@ -53,7 +54,7 @@ int Composing::held_modifiers() const {
   return mods;
 }
 
-// A key may be held from before a composition ends. Its first repetition then counts as the press.
+// A key may still be held when a composition ends. Its first repeat then counts as the press.
 void Composing::hand_on(Keyboard::Event event) {
   if (event.down) {
     if (down_.insert({event.scancode, event.code}).second) event.action = kFirstPress;

@@ -1,5 +1,6 @@
-// Keys on their way through an input method. With those that it takes somebody composes text: Enter
-// chooses a word there, and runs no command. Those that it gives back are keys like others.
+// Filters keys that pass through an input method. Keys that the input method consumes only compose
+// text: Enter then picks a word and must not run a command. Keys that it gives back are ordinary
+// keys.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +17,12 @@ namespace ui {
 
 class Composing {
  public:
-  // `take` gets the keys that are meant for the window.
+  // `take` receives the keys that are meant for the window.
   explicit Composing(std::function<void(const Keyboard::Event&)> take) : take_(std::move(take)) {}
 
-  // `taken`: the input method has it, and may give it back. `time`: as the window system has it; a
-  // key that is held is taken many times before the first of them comes back.
+  // `taken` means that the input method has the key and may give it back. `time` is the window
+  // system's timestamp. It identifies the press, because a held key may be taken many times before
+  // the first press comes back.
   void key(const Keyboard::Event& event, bool taken, std::uint64_t time);
   void given_back(int scancode, std::uint64_t time);
 
@@ -34,9 +36,9 @@ class Composing {
   void hand_on(Keyboard::Event event);
 
   std::function<void(const Keyboard::Event&)> take_;
-  std::map<int, std::deque<Waiting>> waiting_;  // by scancode: what was taken, the oldest first
-  std::map<int, int> down_;  // by scancode: codes of the keys that are down, for the window
-  std::set<int> told_;       // scancodes: the window has seen that they were pressed this time
+  std::map<int, std::deque<Waiting>> waiting_;  // taken keys by scancode, oldest first
+  std::map<int, int> down_;  // scancode to key code, for keys that the window sees as down
+  std::set<int> told_;       // scancodes whose latest press has reached the window
 };
 
 }  // namespace ui

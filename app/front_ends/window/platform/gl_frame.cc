@@ -11,8 +11,8 @@
 namespace ui {
 namespace {
 
-// Frames still to draw after the last change: a click that comes at once with its release takes
-// one more, and what it opens is not to be seen in its first two; hover and scroll come to rest.
+// The number of frames to draw after the last change. A very short click takes one extra frame, a
+// popup that it opens is invisible for two more, and hovering and scrolling need to settle.
 constexpr int kSettle = 6;
 
 }  // namespace
@@ -24,7 +24,8 @@ void GlFrame::heard() { settle_ = kSettle; }
 std::optional<double> GlFrame::rest(const Keyboard& keyboard) {
   if (app_.moving() || keyboard.waiting()) settle_ = kSettle;
   if (settle_ > 0) return 0;
-  // The caret blinks and a tooltip waits; otherwise nothing is drawn until something happens.
+  // Progress, the caret, the clock and a pending tooltip need occasional frames. Otherwise wait for
+  // input.
   constexpr double kProgress = 0.1, kCaret = 0.4;
   if (app_.state().exporting.running || app_.state().search.running) return kProgress;
   if (app_.state().dialog.on_desktop) return kProgress;
@@ -35,7 +36,7 @@ std::optional<double> GlFrame::rest(const Keyboard& keyboard) {
   return std::nullopt;
 }
 
-// The driver's names of the pictures that were drawn, instead of ours (pictures.h).
+// Replaces our picture ids (pictures.h) in the draw commands with OpenGL texture names.
 void GlFrame::name_textures(const ImDrawData& data) {
   for (ImDrawList* const list : imgui::lists_of(data)) {
     for (ImDrawCmd& command : list->CmdBuffer) {
@@ -84,7 +85,7 @@ void GlFrame::draw_waiting(ImVec2 size, const Waiting& waiting) {
   ImGui_ImplOpenGL3_NewFrame();
   ImGui::GetIO().DisplaySize = size;
   app_.draw_waiting(waiting);
-  // The program's name may have characters that nobody has seen yet.
+  // The program's name may have characters that are not loaded yet.
   if (app_.look().waits() && app_.prepare(size.x, size.y)) {
     follow_atlas();
     app_.draw_waiting(waiting);
@@ -97,7 +98,7 @@ void GlFrame::draw_wall() {
   render({left, 0}, app_.state().presenter.size);
 }
 
-// The part of the frame that a window shows.
+// Renders the part of the frame that belongs to one window.
 void GlFrame::render(ImVec2 from, ImVec2 size) {
   ImDrawData& data = *ImGui::GetDrawData();
   data.DisplayPos = from;

@@ -1,5 +1,5 @@
-// One frame of the window and its drawing with OpenGL, whoever owns the display. OpenGL 3.3 and
-// ImGui's back end for it must be there.
+// Builds a frame of the window and renders it with OpenGL, on the desktop and in the browser.
+// OpenGL 3.3 and ImGui's OpenGL back end must be initialised.
 #pragma once
 
 #include <cstdint>
@@ -17,21 +17,21 @@ struct Waiting;
 
 class GlFrame {
  public:
-  // `app` must outlive it.
+  // `app` must outlive this object.
   explicit GlFrame(App& app);
 
-  // Something came in: what follows from it takes a few frames to come to rest.
+  // Call on any input. The window then draws a few more frames, until the effects have settled.
   void heard();
-  // How long nothing needs to be drawn, unless something comes in: 0 not at all, nullopt until
-  // then.
+  // Returns how many seconds the caller may wait for input before drawing. 0 means draw now;
+  // nullopt means wait until there is input.
   std::optional<double> rest(const Keyboard& keyboard);
 
-  // Takes from `keyboard` and `pointer` what has come in. `size` is in pixels.
+  // Draws a frame with the pending input from `keyboard` and `pointer`. `size` is in pixels.
   Status draw(Keyboard& keyboard, Pointer& pointer, ImVec2 size, double seconds);
-  // The same while a program is waited for, with nothing to press.
+  // Draws the screen that is shown while waiting for the user's program. It takes no input.
   void draw_waiting(ImVec2 size, const Waiting& waiting);
-  // What the last frame has for the second window. REQUIRES: its context is the current one, and
-  // shares its objects with the first.
+  // Renders the second window's part of the last frame. REQUIRES: that window's OpenGL context is
+  // current and shares its objects with the first window's.
   void draw_wall();
 
  private:
@@ -42,8 +42,8 @@ class GlFrame {
 
   App& app_;
   UiDump dump_;
-  std::map<const Image*, std::uint32_t> names_;  // they go with the window
-  std::uint64_t atlas_ = 0;                      // that the display has
+  std::map<const Image*, std::uint32_t> names_;  // OpenGL textures; freed with the window
+  std::uint64_t atlas_ = 0;                      // version of the uploaded font atlas
   int settle_ = 0;
 };
 

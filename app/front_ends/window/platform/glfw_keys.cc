@@ -7,7 +7,7 @@
 namespace ui {
 namespace {
 
-// What the key prints alone; 0: nothing, or another sign than ASCII's.
+// Returns the ASCII character that the key prints without modifiers, or 0 if there is none.
 char printed_sign(int place, int scancode) {
   const char* const name = glfwGetKeyName(place, scancode);
   return name != nullptr && name[0] > ' ' && name[1] == '\0' ? name[0] : '\0';
@@ -25,7 +25,7 @@ KeyGives gives_alone(int place, int scancode) {
   return out;
 }
 
-// Empty: as on a US keyboard, or nobody can say.
+// Returns the keys that type `sign`, or an empty string if they are unknown or as on a US keyboard.
 std::string keys_for(char sign) {
   if (x_keyboard::listens()) return x_keyboard::keys_for(sign);
   for (int place = GLFW_KEY_SPACE; place <= GLFW_KEY_WORLD_2; ++place) {
@@ -45,7 +45,7 @@ void name_signs() {
   for (const int code : {key::kSlash, key::kMinus, int{','}})
     name_key(code, keys_for(static_cast<char>(code)));
   if (keys_for('-') == "-") name_key(key::kMinus, "");
-  // One that has `=` alone and `+` with Shift needs no Shift.
+  // If `+` is Shift+=, the `=` key alone triggers the shortcut, so keep the default name.
   const std::string plus = keys_for('+');
   name_key(key::kEqual, plus == "Shift+=" ? "" : plus);
 }

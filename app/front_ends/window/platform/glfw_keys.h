@@ -1,16 +1,16 @@
-// What a key means on the user's keyboard. X reports it where x_keyboard.h can listen. Elsewhere,
-// as under Wayland and macOS, GLFW reports what the key prints without Shift, and the character
-// that follows the key corrects that.
+// Finds out what a key means in the user's keyboard layout. X reports this if
+// x_keyboard::listens(). Otherwise, as under Wayland and macOS, GLFW reports the key's character
+// without Shift, and the character event that follows corrects it.
 #pragma once
 
 #include "app/front_ends/window/platform/x_keyboard.h"
 
 namespace ui {
 
-// REQUIRES: called by GLFW's key callback, with its arguments.
+// REQUIRES: called from GLFW's key callback, with that callback's arguments.
 x_keyboard::AtHand key_at_hand(int place, int scancode);
 
-// Lets menus and the list of keys show which keys of this keyboard type the signs.
+// Updates the shortcuts shown for / - , and + to match the user's keyboard layout.
 void name_signs();
 
 }  // namespace ui

@@ -50,7 +50,7 @@ Result<GLFWwindow*> open_gl_window(int width, int height) {
   glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE);
 #endif
 #ifdef GLFW_WAYLAND_APP_ID
-  glfwWindowHintString(GLFW_WAYLAND_APP_ID, "raftarium");  // leads the desktop to our icon
+  glfwWindowHintString(GLFW_WAYLAND_APP_ID, "raftarium");  // lets the desktop find our icon
 #endif
   GLFWwindow* const window = glfwCreateWindow(width, height, "Raftarium", nullptr, nullptr);
   if (window == nullptr)
@@ -78,7 +78,7 @@ ImVec2 in_pixels(GLFWwindow* window, double x, double y) {
 }
 
 std::uint64_t x_window_of(GLFWwindow* window) {
-  // Only a libglfw for X11 has it. Under Wayland it returns 0.
+  // Only a libglfw built for X11 has this function. Under Wayland it returns 0.
   using Function = unsigned long(GLFWwindow*);
   auto* const native = reinterpret_cast<Function*>(dlsym(RTLD_DEFAULT, "glfwGetX11Window"));
   return native == nullptr ? 0 : native(window);

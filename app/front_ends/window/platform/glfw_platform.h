@@ -1,5 +1,5 @@
-// GLFW's window as ImGui needs it, under X11, Wayland and macOS. The window is drawn in pixels of
-// its framebuffer; on a dense screen the last two count its size and its pointer in larger units.
+// Connects GLFW's window to ImGui under X11, Wayland and macOS. We draw in framebuffer pixels. On a
+// high-density screen, Wayland and macOS report window size and pointer position in larger units.
 #pragma once
 
 #include <imgui.h>
@@ -15,22 +15,23 @@ struct GLFWcursor;
 
 namespace ui {
 
-// glfwInit(). If GLFW crashes in it, the program ends with a sentence and exit code 2.
+// Calls glfwInit(). If that crashes, the program prints a message and exits with code 2.
 bool start_glfw();
 
 bool is_wayland();
 
-// GLFW's words for what went wrong last.
+// Returns the text of GLFW's last error.
 std::string glfw_error();
 
-// A window with a current context of OpenGL 3.3. REQUIRES: start_glfw(). Errors: kUnavailable.
+// Opens a window and makes its OpenGL 3.3 context current. REQUIRES: start_glfw(). Errors:
+// kUnavailable.
 Result<GLFWwindow*> open_gl_window(int width, int height);
 
 ImVec2 pixels_of(GLFWwindow* window);
 // Converts a position from GLFW's units to pixels.
 ImVec2 in_pixels(GLFWwindow* window, double x, double y);
 
-// 0: it is no window of X11.
+// Returns the X11 window id, or 0 if the window does not use X11.
 std::uint64_t x_window_of(GLFWwindow* window);
 
 // Gives the pointer the shape that ImGui asks for. GLFW destroys the shapes when it ends.

@@ -1,4 +1,4 @@
-// The window: GLFW makes it and reports its input, OpenGL 3.3 draws it.
+// The desktop window. GLFW creates it and reports its input, and OpenGL 3.3 draws it.
 #include <GLFW/glfw3.h>
 #include <imgui_impl_opengl3.h>
 
@@ -53,11 +53,11 @@ struct Listener {
   Keyboard keyboard{};
   Pointer pointer{};
   Composing composing{[this](const Keyboard::Event& event) { keyboard.add(event); }};
-  std::uint64_t heard = 0;  // events, of whatever kind
-  // A program is waited for: whatever comes in is meant for nobody, but Esc gives up.
+  std::uint64_t heard = 0;  // counts input events of all kinds
+  // While we wait for the user's program, all input is ignored except Esc, which cancels the wait.
   bool waiting = false;
   bool gave_up = false;
-  // Under Wayland GLFW crashes if it is asked about keys before a keyboard has been there.
+  // Under Wayland, GLFW crashes if we query keys before it has seen a keyboard.
   bool has_keyboard = !is_wayland();
 };
 
@@ -65,7 +65,7 @@ Listener& listener_of(GLFWwindow* window) {
   return *static_cast<Listener*>(glfwGetWindowUserPointer(window));
 }
 
-// Of either window.
+// Installs the keyboard callbacks. Both the main window and the second window use them.
 void listen_for_keys(GLFWwindow* window) {
   glfwSetKeyCallback(window, [](GLFWwindow* at, int place, int scancode, int action, int mods) {
     Listener& listener = listener_of(at);
@@ -81,7 +81,7 @@ void listen_for_keys(GLFWwindow* window) {
     if (os::kMacOs && (mods & mod::kSuper) != 0) mods = (mods & ~mod::kSuper) | mod::kControl;
     listener.composing.key({false, action != GLFW_RELEASE, key, scancode, action, mods, 0},
                            pressed.taken, pressed.time);
-    // The next key may come before the frame that opens the field.
+    // Set this now, because the next key may arrive before the frame that opens the field.
     if (listener.keyboard.leads_to_text()) x_keyboard::set_typing(true);
   });
   glfwSetCharCallback(window, [](GLFWwindow* at, unsigned int character) {
@@ -100,7 +100,7 @@ void on_drop(GLFWwindow* window, int count, const char** paths) {
   listener_of(window).app.open_by_hand(paths[0]);
 }
 
-// Keeps what was chosen: when it has changed and nothing is being dragged, and at the end.
+// Saves the settings on exit, and whenever they have changed and nothing is being dragged.
 class SettingsKeeper {
  public:
   explicit SettingsKeeper(const Settings& kept) : kept_(kept) {}
@@ -110,7 +110,7 @@ class SettingsKeeper {
     now.height = height;
     now.welcomed = kept_.welcomed || (seen_card_ && !app.state().welcome_open);
     seen_card_ = seen_card_ || app.state().welcome_open;
-    // A size or border in motion is not written at every frame.
+    // Do not write in every frame while the user resizes the window or drags a border.
     const bool calm = now == last_ && !ImGui::IsMouseDown(ImGuiMouseButton_Left);
     last_ = now;
     if (calm) write(app);
@@ -119,7 +119,7 @@ class SettingsKeeper {
     if (last_ == kept_) return;
     const Status saved = save_settings(last_, settings_path());
     if (!saved) app.state().notice = saved.error().message;
-    kept_ = last_;  // once is enough to be told
+    kept_ = last_;  // also after an error, so that it is reported only once
   }
 
  private:
@@ -127,7 +127,7 @@ class SettingsKeeper {
   bool seen_card_ = false;
 };
 
-// The window stays alive while a program takes its time.
+// Keeps the window responsive while the user's program is slow. Returns whether to keep waiting.
 bool show_waiting(GLFWwindow* window, Listener& listener, GlFrame& frame, const Waiting& waiting) {
   listener.waiting = true;
   listener.gave_up = false;
@@ -142,8 +142,8 @@ bool show_waiting(GLFWwindow* window, Listener& listener, GlFrame& frame, const 
   return !listener.gave_up && glfwWindowShouldClose(window) == GLFW_FALSE;
 }
 
-// Whether what comes next is text, or will be as soon as a field has the keyboard. ImGui says a
-// frame too late that a field has lost it.
+// Returns true if a text field has the keyboard or is about to get it. ImGui's WantTextInput alone
+// is not enough, because it turns false one frame late.
 bool is_typing(const UiState& state) {
   return (ImGui::GetIO().WantTextInput && ImGui::IsAnyItemActive()) || state.console.focus ||
          state.console.awaited || state.dialog.fresh;
@@ -157,7 +157,8 @@ void follow_scale(GLFWwindow* window, App& app) {
   app.look().follow_screen(static_cast<int>(std::lround(std::clamp(scale, 0.75f, 3.0f) * 100)));
 }
 
-// An input method shows its words below the field. `told`: the last position it got.
+// Reports the caret position to the input method, which shows its candidates below the field.
+// `told` is the last reported position.
 void follow_caret(ImVec2& told, float pixels_per_unit) {
   const ImVec2 now = imgui::caret().value_or(told);
   if (now.x == told.x && now.y == told.y) return;
@@ -182,7 +183,7 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
   frame.heard();
   double before = glfwGetTime(), named = -1;
   while (!app.state().quit) {
-    // The button of its frame is one way to quit; what is unsaved is asked about as on any other.
+    // Treat the close button like any other way to quit, so that it asks about unsaved changes.
     if (glfwWindowShouldClose(window) == GLFW_TRUE) {
       glfwSetWindowShouldClose(window, GLFW_FALSE);
       app.perform(Action::kQuit);
@@ -196,7 +197,7 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
     } else if (rest) {
       glfwWaitEventsTimeout(*rest);
     } else if (app.guide().lesson() != nullptr) {
-      // Its author may be writing it: look at the file now and then, and draw only if it changed.
+      // The author may be editing the lesson. Poll its file, and draw only if it has changed.
       constexpr double kPoll = 0.5;
       glfwWaitEventsTimeout(kPoll);
       if (listener.heard == before_wait && !app.guide().reload()) continue;
@@ -213,7 +214,7 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
     }
     second.follow();
     const double now = glfwGetTime();
-    // The layout may change at any time, and GLFW does not tell.
+    // The keyboard layout may change at any time, and GLFW does not report that.
     constexpr double kLayoutStays = 0.5;
     if (listener.has_keyboard && now - named > kLayoutStays) {
       name_signs();
@@ -235,7 +236,8 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
   return 0;
 }
 
-// Whoever leaves run_window() with everything in a file leaves nothing to recover.
+// Removes the journal when run_window() returns with no unsaved changes, as there is nothing to
+// recover.
 struct ClosedInOrder {
   App& app;
   session::Journal* journal;
@@ -248,7 +250,7 @@ struct Size {
   int width = 0, height = 0;
 };
 
-// As large as it was, as far as this screen has room.
+// Returns the saved window size or the default size, limited to the screen.
 Size fit_to_screen(const Settings& kept) {
   int width = 1600, height = 900;
   GLFWmonitor* const monitor = glfwGetPrimaryMonitor();
@@ -264,7 +266,7 @@ Size fit_to_screen(const Settings& kept) {
   }
   if (is_wayland() || os::kMacOs) scale = 1;
   if (w > 0 && h > 0) {
-    // Of a dense screen it takes as much as of another one.
+    // Scale the default size, so that the window looks equally large on a high-density screen.
     width = std::min(static_cast<int>(1920 * scale), w);
     height = std::min(static_cast<int>(1080 * scale), h);
   }
@@ -325,7 +327,7 @@ int show(App& app, const Settings& kept) {
     return fail("OpenGL 3.3 cannot be loaded; `raftarium shot` draws without it");
   SettingsKeeper keeper(kept);
   const int code = run(window, app, listener, keeper);
-  ImGui_ImplOpenGL3_Shutdown();  // while there is a context
+  ImGui_ImplOpenGL3_Shutdown();  // needs the OpenGL context
   glfwDestroyWindow(window);
   return code;
 }
@@ -357,7 +359,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   const ClosedInOrder closed{app, journal ? journal->get() : nullptr};
   if (journal) app.files().keep(journal->get());
   if (file) {
-    // A file that cannot be read is known before any window appears.
+    // Open the file first, so that an error is reported before any window appears.
     const Status opened = options.trace ? app.files().open_trace(*file, options.target)
                                         : app.open_file(*file, options.target, options.core);
     if (!opened) return fail(opened.error().message);

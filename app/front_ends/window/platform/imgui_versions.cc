@@ -13,7 +13,7 @@
 namespace ui::imgui {
 namespace {
 
-// Keys that print nothing, and have had their names in all versions.
+// Non-printing keys that have the same names in all ImGui versions.
 constexpr std::array<std::pair<int, ImGuiKey>, 14> kNamedKeys = {
     {{key::kEscape, ImGuiKey_Escape},
      {key::kEnter, ImGuiKey_Enter},
@@ -36,7 +36,7 @@ void configure() {
   ImGuiIO& io = ImGui::GetIO();
   io.IniFilename = nullptr;
   io.LogFilename = nullptr;
-  io.ConfigMacOSXBehaviors = false;  // Cmd arrives as Ctrl already
+  io.ConfigMacOSXBehaviors = false;  // we already map Cmd to Ctrl
 #if IMGUI_VERSION_NUM >= 19200
   io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
 #endif
@@ -217,7 +217,7 @@ bool build(ImFontAtlas& atlas, int /*least_width*/, ImWchar fallback) {
       }
     }
     font->Flags |= ImFontFlags_LockBakedSizes | ImFontFlags_NoLoadGlyphs;
-    glyphs.FindGlyph(IM_UNICODE_CODEPOINT_MAX);  // no font has it: the fallback is set up now
+    glyphs.FindGlyph(IM_UNICODE_CODEPOINT_MAX);  // no font has it, so this sets up the fallback
   }
   return true;
 }
@@ -233,7 +233,7 @@ Room paint(ImFontAtlas& atlas, int room, std::span<const std::uint8_t> alpha) {
   return {rect.uv0, atlas.TexUvScale};
 }
 
-void upload_atlas() {}  // the renderer sees to it
+void upload_atlas() {}  // ImGui's renderer uploads it
 
 Texels texels_of(ImFontAtlas& atlas) {
   const ImTextureData& texture = *atlas.TexData;

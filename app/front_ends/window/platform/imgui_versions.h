@@ -9,17 +9,18 @@
 #include <span>
 
 #if IMGUI_VERSION_NUM < 19200
-using ImFontBaked = ImFont;  // a font had one size
+using ImFontBaked = ImFont;  // before 1.92, a font has only one size
 #endif
 
 namespace ui::imgui {
 
-// Sets up the current context. It then takes input as it is given, a frame's worth at a time.
+// Configures the current context. ImGui then applies all input at the next frame, without spreading
+// it over several frames.
 void configure();
-// The colours that have other names in other versions.
+// Sets the two colours whose names differ between versions.
 void color_caret_and_focus(ImGuiStyle& style, ImVec4 caret, ImVec4 focus);
 
-// --- Input. Keys have the codes of actions.h, and modifiers the bits of keyboard.h.
+// --- Input. Key codes are defined in actions.h, and modifier bits in keyboard.h.
 
 ImGuiKey key_of(int code);
 void add_key(int code, bool down);
@@ -27,9 +28,9 @@ void add_modifiers(int mods);
 void add_pointer(ImVec2 at);
 void add_button(int button, bool down);
 void add_wheel(ImVec2 by);
-// The next field takes the keyboard.
+// Gives the keyboard focus to the next text field.
 void focus_next_field();
-// Where a field drew its caret in the last frame. Nullopt: none did.
+// Returns the caret position in the last frame, or nullopt if no field drew a caret.
 std::optional<ImVec2> caret();
 
 // --- Drawing
@@ -39,41 +40,41 @@ void polyline(ImDrawList& out, std::span<const ImVec2> points, ImU32 color, floa
               bool closed);
 std::span<ImDrawList* const> lists_of(const ImDrawData& data);
 
-// A texture of ours is named by a number: the address of a picture, or OpenGL's name of it.
+// We identify a texture by a number: the address of a picture, or its OpenGL texture name.
 ImTextureID texture_id(std::uintptr_t number);
-// 0: the command draws from the font atlas.
+// Returns 0 if the command draws from the font atlas.
 std::uintptr_t texture_of(const ImDrawCmd& command);
 void set_texture(ImDrawCmd& command, std::uintptr_t number);
 
-// --- Fonts. The atlas is filled between frames and does not change within one, since drawings
-// that are kept point into it: add fonts and room, build, paint the room.
+// --- Fonts. The atlas changes only between frames, because cached drawings point into it. First
+// add fonts and reserve rectangles ("rooms"), then call build(), then paint() the rectangles.
 
 int add_room(ImFontAtlas& atlas, int width, int height);
-// The same for a glyph of `font`.
+// Like add_room(), but the rectangle becomes a glyph of `font`.
 int add_glyph(ImFontAtlas& atlas, ImFont& font, ImWchar character, int width, int height,
               float advance, ImVec2 offset);
-// Draws the glyph ranges of all fonts, and `fallback` stands for all other characters.
+// Rasterises the glyph ranges of all fonts. All other characters are shown as `fallback`.
 bool build(ImFontAtlas& atlas, int least_width, ImWchar fallback);
 struct Room {
   ImVec2 corner;  // upper left, as a texture coordinate
-  ImVec2 texel;   // the size of one, likewise
+  ImVec2 texel;   // size of one texel, in texture coordinates
 };
-// `alpha` has a value for each texel of the room, row by row.
+// Fills a reserved rectangle. `alpha` has one value per texel, row by row.
 Room paint(ImFontAtlas& atlas, int room, std::span<const std::uint8_t> alpha);
-// Gives OpenGL the atlas that has been built.
+// Uploads the built atlas to OpenGL.
 void upload_atlas();
 
 struct Texels {
   std::uint8_t* alpha = nullptr;
   int width = 0, height = 0;
-  int step = 1;  // bytes from one to the next
+  int step = 1;  // bytes per texel
   std::uint8_t& at(int x, int y) const {
     return alpha[(static_cast<std::ptrdiff_t>(y) * width + x) * step];
   }
 };
 Texels texels_of(ImFontAtlas& atlas);
 
-// Of a font that was added in this size.
+// REQUIRES: the font was added in this size.
 ImFontBaked& glyphs_of(ImFont& font, float pixels);
 void push_font(ImFont& font, float pixels);
 

@@ -25,7 +25,7 @@ void give(const Keyboard::Event& event) {
 bool key_pressed(int code, bool repeat) { return ImGui::IsKeyPressed(imgui::key_of(code), repeat); }
 
 void Pointer::leave() {
-  // A drag goes on outside of the window.
+  // A drag continues outside the window.
   if (std::find(down_.begin(), down_.end(), true) == down_.end()) at_ = {-FLT_MAX, -FLT_MAX};
 }
 

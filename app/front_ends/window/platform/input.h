@@ -1,4 +1,4 @@
-// Keys and pointer on their way to ImGui, from a desktop, a browser or a test.
+// Passes keyboard and mouse input to ImGui, from a desktop, a browser or a test.
 #pragma once
 
 #include <imgui.h>
@@ -10,23 +10,23 @@
 
 namespace ui {
 
-// Hands ImGui a key or a character.
+// Passes a key or a character to ImGui.
 void give(const Keyboard::Event& event);
 
-// Whether the key with this code (actions.h) went down in this frame, or repeats.
+// Returns true if the key with this code (actions.h) was pressed or repeated in this frame.
 bool key_pressed(int code, bool repeat = true);
 
-// The mouse between two frames.
+// Collects mouse input between two frames.
 class Pointer {
  public:
-  // In pixels of what is drawn.
+  // `to` is in framebuffer pixels.
   void move(ImVec2 to) { at_ = to; }
   void leave();
-  // 0 is the left button, 1 the right one. Returns whether that is a change.
+  // 0 is the left button, 1 the right one. Returns true if the button's state changed.
   bool press(int button, bool down);
   void scroll(ImVec2 by) { wheel_ = {wheel_.x + by.x, wheel_.y + by.y}; }
 
-  // Hands it to ImGui. A button that went down and up since the last frame is a click all the same.
+  // Passes the input to ImGui. A press and release since the last frame still counts as a click.
   void give();
 
  private:

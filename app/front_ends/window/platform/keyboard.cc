@@ -10,12 +10,12 @@
 namespace ui {
 namespace {
 
-constexpr int kLastPrinting = 255;  // codes of keys that print are those of what a US one prints
+constexpr int kLastPrinting = 255;  // printing keys have their US character as code
 
 bool is_letter(int code) { return code >= 'A' && code <= 'Z'; }
 bool is_figure(int code) { return code >= '0' && code <= '9'; }
 
-// Of signs that are shortcuts; 0: it is none.
+// Returns the key code for a character that can be a shortcut, or 0.
 int key_of_sign(char sign) {
   if (sign >= 'a' && sign <= 'z') return sign - 'a' + 'A';
   if (sign == '+') return key::kEqual;
@@ -24,7 +24,7 @@ int key_of_sign(char sign) {
   return known ? static_cast<int>(sign) : 0;
 }
 
-// Whether a US keyboard prints the sign with Shift in this place.
+// Returns true if Shift plus the key at `place` prints `sign` on a US keyboard.
 bool is_shifted_there(int place, char sign) {
   return (place == '/' && sign == '?') || (place == '-' && sign == '_') ||
          (place == ',' && sign == '<');
@@ -50,15 +50,15 @@ int meant_key(int place, const KeyGives& gives) {
   if (!gives.latin && is_letter(place)) return place;
   if (const int known = key_of_sign(gives.sign); known != 0) return known;
   if (place > kLastPrinting || !gives.latin || is_figure(place)) return place;
-  // Another key prints what stands there on a US keyboard.
+  // In this layout the US character is on another key, so this key must not trigger its shortcut.
   return is_shifted_there(place, gives.sign) ? place : 0;
 }
 
 void Keyboard::add(Event event) {
-  // ImGui repeats by itself what is held. In the queue a repetition would keep the release back, as
-  // that of an Enter behind which the console asks for its field anew.
+  // ImGui repeats held keys by itself. A queued repeat would delay the release, for example that of
+  // Enter while the console waits to get the focus back.
   if (event.down && event.repeated() && event.code >= key::kEscape) return;
-  // Alt+F asks for a menu, and Super+L for something of the desktop: they are no F and no L.
+  // Alt+F is for a menu and Super+L is for the desktop. They must not act as plain F and L.
   const bool others = (event.mods & (mod::kAlt | mod::kSuper)) != 0;
   if (event.down && others && event.code < key::kEscape) event.code = 0;
   if (event.down && event.scancode != 0) {
@@ -88,7 +88,7 @@ bool Keyboard::leads_to_text() const {
 void Keyboard::feed(const UiState& state, bool typing,
                     const std::function<void(const Event&)>& take) {
   const bool asked = state.console.focus || state.console.awaited || state.dialog.fresh;
-  // Also while it rests: Enter in the console asks for the field that it has just left.
+  // Check this during `rest_` too: after Enter, the console asks to focus its field again.
   if (asked && !asked_) hold_ = 8;
   if (!asked) hold_ = std::min(hold_, typing ? 0 : 2);
   asked_ = asked;
@@ -114,24 +114,24 @@ void Keyboard::feed(const UiState& state, bool typing,
       continue;
     }
     const bool modifier = modifier_of(event.code) != 0;
-    // ImGui has one set of modifiers a frame. Changing it now would make a plain A of Ctrl+A.
+    // ImGui has one set of modifiers per frame. Changing it now would turn Ctrl+A into a plain A.
     if (pressed_with && (modifier || event.mods != *pressed_with)) return;
     if (!touched.insert(event.code).second) return;
     events_.pop_front();
     take(event);
     if (!event.down) continue;
     if (!modifier) pressed_with = event.mods;
-    // No character follows a key with Ctrl; the next one may come from an input method, without
-    // any.
+    // A key with Ctrl or Alt produces no character. Do not skip the next character, which may come
+    // from an input method without any key.
     const bool prints =
         event.code < key::kEscape && (event.mods & (mod::kControl | mod::kAlt)) == 0;
     if (!event.repeated()) shortcut_ = typing || modifier ? 0 : event.scancode;
     const bool held_on = event.repeated() && event.scancode != 0 && event.scancode == shortcut_;
     skip_ = prints && (!typing || held_on);
-    // These may end the typing: what follows is looked at in the light of that.
+    // Esc and Enter may end the typing, which changes the meaning of the keys that follow.
     const bool leaves = event.code == key::kEscape || event.code == key::kEnter;
-    if (leaves) rest_ = 2;                         // frames until ImGui says so
-    if (!typing && opens_field(event)) hold_ = 2;  // and until the field of a dialog is there
+    if (leaves) rest_ = 2;                         // frames until ImGui reports it
+    if (!typing && opens_field(event)) hold_ = 2;  // frames until the field exists
     if (leaves || (!typing && !modifier)) {
       drop_character();
       return;
@@ -139,7 +139,7 @@ void Keyboard::feed(const UiState& state, bool typing,
   }
 }
 
-// A key that is up does not wait: held down for so long it would be pressed again and again.
+// Passes releases on without delay. Otherwise ImGui would see the key as held and repeat it.
 void Keyboard::let_go(const std::function<void(const Event&)>& take) {
   while (!events_.empty() && events_.front().is_release()) {
     take(events_.front());

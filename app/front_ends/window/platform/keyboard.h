@@ -1,6 +1,7 @@
-// Keys and characters in the order in which they came. ImGui 1.86 looks at keys once a frame, so a
-// key that went down and up between two frames would be lost, and what is typed behind a shortcut
-// would miss the field that the shortcut opens. Each frame takes only as much as it can see.
+// Queues keys and characters in order, and gives each frame only as many as it can handle. ImGui
+// 1.86 reads keys once per frame. Without the queue it would lose a key pressed and released
+// between two frames, and text typed right after a shortcut would miss the field that the shortcut
+// opens.
 #pragma once
 
 #include <deque>
@@ -11,54 +12,53 @@
 
 namespace ui {
 
-// Bits of Keyboard::Event::mods, as GLFW has them.
+// The bits of Keyboard::Event::mods, with GLFW's values.
 namespace mod {
 inline constexpr int kShift = 1, kControl = 2, kAlt = 4, kSuper = 8;
 }
 // The bit that a key sets in `mods`, or 0 if it is no modifier.
 int modifier_of(int code);
 
-// What a key gives on the keyboard that is there, with Shift and the like but as if Ctrl were up.
+// What a key produces in the user's keyboard layout. Shift and AltGr count; Ctrl is ignored.
 struct KeyGives {
-  int named = 0;      // the code of a key that prints nothing, such as Esc; 0: it prints
-  char sign = 0;      // 0: one beyond ASCII, or a dead key
-  bool latin = true;  // keys of this keyboard print Latin letters
+  int named = 0;      // code of a non-printing key such as Esc; 0 for a printing key
+  char sign = 0;      // the ASCII character; 0 for other characters and dead keys
+  bool latin = true;  // the layout has Latin letters
 };
-// Which key of the table of actions somebody means. GLFW's key codes are places on a US keyboard;
-// a shortcut is what the key prints: `a` on a French one stands where a US one has `q`, and a
-// German `/` is Shift+7. `place` is GLFW's code (-1: a place that it has no name for). Where no key
-// prints Latin letters, as on a Russian keyboard, each key is what a US one has in its place, also
-// the Hebrew `/` that stands on the Q; so are figures where they need Shift. 0: no key of the
-// table.
+// Maps a physical key to a key code of the action table, or to 0 if there is none. `place` is
+// GLFW's code for the key's position on a US keyboard, or -1 if GLFW has none.
+// A shortcut follows the character that the key prints: a French `a` is at the position of the US
+// `q`, and a German `/` is Shift+7. Layouts without Latin letters, such as Russian and Hebrew, use
+// the US positions instead. So do digits in layouts where they need Shift.
 int meant_key(int place, const KeyGives& gives);
 
 class Keyboard {
  public:
   struct Event {
     bool character = false;
-    bool down = false;           // a key: pressed or held, else released
-    int code = 0, scancode = 0;  // of a key
-    int action = 0, mods = 0;    // as the window system has them
-    unsigned int value = 0;      // of a character
-    bool click = false;          // none of these: a button of the mouse
+    bool down = false;           // the key is pressed or held
+    int code = 0, scancode = 0;  // for a key
+    int action = 0, mods = 0;    // as the window system reports them
+    unsigned int value = 0;      // for a character
+    bool click = false;          // a mouse button, not a key or character
 
     bool is_release() const { return !character && !click && !down; }
-    bool repeated() const { return action == 2; }  // GLFW's name of it
+    bool repeated() const { return action == 2; }  // GLFW_REPEAT
   };
   void add(Event event);
-  // What the key that went down last gives, from a window system that tells it behind the key: a
-  // German `/` is Shift+7.
+  // Corrects the code of the last pressed key from the character that it produced (a German `/` is
+  // Shift+7). This is for window systems that report the character only after the key.
   void name_last(unsigned int sign);
-  // A button of the mouse went down or up. The next two frames see it; keys behind it wait, since
-  // they may be about what it chooses.
+  // Records a mouse press or release. Later keys wait for two frames, because they may refer to
+  // whatever the click selects.
   void add_click() { events_.push_back({.click = true}); }
   bool waiting() const { return !events_.empty(); }
-  // Whether a field is about to take the keyboard, or will when a key that waits has opened it:
-  // what is typed behind that is text.
+  // Returns true if a field is about to get the keyboard, or a queued key will open one. The keys
+  // that follow are then text.
   bool leads_to_text() const;
 
-  // Hands on what the next frame can take, characters as a text field has them. `typing`: as ImGui
-  // said in the frame before.
+  // Passes to `take` the events that the next frame can handle, with characters converted by
+  // for_field(). `typing` is ImGui's WantTextInput from the previous frame.
   void feed(const UiState& state, bool typing, const std::function<void(const Event&)>& take);
 
  private:
@@ -66,11 +66,11 @@ class Keyboard {
   void drop_character();
 
   std::deque<Event> events_;
-  std::map<int, int> held_;  // by scancode: as what the key went down, so that it comes up as that
-  bool skip_ = false;        // the next character: it is that of a shortcut
-  int shortcut_ = 0;  // scancode of the last one: held down it writes nothing into what it opened
-  int hold_ = 0;      // frames to wait for a field that is about to take the keyboard
-  int rest_ = 0;      // and behind a click, or a key that may end the typing
+  std::map<int, int> held_;  // scancode to the key code at the press; the release reuses it
+  bool skip_ = false;        // skip the next character, which a shortcut produced
+  int shortcut_ = 0;         // scancode of the last shortcut; holding it must not type text
+  int hold_ = 0;             // frames to wait for a field that is about to take the keyboard
+  int rest_ = 0;             // frames to wait after a click, Enter or Esc
   bool asked_ = false;
 };
 

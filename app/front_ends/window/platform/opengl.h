@@ -1,4 +1,4 @@
-// OpenGL's functions: those of the browser, those of macOS, or elsewhere glad's loader.
+// Includes OpenGL's functions from the browser, from macOS, or else from the glad loader.
 #pragma once
 
 #if defined(__EMSCRIPTEN__)

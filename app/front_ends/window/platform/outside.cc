@@ -8,7 +8,7 @@
 namespace ui {
 
 Status open_outside(const std::string& path) {
-  // The one before has long ended; nobody else asks how.
+  // Reap the previous child, which has normally exited by now.
   static pid_t child = -1;
   if (child > 0) ::waitpid(child, nullptr, WNOHANG);
   const std::string opener = os::kOpener;

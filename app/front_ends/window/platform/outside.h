@@ -1,4 +1,4 @@
-// What is around the program: a desktop with its files and programs, or a page in a browser.
+// Services that differ between the desktop and the browser.
 #pragma once
 
 #include <string>
@@ -12,21 +12,23 @@ inline constexpr bool kInBrowser = true;
 #else
 inline constexpr bool kInBrowser = false;
 #endif
-// Why there can be nothing here that needs processes and threads of its own; empty: there can.
+// Returns why features that need processes or threads are unavailable, or an empty string if they
+// are available.
 std::string why_not_here();
 
-// Hands the file to the program that the desktop opens it with, and does not wait for it. Errors:
-// kIo, also where there is no xdg-open.
+// Opens the file in the desktop's default program, without waiting. Errors: kIo, also if xdg-open
+// is missing.
 Status open_outside(const std::string& path);
 
-// Lets the person choose a file with what a browser has for that; it comes back by
-// App::open_by_hand(). False: a desktop, where the window's own dialog lists the files.
+// In a browser, opens the file picker, whose result goes to App::open_by_hand(). On a desktop, does
+// nothing and returns false.
 bool pick_file();
 
-// Where links to runs begin: the page that one is in, or the one that somebody has set.
+// Returns the base address for links to runs: the current page in a browser, or `set` on a desktop.
 std::string page_address(const std::string& set);
 
-// A file was written. In a browser nobody sees the program's files: it becomes a download.
+// Call after writing a file. In a browser this offers the file as a download, because the user
+// cannot see the program's files.
 void hand_over(const std::string& path);
 
 }  // namespace ui

@@ -8,7 +8,7 @@
 namespace ui {
 
 Status write_png(const Image& image, const std::string& path) {
-  // For flat colours, no filter gives the smallest file, in half the time.
+  // With flat colours, turning the filter off gives the smallest file and halves the time.
   stbi_write_force_png_filter = 0;
   std::string bytes;
   const auto append = [](void* context, void* data, int size) {

@@ -1,4 +1,4 @@
-// PNG files, by the packaged stb.
+// Writes PNG files with the stb library.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace ui {
 
-// All or nothing. Errors: kIo names the path.
+// Writes the file atomically. Errors: kIo, with the path in the message.
 Status write_png(const Image& image, const std::string& path);
 
 }  // namespace ui

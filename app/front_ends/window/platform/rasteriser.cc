@@ -12,15 +12,15 @@ namespace {
 
 struct Texture {
   imgui::Texels atlas;
-  const Image* picture = nullptr;  // instead of it
-  // Bilinear; 0 to 255.
+  const Image* picture = nullptr;  // if set, used instead of the atlas
+  // Samples the atlas bilinearly. Returns an alpha value from 0 to 255.
   float sample(float u, float v) const {
     const int width = atlas.width, height = atlas.height;
     const float x = u * static_cast<float>(width) - 0.5f, y = v * static_cast<float>(height) - 0.5f;
     const float fx = std::floor(x), fy = std::floor(y);
     const int x0 = static_cast<int>(fx), x1 = x0 + 1, y0 = static_cast<int>(fy), y1 = y0 + 1;
     const float ax = x - fx, ay = y - fy;
-    // Around the atlas it is as empty as between its glyphs, so that their places do not show.
+    // Texels outside the atlas are empty, so a glyph looks the same wherever it was packed.
     const auto at = [&](int px, int py) {
       return px < 0 || py < 0 || px >= width || py >= height ? 0
                                                              : static_cast<float>(atlas.at(px, py));
@@ -30,7 +30,7 @@ struct Texture {
   }
 };
 
-// Bilinear; of a picture.
+// Samples a picture bilinearly.
 std::array<float, 4> sample(const Image& picture, float u, float v) {
   const float x = u * static_cast<float>(picture.width) - 0.5f,
               y = v * static_cast<float>(picture.height) - 0.5f;

@@ -1,4 +1,4 @@
-// ImDrawData to pixels on the processor: the same picture on every machine, without a display.
+// Renders ImDrawData on the CPU. It needs no display and gives the same picture on every machine.
 #pragma once
 
 #include <imgui.h>
@@ -18,7 +18,7 @@ struct Image {
   }
 };
 
-// Draws over `background` (opaque). Textures are the font atlas, as alpha, and images.
+// Draws over the opaque `background`. A texture is either the font atlas (alpha only) or a picture.
 Image rasterise(const ImDrawData& data, ImFontAtlas& atlas, ImU32 background);
 
 }  // namespace ui

@@ -9,7 +9,7 @@
 namespace ui {
 namespace {
 
-// The one that does not have the middle of the first window; null: there is one screen alone.
+// Returns a screen that does not contain the centre of the first window, or null if there is none.
 GLFWmonitor* other_screen(GLFWwindow* first) {
   int x = 0, y = 0, w = 0, h = 0;
   glfwGetWindowPos(first, &x, &y);
@@ -33,7 +33,7 @@ SecondWindow::~SecondWindow() { close(); }
 
 void SecondWindow::open() {
   constexpr int kWidth = 1280, kHeight = 720;
-  // It must not take the keyboard from the notes, nor go when they have it.
+  // The window must not take the focus from the notes, or minimise itself when they have the focus.
   glfwWindowHint(GLFW_FOCUS_ON_SHOW, GLFW_FALSE);
   glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);
   window_ = glfwCreateWindow(kWidth, kHeight, "Raftarium", nullptr, first_);
@@ -50,7 +50,7 @@ void SecondWindow::open() {
     const GLFWvidmode* const mode = glfwGetVideoMode(screen);
     glfwSetWindowMonitor(window_, screen, 0, 0, mode->width, mode->height, mode->refreshRate);
   }
-  // The first window waits for its screen; two waits would halve the pace.
+  // The first window already waits for vsync. A second wait would halve the frame rate.
   glfwMakeContextCurrent(window_);
   glfwSwapInterval(0);
   glfwMakeContextCurrent(first_);

@@ -1,4 +1,4 @@
-// The window for the class: a picture alone, on the second screen if there is one.
+// The window for the class. It shows only the picture, on the second screen if there is one.
 #pragma once
 
 struct GLFWwindow;
@@ -10,17 +10,17 @@ class GlFrame;
 
 class SecondWindow {
  public:
-  // Both must outlive it. `listen`: lets keys that another window gets mean what they mean in the
-  // first.
+  // `first` and `app` must outlive this object. `listen` installs the first window's keyboard
+  // callbacks on the second window.
   SecondWindow(GLFWwindow* first, App& app, void (*listen)(GLFWwindow* window))
       : first_(first), app_(app), listen_(listen) {}
   ~SecondWindow();
   SecondWindow(const SecondWindow&) = delete;
   SecondWindow& operator=(const SecondWindow&) = delete;
 
-  // Before a frame: opens or closes it, as the state wants it.
+  // Call before a frame. Opens or closes the window to match UiState::presenter.
   void follow();
-  // Behind it.
+  // Call after a frame.
   void draw(GlFrame& frame);
 
  private:

@@ -1,4 +1,4 @@
-// A picture of the window without a display.
+// Draws screenshots of the window without a display.
 #include <imgui.h>
 
 #include <algorithm>
@@ -25,7 +25,7 @@ struct ShotContext {
   }
   ShotContext(const ShotContext&) = delete;
   ShotContext& operator=(const ShotContext&) = delete;
-  ImGuiContext* before;  // of a window that is open meanwhile
+  ImGuiContext* before;  // the context to restore, if a window is open
   ImGuiContext* context;
 };
 
@@ -51,13 +51,13 @@ Status check_options(const ShotOptions& options) {
   return ok();
 }
 
-// Opens what is to be seen in `app`, draws it, writes the picture.
+// Calls `open` to load the content, draws the window, and writes the PNG file.
 Status render(session::Session& session, const ShotOptions& options, const std::string& path,
               const std::function<Status(App&)>& open) {
   RAFT_TRY(check_options(options));
   const scene::Theme* theme = scene::find_theme(options.theme);
   const ShotContext context;
-  const words::LanguageScope words(words::language());  // the app chooses its own
+  const words::LanguageScope words(words::language());  // restores the language afterwards
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = {static_cast<float>(options.width), static_cast<float>(options.height)};
   io.BackendFlags |= ImGuiBackendFlags_RendererHasVtxOffset;
@@ -71,15 +71,15 @@ Status render(session::Session& session, const ShotOptions& options, const std::
                            : options.view == "history" ? StageView::kHistory
                                                        : StageView::kRing;
   app.state().demo.on = options.view == "demo";
-  // As they are beside a second window.
+  // Lay out the notes as if the second window were open.
   app.state().presenter.notes = app.state().presenter.wall = options.view == "notes";
-  // Whoever looks at a picture cannot click: the leader's inspector says most.
+  // Nobody can click in a screenshot, so select the leader, whose inspector shows the most.
   const bool told = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
   if (app.view().leader.value != 0 && !told) {
     app.state().selected.kind = scene::Target::Kind::kNode;
     app.state().selected.node = app.view().leader;
   }
-  // The first frame learns the sizes of what scrolls.
+  // Draw several frames, because scrolling areas learn their sizes in the first one.
   for (int i = 0; i < 3; ++i) {
     RAFT_TRY(app.prepare(io.DisplaySize.x, io.DisplaySize.y));
     app.frame(0);
@@ -105,7 +105,7 @@ Status render_trace_png(const std::string& trace, const session::Target& target,
 
 namespace {
 
-// A puzzle behind so many moves of its solution.
+// Opens a puzzle and plays the first `moves` moves of its solution.
 Status open_puzzle(App& app, const std::string& path, std::uint64_t moves) {
   RAFT_TRY(app.puzzling().open(path));
   const std::vector<puzzle::MoveLine> solution = app.puzzling().puzzle()->game().puzzle().solution;

@@ -1,10 +1,10 @@
-// For tests of the real window: with RAFTARIUM_UI_DUMP=FILE in the environment, every frame leaves
-// in FILE where the widgets are and the state that was drawn, as JSON, replaced by rename:
-//   {"frame":12,"boxes":0,"playing":true,"widgets":{"play":[x,y,width,height,enabled],…},
-//    "typed":"put x","keys":{"session.propose":"/",…},"state":{…}}
-// in pixels of the window, what stands in the console, keys as menus show them, the state as
-// `--state` prints it. `boxes` counts the frames so far that showed boxes for characters that the
-// fonts had not loaded.
+// Supports tests of the real window. If RAFTARIUM_UI_DUMP=FILE is set, every frame atomically
+// replaces FILE with JSON like this:
+// {"frame":12,"boxes":0,"playing":true,"widgets":{"play":[x,y,width,height,enabled],…},
+// "typed":"put x","keys":{"session.propose":"/",…},"state":{…}}
+// Widget positions are in window pixels. `typed` is the console's text, `keys` has the shortcuts as
+// menus show them, and `state` is the output of `--state`. `boxes` counts the frames so far that
+// showed boxes for characters that were not loaded.
 #pragma once
 
 #include <cstdint>
@@ -16,11 +16,11 @@ class App;
 
 class UiDump {
  public:
-  // Takes the file's name from the environment; does nothing without.
+  // Reads the file name from the environment. Without one, write() does nothing.
   UiDump();
 
-  // Call behind the last widget of a frame. A file that cannot be written is not an error here: the
-  // test that waits for it will say so.
+  // Call after the last widget of a frame. Write errors are ignored; the test that waits for the
+  // file will fail.
   void write(App& app);
 
  private:

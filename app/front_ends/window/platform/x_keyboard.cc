@@ -21,21 +21,22 @@ namespace ui::x_keyboard {
 namespace {
 
 struct Watch {
-  Display* display = nullptr;  // GLFW's, as soon as anything has come in
-  XKeyEvent event{};           // the newest of a key
+  Display* display = nullptr;  // GLFW's display; set by the first event
+  XKeyEvent event{};           // the latest key event
   bool taken = false;
-  std::map<std::pair<int, unsigned>, std::deque<Time>> sent;  // by kind and scancode: to the method
+  // The times of the key events that the input method took, by event type and scancode.
+  std::map<std::pair<int, unsigned>, std::deque<Time>> sent;
   std::function<void(int, std::uint64_t)> given_back;
-  XIC context = nullptr;  // GLFW's, of the window that has the keyboard
+  XIC context = nullptr;  // GLFW's input context for the focused window
   bool typing = false;
 };
 
 Watch& watch() {
-  static Watch one;  // Xlib calls from anywhere
+  static Watch one;  // global, because the Xlib functions have no user pointer
   return one;
 }
 
-// The function that would be called without ours.
+// Returns Xlib's own function of this name.
 template <class Function>
 Function* next_one(const char* name) {
   return reinterpret_cast<Function*>(dlsym(RTLD_NEXT, name));
@@ -77,7 +78,7 @@ constexpr std::array<std::pair<KeySym, int>, 33> kNamed = {{
     {XK_Alt_R, key::kFirstModifier + 6},
 }};
 
-// ASCII alone; 0: another sign, or none.
+// Returns the symbol's ASCII character, or 0 if it has none.
 char sign_of(KeySym symbol) {
   if (symbol >= XK_KP_Multiply && symbol <= XK_KP_9)
     return static_cast<char>(symbol - XK_KP_Multiply + '*');
@@ -108,8 +109,9 @@ bool prints_latin(Display* display, int group) {
   return found;
 }
 
-// The group whose signs are meant: the one that is on or, where it has no Latin letters, the first
-// that has, since a keyboard for French and Arabic has both on its keys. Nullopt: there is none.
+// Returns the layout (XKB group) to use for shortcuts: the active one if it has Latin letters, or
+// else the first that has them. A French and Arabic keyboard, for example, has both printed on its
+// keys. Returns nullopt if no layout has Latin letters.
 std::optional<int> meant_group(Display* display, int on) {
   if (prints_latin(display, on)) return on;
   for (int group = 0; group < XkbNumKbdGroups; ++group) {
@@ -118,12 +120,12 @@ std::optional<int> meant_group(Display* display, int on) {
   return std::nullopt;
 }
 
-// What stands on the key; empty: nobody can say. `on`: the group that is on, the only one that GLFW
-// knows.
+// Returns the key's label, or an empty string if it is unknown. `on` is the active group, the only
+// one that GLFW knows.
 std::string name_on_key(Display* display, int scancode, int group, int on) {
   const KeySym symbol = XkbKeycodeToKeysym(display, static_cast<KeyCode>(scancode), group, 0);
   std::string out;
-  if (symbol > XK_space && symbol <= XK_ydiaeresis) {  // of Latin-1: they are their own codes
+  if (symbol > XK_space && symbol <= XK_ydiaeresis) {  // Latin-1: the symbol is the code point
     characters::append_utf8(out, static_cast<char32_t>(symbol));
   } else if (group == on) {
     const char* const name = glfwGetKeyName(GLFW_KEY_UNKNOWN, scancode);
@@ -173,8 +175,8 @@ void set_typing(bool typing) {
   if (w.typing == typing) return;
   w.typing = typing;
   if (typing || w.context == nullptr) return;
-  // A word that is half composed goes with the field. The method keeps the focus: it needs a while
-  // to come back, and would miss the first letters of the next field.
+  // Discard a half-composed word when the field loses the keyboard. Leave the input method focused:
+  // refocusing is slow, and it would miss the first letters in the next field.
   char* const rest = XmbResetIC(w.context);
   if (rest != nullptr) XFree(rest);
 }
@@ -207,7 +209,8 @@ std::string keys_for(char sign) {
 
 }  // namespace ui::x_keyboard
 
-// In the place of Xlib's; each does what that one does. NOLINTBEGIN(readability-identifier-naming)
+// These functions replace Xlib's, and each calls the original.
+// NOLINTBEGIN(readability-identifier-naming)
 extern "C" {
 
 int XNextEvent(Display* display, XEvent* event) {
@@ -225,13 +228,13 @@ Bool XFilterEvent(XEvent* event, Window window) {
   static auto* const next = ui::x_keyboard::next_one<Bool(XEvent*, Window)>("XFilterEvent");
   if (event->type != KeyPress && event->type != KeyRelease) return next(event, window);
   ui::x_keyboard::Watch& watch = ui::x_keyboard::watch();
-  // The method may clear them.
+  // Copy these fields, because the input method may clear them.
   const bool pressed = event->type == KeyPress;
   const unsigned scancode = event->xkey.keycode;
   const Time time = event->xkey.time;
   std::deque<Time>& sent = watch.sent[{event->type, scancode}];
   const bool again = std::find(sent.begin(), sent.end(), time) != sent.end();
-  // Without a scancode it is text that was composed.
+  // An event without a scancode carries composed text.
   if (!watch.typing && !again && scancode != 0) return False;
   const Bool taken = next(event, window);
   if (taken != False) {
@@ -260,7 +263,7 @@ void XDestroyIC(XIC context) {
 }  // extern "C"
 // NOLINTEND(readability-identifier-naming)
 
-// Macros of Xlib that are names elsewhere: the linter reads several files as one.
+// Other files use these Xlib macros as ordinary names, and the linter reads several files as one.
 #undef Always
 #undef Below
 #undef Bool

@@ -1,4 +1,4 @@
-// A build without X11, or with a GLFW that would not call us.
+// Replaces x_keyboard.cc in builds without X11, or with a GLFW that would not call our functions.
 #include "app/front_ends/window/platform/x_keyboard.h"
 
 namespace ui::x_keyboard {
