@@ -13,9 +13,9 @@
 namespace ui {
 namespace {
 
-constexpr bool kBehindLine = true;  // in its menu
+constexpr bool kBehindLine = true;  // the menu has a separator above this item
 
-// A row has two lines: the key and the words, then what the action does and why it is off.
+// Each row has two lines: first the key and the texts, then the effect and `why_off`.
 // clang-format off
 constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kNewRun, Menu::kFile, "file.new", "New run…", "Ctrl+N", 'N', true, "Start again at tick 0", "Same seed and same actions: the same run.",
@@ -274,7 +274,7 @@ const ActionInfo& info(Action action) {
 }
 
 std::string key_of(const ActionInfo& row) {
-  // No browser lets a page have Ctrl+N: app/front_ends/web/input.cc takes another for it.
+  // Browsers reserve Ctrl+N, so app/front_ends/web/input.cc uses F8 instead.
   if (kInBrowser && row.action == Action::kNewRun) return "F8";
   const auto named = row.keys.empty() ? key_names().end() : key_names().find(row.code);
   if (named == key_names().end()) return std::string(row.keys);

@@ -1,6 +1,6 @@
-// The one table of what can be done: menus, keys, tooltips and help all read it. A row has the key,
-// the words, why the action is off, and what it does: something in the window, or a command to the
-// cluster, to a node or to a message.
+// The action table, which menus, keys, tooltips and help all read. Each row has an action's key,
+// its texts, a function that explains why it is disabled, and its effect. An action works on the
+// window, the cluster, a node or a message.
 #pragma once
 
 #include <cstdint>
@@ -145,7 +145,7 @@ enum class Action : std::uint8_t {
 
 enum class Menu : std::uint8_t { kFile, kSession, kView, kLesson, kHelp, kNone };
 
-// Where an action on a node stands in its context menu.
+// The page of a node's context menu that lists the action.
 enum class NodePage : std::uint8_t { kNone, kFirst, kCrash, kDisk, kMembers };
 
 // Key codes are GLFW's, which are ASCII for letters and digits.
@@ -160,39 +160,40 @@ inline constexpr int kHome = 268, kEnd = 269, kF1 = 290, kF2 = 291, kF3 = 292, k
 inline constexpr int kFirstModifier = 340, kLastModifier = 347;
 }  // namespace key
 
-// When a key means an action: some keys mean something else while a message is chosen, in the inbox
-// view, while two branches are compared, or while a lecturer has notes.
+// The situation in which a shortcut applies. Some keys have another meaning while a message is
+// selected, in the inbox, while two branches are compared, or while the lecturer's notes are open.
 enum class KeyScope : std::uint8_t { kAlways, kMessage, kInbox, kCompare, kLecture };
 
-// What an action needs from the run that is shown; a trace does not give all.
+// What an action needs from the shown run. A trace supports neither acting nor saving.
 enum class Needs : std::uint8_t { kNothing, kActing, kSaving };
 
-// Of all functions that say why an action cannot be done now: an empty text if it can; null if it
-// always can.
+// In all of these structs, `why_off` returns why the action is disabled, or an empty string if it
+// is enabled. A null `why_off` means that it is always enabled.
 struct OnWindow {
   void (*act)(App& app);
   std::string (*why_off)(App& app) = nullptr;
-  bool (*on)(const UiState& state) = nullptr;  // it has a check mark in its menu
+  bool (*on)(const UiState& state) = nullptr;  // true: its menu item has a check mark
   Needs needs = Needs::kNothing;
 };
 struct OnCluster {
   sim::Command (*command)();
   std::string (*why_off)(const sim::ClusterView& view) = nullptr;
 };
-// In the menu of a node, and where the node is named: "Crash it", "Crash {1}".
+// Two labels: "Crash it" for a node's own menu, and "Crash {1}" for other places.
 struct NodeWords {
   const char *it = "", *named = "";
 };
 struct OnNode {
   NodePage page;
   NodeWords words;
-  // Nullopt: it cannot be said for this node ("rot its newest entry" of an empty log).
+  // Returns nullopt if the command makes no sense for this node, such as "rot its newest entry"
+  // with an empty log.
   std::optional<sim::Command> (*command)(const sim::NodeView& node, const sim::ClusterView& view);
   std::string (*why_off)(const sim::NodeView& node, const sim::ClusterView& view) = nullptr;
-  // The same action takes back what it did: how it is called then, and when that is.
+  // For an action that toggles: the labels of the reverse action, and a test for when they apply.
   NodeWords back = {};
   bool (*goes_back)(const sim::NodeView& node) = nullptr;
-  bool any_node = false;  // no matter which is chosen
+  bool any_node = false;  // works whichever node is selected
 };
 struct OnMessage {
   sim::Command (*command)(const sim::MessageView& message, const sim::ClusterView& view);
@@ -201,29 +202,29 @@ struct OnMessage {
 struct ActionInfo {
   Action action;
   Menu menu;
-  std::string_view name;  // of its widgets: "session.play"
+  std::string_view name;  // widget name, such as "session.play"
   std::string_view label;
-  std::string_view keys;  // as a US keyboard has them; empty: none
+  std::string_view keys;  // shortcut on a US keyboard; empty: none
   int code = 0;           // key code; 0: none
   bool control = false;
-  std::string_view what;  // tooltip: what it is
-  std::string_view more;  // tooltip: what follows
+  std::string_view what;  // first line of the tooltip
+  std::string_view more;  // more detail for the tooltip
   std::variant<OnWindow, OnCluster, OnNode, OnMessage> does;
   bool separator_before = false;
   KeyScope scope = KeyScope::kAlways;
 
-  // Null: it is none on a node.
+  // Returns null if this is not an action on a node.
   const OnNode* on_node() const { return std::get_if<OnNode>(&does); }
 };
 
 std::span<const ActionInfo> action_table();
 const ActionInfo& info(Action action);
-// As menus, tooltips and the list of keys show it; empty: it has none.
+// Returns the shortcut as menus, tooltips and the list of keys show it, or an empty string.
 std::string key_of(const ActionInfo& row);
-// How this keyboard types the sign of a key code, such as "Shift+7" for a German kSlash; empty: as
-// a US one. There is one keyboard for the program.
+// Sets the keys to show for a key code, such as "Shift+7" for kSlash on a German keyboard. An empty
+// string restores the US name. This applies to the whole program.
 void name_key(int code, std::string keys);
-// What is the case when a key goes down.
+// The scopes that are active when a key is pressed.
 struct KeyScopes {
   bool message = false, inbox = false, compare = false, lecture = false;
   bool has(KeyScope scope) const {
@@ -242,7 +243,7 @@ struct KeyScopes {
     return false;
   }
 };
-// The action of a key; nullopt: none.
+// Returns the action that the key triggers, if any.
 std::optional<Action> action_of_key(int code, bool control, const KeyScopes& scopes = {});
 
 }  // namespace ui

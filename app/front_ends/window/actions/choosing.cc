@@ -108,14 +108,14 @@ std::optional<Request> Choosing::follow() {
     give_up_choosing(state_);
     return std::nullopt;
   }
-  // From here on the window's dialog is shown: instead, or to say why the file did not do.
+  // Switch to the window's own dialog. It is the fallback, and it shows any error about the file.
   dialog.on_desktop = false;
   dialog.fresh = dialog.select_name = true;
   if (answer.kind == os::FileAnswer::Kind::kFailed) return std::nullopt;
   dialog.path = answer.path;
   if (dialog.open == Dialog::kOpen) return OpenFile{answer.path};
-  // The desktop has asked about a file that exists, but not about one whose ending is still to
-  // come.
+  // The desktop has confirmed overwriting the chosen name, but not that name with an extension
+  // added.
   const std::string whole = with_ending(answer.path, dialog.ending);
   return SaveFile{whole, whole == answer.path};
 }

@@ -1,5 +1,5 @@
-// Choosing a file to open or to write. The desktop's own dialog is asked first, while the window
-// goes on drawing. Where there is none, or it fails, the window's dialog lists folders and files.
+// Lets the user choose a file to open or write. The desktop's file dialog is tried first, while the
+// window keeps drawing. If it is missing or fails, the window shows its own dialog.
 #pragma once
 
 #include <functional>
@@ -13,26 +13,27 @@
 
 namespace ui {
 
-// `proposed`: a file to begin with. Without a folder it is put into the one that was used last.
+// `proposed` is the initial path. A bare file name is placed in the last used folder.
 void ask_which_file(UiState& state, const std::string& proposed);
 void ask_where_to_write(UiState& state, Writing what, const std::string& proposed);
 std::string choosing_title(const DialogState& dialog);
-// Closes the dialog, or goes back to the one that has asked for the file.
+// Closes the file dialog, and returns to the dialog that opened it, if any.
 void give_up_choosing(UiState& state);
 
-// A bare name goes into the folder that was used last. In a browser it stays bare.
+// Returns the absolute path, with a bare file name placed in the last used folder. In a browser,
+// returns `path` unchanged.
 std::string in_last_folder(const UiState& state, const std::string& path);
 void remember_folder_of(UiState& state, const std::string& file);
 
 class Choosing {
  public:
-  // `state` must outlive it.
+  // `state` must outlive this object.
   explicit Choosing(UiState& state) : state_(state) {}
 
   using Desktop = std::function<std::unique_ptr<os::Chooser>(const os::FileQuestion&)>;
   void set_desktop(Desktop desktop);
 
-  // Each frame. Returns what follows from a file that was chosen on the desktop.
+  // Call once per frame. Returns a request once the user has chosen a file in the desktop's dialog.
   std::optional<Request> follow();
 
  private:

@@ -21,7 +21,8 @@ std::uint64_t newest_fact(const ShownRun& run) {
   return run.facts().empty() ? 0 : run.facts().back().id;
 }
 
-// `compact` and `compact to 5` are meant for the leader. Nullopt: there is none.
+// Inserts the leader's name into `compact` and `compact to 5`. Returns nullopt if the line needs a
+// leader and there is none.
 std::optional<std::string> with_leader_named(const std::string& line,
                                              const sim::ClusterView& view) {
   constexpr std::string_view kCompact = "compact";
@@ -33,8 +34,8 @@ std::optional<std::string> with_leader_named(const std::string& line,
 
 }  // namespace
 
-// A command may be carried out and yet refused by whom it was meant for: that is no error, but it
-// must be seen.
+// A node may refuse a valid command. That is not an error, but the user should see it. Returns the
+// text of the latest refusal after fact `before`, if any.
 std::string Commands::refusal_since(std::uint64_t before) const {
   const ShownRun& run = playback_.run();
   for (auto fact = run.facts().rbegin(); fact != run.facts().rend(); ++fact) {
@@ -79,7 +80,7 @@ void Commands::run(const std::vector<std::string>& lines) {
   for (const std::string& line : lines) {
     run_line(line);
     if (state_.console.error.empty()) continue;
-    // Of several pasted lines the one that fails stays in the field.
+    // If several lines were pasted, leave the failed one in the field.
     if (lines.size() > 1) state_.console.put = line;
     state_.console.select_all = lines.size() > 1 || line == state_.console.text;
     return;
@@ -119,19 +120,19 @@ void Commands::run_line(const std::string& line) {
   Changes& changes = playback_.readings().changes;
   changes.remember(run.view());
   const std::uint64_t before = newest_fact(run);
-  // Whoever waits for a moment wants to see it.
+  // Pause, so that the user sees the moment at which `until` stops.
   if (std::holds_alternative<scenario::Until>(parsed.statement->what)) state_.playing = false;
   const Status done = run.execute(*parsed.statement);
   if (!done) {
     console.error = done.error().message;
-    // "console:1:1: " tells nothing in a console.
+    // The prefix "console:1:1: " is useless in the console.
     const std::string place = parsed.statement->place.text() + ": ";
     if (console.error.rfind(place, 0) == 0) console.error.erase(0, place.size());
     state_.core.asked = lacks_program(run.session());
     return;
   }
   changes.note(run.view());
-  // Of a tick or a run until something others have been told since.
+  // After `tick` or `until`, a refusal may have nothing to do with this line.
   if (std::holds_alternative<sim::Command>(parsed.statement->what))
     state_.notice = refusal_since(before);
   console.echo = *whole;

@@ -1,5 +1,5 @@
-// Commands to the run that is shown: those of buttons, menus and keys, and lines that are typed.
-// What is refused stands in the console's line.
+// Sends commands from buttons, menus, keys and the console to the shown run. Errors appear in the
+// console's line.
 #pragma once
 
 #include <string>
@@ -14,18 +14,18 @@ struct UiState;
 
 class Commands {
  public:
-  // Both must outlive it.
+  // The arguments must outlive this object.
   Commands(UiState& state, Playback& playback) : state_(state), playback_(playback) {}
   void act(const sim::Command& command);
-  // One after the other, up to the first that fails.
+  // Runs the lines in order, and stops at the first one that fails.
   void run(const std::vector<std::string>& lines);
 
-  // Why nobody can act on what is shown; empty: one can.
+  // Returns why the user cannot act on the shown run, or an empty string if they can.
   std::string why_not() const;
 
  private:
   void run_line(const std::string& line);
-  bool go_back(const std::string& line);  // `back [N]`; false: it is another line
+  bool go_back(const std::string& line);  // handles `back [N]`; false for any other line
   std::string refusal_since(std::uint64_t before) const;
 
   UiState& state_;

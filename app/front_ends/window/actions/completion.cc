@@ -14,8 +14,8 @@ bool begins(std::string_view text, std::string_view head) {
   return text.substr(0, head.size()) == head;
 }
 
-// The words of a usage line that can be typed as they stand: "crash nX [lose=unsynced|nothing]"
-// gives n1, n2, …, lose=unsynced, lose=nothing.
+// Collects the literal words of a usage line. "crash nX [lose=unsynced|nothing]" gives n1, n2, …,
+// lose=unsynced, lose=nothing.
 void add_words(std::string_view usage, std::size_t nodes, std::vector<std::string>& out) {
   std::string token;
   const auto take = [&] {
@@ -52,7 +52,8 @@ void add_words(std::string_view usage, std::size_t nodes, std::vector<std::strin
   if (!token.empty()) take();
 }
 
-// Words that a usage line calls NAME or KEY; empty: the command has none there.
+// Returns the values for a NAME or KEY placeholder at this position, or nothing if the command has
+// none there.
 std::vector<std::string> names_for(std::string_view command, std::string_view before) {
   std::vector<std::string> out;
   const std::size_t words = static_cast<std::size_t>(std::count(before.begin(), before.end(), ' '));
@@ -97,7 +98,7 @@ Completion complete(std::string_view text, std::size_t nodes) {
         !names.empty()) {
       words = std::move(names);
     } else {
-      // Predicates and groups name nodes wherever they stand.
+      // Node names can appear almost anywhere, in predicates and groups.
       for (std::size_t n = 1; n <= nodes; ++n) words.push_back("n" + std::to_string(n));
     }
   }
@@ -106,7 +107,7 @@ Completion complete(std::string_view text, std::size_t nodes) {
         std::find(out.candidates.begin(), out.candidates.end(), word) != out.candidates.end();
     if (!there && begins(word, typed) && word != typed) out.candidates.push_back(std::move(word));
   }
-  // The usage of a command as soon as only one is meant.
+  // Show a command's usage as soon as only one command matches.
   if (out.usage.empty() && !typed.empty()) {
     for (const scenario::CommandHelp& row : scenario::command_help()) {
       const bool only = out.candidates.size() == 1 && row.word == out.candidates[0];

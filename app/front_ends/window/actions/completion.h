@@ -1,4 +1,4 @@
-// What the console offers while one types: how the command goes on, and words that fit.
+// Completion for the console: the usage of the typed command, and words that fit at the caret.
 #pragma once
 
 #include <string>
@@ -8,13 +8,13 @@
 namespace ui {
 
 struct Completion {
-  std::string usage;                    // of the command that is being typed; empty: none such
-  std::string what;                     // what it does
-  std::size_t start = 0;                // where the word begins that is being typed
-  std::vector<std::string> candidates;  // words that fit there, in the order of the language
+  std::string usage;                    // of the typed command; empty if unknown
+  std::string what;                     // what that command does
+  std::size_t start = 0;                // offset of the word being typed
+  std::vector<std::string> candidates;  // matching words, in the order of the help table
 };
 
-// `text`: the line up to the caret. `nodes`: how many there are.
+// `text` is the line up to the caret. `nodes` is the number of nodes in the cluster.
 Completion complete(std::string_view text, std::size_t nodes);
 // The longest text that all candidates begin with.
 std::string common_prefix(const std::vector<std::string>& candidates);

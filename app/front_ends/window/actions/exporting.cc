@@ -52,11 +52,12 @@ Status Exporting::begin() {
   } else {
     RAFT_TRY_ASSIGN(options.from, target_of(state.from, "From"));
     RAFT_TRY_ASSIGN(options.to, target_of(state.to, "To"));
-    // A page of the whole run is opened where one stands now.
+    // A page with the whole run opens at the current position.
     if (state.format == exporter::Format::kHtml && !options.from && !options.to)
       options.at = session::AtPosition{session_.position()};
   }
-  // On paper, and for a reader with a wish of his own, the window's theme does not count.
+  // PDFs are for printing, and pages follow the reader's preference, so neither uses the window's
+  // theme.
   if (state.format != exporter::Format::kPdf && !exporter::is_page(state.format))
     options.theme = state_.theme;
   std::error_code error;
@@ -82,7 +83,7 @@ void Exporting::follow() {
   if (!job_) return;
   const bool runs = job_->poll();
   state.permille = job_->permille();
-  // Closing the dialog gives up what it does.
+  // Closing the dialog cancels the export.
   if (state_.dialog.open != Dialog::kExport) {
     job_.reset();
     state.running = false;

@@ -1,4 +1,4 @@
-// What the export dialog leads to.
+// Runs the export that the export dialog describes.
 #pragma once
 
 #include <memory>
@@ -18,14 +18,14 @@ struct UiState;
 
 class Exporting {
  public:
-  // Both must outlive it.
+  // The arguments must outlive this object.
   Exporting(session::Session& session, UiState& state);
   ~Exporting();
 
   void open_dialog();
-  // Errors: one of the fields cannot be, or the file would be lost.
+  // Starts the export. Errors: a field is invalid, or an existing file would be overwritten.
   Status begin();
-  void follow();  // each frame
+  void follow();  // call once per frame
 
  private:
   session::Session& session_;

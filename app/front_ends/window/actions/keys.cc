@@ -9,14 +9,14 @@
 namespace ui {
 namespace {
 
-// The tour has the keyboard to itself: forward, back, end.
+// During the tour, keys only go forward, go back or end it.
 void tour_keys(UiState& state, const Gui& gui) {
   const auto any = [](std::initializer_list<int> codes) {
     return std::any_of(codes.begin(), codes.end(),
                        [](int code) { return key_pressed(code, false); });
   };
   const std::size_t step = *state.tour;
-  // A button that Tab has reached answers for itself.
+  // A focused button handles Enter itself.
   if (gui.press) return;
   if (any({key::kEscape})) {
     state.tour.reset();
@@ -31,7 +31,7 @@ void tour_keys(UiState& state, const Gui& gui) {
   state.stale = true;
 }
 
-// 1 to 9 choose a node.
+// The keys 1 to 9 select a node.
 void choose_by_digit(App& app) {
   UiState& state = app.state();
   for (int digit = key::k1; digit <= key::k9; ++digit) {
@@ -42,7 +42,7 @@ void choose_by_digit(App& app) {
     state.selected.kind = scene::Target::Kind::kNode;
     state.selected.node = node;
     state.keyboard_focus = true;
-    if (app.puzzling().puzzle() != nullptr) continue;  // it has the pane's place
+    if (app.puzzling().puzzle() != nullptr) continue;  // the pane would hide the puzzle
     state.pane_open = true;
     state.page = Page::kInspector;
   }
@@ -50,7 +50,7 @@ void choose_by_digit(App& app) {
 
 }  // namespace
 
-// Tab walks through what the keyboard reaches, Enter presses it. The console completes with Tab.
+// Tab moves the focus, and Enter presses the focused widget. In the console, Tab completes instead.
 void handle_focus(App& app, Gui& gui) {
   UiState& state = app.state();
   const ImGuiIO& io = ImGui::GetIO();
@@ -73,7 +73,7 @@ void handle_focus(App& app, Gui& gui) {
   } else {
     place = (place + (io.KeyShift ? count - 1 : 1)) % count;
   }
-  if (typing) ImGui::SetWindowFocus(nullptr);  // out of the field
+  if (typing) ImGui::SetWindowFocus(nullptr);  // leave the text field
   gui.focus = order[place];
   gui.focus_moved = true;
   state.stale = true;
@@ -90,14 +90,15 @@ void handle_keys(App& app, Gui& gui) {
     return app.perform(Action::kTour);
   for (const ActionInfo& row : action_table()) {
     if (row.code == 0 || row.control != io.KeyCtrl || row.action == Action::kEscape) continue;
-    // A line of text has no pages, and a clicker has no other keys.
+    // Page Up and Page Down work even while typing. A text field does not need them, and a
+    // presentation clicker has no other keys.
     const bool turns_page = row.code == key::kPageUp || row.code == key::kPageDown;
     if (typing && !row.control && row.code < key::kF1 && !turns_page) continue;
-    // Letters with Ctrl belong to the text while one types, but for those of the table.
+    // While the user types, Ctrl+Z and Ctrl+Y belong to the text field.
     if (typing && (row.action == Action::kUndo || row.action == Action::kRedo)) continue;
     if (state.dialog.open != Dialog::kNone) continue;
     if (slider_takes(gui.focus, row.code)) continue;
-    // In an open menu arrows would travel in time behind one's back.
+    // While a menu is open, arrow keys must not move through time.
     if (gui.menu_open && row.code >= key::kRight && row.code <= key::kEnd) continue;
     const bool repeats = row.action == Action::kOneEvent || row.action == Action::kOneTick ||
                          row.action == Action::kEventBack || row.action == Action::kTickBack ||
@@ -112,11 +113,11 @@ void handle_keys(App& app, Gui& gui) {
     if (row.code == key::kDelete && typing) continue;
     if (gui.menu_open && (row.code == key::kUp || row.code == key::kDown)) continue;
     gui.close_menus = true;
-    // Ctrl+Shift+Z is the other way to redo, and must not undo once more.
+    // Ctrl+Shift+Z also means redo.
     app.perform(row.action == Action::kUndo && io.KeyShift ? Action::kRedo : row.action);
   }
   if (key_pressed(key::kEscape, false)) {
-    // An open menu is the innermost thing to leave.
+    // Esc closes an open menu before anything else.
     if (gui.menu_open) {
       gui.close_menus = true;
     } else {

@@ -1,5 +1,5 @@
-// What the keyboard does in a frame: the keys of the table of actions, those that a table cannot
-// say, and the focus that Tab moves.
+// Handles the keyboard in each frame: shortcuts from the action table, other special keys, and
+// moving the focus with Tab.
 #pragma once
 
 namespace ui {
@@ -7,7 +7,7 @@ namespace ui {
 class App;
 struct Gui;
 
-// Both come before anything is drawn.
+// Call both before drawing anything.
 void handle_focus(App& app, Gui& gui);
 void handle_keys(App& app, Gui& gui);
 

@@ -1,4 +1,4 @@
-// What can be done to the chosen message, as commands, and walking through what is on its way.
+// Builds commands for the selected message, and moves the selection through the messages in flight.
 #pragma once
 
 #include <string>
@@ -10,10 +10,10 @@
 
 namespace ui {
 
-// Null: it is none on a message.
+// Returns null if this is not an action on a message.
 const OnMessage* on_message(Action action);
 
-// --- Commands of the table of actions.
+// --- Commands for the action table.
 sim::MessageSelector only(const sim::MessageView& message);
 template <class Command>
 sim::Command to_message(const sim::MessageView& message, const sim::ClusterView&) {
@@ -22,10 +22,11 @@ sim::Command to_message(const sim::MessageView& message, const sim::ClusterView&
 sim::Command delay(const sim::MessageView& message, const sim::ClusterView& view);
 sim::Command hold_or_release(const sim::MessageView& message, const sim::ClusterView& view);
 
-// Null: none is chosen, or it is not on its way any more.
+// Returns null if no message is selected, or if it is no longer in flight.
 const sim::MessageView* chosen_message(const scene::Target& chosen, const sim::ClusterView& view);
-// The message so many places behind the chosen one in the order of arrival, the first if none is
-// chosen; nothing if none is on its way.
+// Returns the message `by` places after the selected one, in order of arrival. Without a selection,
+// returns the first message, or the last if `by` is negative. Returns an empty target if no message
+// is in flight.
 scene::Target message_after(const sim::ClusterView& view, const scene::Target& chosen, int by);
 
 }  // namespace ui

@@ -11,7 +11,7 @@ namespace {
 using scene::node_name;
 using words::tr;
 
-// The lowest name that nobody has; 0: there are nine.
+// Returns the lowest unused node id, or 0 if all nine are in use.
 raft::NodeId free_name(const sim::ClusterView& view) {
   for (std::uint64_t id = 1; id <= sim::kMaxNodes; ++id) {
     if (view.node({id}) == nullptr) return {id};
@@ -35,7 +35,7 @@ std::string why_nobody_leads(const sim::ClusterView& view) {
   return view.leader == raft::kNoNode ? tr("No node leads") : "";
 }
 
-// Of what the protocol of one's own program has no call for.
+// Disables actions that the protocol for the user's own program does not support.
 std::string why_no_call(const sim::ClusterView& view) {
   return view.config.program == nullptr ? "" : tr("Your own program cannot be asked for that");
 }

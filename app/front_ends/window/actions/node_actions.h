@@ -1,6 +1,5 @@
-// What can be done to a node, as commands of the scenario language: the rows of the table of
-// actions are made of these, and the context menu, the palette, the keys and the pane of faults
-// take them from there.
+// Builds the scenario commands for actions on a node. The action table refers to these functions.
+// The context menu, the palette, the shortcuts and the faults pane use them through the table.
 #pragma once
 
 #include <optional>
@@ -12,14 +11,14 @@
 
 namespace ui {
 
-// Nullopt: it is no action on a node, or cannot be said for this one.
+// Returns nullopt if this is not an action on a node, or if it makes no sense for this node.
 std::optional<sim::Command> node_command(Action action, const sim::NodeView& node,
                                          const sim::ClusterView& view);
-// Why it cannot be done now; empty: it can.
+// Returns why the action is disabled for this node, or an empty string if it is enabled.
 std::string why_node_off(Action action, const sim::NodeView& node, const sim::ClusterView& view);
-// As the menu of a node says it: "Restart it" of a node that is down.
+// Returns the label for the node's own menu, such as "Restart it" for a node that is down.
 std::string node_label(const OnNode& action, const sim::NodeView& node);
-// The same where the node is not the subject: "Let n3's timer fire".
+// Returns the label with the node's name in it, such as "Let n3's timer fire".
 std::string named_label(const OnNode& action, const sim::NodeView& node);
 
 // --- Commands.
@@ -54,7 +53,7 @@ sim::Command heal();
 bool is_stopped(const sim::NodeView& node);
 bool is_paused(const sim::NodeView& node);
 
-// --- Why they cannot be now.
+// --- Reasons why a command is disabled. An empty string means that it is enabled.
 std::string why_not_running(const sim::NodeView& node, const sim::ClusterView& view);
 std::string why_idle(const sim::NodeView& node, const sim::ClusterView& view);
 std::string why_no_read_index(const sim::NodeView& node, const sim::ClusterView& view);

@@ -15,10 +15,11 @@ namespace {
 using words::tr;
 using Clock = std::chrono::steady_clock;
 
-// Whoever answers sooner is not worth a picture.
+// The waiting screen appears only if an answer takes longer than this.
 constexpr std::chrono::milliseconds kSoon{500};
 
-// Whether there is such a program, before a run is left for it. What it says is another matter.
+// Checks that the program can be started, before we give up the current run for it. Does not check
+// its answers.
 Status try_to_start(const std::string& command) {
   RAFT_TRY_ASSIGN(const std::vector<std::string> words, own::split_command(command));
   const auto process = own::Process::start(words);
@@ -64,11 +65,11 @@ bool OwnCores::there() const { return session::program_of(session_) != nullptr; 
 bool OwnCores::runs() const { return there() && !lacks_program(&session_); }
 
 void OwnCores::wait_for(own::Program& program) const {
-  // It owns the function, and so outlives it.
+  // `program` owns the callback, so the captured reference stays valid.
   program.set_patience(
       [wait = wait_, &program, calls = std::size_t{0}, since = Clock::time_point{}]() mutable {
         const auto now = Clock::now();
-        // Another call than the one that was waited for last.
+        // Restart the clock for each new call to the program.
         if (calls != program.steps().size() || since == Clock::time_point{}) since = now;
         calls = program.steps().size();
         if (now - since < kSoon) return true;
@@ -87,7 +88,7 @@ void OwnCores::follow() {
   followed_ = program;
   if (program == nullptr) return;
   wait_for(*program);
-  // What it prints is what one looks for; the inspector gives it room.
+  // The user wants to see the program's output, so open its page and fold the inspector.
   state_.page = state_.lower_page = Page::kProgram;
   state_.pane_open = state_.inspector_folded = true;
 }
@@ -114,7 +115,7 @@ Status OwnCores::start(const std::string& command, std::uint64_t seed, std::uint
   return ok();
 }
 
-// Settings have a line for it.
+// The settings file has only one line for the command.
 void OwnCores::remember(const std::string& command) {
   if (command.find('\n') == std::string::npos) state_.core.started = command;
 }
@@ -141,7 +142,7 @@ Status OwnCores::play_again() {
   const std::string command = session::program_of(session_)->command();
   RAFT_TRY(try_to_start(command));
   const sim::Position at = again_at(session_);
-  // Between two pictures there is time for some work.
+  // Redraw the progress only this often, to leave time for the replay.
   constexpr std::chrono::milliseconds kPicture{50};
   auto drawn = Clock::now();
   bool given_up = false;

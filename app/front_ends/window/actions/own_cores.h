@@ -1,5 +1,5 @@
-// Nodes that run the user's own program: started by a person's word alone, let go on, built again,
-// and waited for.
+// Manages nodes that run the user's own program: starts it, continues a recording with it, replays
+// into a new build, and waits for it. A program starts only when the user asks for that.
 #pragma once
 
 #include <cstdint>
@@ -17,36 +17,38 @@ namespace ui {
 class Files;
 struct UiState;
 
-// What is shown while nothing else can happen.
+// The content of the screen that is shown while the window waits for the program.
 struct Waiting {
   std::string what, more;
-  std::string command;                    // of the program
-  std::optional<std::uint64_t> permille;  // done; nullopt: nobody knows
+  std::string command;                    // the program's command line
+  std::optional<std::uint64_t> permille;  // progress, if known
 };
-// Shows it, and says whether to wait any longer.
+// Shows the waiting screen, and returns whether to keep waiting.
 using Wait = std::function<bool(const Waiting&)>;
 
 class OwnCores {
  public:
-  // All must outlive it. `wait` is asked every few hundredths of a second.
+  // The references must outlive this object. During a wait, `wait` is called every few hundredths
+  // of a second.
   OwnCores(session::Session& session, UiState& state, Files& files, Wait wait);
 
-  // Whether nodes run one, and whether it may be asked something new.
+  // there(): the run uses a program. runs(): that program is also allowed to run.
   bool there() const;
   bool runs() const;
 
-  // For a dialog: a new run of as many nodes with the same seed; or, with `go_on`, the run that is
-  // there, from where its recording ends. Errors: what is wrong with the command, and what to do.
+  // Handles the dialog's start button. Starts a new run with the same seed and number of nodes.
+  // With `go_on`, continues the current run from the end of its recording instead. Errors explain
+  // what is wrong with the command and how to fix it.
   Status begin(const std::string& command, bool go_on);
-  // At the start of the window: nobody is asked what becomes of the run that is there.
+  // Starts a new run without asking about unsaved changes, as when the window opens.
   Status start(const std::string& command, std::uint64_t seed, std::uint64_t nodes);
-  // Lets a run that was recorded with a program go on with this one.
+  // Lets a run that was recorded with a program continue with `command`.
   Status allow(const std::string& command);
-  // Plays the run into the program as it is by now, up to again_at(). What goes wrong is told in
-  // the console's line. REQUIRES: runs(), so that a person has seen the command.
+  // Replays the run into the current build of the program, up to again_at(). Errors appear in the
+  // console's line. REQUIRES: runs(), which ensures that the user has seen the command.
   void build_again();
 
-  // Each frame: whoever takes long is waited for where one sees it.
+  // Call once per frame. When the run has a new program, sets up the waiting screen for it.
   void follow();
 
  private:
@@ -61,16 +63,16 @@ class OwnCores {
   std::weak_ptr<own::Program> followed_;
 };
 
-// Up to where a program that was built again is tried: the first difference, if one stands behind
-// it, else here.
+// Returns how far to replay into a new build: to the first difference or the current position,
+// whichever comes first.
 sim::Position again_at(const session::Session& session);
 
-// Errors: no node came up, and why.
+// Fails with the first node's reason if all nodes have halted.
 Status check_program(session::Session& started);
 
-// Something new is asked for, and the program that would have to answer does not run.
+// Returns true if the run needs a program that the user has not allowed to run.
 bool lacks_program(const session::Session* session);
-// The same, and all that is recorded has happened.
+// Returns true if lacks_program(), and the run is at the end of its recording.
 bool ends_here(const session::Session* session);
 
 }  // namespace ui

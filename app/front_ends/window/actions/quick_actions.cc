@@ -12,7 +12,8 @@ using words::tr;
 
 namespace {
 
-// The chosen node, else the leader, else the first. REQUIRES: there is a node.
+// Returns the selected node, else the leader, else the first node. REQUIRES: the cluster has a
+// node.
 const sim::NodeView& usual_node(const sim::ClusterView& view, const sim::NodeView* chosen) {
   if (chosen != nullptr) return *chosen;
   const sim::NodeView* const leader = view.node(view.leader);
@@ -24,7 +25,8 @@ bool acts_as_leader(const sim::NodeView* node) {
          !is_paused(*node);
 }
 
-// A follower would only refuse it. A leader that has been cut off takes it, and cannot commit it.
+// Sends the write to the selected node only if it is a leader, because a follower would refuse it.
+// A leader that is cut off accepts the write but cannot commit it.
 QuickAction quick_write(const sim::ClusterView& view, const sim::NodeView* chosen) {
   sim::Request put;
   put.key = "x";
@@ -36,7 +38,7 @@ QuickAction quick_write(const sim::ClusterView& view, const sim::NodeView* chose
           tr("A client writes a key at {1}", scene::node_name(chosen->id)), put};
 }
 
-// With no node chosen, a second click takes the first one back.
+// With no node selected, a second click restarts the node that the first click crashed.
 QuickAction quick_crash(const sim::ClusterView& view, const sim::NodeView* chosen) {
   const auto stopped = std::find_if(view.nodes.begin(), view.nodes.end(), is_stopped);
   const sim::NodeView& node =
@@ -60,7 +62,7 @@ QuickAction quick_partition(const sim::ClusterView& view, const sim::NodeView* c
           tr("Cut {1} off from all others", scene::node_name(node.id)), cut_off(node, view)};
 }
 
-// Only a leader can propose it.
+// Only a leader can propose a compaction.
 QuickAction quick_compact(const sim::ClusterView& view, const sim::NodeView* chosen) {
   const sim::NodeView* const node = acts_as_leader(chosen) ? chosen : view.node(view.leader);
   if (!acts_as_leader(node))

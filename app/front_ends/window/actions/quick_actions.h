@@ -1,5 +1,5 @@
-// The four things that people come to do, each with a default that needs no choice: write, crash or
-// restart, partition or heal, compact.
+// The four most common actions: write, crash or restart, partition or heal, and compact. Each works
+// without a selected node.
 #pragma once
 
 #include <array>
@@ -12,13 +12,13 @@
 namespace ui {
 
 struct QuickAction {
-  const char* name;  // of its button
+  const char* name;  // widget name of its button
   std::string label;
-  std::string what;                     // what it does, or why it cannot
-  std::optional<sim::Command> command;  // nullopt: it cannot be done now
+  std::string what;                     // what it does, or why it is disabled
+  std::optional<sim::Command> command;  // nullopt: disabled
 };
 
-// `chosen`: the node that is selected, or none.
+// `chosen` is the selected node, or kNoNode.
 std::array<QuickAction, 4> quick_actions(const sim::ClusterView& view, raft::NodeId chosen);
 
 }  // namespace ui

@@ -1,5 +1,5 @@
-// What panels ask for. It is carried out when the frame has been drawn, since it changes what they
-// look at: app_requests.cc hands each to the part of the window that it concerns.
+// Requests from panels. They are handled after the frame is drawn, because they change the data
+// that panels read. app_requests.cc passes each request to the part of the window that handles it.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@
 
 namespace ui {
 
-// Typed lines; the first that fails ends them.
+// Runs console lines, and stops at the first one that fails.
 struct RunLines {
   std::vector<std::string> lines;
 };
@@ -26,7 +26,7 @@ struct GoToPosition {
   sim::Position at;
 };
 struct GoToLine {
-  std::uint64_t line = 0;  // of a trace
+  std::uint64_t line = 0;  // in a trace
 };
 struct OpenBranch {
   std::size_t number = 0;
@@ -46,7 +46,7 @@ struct StopWhen {
   std::string predicate;
 };
 struct ForgetStop {
-  std::size_t place = 0;  // among Session::breakpoints()
+  std::size_t place = 0;  // index into Session::breakpoints()
 };
 struct CheckHistory {};
 
@@ -62,7 +62,7 @@ struct SaveFile {
   std::string path;
   bool may_overwrite = false;
 };
-// What becomes of the run that is about to be left.
+// The user's answer to whether the current run should be saved before it is replaced.
 struct LeaveRun {
   bool save = false;
 };
@@ -73,10 +73,10 @@ struct BrowseFor {
 };
 struct OpenExported {};
 struct StartSearch {};
-// Nodes run this program. Only what somebody did to start it may ask for that.
+// Starts this program as the nodes' core. Send this only when the user has explicitly asked for it.
 struct StartCore {
   std::string command;
-  bool go_on = false;  // the run that is there, instead of a new one
+  bool go_on = false;  // continue the current run instead of starting a new one
 };
 
 // --- Lessons
@@ -91,7 +91,7 @@ struct HandIn {
 };
 struct ForgetLearnt {};
 
-// Of a lecture.
+// Goes to a scene of the lecture.
 struct GoToScene {
   std::size_t scene = 0;
 };

@@ -51,7 +51,7 @@ Status Searching::begin() {
   }
   explore::Limits limits;
   limits.bytes = 2ull << 30;
-  // The window needs a core, too.
+  // Leave one CPU core for the window.
   limits.threads = std::max(2u, std::thread::hardware_concurrency()) - 1;
   RAFT_TRY_ASSIGN(explore::Job job, explore::Job::start(question, limits));
   job_ = std::make_unique<explore::Job>(std::move(job));
@@ -66,7 +66,7 @@ void Searching::follow() {
   const bool runs = job_->poll();
   state.states = job_->survey().states;
   state.depth = job_->survey().depth;
-  // Closing the dialog gives up what it does.
+  // Closing the dialog cancels the search.
   if (state_.dialog.open != Dialog::kSearch) {
     job_.reset();
     state.running = false;
@@ -84,7 +84,7 @@ void Searching::follow() {
                      ? tr("Nothing found in {1} states; there is no room for more.", states)
                      : tr("Nothing found in {1} states: that is all that can happen.", states);
   } else {
-    // Stands at its end; what led there are moments on the tape.
+    // The schedule opens at its end, and the tape shows the steps that led there.
     files_.leave(
         [this, text = done->scenario()] { return files_.play_scenario(text, tr("the schedule")); });
   }

@@ -1,4 +1,4 @@
-// What the search dialog leads to.
+// Runs the search that the search dialog describes.
 #pragma once
 
 #include <memory>
@@ -19,13 +19,13 @@ struct UiState;
 
 class Searching {
  public:
-  // All must outlive it. What is found opens as a run.
+  // The arguments must outlive this object.
   Searching(session::Session& session, UiState& state, Files& files);
   ~Searching();
 
-  // Errors: one of the fields cannot be.
+  // Starts the search. A schedule that it finds opens as a run. Errors: a field is invalid.
   Status begin();
-  void follow();  // each frame
+  void follow();  // call once per frame
 
  private:
   session::Session& session_;

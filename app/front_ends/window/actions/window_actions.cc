@@ -43,7 +43,7 @@ void ask_for_file(App& app) {
   app.files().stay();
   const std::string& left = app.files().offered();
   ask_which_file(app.state(), left);
-  // A session that was left behind lies where nobody would look for it.
+  // The user would not find the journal folder, so show the recovered session in our own dialog.
   if (!left.empty()) app.state().dialog.on_desktop = false;
 }
 
@@ -105,7 +105,7 @@ void ask_for_core(App& app) {
   open_dialog(app, Dialog::kOwnCore);
 }
 
-// What a recording names nobody has started yet: a person sees it first.
+// Never start a command from a recording unseen. Show it to the user in the dialog first.
 void build_again(App& app) {
   if (!app.cores().runs()) return ask_for_core(app);
   app.cores().build_again();
@@ -115,7 +115,7 @@ void ask_for_branch(App& app) { open_dialog(app, Dialog::kBranches); }
 
 void quit(App& app) {
   app.files().leave([&app]() -> Status {
-    app.files().forgive();  // or given up
+    app.files().forgive();  // the user has saved or discarded the run
     app.state().quit = true;
     return ok();
   });
@@ -123,7 +123,8 @@ void quit(App& app) {
 
 namespace {
 
-// A lecturer who has set bookmarks goes through these.
+// Returns the landmarks that Page Up and Page Down visit. In demo mode these are the bookmarks, if
+// there are any.
 session::Landmark walked(App& app) {
   const auto& milestones = app.playback().run().milestones();
   const bool own = std::any_of(milestones.begin(), milestones.end(), [](const auto& milestone) {
@@ -136,7 +137,8 @@ session::Landmark walked(App& app) {
 
 namespace {
 
-// A scene that is only said, or behind whose end the clicker is pressed, gives way to the next.
+// Returns true if Page Down should open the next scene, because this one has no file or is at its
+// end.
 bool scene_is_over(App& app) {
   const Lecture& lecture = app.lecture();
   if (lecture.at_last_scene()) return false;
@@ -152,7 +154,7 @@ void go_to_scene(App& app, std::size_t scene) {
 
 }  // namespace
 
-// A move has more than one command.
+// A puzzle move consists of several commands, so a puzzle has its own undo.
 void undo(App& app) {
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
   app.playback().undo();
@@ -172,7 +174,8 @@ void next_bookmark(App& app) {
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().next();
   if (scene_is_over(app)) return go_to_scene(app, app.lecture().scene() + 1);
   if (app.guide().lesson() != nullptr) return app.guide().next();
-  // A clicker has two keys: behind the last moment the forward one plays and stops.
+  // A presentation clicker has only two keys, so after the last moment its forward key plays and
+  // pauses.
   if (app.state().demo.on && !app.playback().has_next(walked(app))) {
     app.state().playing = !app.state().playing;
     return;
@@ -375,7 +378,7 @@ std::string why_nothing_begun(App& app) {
 }
 
 std::string why_nothing_to_ask(App& app) {
-  // Of a round the last question, too, has a way on.
+  // The action also ends a round, so it stays enabled at the last question.
   const bool some = app.learning().round() != nullptr || !app.learning().to_ask_again().empty();
   return some ? "" : tr("Nothing is to be asked again today");
 }

@@ -1,4 +1,4 @@
-// What the longer rows of the table of actions do in the window, and why some of them are off.
+// The longer `act` and `why_off` functions of the action table, for actions on the window.
 #pragma once
 
 #include <string>
@@ -40,7 +40,7 @@ void open_palette(App& app);
 void open_settings(App& app);
 void open_keys(App& app);
 void begin_tour(App& app);
-// Leaves the innermost of what is open, or chooses nothing.
+// Closes the innermost thing that is open. If nothing is open, clears the selection.
 void escape(App& app);
 
 std::string why_no_search(App& app);
