@@ -17,7 +17,7 @@ using words::tr;
 
 namespace {
 
-// Frames in which heights come to rest.
+// The number of frames that the pane's heights need to settle.
 constexpr int kComesToRest = 4;
 
 }  // namespace
@@ -50,7 +50,7 @@ void Guide::toggle_list() {
   state_.welcome_open = false;
   if (!state_.lessons_open) return;
   find_lessons();
-  state_.faults_open = false;  // it has the same place
+  state_.faults_open = false;  // the list takes the faults' place
 }
 
 void Guide::find_lessons() {
@@ -60,7 +60,7 @@ void Guide::find_lessons() {
 
 void Guide::speak() {
   if (!lessons_.empty()) find_lessons();
-  // What was opened with the window stays as it was asked for.
+  // A lesson that was opened at startup keeps the language of its file.
   if (lesson() == nullptr || !look_.ready()) return;
   if (lesson()->speak(state_.language)) {
     expect(lesson()->path());
@@ -69,7 +69,7 @@ void Guide::speak() {
   }
 }
 
-// All of its characters at once: no step shall wait for its own.
+// Loads all of the lesson's characters at once, so that no step has to wait for the fonts.
 void Guide::expect(const std::string& path) {
   if (const auto text = files::read_text_file(path, 16 * lesson::kMaxLessonBytes))
     look_.expect_drawn(*text);
@@ -95,21 +95,22 @@ void Guide::go_on(const sim::Position& from, bool reached, const Step& step) {
   show_movement(from, movement);
 }
 
-// The blocks are played: time goes back to where they began, and does it all again to be watched.
+// The blocks have already run. Goes back to where they began, and replays them slowly enough to
+// watch.
 void Guide::show_movement(const sim::Position& from, LessonRun::Movement movement) {
   const lesson::Walkthrough& walk = lesson()->walk();
   explain::Pace pace(session_.facts(), from, session_.position());
-  // A run on plain files cannot go back.
+  // The seek fails for a run whose disks are real files, because it cannot go back.
   if (pace.seconds() == 0 || !session_.seek(session::AtPosition{from})) return;
   if (movement.same_step) {
-    // What stands behind the block speaks of how it ends.
+    // Hide the text after the block for now, because it describes the outcome.
     const std::vector<lesson::Part>& parts = walk.shown_step().parts;
     while (movement.parts < walk.shown_parts() &&
            !std::holds_alternative<lesson::Commands>(parts[movement.parts]))
       ++movement.parts;
     movement.parts = std::min(movement.parts + 1, walk.shown_parts());
   } else {
-    // The text can be read meanwhile; what the learner is to do comes when he can do it.
+    // Show the text during the animation, but hold back the task until the learner can do it.
     movement.parts = walk.shown_parts() - (walk.waits() == lesson::Waits::kNothing ? 0 : 1);
   }
   lesson()->movement = movement;
@@ -117,7 +118,7 @@ void Guide::show_movement(const sim::Position& from, LessonRun::Movement movemen
   playback_.move(std::move(pace));
 }
 
-// Nobody is to sit and wait for a goal to which time alone leads.
+// If only time is needed to reach the goal, lets time run so that the learner need not wait.
 void Guide::pass_missing_time() {
   lesson::Walkthrough& walk = lesson()->walk();
   const bool wanted = moves_ && !in_lecture() && walk.waits() == lesson::Waits::kGoal;
@@ -126,7 +127,8 @@ void Guide::pass_missing_time() {
   std::optional<explain::Pace> way = missing_.look(session_, walk.shown_step());
   if (missing_.busy()) state_.stale = true;
   if (!way) return;
-  // Whoever is only to wait has a text to read first; Space begins at once.
+  // If the task is only to wait, give the learner time to read the text first. Space starts at
+  // once.
   const lesson::Commands* answer = walk.shown_step().by_hand();
   const bool waits = answer == nullptr || lesson::only_waits(*answer);
   playback_.move(*std::move(way), waits ? 4 : 1);
@@ -141,8 +143,8 @@ void Guide::arrive() {
   state_.stale = true;
 }
 
-// What a call to the walkthrough came to: the run stands somewhere else, and may have failed.
-// `own_run`: the learner has had no part in it.
+// Updates the window after a call to the walkthrough, which has moved the run and may have failed.
+// `own_run` is true if the learner had no part in the run.
 void Guide::after(const Status& done, bool own_run) {
   LessonRun& run = *lesson();
   run.error = done ? "" : done.error().message;
@@ -153,7 +155,7 @@ void Guide::after(const Status& done, bool own_run) {
   state_.playing = false;
   state_.notice.clear();
   state_.console.error.clear();
-  // What the lesson does by itself need not be saved.
+  // The lesson's own commands do not count as unsaved changes.
   if (clean_) files_.forgive();
   step_clean_ = clean_;
   playback_.arrive();
@@ -169,7 +171,7 @@ void Guide::after(const Status& done, bool own_run) {
   run.shown_step = walk.step();
   run.shown_parts = walk.shown_parts();
   run.shown_asked = walk.asked();
-  // In a small window the inspector may stand in its place.
+  // In a small window the inspector may be hiding the lesson.
   if (shares_pane()) state_.pane_open = false;
   stop_at_goal();
   turn_to_focus();
@@ -177,8 +179,8 @@ void Guide::after(const Status& done, bool own_run) {
   state_.stale = true;
 }
 
-// Time stops at the event behind which the goal holds: it is one of the session's breakpoints while
-// it is waited for.
+// Keeps the current goal among the session's breakpoints, so that time stops at the event that
+// reaches it.
 void Guide::stop_at_goal() {
   auto& stops = session_.breakpoints();
   const auto old = std::find_if(stops.begin(), stops.end(),
@@ -191,7 +193,7 @@ void Guide::stop_at_goal() {
   stop_ = scenario::print(goal);
 }
 
-// A page that the focus names comes to the front.
+// Brings the node, log entry or page that the lesson's focus names into view.
 void Guide::turn_to_focus() {
   const lesson::Focus* focus = lesson()->walk().focus();
   const std::optional<std::size_t> line =
@@ -239,7 +241,8 @@ void Guide::follow() {
     looked_at_ = now;
     if (walk.waits() == lesson::Waits::kGoal &&
         session_.holds(walk.shown_step().goal()->predicate)) {
-      // What reached the goal was the answer that the lesson asked for.
+      // The learner's commands were the answer to the task, so they do not count as unsaved
+      // changes.
       clean_ = step_clean_;
       go_on(now.at, true, [this](auto& way) { return way.look(session_); });
       if (run.movement) return;
@@ -255,7 +258,7 @@ bool Guide::reload() {
   if (lesson() == nullptr || !lesson()->changed_on_disk()) return false;
   state_.stale = true;
   lesson()->read_again_later();
-  // What the learner did of his own is not to go because its author saved the file.
+  // Ask first, so that an edit to the lesson file does not discard the learner's unsaved work.
   if (files_.unsaved()) {
     files_.leave([this] { return read_again(); });
   } else if (const Status read = read_again(); !read) {
@@ -264,7 +267,7 @@ bool Guide::reload() {
   return true;
 }
 
-// If something is wrong with the file, the lesson stays as it was until it is mended.
+// If the file is invalid, the old version of the lesson stays open.
 Status Guide::read_again() {
   if (lesson() == nullptr) return ok();
   RAFT_TRY_ASSIGN(LessonRun::Opened opened, LessonRun::open(lesson()->path()));
@@ -282,7 +285,7 @@ Status Guide::read_again() {
   return ok();
 }
 
-// Out of sight the lesson must not go on: first it comes back, in place of the pane.
+// A hidden lesson must not advance. If the pane hides it, closes the pane and returns true.
 bool Guide::comes_back() { return shares_pane() && std::exchange(state_.pane_open, false); }
 
 void Guide::pass_to(std::size_t step) {
@@ -311,11 +314,11 @@ void Guide::next() {
     return go_on(from, false, [this](auto& way) { return way.pass(session_); });
   if (walk.waits() == lesson::Waits::kGoal)
     return go_on(from, false, [this](auto& way) { return way.show(session_); });
-  // What was seen before is there at once.
+  // Do not animate a step that the learner has already seen.
   if (walk.step() < walk.reached_step()) return after(walk.next(session_));
   if (!walk.at_last_step())
     return go_on(from, false, [this](auto& way) { return way.next(session_); });
-  // A key pressed once more than there are steps must not take the summary away.
+  // One key press too many must not close the summary.
   state_.notice = lesson()->next_path().empty()
                       ? tr("This was the last step")
                       : tr("This was the last step; “Next lesson” opens the one that follows");
@@ -363,7 +366,7 @@ void Guide::answer(std::size_t choice) {
   lesson::Walkthrough& walk = lesson()->walk();
   if (lesson()->movement) return next();
   if (walk.asked() != nullptr) {
-    const sim::Position from = walk.here().at;  // the answer moves it
+    const sim::Position from = walk.here().at;  // copy it, because answering changes it
     return go_on(from, false, [this, choice](auto& way) { return way.answer(session_, choice); });
   }
   walk.answer_again(choice);

@@ -1,5 +1,5 @@
-// Leads through a lesson: opens it, goes on when its learner has, finds back to it, and reads it
-// again when its author changes the file.
+// Guides the learner through a lesson. It opens the lesson, advances it when a goal is reached,
+// returns to it after a detour, and reloads it when its file changes.
 #pragma once
 
 #include <chrono>
@@ -20,41 +20,42 @@ struct UiState;
 
 class Guide {
  public:
-  // All must outlive it.
+  // The arguments must outlive this object.
   Guide(session::Session& session, UiState& state, Playback& playback, Files& files, Look& look);
 
-  // Boots the lesson's cluster and begins its first step. Errors: the file cannot be read, or is
-  // no lesson; then nothing has changed.
+  // Starts the lesson's cluster and its first step. Fails, and changes nothing, if the file is
+  // unreadable or is not a valid lesson.
   Status open(const std::string& path);
   LessonRun* lesson();  // null: none is open
-  // Those that come with the program, once somebody asked.
+  // The bundled lessons. The list is empty until find_lessons() is called.
   const std::vector<LessonEntry>& lessons() const { return lessons_; }
   void find_lessons();
   void toggle_list();
-  // In a small window lesson and right pane have one place.
+  // Returns true if the window is so small that the lesson and the right pane share one place.
   bool shares_pane() const;
 
-  // Whether what a step does is to be seen as it happens. At first it is not: only the end is
-  // there, for whoever draws a picture or must not wait.
+  // Sets whether steps are animated. By default they jump to their end, which suits screenshots and
+  // tests.
   void set_moves(bool moves) { moves_ = moves; }
-  // In a lecture the next step is there as soon as the key is pressed.
+  // In a lecture, steps are not animated.
   void set_lecture(bool lecture) { lecture_ = lecture; }
 
-  // Each frame: has the learner reached the goal, is he where the lesson stands?
+  // Call once per frame. Checks whether the learner has reached the goal or has left the lesson's
+  // position.
   void follow();
-  // Reads the lesson again if its file has changed, and stays at its step. True: it had.
+  // Reloads the lesson if its file has changed, and stays at the same step. Returns true if the
+  // file had changed.
   bool reload();
-  // In the language that was chosen.
+  // Switches the lesson and the list to the selected language.
   void speak();
 
-  // Goes on to the step, as far as it can be reached; questions on the way are passed, and nothing
-  // moves.
+  // Advances to `step`, or as far as possible, without animation. Skips the questions on the way.
   void pass_to(std::size_t step);
-  // The same until `there`, which is asked before each part that would be played.
+  // Like pass_to(), but stops when `there` returns true. It is called before each part is played.
   void pass_until(const std::function<bool(const lesson::Walkthrough& walk)>& there);
 
-  // --- What a learner does. Without a lesson nothing happens.
-  // While something moves: at once to where it ends.
+  // --- The learner's actions. They do nothing if no lesson is open. During an animation, next()
+  // jumps to its end.
   void next();
   void back();
   void next_lesson();
@@ -68,8 +69,8 @@ class Guide {
  private:
   bool comes_back();
   void expect(const std::string& path);
-  // Lets the lesson go on by `step`, which plays blocks from `from` on, and shows what they did.
-  // `reached`: the learner has just reached the goal.
+  // go_on() calls `step`, which plays blocks starting at `from`, and then animates the result.
+  // `reached` is true if the learner has just reached the goal.
   using Step = std::function<Status(lesson::Walkthrough&)>;
   void go_on(const sim::Position& from, bool reached, const Step& step);
   void show_movement(const sim::Position& from, LessonRun::Movement movement);
@@ -90,12 +91,12 @@ class Guide {
   std::vector<LessonEntry> lessons_;
   std::chrono::steady_clock::time_point polled_;
   MissingTime missing_;
-  std::string stop_;  // the goal among the session's breakpoints; empty: none
+  std::string stop_;  // text of the goal's breakpoint; empty if there is none
   bool moves_ = false;
   bool lecture_ = false;
-  bool clean_ = true;         // the learner has done nothing that is not saved
-  bool step_clean_ = true;    // the same when the lesson last went on
-  lesson::Moment looked_at_;  // when it was last looked whether the goal is reached
+  bool clean_ = true;         // the learner has no unsaved changes
+  bool step_clean_ = true;    // `clean_` when the lesson last advanced
+  lesson::Moment looked_at_;  // the moment at which the goal was last checked
 };
 
 }  // namespace ui

@@ -23,7 +23,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Where a lesson lies that did not come with the program; empty: it did.
+// Returns the canonical path of a lesson, or an empty string if the lesson is bundled.
 std::string own_file(const std::string& path) {
   std::error_code error;
   const fs::path file = fs::weakly_canonical(path, error);
@@ -68,12 +68,12 @@ void Learning::look(const LessonRun& run) {
   }
   if (now == seen_) return;
   const std::string name = lesson::name_of(run.path());
-  // A lesson that was read again, or goes on in another language, keeps its answers.
+  // A lesson keeps its answers when it is reloaded or switches language.
   if (name != lesson::name_of(seen_.path)) answers_.clear();
   seen_ = now;
   std::map<std::string, std::size_t> answers;
   const std::vector<progress::QuestionPlace> questions = progress::questions_of(walk.lesson());
-  // Before an audience the room answers, and the lecturer shows what is wrong.
+  // In a lecture the answers come from the audience, or are wrong on purpose. Do not record them.
   const bool remembers = !state_.presenter.notes;
   for (std::size_t i = 0; i < questions.size(); ++i) {
     if (!now.answers[i]) continue;
@@ -85,7 +85,7 @@ void Learning::look(const LessonRun& run) {
                             questions[i].predict->choices[choice].right);
   }
   answers_ = std::move(answers);
-  // Who opens a lesson and looks at its first page has not begun it.
+  // Looking at the first step does not count as starting the lesson.
   if (!remembers || (now.step == 0 && !now.finished && answers_.empty())) return;
   const auto known = memory_.learnt().lessons.find(name);
   const std::size_t steps = walk.lesson().steps.size();
@@ -94,7 +94,7 @@ void Learning::look(const LessonRun& run) {
   if (news) memory_.remember_step(name, now.step + 1, steps, now.finished, own_file(run.path()));
 }
 
-// Nothing of a lesson was seen while a puzzle is open: moves take the place of steps.
+// Records a solved puzzle. `seen_` is reused for this, with the number of moves as its step.
 void Learning::look_at_puzzle() {
   Seen now;
   if (const PuzzleRun* run = puzzling_.puzzle()) {
@@ -170,7 +170,7 @@ std::optional<NextLesson> Learning::next(const std::vector<LessonEntry>& entries
   if (auto last = begun()) return last;
   const LessonEntry *first = nullptr, *behind = nullptr;
   progress::Seconds finished_at = 0;
-  bool follows = false;  // the entry before is the one that was finished last
+  bool follows = false;  // the previous entry is the most recently finished one
   for (const LessonEntry& entry : entries) {
     if (entry.lecture) continue;
     const auto found = memory_.learnt().lessons.find(entry.name);
@@ -203,7 +203,7 @@ const std::vector<AskedAgain>& Learning::to_ask_again() {
     if (std::none_of(lesson.questions.begin(), lesson.questions.end(), due)) continue;
     const std::string path = path_of(name, lesson.file);
     if (path.empty()) continue;
-    // A question that was rewritten since is another one.
+    // A question that was changed since has other marks, so it is not asked again.
     for (const progress::QuestionPlace& question : catalogued(path).questions) {
       const auto found = lesson.questions.find(question.marks);
       if (found != lesson.questions.end() && due(*found))
@@ -241,7 +241,7 @@ Status Learning::lead_to(const AskedAgain& question) {
       return one.predict == walk.asked() && one.marks == question.marks;
     });
   }));
-  // The question comes into sight, not the head of its step. Heights take frames to come to rest.
+  // Scroll to the question, not to the top of its step. The heights need a few frames to settle.
   LessonRun& run = *guide_.lesson();
   run.to_top = false;
   run.to_end = 6;
@@ -255,7 +255,7 @@ Status Learning::ask_again() {
   } else {
     round_ = Round{to_ask_again(), 0};
   }
-  // Some may have been answered on the way, in the lesson of another one.
+  // Skip questions that the learner has answered meanwhile, while revisiting the same lesson.
   const auto waits = [&](const AskedAgain& question) {
     return std::any_of(to_ask_again().begin(), to_ask_again().end(), [&](const AskedAgain& one) {
       return one.lesson == question.lesson && one.marks == question.marks;

@@ -1,5 +1,5 @@
-// What the window does with what somebody has learnt: it remembers how the open lesson goes, knows
-// which questions are to be asked again, and leads there.
+// Tracks the learner's progress in the window. It records answers in the open lesson, knows which
+// questions are due again, and opens them.
 #pragma once
 
 #include <chrono>
@@ -26,26 +26,26 @@ class Puzzling;
 struct LessonEntry;
 struct UiState;
 
-// A question that was answered wrong, and whose time has come.
+// A question that was answered wrongly and is due to be asked again.
 struct AskedAgain {
   std::string lesson, marks, path;
   std::uint64_t step = 1, number = 1;
 };
 
-// How somebody stands with a lesson of the list.
+// The learner's progress in one lesson of the list.
 struct LessonStanding {
-  std::uint64_t step = 0, steps = 0;  // 0: it was not begun
+  std::uint64_t step = 0, steps = 0;  // 0: not started
   bool finished = false;
   std::uint64_t right = 0, questions = 0;
 };
 
-// What is worth doing next.
+// The lesson to suggest next.
 struct NextLesson {
   std::string path, title, goal;
-  std::uint64_t step = 0, steps = 0;  // to go on at; 0: it was not begun
+  std::uint64_t step = 0, steps = 0;  // where to continue; 0: not started
 };
 
-// What is asked again now, one question after the other.
+// A round of questions that are asked again, one after the other.
 struct Round {
   std::vector<AskedAgain> questions;
   std::size_t at = 0;
@@ -54,38 +54,40 @@ struct Round {
 
 class Learning {
  public:
-  // All must outlive it.
+  // The arguments must outlive this object.
   Learning(UiState& state, Guide& guide, Puzzling& puzzling);
 
   progress::Memory& memory() { return memory_; }
   const progress::Memory& memory() const { return memory_; }
 
-  // Each frame: what has changed in the open lesson or puzzle since the last one is remembered.
+  // Call once per frame. Records new progress in the open lesson or puzzle.
   void follow();
 
   LessonStanding standing(const LessonEntry& entry);
-  // Of the lessons that were begun and not finished the last one.
+  // Returns the most recent lesson that was started but not finished.
   std::optional<NextLesson> begun();
-  // That one; else of these entries the one behind the last that was finished, or the first that is
-  // not. Nullopt: all are finished.
+  // Returns begun() if there is one. Otherwise returns the entry after the last finished one, or
+  // the first unfinished entry. Returns nullopt if all are finished.
   std::optional<NextLesson> next(const std::vector<LessonEntry>& entries);
-  // Opens begun() at the step that was reached, with the run as the lesson's own answers make it.
+  // Opens begun() at the step that the learner reached. Earlier steps are replayed with the
+  // lesson's own answers.
   Status go_on();
 
-  // By lesson and step.
+  // Returns the questions that are due, sorted by lesson and step.
   const std::vector<AskedAgain>& to_ask_again();
-  // Opens the lesson at the first of them, or at the next of the round that is under way. Behind
-  // the last one the round is over, and the list of lessons opens. Errors: why not.
+  // Opens the lesson at the first due question, or at the next question of the current round. After
+  // the last question, ends the round and opens the list of lessons.
   Status ask_again();
   const Round* round() const { return round_ ? &*round_ : nullptr; }
-  // The answer that it got in this round; nullopt: none, or what came of it is still to be seen.
+  // Returns the answer to the round's current question. Returns nullopt if there is none yet, or
+  // while its outcome is still being animated.
   std::optional<progress::Answer> answered_now() const;
 
-  // Writes what is to be handed in. Errors: why not; then nothing was written.
+  // Writes the file that the learner hands in. On an error nothing is written.
   Status hand_in(const std::string& path, const std::string& name) const;
 
  private:
-  struct Seen {  // of the open lesson, in the frame before
+  struct Seen {  // the open lesson's state in the previous frame
     const void* steps = nullptr;
     std::string path;
     std::vector<std::optional<std::size_t>> answers;
@@ -102,8 +104,8 @@ class Learning {
   void look_at_puzzle();
   const Catalogued& catalogued(const std::string& path);
   std::string path_of(const std::string& lesson, const std::string& file) const;
-  // Opens the lesson and plays it with its own answers until `there`. Errors: it does not come
-  // there.
+  // lead() opens the lesson and plays it with its own answers until `there` is true. It fails if
+  // that never happens.
   using There = std::function<bool(const lesson::Walkthrough& walk)>;
   Status lead(const std::string& path, const There& there);
   Status lead_to(const AskedAgain& question);
@@ -114,13 +116,13 @@ class Learning {
   progress::Memory memory_;
   std::chrono::steady_clock::time_point refreshed_;
   Seen seen_;
-  std::map<std::string, std::size_t> answers_;   // of the open lesson, by marks
+  std::map<std::string, std::size_t> answers_;   // the open lesson's answers, by marks
   std::map<std::string, Catalogued> catalogue_;  // by path
   std::vector<AskedAgain> again_;
   std::uint64_t again_version_ = 0;
   progress::Seconds again_at_ = 0;
   std::optional<Round> round_;
-  progress::Seconds asked_at_ = 0;  // its question
+  progress::Seconds asked_at_ = 0;  // when the round's current question was asked
 };
 
 }  // namespace ui

@@ -69,7 +69,7 @@ Status Lecture::show(const lesson::Playlist& playlist, std::size_t number) {
   return ok();
 }
 
-// Nobody answers a question before a full lecture hall.
+// Saves the run automatically, because a lecturer should not face a dialog in front of the class.
 Status Lecture::keep_run() {
   const std::string sessions = session::journal_folder();
   if (!files_.unsaved() || kInBrowser || sessions.empty()) return ok();

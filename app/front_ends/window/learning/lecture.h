@@ -1,4 +1,4 @@
-// Leads through a lecture: its scenes, its clock, and back to a state from which one can go on.
+// Runs a lecture: switches between its scenes, keeps its clock, and can return to a known state.
 #pragma once
 
 #include <chrono>
@@ -17,30 +17,30 @@ struct UiState;
 
 class Lecture {
  public:
-  // All must outlive it.
+  // The arguments must outlive this object.
   Lecture(UiState& state, Playback& playback, Files& files, Guide& guide);
 
-  // Shows its first scene. Errors: why not; then nothing has changed.
+  // Opens a playlist and shows its first scene. On an error nothing changes.
   Status open(const std::string& path);
   void close() { playlist_.reset(); }
   const lesson::Playlist* playlist() const { return playlist_ ? &*playlist_ : nullptr; }
   std::size_t scene() const { return scene_; }
   bool at_last_scene() const { return !playlist_ || scene_ + 1 == playlist_->scenes.size(); }
-  // What was done in the scene before is kept as a file, without a question. REQUIRES: it is there.
+  // Shows a scene, if it exists. Unsaved changes are first saved to a file, without asking.
   Status go_to(std::size_t scene);
 
-  // Time of the lecture hall, from the first scene on.
+  // Returns the wall-clock time since the lecture started.
   std::uint64_t seconds() const;
   void start_clock() { begun_ = std::chrono::steady_clock::now(); }
-  // By how many seconds the scene has had more than its time; below 0: so much is left.
+  // Returns the seconds since the planned end of this scene. A negative value is the time left.
   std::int64_t seconds_late() const;
-  // One that lies ahead and may be left out; null: none.
+  // Returns the next optional scene, or null if there is none.
   const lesson::Scene* to_leave_out() const;
 
-  // --- Back to a safe state. What was left stays, as a branch.
+  // --- Return to a known state. The abandoned part of the run is kept as a branch.
   void scene_from_start();
   void lesson_from_start();
-  // The first leader of the run, before anything was written.
+  // Goes to the start of the run's first election.
   void healthy_cluster();
 
  private:

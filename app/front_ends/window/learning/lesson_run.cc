@@ -79,7 +79,7 @@ std::vector<LessonEntry> lesson_entries(words::Language language) {
         language == words::Language::kChinese && std::filesystem::exists(translated);
     const std::string& path = chinese ? translated : original;
     const auto text = files::read_text_file(path, 16 * lesson::kMaxLessonBytes);
-    // What is broken is told by whoever opens it.
+    // List a broken lesson too. Its errors are reported when it is opened.
     std::vector<lesson::Complaint> ignored;
     const lesson::FrontMatter read = lesson::read_front_matter(text ? *text : "", ignored);
     const auto number = lesson::number_of(path);

@@ -1,4 +1,4 @@
-// The lesson that is open in the window: how far the learner is, and what the pane remembers.
+// The open lesson: the learner's position in it, and the state of the lesson pane.
 #pragma once
 
 #include <filesystem>
@@ -20,14 +20,14 @@ class LessonSliders;
 struct LessonEntry {
   std::string path, name, number, title, goal;
   std::uint64_t minutes = 0;
-  bool lecture = false;  // a playlist of them
+  bool lecture = false;  // a playlist instead of a single lesson
 };
-// Those that come with the program, in the language if there is a translation; lectures last.
+// Lists the bundled lessons, translated where possible, followed by the lectures.
 std::vector<LessonEntry> lesson_entries(words::Language language);
 
 class LessonRun {
  public:
-  // Reads the lesson and boots its cluster; the first step is begun by begin().
+  // open() reads the lesson and starts its cluster. Call walk().begin() to start the first step.
   struct Opened;
   static Result<Opened> open(const std::string& path);
 
@@ -36,69 +36,73 @@ class LessonRun {
   const std::string& path() const { return path_; }
   // "Lesson 3" if the file has a number.
   std::string number() const;
-  // The next one in the folder; empty: there is none.
+  // The next lesson in the same folder, or an empty string.
   const std::string& next_path() const { return next_path_; }
 
-  // The lesson in another language, if it is there; the run stays as it is. False: it is not.
+  // Switches to the lesson's text in `language`, and keeps the run. Returns false if there is no
+  // such translation.
   bool speak(words::Language language);
 
-  // To be told about what is played on `session`, which must outlive it.
+  // Starts recording which events belong to hidden blocks. `session` must outlive this object.
   void watch_blocks(session::Session& session);
-  // While what the lesson has done is being shown. Its end is known, but not told before it comes.
+  // Set while the lesson's commands are animated. Their outcome is already known, but stays hidden
+  // until the animation ends.
   struct Movement {
-    std::size_t parts = 0;   // of the step that are to be seen meanwhile
-    std::size_t done = 0;    // those that were played before
-    bool goal = false;       // it was reached before
-    bool same_step = false;  // what comes with its end stands below what was read already
+    std::size_t parts = 0;   // number of the step's parts to show meanwhile
+    std::size_t done = 0;    // number of parts played before the animation
+    bool goal = false;       // the goal was reached before the animation
+    bool same_step = false;  // the animation continues the step that was already shown
   };
   std::optional<Movement> movement;
-  // Parts of the shown step that are to be seen now.
+  // Returns how many parts of the shown step are visible now.
   std::size_t parts_in_sight() const;
-  // Whether it may be told how the prediction has ended. REQUIRES: it is of the shown step.
+  // Returns true if the outcome of the prediction may be shown. REQUIRES: it belongs to the shown
+  // step.
   bool tells_verdict(const lesson::Predict& predict) const;
-  // The last step is over, and all of it was seen.
+  // Returns true if the last step and its animation are over.
   bool finished() const { return walk_.finished() && !movement; }
-  // What the shown step asks, or has asked last and the run has answered; null: nothing.
+  // Returns the shown step's open question, or else its last question if the outcome is shown.
+  // Returns null otherwise.
   const lesson::Predict* question() const;
-  // The last page that the focus of the shown step names.
+  // Returns the last page that the shown step's focus names.
   std::optional<Page> focused_page() const;
   // Whether the event is part of a block that is hidden until the lesson ends.
   bool hides(std::uint64_t event) const;
   bool hides_mistakes() const;
 
-  // The file has changed since it was read.
+  // Returns true if the file has changed since it was read.
   bool changed_on_disk() const;
-  void read_again_later();  // it is being written: what is there now was looked at
+  void read_again_later();  // ignores the file until it changes again
 
-  // --- What the pane remembers.
-  std::string error;         // a block that failed; empty: none
-  bool own_run = false;      // it failed in the lesson's own run: the file is at fault
-  bool hint_shown = false;   // in this step
-  bool lines_shown = false;  // all lines of the blocks
-  bool to_top = true;        // scroll there in the next frame
-  int to_end = 0;            // frames in which to scroll to what came last
-  std::size_t new_from = 0;  // the first part that came last, or whose prediction was answered
-  bool fresh = true;         // no frame has shown it yet
-  std::size_t shown_step = 0, shown_parts = 0;  // in the last frame
+  // --- The state of the lesson pane.
+  std::string error;         // the error of a failed block; empty: none
+  bool own_run = false;      // the failed run had no learner input, so the file is wrong
+  bool hint_shown = false;   // for this step
+  bool lines_shown = false;  // blocks show all their lines
+  bool to_top = true;        // scroll to the top in the next frame
+  int to_end = 0;            // frames left for scrolling to the newest part
+  std::size_t new_from = 0;  // the first part that is new or was just answered
+  bool fresh = true;         // not drawn yet
+  std::size_t shown_step = 0, shown_parts = 0;  // as of the last update
   const lesson::Predict* shown_asked = nullptr;
-  std::optional<std::size_t> focus_line;  // that the pages were turned to
-  float spare = 0;                        // of the pane's height; below 0 it scrolls
-  bool away = false;                      // the session is not where the lesson is
-  bool moves = false;                     // time passes by itself, up to where it leads
-  // Of the steps that were seen; null: none had one.
+  std::optional<std::size_t> focus_line;  // line of the focus that was last applied
+  float spare = 0;                        // unused pane height; negative if it scrolls
+  bool away = false;                      // the session has left the lesson's position
+  bool moves = false;                     // time is running automatically
+  // The sliders of the steps shown so far; null if none of them had one.
   std::shared_ptr<LessonSliders> sliders;
-  // Heights in the frame before, of boxes that are drawn below what they hold.
+  // Box heights from the previous frame. A box is drawn before its content is measured.
   float hint_height = 0;
   std::map<std::size_t, float> card_height;                            // by the predict's line
-  std::map<std::pair<std::size_t, std::size_t>, float> choice_height;  // and choice
+  std::map<std::pair<std::size_t, std::size_t>, float> choice_height;  // by line and choice
 
  private:
   LessonRun(std::string path, lesson::Lesson lesson);
   std::string path_;
   std::string next_path_;
   lesson::Walkthrough walk_;
-  std::vector<std::pair<std::uint64_t, std::uint64_t>> hidden_;  // events, first and last
-  bool hiding_ = false;                                          // such a block is being played
+  std::vector<std::pair<std::uint64_t, std::uint64_t>> hidden_;  // ranges of hidden events
+  bool hiding_ = false;                                          // a hidden block is being played
   std::filesystem::file_time_type written_;
 };
 

@@ -9,12 +9,12 @@ void MissingTime::forget() { *this = {}; }
 
 std::optional<explain::Pace> MissingTime::look(session::Session& session,
                                                const lesson::Step& step) {
-  // A program of the user's own would have to answer for a future that may never come.
+  // Looking ahead would make calls to the user's program that the real run may never make.
   const bool own_core = session.cluster().config().program != nullptr;
-  // Ahead of the past lies what was done there.
+  // In the past, recorded commands lie ahead, so time is not the only thing that would act.
   if (own_core || session.in_past()) return std::nullopt;
   if (work_ != session.work()) {
-    // What would have happened anyway is found out first.
+    // Let the first look-ahead finish. It finds out what happens if the learner does nothing.
     if (ahead_ == nullptr || begun_) {
       ahead_ = std::make_unique<lesson::TimeAlone>(session.cluster(), step.goal()->predicate,
                                                    lesson::kGoalPatience);
@@ -32,10 +32,10 @@ std::optional<explain::Pace> MissingTime::look(session::Session& session,
   const bool waits = answer == nullptr || lesson::only_waits(*answer);
   const bool first = !std::exchange(begun_, true);
   if (first && goal) anyway_ = goal->at;
-  // He may have acted since.
+  // The result is outdated if the learner has acted since the look-ahead started.
   if ((first && !waits) || work_ != session.work()) return std::nullopt;
   if (!goal || !session::is_before(session.position(), *goal)) return std::nullopt;
-  // What he did has not led there, if it would have come as soon without him.
+  // If the goal would have come just as soon without the learner, the task is not done yet.
   if (!waits && anyway_ && *anyway_ <= goal->at) return std::nullopt;
   return explain::Pace(known->facts(), session.position(), *goal);
 }

@@ -1,5 +1,5 @@
-// Finds out, while a learner is at a task, whether nothing but time is missing to its goal: where
-// the lesson wants him only to wait, and once he has done what brings the goal about.
+// Detects when a task needs nothing but time to reach its goal. This happens if the task is only to
+// wait, or if the learner has already done what it asks.
 #pragma once
 
 #include <cstdint>
@@ -14,19 +14,19 @@ namespace ui {
 
 class MissingTime {
  public:
-  // The next look is at another task, or at the same one from its beginning.
+  // Resets the state, for a new or restarted task.
   void forget();
-  // Each frame while the step's goal waits. The way there, once it is known that time alone leads
-  // to it.
+  // Call once per frame while the step waits for its goal. Returns the movement to the goal once it
+  // is known that time alone leads there.
   std::optional<explain::Pace> look(session::Session& session, const lesson::Step& step);
-  // There is more to find out.
+  // Returns true while the look-ahead is still running.
   bool busy() const { return ahead_ != nullptr; }
 
  private:
-  std::unique_ptr<lesson::TimeAlone> ahead_;  // null: the answer is known
-  std::optional<std::uint64_t> work_;         // of the session when that was begun
-  bool begun_ = false;                  // it is known what happens if the learner does nothing
-  std::optional<sim::Instant> anyway_;  // the goal is reached then
+  std::unique_ptr<lesson::TimeAlone> ahead_;  // the running look-ahead, if any
+  std::optional<std::uint64_t> work_;         // Session::work() when it started
+  bool begun_ = false;                        // the first look-ahead, without the learner, is done
+  std::optional<sim::Instant> anyway_;  // when the goal is reached if the learner does nothing
 };
 
 }  // namespace ui

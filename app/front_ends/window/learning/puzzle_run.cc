@@ -50,7 +50,7 @@ void PuzzleRun::look_ahead() {
   job_.reset();
   if (game_.solved()) return;
   explore::Limits limits;
-  // In a browser the window waits for it.
+  // In a browser the search blocks the window, so keep it small.
   limits.bytes = kInBrowser ? 16ull << 20 : 256ull << 20;
   if (auto job = explore::Job::start(game_.question(), limits))
     job_ = std::make_unique<explore::Job>(*std::move(job));

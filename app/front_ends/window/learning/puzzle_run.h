@@ -1,4 +1,4 @@
-// The puzzle that is open in the window: its game, and what the pane remembers.
+// The open puzzle: its game, and the state of the puzzle pane.
 #pragma once
 
 #include <memory>
@@ -13,7 +13,7 @@ namespace ui {
 
 class PuzzleRun {
  public:
-  // Reads the puzzle and boots its cluster.
+  // open() reads the puzzle and starts its cluster.
   struct Opened;
   static Result<Opened> open(const std::string& path);
 
@@ -21,28 +21,29 @@ class PuzzleRun {
   const std::string& path() const { return path_; }
   // "Puzzle 3" if the file has a number.
   std::string number() const;
-  // The next one in the folder; empty: there is none.
+  // The next puzzle in the same folder, or an empty string.
   const std::string& next_path() const { return next_path_; }
 
-  // Whatever somebody does to the run is a move, or refused.
+  // Makes the command a move, or fails if the puzzle does not allow it.
   Status act(session::Session& session, const sim::Command& command);
   bool step_back(session::Session& session);
-  // Each frame: somebody may have gone elsewhere in the run, and what lies ahead may be known.
+  // Call once per frame. Follows jumps in the run, and collects the result of the background
+  // search.
   void follow(session::Session& session);
 
-  // How many moves it takes from here, searched beside the window.
+  // The number of moves from here to the goal, found by a background search.
   struct Outlook {
     bool known = false;
-    std::uint64_t moves = 0;  // 0: it cannot be done any more
+    std::uint64_t moves = 0;  // 0: the goal can no longer be reached
   };
   const Outlook& outlook() const { return outlook_; }
   bool hides_mistakes() const { return !game_.solved(); }
 
-  // --- What the pane remembers.
-  std::size_t hints = 0;    // that are shown; one more than there are: the distance, too
-  bool to_top = true;       // scroll there in the next frame
-  float news_height = 150;  // in the frame before
-  double moved_at = -1;     // seconds of the window, when a row was last clicked
+  // --- The state of the puzzle pane.
+  std::size_t hints = 0;    // number shown; an extra last hint shows the distance to the goal
+  bool to_top = true;       // scroll to the top in the next frame
+  float news_height = 150;  // measured in the previous frame
+  double moved_at = -1;     // window time in seconds of the last click on a row
   Departures departures;
 
  private:
@@ -53,7 +54,7 @@ class PuzzleRun {
   std::string next_path_;
   puzzle::Game game_;
   std::unique_ptr<explore::Job> job_;
-  std::optional<std::size_t> looked_at_;  // moves, when it was last looked how far the goal is
+  std::optional<std::size_t> looked_at_;  // the move count when the search last started
   Outlook outlook_;
 };
 

@@ -56,7 +56,7 @@ void Puzzling::find_puzzles() {
         state_.language == words::Language::kChinese && std::filesystem::exists(translated);
     const std::string& path = chinese ? translated : original;
     const puzzle::Loaded loaded = puzzle::load_puzzle(path);
-    if (!loaded.parsed.puzzle) continue;  // whoever opens it is told why
+    if (!loaded.parsed.puzzle) continue;  // opening the file reports the error
     const auto number = lesson::number_of(path);
     puzzles_.push_back({path, lesson::name_of(path), number ? std::to_string(*number) : "",
                         loaded.parsed.puzzle->title, loaded.parsed.puzzle->fewest});
@@ -69,12 +69,12 @@ void Puzzling::toggle_list() {
   state_.lessons_open = state_.welcome_open = false;
   if (!state_.puzzles_open) return;
   find_puzzles();
-  state_.faults_open = false;  // it has the same place
+  state_.faults_open = false;  // the list takes the faults' place
 }
 
 void Puzzling::follow() {
   if (puzzle() == nullptr || session_.seeking()) return;
-  files_.forgive();  // moves are made again in no time
+  files_.forgive();  // moves are quick to repeat, so never ask to save them
   const PuzzleRun::Outlook before = puzzle()->outlook();
   puzzle()->follow(session_);
   const PuzzleRun::Outlook& now = puzzle()->outlook();
@@ -100,7 +100,7 @@ void Puzzling::start_again() {
 void Puzzling::hint() {
   if (puzzle() == nullptr) return;
   PuzzleRun& run = *puzzle();
-  // Behind the last one: how far it is from here.
+  // One extra hint after the last shows the distance to the goal.
   if (run.hints <= run.game().puzzle().hints.size()) ++run.hints;
   state_.stale = true;
 }

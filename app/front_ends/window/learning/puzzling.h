@@ -1,4 +1,4 @@
-// Leads through puzzles: opens one, goes a move back, shows hints, and goes on to the next.
+// Controls puzzles in the window: opens one, undoes moves, shows hints, and opens the next one.
 #pragma once
 
 #include <string>
@@ -22,22 +22,22 @@ struct PuzzleEntry {
 
 class Puzzling {
  public:
-  // All must outlive it.
+  // The arguments must outlive this object.
   Puzzling(session::Session& session, UiState& state, Playback& playback, Files& files, Look& look);
 
-  // It is one, and no lesson.
+  // Returns true if the file is a puzzle rather than a lesson.
   static bool takes(const std::string& path);
-  // Errors: the file cannot be read, or is no puzzle; then nothing has changed.
+  // Fails, and changes nothing, if the file is unreadable or is not a valid puzzle.
   Status open(const std::string& path);
   PuzzleRun* puzzle();  // null: none is open
-  // Those that come with the program, once somebody asked.
+  // The bundled puzzles. The list is empty until find_puzzles() is called.
   const std::vector<PuzzleEntry>& puzzles() const { return puzzles_; }
   void find_puzzles();
   void toggle_list();
 
-  void follow();  // each frame
+  void follow();  // call once per frame
 
-  // --- What a player does. Without a puzzle nothing happens.
+  // --- The player's actions. They do nothing if no puzzle is open.
   void step_back();
   void start_again();
   void hint();
