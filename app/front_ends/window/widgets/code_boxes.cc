@@ -9,7 +9,7 @@
 namespace ui {
 namespace {
 
-// Figures of three by five dots, a row in three bits: what is still read at the smallest size.
+// Digits of 3x5 dots, the smallest readable size. Each number holds one row in three bits.
 constexpr std::array<std::array<unsigned char, 5>, 16> kHexDigitRows = {{
     {7, 5, 5, 5, 7},
     {2, 6, 2, 2, 7},
@@ -28,7 +28,7 @@ constexpr std::array<std::array<unsigned char, 5>, 16> kHexDigitRows = {{
     {7, 4, 7, 4, 7},
     {7, 4, 7, 4, 4},
 }};
-constexpr int kDigitWide = 3, kDigitHigh = 5, kEdge = 2;  // dots; the edge is a line and a gap
+constexpr int kDigitWide = 3, kDigitHigh = 5, kEdge = 2;  // in dots; the edge is a line and a gap
 
 // A code of more than two digits has two rows.
 int columns(const std::string& code) {
@@ -44,11 +44,11 @@ int high(const std::string& code) {
 
 void CodeBoxes::reserve(ImFontAtlas& atlas, ImFont& font, float em, float line, std::uint16_t place,
                         const std::string& code) {
-  constexpr float kSmallest = 13;  // the em square in which a dot is a pixel
+  constexpr float kSmallest = 13;  // the em height at which a dot is one pixel
   const int dot = std::max(1, static_cast<int>(em / kSmallest));
   const int w = wide(code) * dot, h = high(code) * dot;
   const float top = std::round((line - static_cast<float>(h)) / 2);
-  // An empty pixel at the end: what is next to it in the atlas must not shine through.
+  // Add an empty pixel on the right and below, so that neighbours in the atlas do not bleed in.
   const int rect =
       imgui::add_glyph(atlas, font, place, w + 1, h + 1, static_cast<float>(w + dot), {0, top});
   boxes_.push_back({rect, dot, code});

@@ -1,5 +1,5 @@
-// Characters that no face of the window has, as boxes with their code: 1F389 for a party popper, E9
-// for a byte that is no character. Names that differ in nothing else can be told apart.
+// Draws a character that no font has as a box with its hexadecimal code: 01F389 for a party popper,
+// E9 for an invalid byte. The user can then distinguish names that differ only in such characters.
 #pragma once
 
 #include <imgui.h>
@@ -13,17 +13,17 @@ namespace ui {
 
 class CodeBoxes {
  public:
-  // Before the atlas is built: room in it for `code`, hexadecimal digits, as the character `place`
-  // of a font. `em` and `line` are the heights of its em square and of its line in pixels.
+  // Call before the atlas is built. Reserves a glyph that shows `code` (hexadecimal digits) for the
+  // character `place` in `font`. `em` and `line` are the font's em and line heights in pixels.
   void reserve(ImFontAtlas& atlas, ImFont& font, float em, float line, std::uint16_t place,
                const std::string& code);
-  // Behind it.
+  // Call after the atlas is built. Paints the reserved boxes.
   void bake(ImFontAtlas& atlas) const;
 
  private:
   struct Box {
-    int rect;  // of the atlas
-    int dot;   // pixels of it
+    int rect;  // id of its rectangle in the atlas
+    int dot;   // size of one dot in pixels
     std::string code;
   };
   std::vector<Box> boxes_;

@@ -8,11 +8,11 @@
 namespace ui {
 namespace {
 
-// Two texels a pixel: sampled between texels a disc is as sharp as its edge drawn by triangles.
+// With two texels per pixel, a sampled disc is as sharp as one drawn with triangles.
 constexpr int kTexels = 2;
-constexpr float kDiscMargin = 1;  // pixels around a disc in which it ends
+constexpr float kDiscMargin = 1;  // pixels around a disc for its soft edge
 
-constexpr int kSection = 4;  // texels right of a disc
+constexpr int kSection = 4;  // texels for the cross-section, right of a disc
 
 int side_of(float r) { return 2 * static_cast<int>(std::ceil((r + kDiscMargin) * kTexels)); }
 
@@ -23,7 +23,7 @@ std::vector<float> radii() {
   return out;
 }
 
-// A disc and, right of it, the cross-section of a line.
+// Returns the alpha values of a disc, with the cross-section of a line to its right.
 std::vector<std::uint8_t> picture_of(float r) {
   const auto covered = [](float inside) {
     return static_cast<std::uint8_t>(std::lround(255 * std::clamp(inside, 0.0f, 1.0f)));
@@ -36,7 +36,8 @@ std::vector<std::uint8_t> picture_of(float r) {
       const float dx = static_cast<float>(x) + 0.5f - static_cast<float>(side) / 2;
       alpha.push_back(covered(r * kTexels - std::sqrt(dx * dx + dy * dy) + 0.5f));
     }
-    // A pixel wide, as ImGui has it: a sharper edge would come and go along a slanted line.
+    // A line's soft edge is one pixel wide, as in ImGui. A sharper edge looks jagged on a slanted
+    // line.
     const std::uint8_t line = covered(r + 0.5f - std::abs(dy) / kTexels);
     alpha.insert(alpha.end(), {0, line, line, 0});
   }
@@ -49,8 +50,7 @@ void Discs::reserve(ImFontAtlas& atlas) {
   discs_.clear();
   rects_.clear();
   for (const float r : radii()) {
-    // Right of the disc, a texel apart, lies the cross-section of a line as wide: two texels, and
-    // one to the next.
+    // The cross-section is two texels wide, with one empty texel on each side.
     rects_.push_back(imgui::add_room(atlas, side_of(r) + kSection, side_of(r)));
     Disc disc;
     disc.r = r;

@@ -1,5 +1,5 @@
-// Filled discs of many sizes, drawn once into the font atlas. A disc in the window is then four
-// corners; the sides of a rounded rectangle and of a line are a disc's, pulled long.
+// Filled discs of many sizes, painted once into the font atlas. Drawing a disc then takes only one
+// quad. Rounded rectangles and lines are drawn by stretching parts of the same pictures.
 #pragma once
 
 #include <imgui.h>
@@ -12,35 +12,35 @@ namespace ui {
 
 class Discs {
  public:
-  // Radii in pixels, of pictures with two texels a pixel; at twice the size they are still sharp.
-  // What is larger than that is drawn by ImGui.
+  // The largest baked radius, and the largest radius drawn from a picture, in pixels. The pictures
+  // have two texels per pixel, so they stay sharp at twice their size. ImGui draws larger discs.
   static constexpr float kMost = 20, kStretched = 2 * kMost;
 
-  // Asks for room. REQUIRES: the atlas is not built yet.
+  // Reserves space in the atlas. REQUIRES: the atlas is not built yet.
   void reserve(ImFontAtlas& atlas);
-  // Draws them. REQUIRES: reserve(), and the atlas has been built since.
+  // Paints the discs. REQUIRES: reserve(), and the atlas has been built since.
   void bake(ImFontAtlas& atlas);
 
   struct Disc {
     float r = 0;            // pixels
-    float reach = 0;        // from the centre to the end of the picture, pixels
+    float reach = 0;        // from the centre to the picture's edge, in pixels
     ImVec2 low, mid, high;  // in the atlas: upper left, centre, lower right
-    // Across a line that is as wide: where its two sides end.
+    // In the atlas: the two ends of the cross-section of a line that is as wide as the disc.
     ImVec2 side_low, side_high;
   };
-  // The one whose size is nearest. Null: there is none for that much, or none was baked.
+  // Returns the disc with the nearest radius, or null if `r` is too large or nothing is baked.
   const Disc* nearest(float r) const {
     if (by_size_.empty() || !(r <= kStretched)) return nullptr;
     const auto eighth = static_cast<std::size_t>(std::max(0.0f, r) * 8 + 0.5f);
     return &discs_[static_cast<std::size_t>(by_size_[std::min(eighth, by_size_.size() - 1)])];
   }
-  // Of those with straight sides that fall on whole pixels.
+  // Like nearest(), but the diameter is a whole number of pixels, to suit a rectangle's corners.
   const Disc* corner(float r) const;
 
  private:
-  std::vector<Disc> discs_;   // ascending
-  std::vector<int> rects_;    // where they lie, of the atlas
-  std::vector<int> by_size_;  // radius in eighths of a pixel to a place in discs_
+  std::vector<Disc> discs_;   // sorted by radius
+  std::vector<int> rects_;    // ids of their rectangles in the atlas
+  std::vector<int> by_size_;  // radius in 1/8 pixel to index in discs_
 };
 
 }  // namespace ui

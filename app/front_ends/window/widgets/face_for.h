@@ -1,4 +1,4 @@
-// Which face has the letters of a text.
+// Chooses a font face that has all the characters of a text.
 #pragma once
 
 #include <string_view>
@@ -7,8 +7,8 @@
 
 namespace ui {
 
-// The even face has Chinese in the sizes of the console and of tables alone; in larger ones, such
-// as those of the logs, a text with Chinese stands in the other face.
+// The monospace face has Chinese only in the small sizes of the console and tables. A larger text
+// with Chinese, as in the logs, uses the sans face instead.
 scene::Face face_for(std::string_view text, scene::Face face, float size);
 
 }  // namespace ui

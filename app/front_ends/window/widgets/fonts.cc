@@ -14,8 +14,8 @@
 namespace ui {
 namespace {
 
-// Sizes of the em square in units, ended by 0, in the order of exporter::kFaceFiles. A hundred and
-// sixty glyphs each; together one megapixel at scale 1.
+// The em sizes in units for each face in exporter::kFaceFiles, padded with 0. Each has about 160
+// glyphs; together they take one megapixel at scale 1.
 constexpr std::array<std::array<float, 6>, exporter::kFaceFiles.size()> kFaceSizes = {{
     {13, 14, 16, 24},
     {13, 14, 20},
@@ -24,12 +24,12 @@ constexpr std::array<std::array<float, 6>, exporter::kFaceFiles.size()> kFaceSiz
     {13, 15, 20, 36},
 }};
 
-// Latin-1, dashes, quotes, ellipsis, arrow, minus and the hollow box for what is missing.
+// Latin-1, dashes, quotes, ellipsis, arrow, minus, and the hollow box for missing characters.
 constexpr ImWchar kGlyphs[] = {0x0020, 0x00FF, 0x2010, 0x2026, 0x2192, 0x2192,
                                0x2212, 0x2212, 0x25A1, 0x25A1, 0};
 
-// Chinese in a caption needs a little more height than Latin. Large sizes of the even face do
-// without: each would need room for all of it.
+// Small Chinese text needs a little more height than Latin. The large monospace sizes get no
+// Chinese, because each size would need atlas space for all the characters.
 constexpr float kSmallestHan = 14, kLargestEvenHan = 15;
 bool has_han(std::size_t face, float size) {
   return face < exporter::face_index(scene::Face::kMono, 400) || size <= kLargestEvenHan;
@@ -40,7 +40,7 @@ struct AddedFont {
   float line;  // in pixels
 };
 
-// `em`: the height of the em square in pixels. ImGui's size is that of the line.
+// `em` is the height of the em square in pixels. ImGui's font size is the line height.
 Result<AddedFont> add_font(ImFontAtlas& atlas, const exporter::FontData& data, float em,
                            ImFontConfig config, const ImWchar* ranges) {
   config.OversampleV = 1;
@@ -54,7 +54,7 @@ Result<AddedFont> add_font(ImFontAtlas& atlas, const exporter::FontData& data, f
   return AddedFont{font, line};
 }
 
-// The face for Chinese behind the one just added.
+// Merges the Chinese font into the font that was added last.
 Status merge_han(ImFontAtlas& atlas, const exporter::FontData& han, float size,
                  float pixels_per_unit, const ImWchar* ranges) {
   ImFontConfig config;
@@ -65,8 +65,8 @@ Status merge_han(ImFontAtlas& atlas, const exporter::FontData& han, float size,
   return ok();
 }
 
-// Bytes of the character at the head of `text`, if it has two or three, as dashes, ellipses and
-// Chinese. 0: it is another one, or none.
+// Decodes the first character of `text` if it has two or three bytes, as dashes and Chinese do.
+// Returns its length, or 0 for any other character, a stand-in or invalid UTF-8.
 std::size_t read_character(std::string_view text, int& character) {
   const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
   const auto follows = [&](std::size_t i) { return i < text.size() && (byte(i) & 0xC0) == 0x80; };
@@ -74,7 +74,7 @@ std::size_t read_character(std::string_view text, int& character) {
     character = (byte(0) & 0x1F) << 6 | (byte(1) & 0x3F);
     return 2;
   }
-  // The first and the last but two have rules of their own.
+  // The lead bytes 0xE0 and 0xED need extra validation, so leave them to the slow path.
   if (byte(0) > 0xE0 && byte(0) < 0xF0 && byte(0) != 0xED && follows(1) && follows(2)) {
     character = (byte(0) & 0x0F) << 12 | (byte(1) & 0x3F) << 6 | (byte(2) & 0x3F);
     const auto code = static_cast<std::uint32_t>(character);
@@ -87,7 +87,7 @@ std::size_t read_character(std::string_view text, int& character) {
 
 scene::Face face_for(std::string_view text, scene::Face face, float size) {
   if (face != scene::Face::kMono || size <= kLargestEvenHan) return face;
-  constexpr unsigned char kFirstHan = 0xE3;  // head of what the face for Chinese has
+  constexpr unsigned char kFirstHan = 0xE3;  // UTF-8 lead byte of U+3000, where Chinese starts
   const bool han = std::any_of(text.begin(), text.end(),
                                [](char c) { return static_cast<unsigned char>(c) >= kFirstHan; });
   return han ? scene::Face::kSans : face;
@@ -101,8 +101,8 @@ Status Fonts::find_han() {
 void add_characters(std::string_view text, std::set<std::uint16_t>& to) {
   for (std::size_t i = 0; i < text.size(); ++i) {
     const auto byte = static_cast<unsigned char>(text[i]);
-    // Three bytes reach from U+0800 to U+FFFF; Latin-1 needs two, and what needs four ImGui of
-    // Debian cannot draw.
+    // Three bytes encode U+0800 to U+FFFF. Latin-1 is always loaded, and Debian's ImGui cannot draw
+    // four-byte characters.
     if ((byte & 0xF0) != 0xE0 || i + 2 >= text.size()) continue;
     const auto second = static_cast<unsigned char>(text[i + 1]),
                third = static_cast<unsigned char>(text[i + 2]);
@@ -135,7 +135,7 @@ Result<Fonts> Fonts::load(ImFontAtlas& atlas, float pixels_per_unit,
   std::vector<std::uint16_t> stand_ins;
   for (const std::uint16_t character : more) {
     if (fonts.known_[character]) continue;
-    fonts.known_[character] = true;  // also if the face has it not: asking again would not help
+    fonts.known_[character] = true;  // even if the font lacks it; a reload would not help
     if (character >= kFirstStandIn && character < kEndStandIn) {
       stand_ins.push_back(character);
       continue;
@@ -151,7 +151,7 @@ Result<Fonts> Fonts::load(ImFontAtlas& atlas, float pixels_per_unit,
   for (std::size_t i = 0; i < fonts.faces_.size(); ++i) {
     RAFT_TRY_ASSIGN(const exporter::FontData* const face,
                     exporter::font_for(exporter::kFaceFiles[i]));
-    std::vector<std::pair<float, float>> wanted;  // size, and scale
+    std::vector<std::pair<float, float>> wanted;  // size and scale
     for (const float scale : {pixels_per_unit, also}) {
       for (const float size : kFaceSizes[i]) {
         if (size != 0 && scale != 0) wanted.emplace_back(size, scale);
@@ -197,7 +197,7 @@ Fonts::Picked Fonts::pick(scene::Face face, int weight, float size) const {
   const auto& sizes = faces_[index];
   const Baked* best = &sizes.back();
   for (const Baked& baked : sizes) {
-    // Half a pixel less is nearer than the next larger: sharper than scaling down.
+    // Accept a size up to half a pixel too small. It looks sharper than a larger one scaled down.
     if (baked.em >= wanted - 0.5f) {
       best = &baked;
       break;
@@ -215,7 +215,7 @@ Fonts::Picked Fonts::pick(scene::Face face, int weight, float size) const {
 
 float Fonts::width(std::string_view text, float size, scene::Face face, int weight) const {
   const Picked picked = pick(face_for(text, face, size), weight, size);
-  // What ImGui does, without a look at each character for the end of a line.
+  // A faster CalcTextSizeA() that does not check each character for a line break.
   const float scale = picked.pixels / picked.line;
   const ImVector<float>& advances = picked.glyphs->IndexAdvanceX;
   float wide = 0;

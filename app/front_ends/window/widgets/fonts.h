@@ -1,6 +1,6 @@
-// The faces of the window: Inter for words, JetBrains Mono for every number, id and command. Baked
-// in the sizes that the panels use, times the scale; scene text takes the nearest larger and scales
-// down.
+// The window's fonts: Inter for words, JetBrains Mono for numbers, ids and commands. They are baked
+// in the sizes that panels use, times the scale. Other sizes are scaled down from the next larger
+// one.
 #pragma once
 
 #include <array>
@@ -20,28 +20,29 @@ namespace ui {
 
 class Fonts final : public scene::TextMeasure {
  public:
-  // Adds the faces to `atlas` and builds it. `pixels_per_unit`: a unit is a sixteenth of an em.
-  // `more`: characters beyond Latin-1, such as the Chinese ones of the texts in use; they come from
-  // another face, and only those asked for are drawn. Where that face is not installed they stay
-  // hollow boxes. `also`: another scale that is needed beside it, for with_scale(); 0: none.
-  // Errors: kNotFound, where the system has no font that could take the place of a missing one.
+  // Adds the faces to `atlas` and builds it. A unit is 1/16 em.
+  // `more` lists the characters to load beyond Latin-1, such as the Chinese ones in use. They come
+  // from another font, and appear as hollow boxes if that font is not installed.
+  // `also` is a second scale to bake for with_scale(), or 0.
+  // Errors: kNotFound if a font is missing and the system has no replacement.
   static Result<Fonts> load(ImFontAtlas& atlas, float pixels_per_unit,
                             const std::set<std::uint16_t>& more = {}, float also = 0);
-  // The same faces for units of another size.
+  // Returns the same fonts for another scale.
   Fonts with_scale(float pixels_per_unit) const;
-  // Whether the face for Chinese is installed; if not, which package has it.
+  // Checks that the Chinese font is installed. The error names the package that has it.
   static Status find_han();
 
-  // Characters that were drawn and are not in the atlas: the next load shall have them.
+  // Characters that were drawn but are not in the atlas. Pass them to the next load().
   const std::set<std::uint16_t>& missed() const { return *missed_; }
   void note_drawn(std::string_view text) const;
 
-  // For tests: every text that is drawn from now on, with its place and what clips it, in pixels.
+  // For tests: after watch(), each drawn text is recorded with its position and clipping, in
+  // pixels.
   struct Drawn {
     std::string text;
-    std::string pane;  // the ImGui window, or what is drawn over all of them
+    std::string pane;  // name of the ImGui window or of the overlay
     float left, top, right, bottom, clip_left, clip_right;
-    std::uint32_t color;  // as ImGui packs it
+    std::uint32_t color;  // packed as ImU32
   };
   void watch(std::vector<Drawn>* seen) const { watched_ = seen; }
   std::vector<Drawn>* watched() const { return watched_; }
@@ -49,16 +50,16 @@ class Fonts final : public scene::TextMeasure {
   struct Picked {
     ImFont* font = nullptr;
     ImFontBaked* glyphs = nullptr;
-    float line = 0;    // the size that they were drawn in, in pixels
-    float pixels = 0;  // to hand to ImGui as font size
+    float line = 0;    // the baked line height in pixels
+    float pixels = 0;  // the font size to pass to ImGui
     float ascent = 0;  // from the top of ImGui's line to the baseline, in pixels
   };
   Picked pick(scene::Face face, int weight, float size) const;
 
-  // They lie in the same texture.
+  // The discs are in the same texture as the fonts.
   const Discs& discs() const { return discs_; }
 
-  // In units.
+  // Returns the width in units.
   float width(std::string_view text, float size, scene::Face face, int weight) const override;
   float pixels_per_unit() const { return scale_; }
 
@@ -73,12 +74,12 @@ class Fonts final : public scene::TextMeasure {
   Discs discs_;
   float scale_ = 1;
   std::vector<bool> known_;  // by code point
-  // Of the same faces at any scale.
+  // Shared with the copies that with_scale() makes.
   std::shared_ptr<std::set<std::uint16_t>> missed_ = std::make_shared<std::set<std::uint16_t>>();
   mutable std::vector<Drawn>* watched_ = nullptr;
 };
 
-// The characters of `text` beyond Latin-1, as far as ImGui can draw them.
+// Adds to `to` the characters of `text` from U+0800 to U+FFFF, which are loaded on demand.
 void add_characters(std::string_view text, std::set<std::uint16_t>& to);
 
 }  // namespace ui

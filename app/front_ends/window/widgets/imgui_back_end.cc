@@ -22,9 +22,10 @@ using scene::ShapeKind;
 
 constexpr float kPi = 3.14159265358979f;
 
-// To the nearest pixel. std::round is a call, and there are thousands a frame.
+// Rounds to the nearest pixel. This runs thousands of times per frame, and std::round is a library
+// call.
 float whole(float x) {
-  constexpr float kNoFractions = 8388608;  // from here on they all are; an int may not hold them
+  constexpr float kNoFractions = 8388608;  // 2^23: larger floats are whole and may overflow an int
   if (!(std::abs(x) < kNoFractions)) return x;
   return static_cast<float>(static_cast<int>(x + (x < 0 ? -0.5f : 0.5f)));
 }
@@ -42,7 +43,7 @@ const std::array<ImVec2, kCircleSteps>& unit_circle() {
   return points;
 }
 
-// Nine quads between four rows of four corners.
+// The indices of nine quads in a grid of 4x4 vertices.
 constexpr std::array<ImDrawIdx, 54> kNinePatch = [] {
   std::array<ImDrawIdx, 54> out{};
   std::size_t next = 0;
@@ -142,7 +143,7 @@ class BackEnd {
     const Paint& paint = shape.paint;
     const float half = thick(paint) / 2;
     const bool solid = paint.stroke.visible() && paint.dash_on <= 0;
-    // ImGui's circles, as its rectangles, are stroked half a pixel within their edge.
+    // ImGui strokes circles and rectangles half a pixel inside their edge. Do the same.
     const float middle = r - 0.5f;
     if (solid && covers(paint) && middle > half && middle + half <= Discs::kStretched) {
       disc(centre, middle + half, paint.stroke);
@@ -152,7 +153,7 @@ class BackEnd {
     if (paint.fill.visible()) disc(centre, r, paint.fill);
     if (!paint.stroke.visible()) return;
     if (paint.dash_on <= 0) {
-      const std::size_t step = r < 12 ? 4 : r < 60 ? 2 : 1;  // within a third of a pixel
+      const std::size_t step = r < 12 ? 4 : r < 60 ? 2 : 1;  // accurate to a third of a pixel
       points_.clear();
       for (std::size_t i = 0; i < kCircleSteps; i += step) {
         const ImVec2 out = unit_circle()[i];
@@ -177,7 +178,7 @@ class BackEnd {
     for (std::uint32_t i = 0; i < shape.count; ++i)
       points_.push_back(place(source[i].x, source[i].y));
     if (shape.paint.fill.visible() && shape.count > 2) {
-      // ImGui wants them clockwise for its smooth edges.
+      // ImGui needs clockwise points for anti-aliasing.
       float area = 0;
       for (std::size_t i = 0; i < points_.size(); ++i) {
         const ImVec2 p = points_[i], q = points_[(i + 1) % points_.size()];
@@ -208,7 +209,7 @@ class BackEnd {
     if (shape.paint.round && !shape.closed) caps(shape.paint);
   }
 
-  // Hairlines and rules: whole pixels, so that they are sharp.
+  // Draws a horizontal or vertical line on whole pixels, so that it is sharp.
   void straight(const Paint& paint) {
     const float width = std::max(1.0f, whole(paint.width * k_));
     ImVec2 a = points_[0], b = points_[1];
@@ -230,11 +231,11 @@ class BackEnd {
     disc(points_.back(), r, paint.stroke);
   }
 
-  // Whether the inner edge of the stroke may be covered by the fill: then shape and stroke are two
-  // solid shapes, one on the other.
+  // Returns true if fill and stroke are opaque. The shape can then be drawn as two solid shapes,
+  // the fill on top of the stroke.
   static bool covers(const Paint& paint) { return paint.fill.a == 255 && paint.stroke.a == 255; }
 
-  // A whole picture of a disc.
+  // Draws the whole picture of a disc as one quad.
   void write_disc(ImVec2 centre, float reach, const Discs::Disc& picture, ImU32 color) {
     quads_.box({centre.x - reach, centre.y - reach}, {centre.x + reach, centre.y + reach},
                picture.low, picture.high, color);
@@ -250,8 +251,8 @@ class BackEnd {
     write_disc(centre, reach, *picture, im_color(color));
   }
 
-  // A rectangle with the corners of a disc: its quarters, and its middle pulled long. False: there
-  // is no disc as large.
+  // Draws a rounded rectangle from a disc's four quarters and its stretched middle. Returns false
+  // if the radius is too large.
   bool rounded(ImVec2 low, ImVec2 high, float radius, Color color) {
     const Discs::Disc* picture = discs_.corner(radius);
     if (picture == nullptr) return false;
@@ -271,7 +272,8 @@ class BackEnd {
     return true;
   }
 
-  // The stroke lies centred half a pixel within the edge, as ImGui has it.
+  // Draws a filled rectangle with a stroke, which is centred half a pixel inside the edge as in
+  // ImGui.
   bool framed(ImVec2 low, ImVec2 high, float radius, float width, Color fill, Color stroke) {
     const float out = width / 2 - 0.5f, in = width / 2 + 0.5f;
     if (high.x - low.x <= 2 * in + 1 || high.y - low.y <= 2 * in + 1) return false;
@@ -296,10 +298,10 @@ class BackEnd {
     quads_.corner({p.x + across.x, p.y + across.y}, picture.side_high, color);
   }
 
-  // Along points, two corners at each; its sides meet at the bends.
+  // Draws a line through `points`, with two vertices per point and mitred joins.
   void ribbon(const std::vector<ImVec2>& points, bool closed, float width, ImU32 color) {
     const Discs::Disc* picture = discs_.nearest(width / 2);
-    constexpr std::size_t kMost = 1000;  // of one reservation
+    constexpr std::size_t kMost = 1000;  // points that fit in one Quads::reserve()
     if (picture == nullptr || points.size() > kMost) {
       imgui::polyline(quads_.list(), points, color, width, closed);
       return;
@@ -318,7 +320,7 @@ class BackEnd {
     for (std::size_t i = 0; i < count; ++i) {
       const ImVec2 before = i > 0 ? across_[i - 1] : closed ? across_.back() : across_.front();
       const ImVec2 behind = i < pieces ? across_[i] : across_.back();
-      // A sharp bend would reach as far as one likes.
+      // Limit the mitre, which grows without bound at a sharp bend.
       constexpr float kSharpest = 0.01f;
       const float mx = (before.x + behind.x) / 2, my = (before.y + behind.y) / 2;
       const float out = reach / std::max(mx * mx + my * my, kSharpest);
@@ -345,7 +347,7 @@ class BackEnd {
     write_stripe(p, q, {-dy * reach, dx * reach}, *picture, color);
   }
 
-  // A straight line in dashes or dots; as dash(), which also goes round corners.
+  // Draws a straight dashed or dotted line. dash() is the general version, which handles bends.
   void dashed(const Paint& paint) {
     const ImVec2 p = points_[0], q = points_[1];
     const float dx = q.x - p.x, dy = q.y - p.y, length = std::sqrt(dx * dx + dy * dy);
@@ -371,7 +373,8 @@ class BackEnd {
     }
   }
 
-  // Walks the points by arc length; the phase is fixed to the start, so that dashes do not crawl.
+  // Draws dashes along `points_`. The pattern starts at the first point, so that dashes do not
+  // crawl.
   void dash(const Paint& paint) {
     const float on = paint.dash_on * k_, off = std::max(0.5f, paint.dash_off * k_);
     const float width = thick(paint);
@@ -410,7 +413,7 @@ class BackEnd {
         }
         done += step;
         phase += step;
-        // The rest of a dash may be lost to rounding; an end reached counts as reached.
+        // Allow for rounding errors, which could leave the phase just short of the dash's end.
         if (drawing && phase >= on - 1e-4f) {
           phase = on;
           flush();
@@ -437,7 +440,7 @@ class BackEnd {
                           chars.data(), chars.data() + chars.size());
   }
 
-  // As ImGui writes it, who would look at each character for the end of a line or a longer code.
+  // A faster AddText() for ASCII. It does not check for line breaks or multi-byte characters.
   void plain_text(std::string_view chars, const Fonts::Picked& picked, ImVec2 corner, Color color) {
     const ImVec4 clip = std::as_const(quads_).list()._CmdHeader.ClipRect;
     if (corner.y > clip.w || corner.y + picked.pixels < clip.y) return;
@@ -459,7 +462,8 @@ class BackEnd {
                                                    chars.data() + chars.size());
     const ImDrawList& out = std::as_const(quads_).list();
     const ImVec2 low = out.GetClipRectMin(), high = out.GetClipRectMax();
-    if (at.y - picked.ascent < low.y || at.y > high.y) return;  // scrolled away, or in part
+    // At least partly scrolled out of view.
+    if (at.y - picked.ascent < low.y || at.y > high.y) return;
     fonts_.watched()->push_back({std::string(chars),
                                  out._OwnerName == nullptr ? "" : out._OwnerName, at.x,
                                  at.y - picked.ascent, at.x + size.x, at.y, low.x, high.x, color});

@@ -1,4 +1,4 @@
-// Display list to ImDrawList: the only drawing of scenes in the window.
+// Draws a display list into an ImDrawList. All scenes in the window are drawn through here.
 #pragma once
 
 #include <imgui.h>
@@ -9,7 +9,7 @@
 namespace ui {
 
 // Draws `list` with its origin at `origin` (pixels). Rectangles snap to whole pixels; circles and
-// slanted lines stay where they fall.
+// slanted lines do not.
 void draw(const scene::DisplayList& list, ImDrawList& out, ImVec2 origin, const Fonts& fonts);
 
 inline ImU32 im_color(scene::Color c) { return IM_COL32(c.r, c.g, c.b, c.a); }

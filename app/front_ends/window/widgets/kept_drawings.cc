@@ -16,7 +16,7 @@ bool same(ImVec4 a, ImVec4 b) { return a.x == b.x && a.y == b.y && a.z == b.z &&
 bool KeptDrawings::draw(scene::DisplayList& list, ImDrawList& out, ImVec2 origin,
                         const Fonts& fonts) {
   if (list.shapes().empty()) return false;
-  // Who watches hears of texts only as they are drawn.
+  // Bypass the cache while a test watches, because texts are recorded only when they are drawn.
   if (fonts.watched() != nullptr) {
     ui::draw(list, out, origin, fonts);
     list.clear();
@@ -53,7 +53,7 @@ void KeptDrawings::draw_and_keep(Kept& kept, ImDrawList& out, const Fonts& fonts
   const auto first_index = static_cast<unsigned>(out.IdxBuffer.Size);
   const unsigned base = out._VtxCurrentIdx, offset = out._CmdHeader.VtxOffset;
   ui::draw(kept.list, out, kept.origin, fonts);
-  // ImGui counts corners in sixteen bits, and began to count anew.
+  // Do not cache the drawing if ImGui's 16-bit vertex indices restarted within it.
   if (out._CmdHeader.VtxOffset != offset) return;
   kept.corners.assign(out.VtxBuffer.begin() + first_corner, out.VtxBuffer.end());
   for (const ImDrawCmd& command : out.CmdBuffer) {

@@ -1,5 +1,5 @@
-// Most of the window looks as it did in the frame before. A list that comes again is copied, as the
-// triangles that it came to, instead of being drawn again.
+// Caches the triangles of display lists. Most of the window looks the same as in the previous
+// frame, so an unchanged list is copied instead of drawn again.
 #pragma once
 
 #include <imgui.h>
@@ -14,25 +14,25 @@ namespace ui {
 
 class KeptDrawings {
  public:
-  // The lists of a frame are compared with those of the one before, the first with the first.
+  // The nth list of a frame is compared with the nth list of the previous frame.
   void begin_frame() { next_ = 0; }
-  // Draws `list` as ui::draw() does, and empties it. True: it was copied.
+  // Draws `list` as ui::draw() does, and empties it. Returns true if it came from the cache.
   bool draw(scene::DisplayList& list, ImDrawList& out, ImVec2 origin, const Fonts& fonts);
-  // The font atlas was built anew, and has its glyphs and discs elsewhere.
+  // Clears the cache. Call it when the font atlas is rebuilt, because glyphs and discs move.
   void forget() { kept_.clear(); }
 
  private:
-  // Triangles that are cut off at the same rectangle.
+  // Triangles that share a clip rectangle.
   struct Piece {
     ImVec4 clip;
-    std::vector<ImDrawIdx> indices;  // from the first corner of the drawing
+    std::vector<ImDrawIdx> indices;  // relative to the drawing's first vertex
   };
   struct Kept {
     scene::DisplayList list;
     ImVec2 origin;
     ImVec4 clip;
     float scale;
-    // Empty until the list has come a second time: many change with each frame.
+    // Empty until the same list is drawn a second time, because many lists change in every frame.
     std::vector<ImDrawVert> corners{};
     std::vector<Piece> pieces{};
   };

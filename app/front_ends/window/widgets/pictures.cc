@@ -17,7 +17,7 @@ Result<Image> read_picture(const std::string& path) {
   const int size = static_cast<int>(bytes.size());
   Image image;
   int channels = 0;
-  // The head first: what is too large is not unpacked.
+  // Read the header first, so that a picture that is too large is never decoded.
   if (stbi_info_from_memory(data, size, &image.width, &image.height, &channels) == 0) {
     return Error{Code::kCorruption, path + ": is no picture that can be read (PNG or JPEG)"};
   }

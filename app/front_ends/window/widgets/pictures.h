@@ -15,15 +15,15 @@ namespace ui {
 inline constexpr std::size_t kMaxPictureBytes = 8u << 20;
 inline constexpr int kMaxPictureSide = 4096;  // pixels
 
-// Errors name the file: it is not there, no picture, too large.
+// Errors name the file: it is missing, is not a picture, or is too large.
 Result<Image> read_picture(const std::string& path);
 
-// Read once, and again when the file has changed. What was handed out stays: whoever draws it names
-// its texture by where it lies.
+// A cache of pictures that reloads a file when it changes. Old images stay in memory, because an
+// image's address serves as its texture id.
 class Pictures {
  public:
   struct Shown {
-    const Image* image = nullptr;  // null: `problem` says why
+    const Image* image = nullptr;  // if null, `problem` has the reason
     std::string problem;
   };
   const Shown& find(const std::string& path);
@@ -37,9 +37,9 @@ class Pictures {
   std::vector<std::unique_ptr<const Image>> images_;
 };
 
-// How an image is named to ImGui.
+// Returns the image's texture id for ImGui.
 ImTextureID texture_of(const Image& image);
-// The image that a command draws. Null: it draws from the font atlas, or nothing.
+// Returns the image that a command draws, or null if it uses the font atlas or is a callback.
 const Image* image_of(const ImDrawCmd& command);
 
 }  // namespace ui

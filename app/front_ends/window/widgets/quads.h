@@ -1,5 +1,5 @@
-// Writes quads into a draw list of ImGui's. Room for many is reserved at once: ImGui's own
-// functions look for it, and for where they are, with each one.
+// Writes quads into an ImGui draw list. It reserves space for many at once, which is faster than
+// ImGui's functions, which reserve for each shape. A "corner" is a vertex.
 #pragma once
 
 #include <imgui.h>
@@ -17,15 +17,15 @@ class Quads {
   Quads(const Quads&) = delete;
   Quads& operator=(const Quads&) = delete;
 
-  // For what ImGui draws by itself: over all that is written so far.
+  // Finishes the current batch and returns the draw list, for calls to ImGui's own functions.
   ImDrawList& list() {
     close();
     return out_;
   }
   const ImDrawList& list() const { return out_; }
 
-  // Room for so many, until list() is called. At most some thousands: ImGui counts corners in
-  // sixteen bits.
+  // Reserves space, which lasts until list() is called. Ask for a few thousand at most, because
+  // ImGui's vertex indices have 16 bits.
   void reserve(int quads, int corners) {
     if (quads <= quads_left_ && corners <= corners_left_) return;
     close();
@@ -38,9 +38,9 @@ class Quads {
     next_ = out_._VtxCurrentIdx;
   }
 
-  // The number of the next corner.
+  // Returns the index of the next vertex.
   unsigned next() const { return next_; }
-  // REQUIRES, as the ones below: it has been reserved.
+  // corner(), quad() and quads() all require a call to reserve() first.
   void corner(ImVec2 at, ImVec2 uv, ImU32 color) {
     *corner_++ = {at, uv, color};
     ++next_;
@@ -54,7 +54,7 @@ class Quads {
     index_ += 6;
     --quads_left_;
   }
-  // Quads between corners that are counted from `base`.
+  // Adds the quads in `pattern`, whose indices are relative to `base`.
   template <std::size_t kCount>
   void quads(const std::array<ImDrawIdx, kCount>& pattern, unsigned base) {
     for (std::size_t i = 0; i < kCount; ++i) index_[i] = static_cast<ImDrawIdx>(base + pattern[i]);
@@ -62,7 +62,7 @@ class Quads {
     quads_left_ -= static_cast<int>(kCount / 6);
   }
 
-  // Upright, a part of the texture.
+  // Adds an axis-aligned rectangle that shows a part of the texture.
   void box(ImVec2 low, ImVec2 high, ImVec2 uv_low, ImVec2 uv_high, ImU32 color) {
     reserve(1, 4);
     quad(next_, next_ + 1, next_ + 2, next_ + 3);

@@ -21,11 +21,11 @@ std::string utf8(char32_t code) {
 bool is_stand_in(char32_t code) { return code >= kFirstStandIn && code < kEndStandIn; }
 
 struct Table {
-  std::vector<std::string> bytes;  // for which each of them stands
+  std::vector<std::string> bytes;  // the original bytes of each stand-in
   std::map<std::string, std::uint32_t, std::less<>> codes;
 };
 
-// One for the program: a stand-in may be copied from field to field.
+// The table is global, because a stand-in may be copied from one field to another.
 Table& table() {
   static Table one;
   return one;
@@ -68,7 +68,7 @@ std::string for_drawing(std::string_view text) {
 }
 
 bool draws_as_it_is(std::string_view text) {
-  constexpr unsigned char kStandIns = 0xEA, kFourBytes = 0xF0;  // heads
+  constexpr unsigned char kStandIns = 0xEA, kFourBytes = 0xF0;  // UTF-8 lead bytes
   return std::none_of(text.begin(), text.end(), [](char c) {
     const auto byte = static_cast<unsigned char>(c);
     return byte == kStandIns || byte >= kFourBytes;

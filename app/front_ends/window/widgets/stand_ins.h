@@ -1,8 +1,7 @@
-// What a text field cannot hold, and what stands there for it. Debian's ImGui has sixteen bits for
-// a character: of emoji, of rare Chinese characters and of bytes that are no UTF-8 (names of files
-// may have them) it would make U+FFFD, and the bytes were lost as soon as somebody clicked the
-// field. So each gets a character that nobody types, and what comes out of the field has the same
-// bytes.
+// Replaces characters that a text field cannot hold with stand-ins, and restores them afterwards.
+// Debian's ImGui has 16-bit characters. It would turn emoji, rare Chinese characters and invalid
+// UTF-8 (possible in file names) into U+FFFD as soon as the user clicks the field. A stand-in is a
+// character that nobody types, so the original bytes survive.
 #pragma once
 
 #include <cstdint>
@@ -11,27 +10,28 @@
 
 namespace ui {
 
-// Stand-ins lie where the scripts Yi, Lisu and Vai do, for which the window has no letters. ImGui
-// takes no private characters from a keyboard. They mean the same for as long as the program runs.
+// Stand-ins use the code points of the Yi, Lisu and Vai scripts, which the window's fonts lack. The
+// private use area would not work, because ImGui rejects it as keyboard input. A stand-in keeps its
+// meaning until the program exits.
 inline constexpr std::uint32_t kFirstStandIn = 0xA000, kEndStandIn = 0xA640;
 
-// There are stand-ins for 1,600 different characters; `whole` says whether they sufficed: else the
-// field must not be written to.
+// There are 1,600 stand-ins. `whole` is false if they ran out; the field must then be read-only.
 struct FieldText {
   std::string text;
   bool whole = true;
 };
 FieldText for_field(std::string_view text);
 std::string from_field(std::string_view shown);
-// The same for text that is drawn, which leaves half of them to the fields: U+FFFD for the rest.
+// Like for_field(), but for text that is only drawn. It uses at most half of the stand-ins, and
+// U+FFFD after that.
 std::string for_drawing(std::string_view text);
-// Whether for_drawing() would change nothing, as far as a quick look tells.
+// A quick check that for_drawing() would change nothing.
 bool draws_as_it_is(std::string_view text);
 
-// What it stands for in hexadecimal digits: 01F389, or E9 for a byte that is no character.
+// Returns the original character in hexadecimal, such as 01F389, or E9 for an invalid byte.
 std::string stand_in_code(std::uint32_t stand_in);
 
-// The same of one character that was typed.
+// Like for_field() above, but for one typed character.
 std::uint32_t for_field(std::uint32_t typed);
 
 }  // namespace ui

@@ -1,4 +1,5 @@
-// What of ImGui's own look remains visible (typed text, its selection and caret), in our colours.
+// Applies our colours to the few things that ImGui still draws itself: typed text, selection and
+// caret.
 #pragma once
 
 #include "app/pictures/scene/theme.h"
