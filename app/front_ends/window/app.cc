@@ -13,8 +13,8 @@
 namespace ui {
 namespace {
 
-// Where faults are a page they are open when one sees them, and pages that this layout has not make
-// room for others.
+// Adapts the selected pages to the layout, and replaces pages that the layout lacks. In a tabbed
+// layout, the faults count as open while their page is visible.
 void turn_pages(const Layout& layout, bool program, UiState& state) {
   state.tabbed = layout.tabbed;
   if (!program && state.page == Page::kProgram) state.page = Page::kInspector;
@@ -29,7 +29,7 @@ void turn_pages(const Layout& layout, bool program, UiState& state) {
   state.logs.wanted = false;
 }
 
-// Taken from the pane of a lesson for what is said about a question that is asked again.
+// Takes a strip from the top of the lesson pane, for the note about a question that is asked again.
 scene::Box room_above_lesson(Layout& layout) {
   constexpr float kHeight = 46;
   if (!layout.has_lesson || layout.lesson.h < 3 * kHeight) return {};
@@ -60,7 +60,7 @@ App::App(session::Session& session)
 
 Status App::prepare(float width, float height) {
   if (look_.speak()) {
-    // What is remembered in the words of another language goes.
+    // The language changed, so drop the texts that were cached in the old one.
     playback_.readings().events = {};
     state_.told = {};
     state_.notice.clear();
@@ -75,7 +75,7 @@ bool App::moving() const {
 }
 
 void App::begin_first_start() {
-  // The first election is worth waiting for, but not half a minute: two ticks of quiet are enough.
+  // The first election could take half a minute to come. Skip all but the last three ticks.
   std::uint64_t first = ~0ull;
   for (const sim::NodeView& node : session_.view().nodes) {
     if (node.timer && node.timer->limit > node.timer->elapsed)
@@ -85,9 +85,9 @@ void App::begin_first_start() {
   state_.playing = true;
   state_.welcome_open = !look_.settings().welcomed;
   if (state_.welcome_open) guide_.find_lessons();
-  look_.expect_drawn("中文");  // on the card
+  look_.expect_drawn("中文");  // shown on the welcome card
   state_.pane_open = false;
-  state_.lower_page = Page::kEvents;  // the moments of the story that begins
+  state_.lower_page = Page::kEvents;  // lists the run's key moments
 }
 
 Status App::open_file(const std::string& path, const session::Target& at, const std::string& core) {
@@ -104,7 +104,7 @@ Status App::open_file(const std::string& path, const session::Target& at, const 
 
 void App::open_by_hand(const std::string& path) {
   files_.leave([this, path]() -> Status {
-    // The window would stand still until all of it has come.
+    // Reading from a pipe would freeze the window until the writer closes it.
     if (files::is_stream(path)) {
       return Error{Code::kIo, path + ": is a pipe; open it with raftarium FILE"};
     }
@@ -112,7 +112,7 @@ void App::open_by_hand(const std::string& path) {
   });
 }
 
-// It comes when somebody types, and goes a while after the answer.
+// In demo mode, shows the console while the user types and for a few seconds afterwards.
 void App::show_console(double seconds) {
   constexpr double kStays = 3;
   const ConsoleState& console = state_.console;
@@ -132,7 +132,7 @@ bool App::leave_focus() {
   return had;
 }
 
-// No frame fits into another one.
+// Frames cannot nest, so a wait that starts inside a frame shows no waiting screen.
 bool App::wait(const Waiting& waiting) {
   state_.stale = true;
   return drawing_ || !look_.ready() || !shows_ || shows_(waiting);
@@ -162,7 +162,7 @@ void App::frame(double seconds) {
   ImGuiIO& io = ImGui::GetIO();
   io.DeltaTime = static_cast<float>(std::max(seconds, 0.0001));
   gui_.display = io.DisplaySize;
-  // Right of this window, in the same frame, lies what the second one shows.
+  // The second window's content is drawn in the same frame, to the right of this window.
   if (const ImVec2 wall = state_.presenter.size; wall.x > 0)
     io.DisplaySize = {gui_.display.x + wall.x, std::max(gui_.display.y, wall.y)};
   drawing_ = true;
@@ -183,21 +183,21 @@ void App::frame(double seconds) {
   drawing_ = false;
   io.DisplaySize = gui_.display;
   carry_out();
-  files_.pulse();  // a command may have let time pass
+  files_.pulse();  // a command may have advanced time
 }
 
 void App::draw_panels() {
   Run& run = playback_.run();
-  // What was found lies ahead of a time that somebody went back to.
+  // Drop the result of the history check if the user has gone back to before it.
   if (state_.history_check && state_.history_check->event > view().position.events)
     state_.history_check.reset();
-  // What the run has found is marked in the history, as if somebody had asked.
+  // If the running check found a linearizability violation, mark it in the history view.
   if (state_.stage_view == StageView::kHistory && !state_.history_check && run.found_unordered())
     check_history(session_, state_);
   playback_.lay_tape();
   if (state_.demo.on || state_.presenter.wall) playback_.tell_demo();
   const explain::ChecksView checks = run.checks(state_.history_check);
-  // A step of a lesson that asks to look elsewhere knows what is to come.
+  // While a lesson step points to a page, a violation must not switch to the checks page.
   LessonRun* const lesson = guide_.lesson();
   const bool elsewhere = lesson != nullptr && !lesson->away && lesson->focused_page().has_value();
   notice_violations(checks, elsewhere, state_);

@@ -1,6 +1,6 @@
-// The window without a window system: a session, what the person has chosen, and one frame after
-// the other. Whoever owns a display (or a test) feeds ImGui's input and draws what frame() leaves
-// behind. Each part of it has a file of its own; App holds them together.
+// App is the window without a window system. It holds the session, the user's choices and the parts
+// of the window, and builds one frame at a time. The platform code (or a test) feeds input to ImGui
+// and renders the draw data that frame() produces.
 #pragma once
 
 #include <functional>
@@ -36,42 +36,42 @@ class App {
   // current.
   explicit App(session::Session& session);
 
-  // Loads fonts and style for a window of so many pixels. Errors: fonts missing.
+  // Loads fonts and style for a window of this size in pixels. Errors: fonts are missing.
   Status prepare(float width, float height);
-  // Lets time pass and draws one frame into ImGui. `seconds`: since the last frame. REQUIRES:
-  // prepare().
+  // Advances time and draws one frame into ImGui. `seconds` is the time since the last frame.
+  // REQUIRES: prepare().
   void frame(double seconds);
-  // Whoever owns the display shows what draw_waiting() draws, and says whether to wait any longer.
-  // Without one nobody can give up.
+  // Sets the callback that shows the screen of draw_waiting() and returns whether to keep waiting.
+  // Without this callback the user cannot cancel a wait.
   void set_display(Wait shows) { shows_ = std::move(shows); }
-  // Instead of a frame, while a program is waited for.
+  // Draws the screen that replaces normal frames while the window waits for the user's program.
   void draw_waiting(const Waiting& waiting);
-  // Whether the picture would change without input: time passes, or something was asked for.
+  // Returns true if the window needs another frame even without input, as when time is running.
   bool moving() const;
 
-  // A row of the table of actions. What cannot be done says why below the stage.
+  // Performs an action. If the action is disabled, shows the reason below the stage.
   void perform(Action action);
-  // Why an action cannot be done now; empty: it can.
+  // Returns why the action is disabled, or an empty string if it is enabled.
   std::string why_off(Action action);
-  // The scenario line of an action on the chosen node; empty: it is no command.
+  // Returns the scenario line for the action, or an empty string if the action is not a command.
   std::string line_of(Action action);
 
-  // Lets time run until shortly before the first election, which the first start shows slowly.
+  // Skips to just before the first election, and starts playing so that the user can watch it.
   void begin_first_start();
-  // A recording, a scenario, a trace or a lesson, by its ending. Errors: why not; then nothing has
-  // changed.
-  // `core`: the program that a person lets its nodes run; a recording of one goes on with it.
+  // Opens a recording, scenario, trace or lesson, depending on the file's extension. `core` is a
+  // program that the user allows the nodes to run; a recording continues with it. On an error
+  // nothing changes.
   Status open_file(const std::string& path, const session::Target& at = session::AtEnd{},
                    const std::string& core = {});
-  // The same for a person, who is asked first what becomes of the run that is there.
+  // Like open_file(), but first asks the user whether to save the current run.
   void open_by_hand(const std::string& path);
 
   session::Session& session() { return session_; }
-  // Of the run that is shown: the session's, or a trace.
+  // Returns the view of the shown run, which is either the session's run or a trace.
   const sim::ClusterView& view() { return playback_.run().view(); }
   UiState& state() { return state_; }
   const Gui& gui() const { return gui_; }
-  // Takes the keyboard from the button that has it. False: none had.
+  // Clears the keyboard focus. Returns false if no widget had it.
   bool leave_focus();
 
   Look& look() { return look_; }
@@ -93,7 +93,7 @@ class App {
   bool wait(const Waiting& waiting);
   void show_console(double seconds);
   void draw_panels();
-  // The second window, which shows what a demonstration does.
+  // Draws the second window, which uses the layout of demo mode.
   void draw_wall(const std::function<PanelContext(const Layout&)>& context, LayoutWishes wishes);
   void carry_out();
 
@@ -113,7 +113,7 @@ class App {
   Searching searching_;
   OwnCores cores_;
   Wait shows_;
-  bool drawing_ = false;  // a frame is open
+  bool drawing_ = false;  // true between ImGui::NewFrame() and ImGui::Render()
   Outbox out_;
 };
 

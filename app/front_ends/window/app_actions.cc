@@ -1,4 +1,4 @@
-// How a row of the table of actions is carried out: on the window, or as a command.
+// Performs actions from the action table, either on the window or as commands to the cluster.
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/app.h"
@@ -7,7 +7,7 @@
 namespace ui {
 namespace {
 
-// The chosen node; who a new node is added to is all the same.
+// Returns the selected node, or the first node if the action works with any node.
 const sim::NodeView* acted_on(const OnNode& row, const scene::Target& chosen,
                               const sim::ClusterView& view) {
   if (row.any_node && !view.nodes.empty()) return &view.nodes.front();
@@ -35,7 +35,7 @@ std::string App::line_of(Action action) {
   return command ? scenario::print(*command) : "";
 }
 
-// In a puzzle whatever somebody does is a move.
+// In a puzzle every command is a move. Returns why the puzzle forbids the action, if it does.
 std::string App::why_no_move(Action action) {
   const PuzzleRun* puzzle = puzzling_.puzzle();
   if (puzzle == nullptr) return "";
@@ -77,7 +77,8 @@ void App::perform(Action action) {
   if (const auto* window = std::get_if<OnWindow>(&info(action).does)) return window->act(*this);
   const scene::Target chosen = state_.selected;
   if (const auto command = command_of(action)) commands_.act(*command);
-  // One that arrives or is lost: the next is chosen then, so that one key goes through the inbox.
+  // If the selected message was delivered or dropped, select the next one. The user can then work
+  // through the inbox with one key.
   if (state_.inbox && chosen.kind == scene::Target::Kind::kMessage &&
       chosen_message(chosen, view()) == nullptr)
     state_.selected = message_after(view(), {}, 1);

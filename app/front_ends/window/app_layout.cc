@@ -8,7 +8,7 @@ namespace ui {
 
 namespace {
 
-// Of a demonstration: the ring, the logs and what is said; the tape below.
+// The layout of demo mode: ring, logs and caption, with the tape below.
 Layout demo_layout(Layout l, const LayoutWishes& wishes) {
   const float w = l.w, h = l.h;
   const float tape_h = 68, caption_h = std::min(108.0f, h * 0.2f), head_h = 50;
@@ -16,8 +16,7 @@ Layout demo_layout(Layout l, const LayoutWishes& wishes) {
   l.time = {0, h - tape_h, w, tape_h};
   l.caption = {24, l.time.y - caption_h, w - 48, caption_h};
   l.stage = {0, head_h, w, std::max(1.0f, l.caption.y - 6 - head_h)};
-  // The logs tell what the ring cannot: what was written, and where it is. In a wide window the
-  // words have a side of their own.
+  // A wide window also shows the logs below the ring, and moves the caption to the right side.
   if (wishes.logs && w > (wishes.question ? 1.25f : 1.5f) * h) {
     const float left = std::round(w * (wishes.question ? 0.6f : 0.66f)), top = 60;
     l.caption = {left + 12, top, w - left - 36, std::max(1.0f, l.time.y - top - 12)};
@@ -37,9 +36,9 @@ Layout demo_layout(Layout l, const LayoutWishes& wishes) {
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   constexpr float kHead = 44, kRail = 52, kFaults = 312, kLesson = 448, kEm = 16;
-  constexpr float kLeastStage = 270;  // below it cards lie over each other
-  constexpr float kBeside = 1080;     // ring and sequence
-  constexpr float kStacked = 470;     // the same, above each other
+  constexpr float kLeastStage = 270;  // cards overlap in a lower stage
+  constexpr float kBeside = 1080;     // width for ring and sequence side by side
+  constexpr float kStacked = 470;     // height for ring and sequence one above the other
   Layout l;
   l.w = w;
   l.h = h;
@@ -49,12 +48,12 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   if (wishes.demo) return demo_layout(l, wishes);
   constexpr float kQuickBeside = 1240, kQuickRow = 36;
   l.quick_beside = wishes.quick && w >= kQuickBeside;
-  // Charts, a lesson and a lecturer's notes need the height more.
+  // Leave out the row of quick actions when charts, a lesson or the notes need the height.
   if (wishes.quick && !l.quick_beside && !wishes.charts && !wishes.lesson && !wishes.notes)
     l.quick_above = kQuickRow;
   const float time_h = (l.small ? 126.0f : 140.0f) + l.quick_above +
                        static_cast<float>(wishes.lanes) * scene::kKeptLane;
-  // In a small window the ring has no height to spare for that row: the logs' legend gives way.
+  // In a small window, take the height for that row from the logs' legend, not from the ring.
   float logs_h = l.small ? 222 - l.quick_above : wishes.story ? 312 : 276;
   l.header = {0, 0, w, kHead};
   const float time_y = std::max(kHead, h - time_h);
@@ -64,7 +63,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   if (wishes.notes) {
     l.notes = {0, kHead, w, body_h};
     const float wide = std::clamp(0.32f * w, 400.0f, 620.0f);
-    // In a small window the ring has the room of the logs.
+    // A small window hides the logs and gives their space to the ring.
     l.has_logs = body_h > 560 && w >= 1200;
     l.stage = {0, kHead, wide,
                std::round(std::min((l.has_logs ? 0.6f : 0.8f) * wide, 0.5f * body_h))};
@@ -83,7 +82,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   l.has_pane = !l.narrow && (wishes.compare ? !l.tabbed : wishes.pane || instead);
   if (l.has_pane) {
     float pane_w = l.tabbed ? 340 : l.small ? 400 : 456;
-    constexpr float kLeast = 300, kStage = 420;  // what a pane, and what the stage needs
+    constexpr float kLeast = 300, kStage = 420;  // minimum widths of the pane and the stage
     if (wishes.pane_width > 0)
       pane_w = std::clamp(wishes.pane_width, kLeast, std::max(kLeast, w - left - kStage));
     right = std::max(left + 100, w - pane_w);
@@ -103,7 +102,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   const float logs_y = l.logs_aside ? time_y : time_y - logs_h;
   l.stage = {left, kHead, stage_w, std::max(1.0f, logs_y - kHead)};
   if (l.narrow && is_upright(w, h)) {
-    // What the ring does not need is for the caption and for the pages.
+    // The caption and the pages get the height that the ring does not need.
     constexpr float kCaption = 100, kBelow = 176, kTabs = 36;
     l.has_caption = true;
     const float round = std::clamp(body_h - kCaption - kBelow, 0.92f * w, 1.15f * w);

@@ -1,4 +1,4 @@
-// Hands what panels asked for to the part of the window that it concerns.
+// Passes each request from a panel to the part of the window that handles it.
 #include <filesystem>
 
 #include "app/front_ends/window/app.h"
@@ -27,7 +27,7 @@ struct Handler {
     tell(app.session().rename_branch(ask.number, ask.name));
   }
   void operator()(const DeleteBranch& ask) {
-    app.playback().end_comparison();  // numbers of branches change
+    app.playback().end_comparison();  // deleting renumbers the branches
     tell(app.session().delete_branch(ask.number));
   }
   void operator()(const CompareWith& ask) { app.playback().compare_with(ask.number); }
@@ -44,7 +44,7 @@ struct Handler {
   void operator()(const StartRun& ask) {
     app.files().leave([this_app = &app, ask] {
       OwnCores& cores = this_app->cores();
-      // It goes with the run that has it.
+      // The new run may use the same program as the current run.
       std::string core;
       if (cores.runs() && this_app->state().core.go_on)
         core = session::program_of(this_app->session())->command();
@@ -55,7 +55,7 @@ struct Handler {
     });
   }
   void operator()(const OpenFile& ask) {
-    // Lists of lessons open files, too.
+    // Lesson lists send OpenFile too, but only the Open dialog sets the last used folder.
     if (app.state().dialog.open == Dialog::kOpen && ask.path != app.files().offered() &&
         std::filesystem::exists(ask.path, ignored))
       remember_folder_of(app.state(), ask.path);
@@ -98,7 +98,7 @@ struct Handler {
   void operator()(const StartSearch&) { tell(app.searching().begin()); }
   void operator()(const StartCore& ask) {
     if (const Status begun = app.cores().begin(ask.command, ask.go_on); !begun) tell(begun);
-    // Whoever has mistyped goes on typing.
+    // If the dialog is still open, focus its field again so that the user can fix a typo.
     DialogState& dialog = app.state().dialog;
     dialog.fresh = dialog.fresh || dialog.open == Dialog::kOwnCore;
   }
@@ -129,7 +129,7 @@ struct Handler {
   }
 
  private:
-  // The dialog stays open, and says what is wrong.
+  // Shows the error, if any, in the dialog. The dialog stays open.
   void tell(const Status& done) { app.state().dialog.error = done ? "" : done.error().message; }
 };
 

@@ -1,5 +1,5 @@
-// What others may ask of the window without seeing ImGui: a picture of it, drawn without a display
-// (target `ui`), and the window itself (target `ui_window`, which needs X and OpenGL 3.3).
+// The window's interface for code that does not include ImGui. Target `ui` draws screenshots
+// without a display. Target `ui_window` opens the real window and needs a display with OpenGL 3.3.
 #pragma once
 
 #include <functional>
@@ -20,44 +20,46 @@ struct ShotOptions {
   std::string language = "en";  // en, zh
 };
 
-// Draws the whole window over `session` as it stands and writes it to `path` as PNG. Nothing is
-// recorded and time does not move. Errors: kInvalidArgument for options, kIo for fonts or the file.
+// Draws the whole window for `session` and writes it to `path` as PNG. Does not change the session.
+// Errors: kInvalidArgument for options, kIo for fonts or the file.
 Status render_window_png(session::Session& session, const ShotOptions& options,
                          const std::string& path);
 
-// The same of a trace of any implementation, at a tick, behind a line (AtEvent) or at its end.
-// Errors: besides those above, what the trace is refused for.
+// Like render_window_png(), but shows a trace at a tick, after a line (AtEvent) or at its end. Also
+// fails if the trace is invalid.
 Status render_trace_png(const std::string& trace, const session::Target& target,
                         const ShotOptions& options, const std::string& path);
 
-// A lesson at a step, counted from 1; on the way questions are passed and goals are shown. A puzzle
-// stands behind step - 1 moves of its solution.
-// Errors: besides those above, what the lesson is refused for, or a block that fails.
+// Like render_window_png(), but shows a lesson at `step`, counted from 1. Earlier questions are
+// skipped and earlier goals are solved. A puzzle is shown after step - 1 moves of its solution.
+// Also fails if the lesson is invalid or one of its blocks fails.
 Status render_lesson_png(const std::string& lesson, std::uint64_t step, const ShotOptions& options,
                          const std::string& path);
 
-// Whether a lesson can show it: a PNG or JPEG. Errors name the file: it is not there, no picture,
-// too large.
+// Checks that the file is a PNG or JPEG that a lesson can show. Errors name the file: it is
+// missing, is not a picture, or is too large.
 Status check_picture(const std::string& path);
 
-// Where links to runs begin, as the settings say; empty: nobody has set it.
+// Returns the base address for links to runs from the settings, or an empty string if it is not
+// set.
 std::string page_of_links();
 
-// Figures of the window for `raftarium bench ui` (docs/performance.md): what building a frame
-// costs, and (in target `ui_window`, which needs a display) how long the first picture takes.
+// Benchmarks for `raftarium bench ui` (docs/performance.md). bench_frames() measures the cost of
+// building a frame. bench_window() measures the time until the first frame appears; it is in target
+// `ui_window` and needs a display.
 using BenchEmit = std::function<void(const std::string& name, const std::string& metric,
                                      double value, const std::string& peer)>;
 Status bench_frames(const BenchEmit& emit);
 Status bench_window(const BenchEmit& emit);
 
-// Opens the window, on `file` (recording, scenario or trace) at `target` if there is one, and runs
-// until it is closed. Returns the exit code: 0, or 2 with a sentence on stderr (no display, no
-// OpenGL 3.3, no fonts, the file cannot be read). Lives in target `ui_window`.
+// Options for run_window(), which is in target `ui_window`. That function opens the window, shows
+// `file` (if given) at `target`, and runs until the window is closed. It returns the exit code: 0,
+// or 2 with a message on stderr (no display, no OpenGL 3.3, no fonts, unreadable file).
 struct WindowOptions {
   session::Target target = session::AtEnd{};
-  bool trace = false;                     // the file is one whatever its name is
-  std::optional<std::string> language{};  // en, zh: for this time, whatever was chosen
-  std::string core{};  // the program that the nodes run, as a person typed it; empty: none
+  bool trace = false;                     // read the file as a trace, whatever its name
+  std::optional<std::string> language{};  // en, zh: overrides the setting for this start
+  std::string core{};  // command line of the program that the nodes run; empty: the built-in core
 };
 int run_window(std::optional<std::string> file, const WindowOptions& options);
 
