@@ -45,7 +45,7 @@ std::string value_shown(const sim::RequestView& request) {
   }
   if (!done) return not_known;
   std::string rows;
-  constexpr std::size_t kMostRows = 8;  // nobody sees more of them
+  constexpr std::size_t kMostRows = 8;  // more do not fit on the screen
   for (std::size_t i = 0; i < std::min(request.rows.size(), kMostRows); ++i)
     rows += (i > 0 ? ", " : "") + request.rows[i].first + "=" + request.rows[i].second;
   return rows.empty() ? tr("absent") : rows;
@@ -178,7 +178,7 @@ Answer answer_of(const sim::Requests& requests, const sim::RequestView& request,
 
 std::optional<Answer> newest_answer(const sim::Requests& requests,
                                     const session::HistoryKnown& known, sim::Instant since) {
-  constexpr std::uint64_t kLooksBack = 1024;  // more do not wait at a time
+  constexpr std::uint64_t kLooksBack = 1024;  // at most this many requests are open at once
   const sim::RequestView* newest = nullptr;
   for (std::uint64_t i = requests.size(); i > 0 && i + kLooksBack > requests.size(); --i) {
     const sim::RequestView& request = requests[i - 1];
@@ -191,7 +191,7 @@ std::optional<Answer> newest_answer(const sim::Requests& requests,
 
 namespace {
 
-// The fact that the request was answered.
+// Returns the id of the fact that ends the request, or 0.
 std::uint64_t ending_of(const std::deque<sim::Fact>& facts, std::uint64_t request) {
   const auto found = std::find_if(facts.rbegin(), facts.rend(), [&](const sim::Fact& fact) {
     return fact.kind == sim::FactKind::kRequest && fact.message == request &&
@@ -200,7 +200,7 @@ std::uint64_t ending_of(const std::deque<sim::Fact>& facts, std::uint64_t reques
   return found == facts.rend() ? 0 : found->id;
 }
 
-// "r8 wrote new through n3".
+// Builds a note such as "r8 wrote new through n3".
 check::FactNote told(const sim::RequestView& request, const std::string& value,
                      const std::deque<sim::Fact>& facts) {
   const std::string name = request_name(request.id), node = scene::node_name(request.answered);

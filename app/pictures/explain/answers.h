@@ -1,5 +1,5 @@
-// What clients heard, request by request: the value, and what is to be thought of it. That an
-// answer is stale the check of the history says, never the node that gave it.
+// The answer to each client request: its value and a verdict on it. Only the history check decides
+// that an answer is stale, never the node that gave it.
 #pragma once
 
 #include <cstdint>
@@ -19,34 +19,34 @@ namespace explain {
 
 enum class AnswerVerdict : std::uint8_t {
   kOk,
-  kStale,      // an old value: a newer one had been seen before
+  kStale,      // a newer value had already been seen
   kWrong,      // no order of the requests explains it
-  kUnchecked,  // it is being checked, or nobody can tell
+  kUnchecked,  // the check is still running, or could not decide
   kPending,    // nobody has answered yet
   kRefused,
-  kUnknown,  // its client gave up
+  kUnknown,  // the client gave up
 };
-// "ok", "stale", …; for tr().
+// Returns "ok", "stale" and so on. Pass the result to tr().
 const char* verdict_name(AnswerVerdict verdict);
 
 struct Answer {
   std::uint64_t request = 0;
   std::uint64_t client = 0;
-  raft::NodeId node;       // that answered, or was asked last; 0: none
+  raft::NodeId node;       // the node that answered, or was asked last; 0: none
   std::string key, value;  // "k1", "v1"
   AnswerVerdict verdict = AnswerVerdict::kPending;
   words::Phrase reason;     // "r8 had written fresh"
-  std::uint64_t newer = 0;  // kStale: the request that shows it
+  std::uint64_t newer = 0;  // for kStale: the request that saw the newer value
 };
 
 Answer answer_of(const sim::Requests& requests, const sim::RequestView& request,
                  const session::HistoryKnown& known);
-// The one that was heard last; nullopt: none was since then. It stands at the node that gave it.
+// Returns the latest answer that a client received, or nullopt if none has arrived since `since`.
 std::optional<Answer> newest_answer(const sim::Requests& requests,
                                     const session::HistoryKnown& known, sim::Instant since = {});
 
-// A violation of linearizability by the values that contradict each other ("r12 read old although
-// r8 had written new before r12 began"), and with the facts that told them.
+// Rewords a linearizability violation with the contradicting values ("r12 read old although r8 had
+// written new before r12 began"), and links it to the facts of those answers.
 check::Violation told_by_values(const check::Violation& violation, const sim::Requests& requests,
                                 const session::HistoryKnown& known,
                                 const std::deque<sim::Fact>& facts);

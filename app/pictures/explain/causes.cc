@@ -10,7 +10,7 @@ namespace explain {
 std::vector<const sim::Fact*> causes_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                         std::size_t most) {
   std::vector<const sim::Fact*> chain;
-  // Causes come before what they cause; whoever says otherwise (a trace of others) ends the chain.
+  // A cause must come before its effect. If a trace says otherwise, end the chain.
   std::uint64_t below = ~0ull;
   while (id != 0 && id < below && chain.size() < most) {
     const sim::Fact* fact = scene::find_fact(facts, id);
@@ -32,7 +32,7 @@ std::vector<const sim::Fact*> effects_of(const std::deque<sim::Fact>& facts, std
   auto fact = std::upper_bound(
       facts.begin(), facts.end(), id,
       [](std::uint64_t wanted, const sim::Fact& other) { return wanted < other.id; });
-  // What is caused follows soon.
+  // Effects follow soon after their cause, so limit the search.
   for (int looked = 0; fact != facts.end() && out.size() < most && looked < 4000; ++fact, ++looked)
     if (fact->cause == id) out.push_back(&*fact);
   return out;
@@ -47,7 +47,7 @@ std::vector<std::uint64_t> causal_past(const std::deque<sim::Fact>& facts, std::
     const sim::Fact* fact = scene::find_fact(facts, next);
     if (fact == nullptr || !past.insert(next).second) continue;
     if (fact->cause < next) open.push_back(fact->cause);
-    // Some facts need several: a majority of votes, or of answers.
+    // An election or a commit has several causes: a majority of votes or of replies.
     const bool elected =
         fact->kind == sim::FactKind::kRole && fact->core.role == raft::Role::kLeader;
     const bool commits = fact->kind == sim::FactKind::kCommit && !fact->core.members.empty();

@@ -1,4 +1,4 @@
-// Why something happened: from a fact back along its causes, and on to what it led to.
+// Follows the links between facts: back to their causes, and forward to their effects.
 #pragma once
 
 #include <cstdint>
@@ -10,16 +10,16 @@
 
 namespace explain {
 
-// The fact and what led to it, newest first: each the cause of the one before. A send and its
-// receipt are one step, told by the receipt.
+// Returns the fact and its chain of causes, newest first. If the chain has a message's receipt, it
+// omits the send.
 std::vector<const sim::Fact*> causes_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                         std::size_t most);
-// What the fact led to directly, oldest first.
+// Returns the direct effects of the fact, oldest first.
 std::vector<const sim::Fact*> effects_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                          std::size_t most);
 
-// Ids of the fact and of all that led to it, ascending: of an election each counted vote, of a
-// commit each answer of the majority.
+// Returns the sorted ids of the fact and of everything that led to it. This includes each counted
+// vote of an election, and each reply of the majority for a commit.
 std::vector<std::uint64_t> causal_past(const std::deque<sim::Fact>& facts, std::uint64_t id);
 
 scene::Target target_of(const sim::Fact& fact);

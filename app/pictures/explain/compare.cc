@@ -16,14 +16,14 @@ using words::Phrase;
 namespace {
 
 constexpr std::size_t kMostEntries = 64;
-constexpr std::uint64_t kMostLooked = 20000;  // events behind the fork
+constexpr std::uint64_t kMostLooked = 20000;  // events to search after the fork
 
 Phrase figure(std::uint64_t value) { return Phrase::as_is(std::to_string(value)); }
 Phrase who(raft::NodeId node) {
   return node == raft::kNoNode ? phrase("none") : Phrase::as_is(scene::node_name(node));
 }
 
-// Counts and collects.
+// Collects the fields that differ, and counts the equal ones.
 class Collector {
  public:
   explicit Collector(Differences& out) : out_(out) {}
@@ -40,7 +40,7 @@ class Collector {
   Differences& out_;
 };
 
-// Ticks that it has run, and at how many it fires.
+// Returns the timer as "elapsed/limit", in ticks.
 Phrase timer_text(const sim::NodeView& node) {
   if (!node.timer) return phrase("none");
   return Phrase::as_is(std::to_string(node.timer->elapsed) + "/" +
@@ -51,7 +51,7 @@ void compare_logs(const sim::NodeView& a, const sim::NodeView& b, Differences& o
   if (a.log == nullptr || b.log == nullptr) return;
   const std::uint64_t last = std::max(a.last.value, b.last.value);
   const std::uint64_t begin = std::max(a.first.value, b.first.value);
-  // From the end: what differs lies there.
+  // Compare from the end, because that is where logs differ.
   constexpr std::uint64_t kMostCompared = 512;
   const auto term = [](const sim::NodeView& node, std::uint64_t index) -> std::uint64_t {
     if (index > node.last.value) return 0;
@@ -126,7 +126,7 @@ Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
     const std::size_t before = out.entries.size();
     compare_logs(*one, *other, out);
     if (out.entries.size() > before) {
-      const std::uint64_t index = out.entries.back().index;  // the first: they come from the end
+      const std::uint64_t index = out.entries.back().index;  // the lowest index that differs
       const auto term = [index](const sim::NodeView& node) {
         if (index > node.last.value || index < node.first.value) return phrase("none");
         const raft::EntryPtr entry = node.log->entry({index});
@@ -142,7 +142,7 @@ Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
       ++out.equal;
     }
   }
-  // Of no node, and behind what is: all timers differ soon, and would mark each of them.
+  // Timers come last and belong to no node. All of them differ soon, so they would mark every node.
   for (const raft::NodeId id : ids) {
     const sim::NodeView* one = a.node(id);
     const sim::NodeView* other = b.node(id);
@@ -187,7 +187,7 @@ Result<Comparison> Comparison::begin(const session::Session& a, std::size_t othe
   return made;
 }
 
-// Both scouts go on event by event from the fork, where all is still the same.
+// Steps both scouts event by event from the fork, until they differ.
 Status Comparison::look(const More& more) {
   for (session::Session* scout : {scout_a_.get(), scout_b_.get()}) {
     if (!scout->seeking()) continue;
@@ -210,7 +210,7 @@ Status Comparison::look(const More& more) {
       first.a = happened(a, event);
       first.b = happened(b, event);
       const Differences now = differences(a.view(), b.view());
-      // Of a node if there is one: what differs on the network follows from it.
+      // Prefer a node's field, because differences on the network follow from it.
       const auto field = std::find_if(now.fields.begin(), now.fields.end(),
                                       [](const Differing& one) { return one.node.value != 0; });
       const auto shown = field != now.fields.end() ? field : now.fields.begin();
@@ -231,7 +231,7 @@ Status Comparison::look(const More& more) {
 
 Result<bool> Comparison::go_on(sim::Instant at, const More& more) {
   session::Session& b = *b_;
-  // Behind all that happens at the instant, as A may stand.
+  // Go past all events at this instant, because A may have run them already.
   const sim::Instant wanted{at.millis + 1};
   const sim::Position tip = b.tip();
   const sim::Instant goal = std::min(wanted, sim::Instant{tip.at.millis + 1});

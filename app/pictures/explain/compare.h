@@ -1,5 +1,5 @@
-// Two branches side by side: the open one, A, and another, B, which a session of its own follows to
-// the same tick. Nothing is done to B, and it is never saved.
+// Compares the open branch, A, with another branch, B. A separate session replays B to the same
+// tick as A. That session is never acted on or saved.
 #pragma once
 
 #include <functional>
@@ -13,10 +13,10 @@
 
 namespace explain {
 
-// Something that is not the same in both, in words.
+// A field that differs between the two branches, as text.
 struct Differing {
   words::Phrase what, a, b;  // "n1 commit", "8", "7"
-  raft::NodeId node;         // 0: of no node
+  raft::NodeId node;         // 0: the field does not belong to a node
   bool durable = false, commit = false, applied = false;
 };
 struct LogDifference {
@@ -26,7 +26,7 @@ struct LogDifference {
 struct Differences {
   std::vector<Differing> fields;
   std::vector<LogDifference> entries;  // the first kMostEntries
-  std::uint64_t equal = 0;             // fields that are the same
+  std::uint64_t equal = 0;             // number of equal fields
   bool at(raft::NodeId node) const;
 };
 Differences differences(const sim::ClusterView& a, const sim::ClusterView& b);
@@ -35,11 +35,12 @@ class Comparison {
  public:
   using More = std::function<bool()>;
 
-  // Errors: those of a replay. REQUIRES: `other` is a branch of `a`, not the active one.
+  // Errors: those of Session::replay(). REQUIRES: `other` is a branch of `a`, and not the active
+  // one.
   static Result<Comparison> begin(const session::Session& a, std::size_t other);
 
-  // Brings B to where A stands and looks for the first difference, as long as `more` holds. False:
-  // there is more to do. Errors: the way there differs from what was recorded.
+  // Moves B to `at` and searches for the first difference, while `more` returns true. Returns false
+  // if work remains. Errors: the replay differs from the recording.
   Result<bool> go_on(sim::Instant at, const More& more);
 
   session::Session& b() { return *b_; }
@@ -47,17 +48,17 @@ class Comparison {
   const std::string& name_a() const { return name_a_; }
   const std::string& name_b() const { return name_b_; }
   std::size_t other() const { return other_; }
-  // Where they part; up to there they are the same run.
+  // The position where the branches split.
   const sim::Position& fork() const { return fork_; }
-  bool ended() const { return ended_; }  // B goes no further
+  bool ended() const { return ended_; }  // B ends before A's position
 
   struct First {
-    sim::Position at;    // right behind the first event that differs, in A
-    words::Phrase a, b;  // what happened there
+    sim::Position at;    // in A, just after the first event that differs
+    words::Phrase a, b;  // that event in each branch
     words::Phrase field, in_a, in_b;
-    raft::NodeId node;  // 0: of no node
+    raft::NodeId node;  // 0: the field does not belong to a node
   };
-  // Nullopt: not found yet, or (`looked`) there is none as far as both go.
+  // Returns the first difference, or nullopt. If looked() is false, the search is still running.
   const std::optional<First>& first() const { return first_; }
   bool looked() const { return looked_; }
 

@@ -12,14 +12,14 @@ using words::Phrase;
 
 namespace {
 
-// Values may be a mebibyte.
+// Shortens a value, which may be as large as a mebibyte.
 std::string cut(const std::string& text) {
   constexpr std::size_t kMost = 60;
   if (text.size() <= kMost) return text;
   return text.substr(0, kMost) + "… (" + std::to_string(text.size()) + " B)";
 }
 
-// As a client would have asked for it.
+// Describes the command in the form of a client's request.
 Phrase operation(const kv::Command& command) {
   sim::Request request;
   request.key = cut(command.key);
@@ -66,7 +66,7 @@ Phrase entry_words(const raft::Entry& entry) {
   }
   if (entry.data.empty()) return phrase("empty: it opens term {1}", entry.term);
   const auto command = kv::decode(entry.data);
-  if (!command) return Phrase::as_is(cut(entry.data));  // a trace has text of its own
+  if (!command) return Phrase::as_is(cut(entry.data));  // an entry from a trace is plain text
   const Phrase what = operation(*command);
   if (command->client == 0) return what;
   return phrase("{1}, request {2} of {3}", what, command->sequence,
@@ -80,8 +80,7 @@ Phrase holders_words(const sim::ClusterView& view, const raft::Entry& entry) {
   std::vector<raft::NodeId> holders;
   for (const sim::NodeView& node : view.nodes) {
     if (node.log == nullptr || entry.index > node.last) continue;
-    const bool covered =
-        entry.index < node.first;  // by its snapshot, which holds what is committed
+    const bool covered = entry.index < node.first;  // by its snapshot, so it is committed
     const raft::EntryPtr held = covered ? nullptr : node.log->entry(entry.index);
     if (!covered && (held == nullptr || held->term != entry.term)) continue;
     holders.push_back(node.id);

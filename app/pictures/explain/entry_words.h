@@ -1,4 +1,4 @@
-// A log entry in full, for people.
+// Describes a log entry in words.
 #pragma once
 
 #include "app/simulation/cluster/view.h"
@@ -8,7 +8,7 @@ namespace explain {
 
 // "put x=5, request 3 of c1", "opens term 4", "changes the members: +n6". Long values are cut.
 words::Phrase entry_words(const raft::Entry& entry);
-// Which nodes hold that very entry: "on n1 n2 n4, 3 of 5".
+// Lists the nodes that hold this entry: "on n1 n2 n4, 3 of 5".
 words::Phrase holders_words(const sim::ClusterView& view, const raft::Entry& entry);
 
 }  // namespace explain

@@ -1,4 +1,4 @@
-// Which lines of the event list are wanted.
+// The filter for the event list.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +8,8 @@ namespace explain {
 
 enum class EventGroup : std::uint8_t { kAll, kDecisions, kMessages, kDisk, kClients };
 struct EventFilter {
-  // `n3` and `t2` mean a node and a term, other words are looked for in what is told; all must fit.
+  // Words that must all match. `n3` selects a node and `t2` a term; other words are searched for in
+  // the line's text.
   std::string text;
   EventGroup group = EventGroup::kAll;
   bool operator==(const EventFilter&) const = default;

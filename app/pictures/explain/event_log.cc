@@ -8,7 +8,8 @@
 namespace explain {
 namespace {
 
-// Most of the traffic of a healthy cluster; a filter that asks for it brings it back.
+// Heartbeats are most of a healthy cluster's traffic. They are hidden unless the filter has search
+// words.
 bool is_noise(const sim::Fact& fact) {
   if (fact.kind == sim::FactKind::kSend || fact.kind == sim::FactKind::kReceive) {
     return fact.message_type == "heartbeat" || fact.message_type == "heartbeat-reply";
@@ -58,7 +59,7 @@ std::vector<std::string> split(const std::string& text) {
   return out;
 }
 
-// "n3" with the letter n: 3; 0: it is no such word.
+// Returns the number in a word such as "n3" (for `letter` 'n'), or 0 if the word has another form.
 std::uint64_t numbered(const std::string& word, char letter) {
   if (word.size() < 2 || word.size() > 12 ||
       std::tolower(static_cast<unsigned char>(word[0])) != letter)

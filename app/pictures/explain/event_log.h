@@ -1,4 +1,4 @@
-// The facts as lines of text, kept beside them so that a list of thousands filters at once.
+// Caches the facts as lines of text, so that a list with thousands of them stays fast.
 #pragma once
 
 #include <deque>
@@ -19,18 +19,18 @@ struct EventLine {
   sim::Instant at;
   raft::NodeId node;
   raft::Term term;
-  std::string what, why, rule;  // in the language that was chosen when it was made
+  std::string what, why, rule;  // in the language that was active at the time
 };
 
 bool in_group(const sim::Fact& fact, EventGroup group);
-// The text with `n3` taken out, or put in.
+// Adds the node's name, such as `n3`, to the filter text, or removes it if it is there.
 std::string with_node_toggled(const std::string& text, raft::NodeId node);
 bool names_node(const std::string& text, raft::NodeId node);
 
 class EventLog {
  public:
-  // Takes over what is new. Cost: in proportion to the new facts; to all of them with another
-  // filter or language, or another `telling`: then `words` says other things than before.
+  // Adds lines for the new facts. Rebuilds all lines if the filter, the language or `telling` has
+  // changed. A new `telling` means that `words` now returns different texts.
   void update(const std::deque<sim::Fact>& facts, const EventFilter& filter, const Words& words,
               std::uint64_t telling = 0);
   // Lines that match, oldest first.
@@ -43,7 +43,7 @@ class EventLog {
   std::deque<EventLine> lines_;
   EventFilter filter_;
   words::Language language_ = words::Language::kEnglish;
-  std::vector<std::string> words_;  // of the text, in small letters
+  std::vector<std::string> words_;  // the filter's search words
   std::vector<std::uint64_t> nodes_, terms_;
   std::uint64_t last_ = 0;  // id of the newest fact seen
   std::uint64_t telling_ = 0;

@@ -19,7 +19,7 @@ using sim::FactKind;
 using words::Phrase;
 using words::phrase;
 
-// More writes than one answer waits for.
+// An upper bound on the disk writes that one reply waits for.
 constexpr int kWritesMax = 16;
 
 Forecast unknown(Phrase what, Phrase why) {
@@ -29,9 +29,9 @@ Forecast unknown(Phrase what, Phrase why) {
   return out;
 }
 
-// What the fact says of the log, and a step for it.
+// Adds a step for the fact, and notes its effect on the log.
 void add(Forecast& out, const Fact& fact) {
-  // Of a request that is still open there is nothing to say.
+  // A request that is still open has no text.
   if (words::Narration step = plain_words(fact); !step.what.empty())
     out.steps.push_back(std::move(step));
   out.appends = out.appends || fact.kind == FactKind::kAppend;
@@ -50,9 +50,9 @@ Forecast::Answer answer_of(const raft::Message& reply) {
   return reply.reject ? Forecast::Answer::kNo : Forecast::Answer::kYes;
 }
 
-// ---------------------------------------------------------------- on a copy of the cluster
+// --- Forecast on a copy of the cluster
 
-// The facts of the copy, from the moment on at which the message reaches its end.
+// Collects the copy's facts, starting when the message is received or dropped.
 class Trial : public sim::FactSink {
  public:
   explicit Trial(const sim::MessageView& message)
@@ -64,10 +64,10 @@ class Trial : public sim::FactSink {
     if (ends || !facts_.empty()) facts_.push_back(fact);
   }
 
-  // Nothing: the message has not reached anybody.
+  // Returns the receive or drop fact, or null if the message is still in flight.
   const Fact* end() const { return facts_.empty() ? nullptr : &facts_.front(); }
 
-  // What its receiver says to its sender because of the message; null: nothing so far.
+  // Returns the send fact of the receiver's reply, or null if it has not replied yet.
   const Fact* answer() const {
     const auto found = std::find_if(facts_.begin(), facts_.end(), [this](const Fact& fact) {
       return fact.kind == FactKind::kSend && fact.from == to_ && fact.to == from_ &&
@@ -76,8 +76,8 @@ class Trial : public sim::FactSink {
     return found == facts_.end() ? nullptr : &*found;
   }
 
-  // The receiver's own decisions in the event of the arrival, whom of its clients it answers, and
-  // what leads from there to the answer.
+  // Builds the forecast from the receiver's decisions on arrival, its replies to clients, and the
+  // facts that lead to its reply.
   Forecast told() const {
     Forecast out;
     const Fact* reply = answer();
@@ -98,7 +98,7 @@ class Trial : public sim::FactSink {
 
  private:
   const Fact* cause(const Fact& fact) const {
-    // Every fact is told, each with the next number.
+    // Fact ids are consecutive, so an id gives the index.
     if (fact.cause < facts_.front().id) return nullptr;
     return &facts_[static_cast<std::size_t>(fact.cause - facts_.front().id)];
   }
@@ -114,9 +114,9 @@ class Trial : public sim::FactSink {
   std::vector<Fact> facts_;
 };
 
-// ---------------------------------------------------------------- on a core made of what is told
+// --- Forecast on a core rebuilt from a trace
 
-// Takes down what the core decides, once somebody wants to know.
+// Records the core's decisions, once write_to() has been called.
 class Decisions : public raft::Observer {
  public:
   explicit Decisions(raft::NodeId node) : node_(node) {}
@@ -130,17 +130,17 @@ class Decisions : public raft::Observer {
   Forecast* out_ = nullptr;
 };
 
-// What a trace need not tell of a follower.
+// The parts of a follower's state that a trace may omit.
 struct Unsaid {
   raft::NodeId vote, leader;
   raft::Index commit;
 };
 
-// All that it may be.
+// Returns all combinations of values to try for the omitted state.
 std::vector<Unsaid> possible(const sim::NodeView& node, raft::NodeId sender) {
   std::vector<raft::NodeId> votes = {node.vote}, leaders = {node.leader};
   std::vector<raft::Index> commits = {node.commit};
-  // Of the others one stands for all; nobody is called so.
+  // One unused id stands for all other nodes.
   const raft::NodeId other{UINT64_MAX};
   if (node.unknown.vote) votes = {raft::kNoNode, sender, other};
   if (node.unknown.leader) leaders = {raft::kNoNode, sender, other};
@@ -154,7 +154,7 @@ std::vector<Unsaid> possible(const sim::NodeView& node, raft::NodeId sender) {
   return out;
 }
 
-// The log as it is told; nullopt: not all of it is.
+// Rebuilds the node's log, or returns nullopt if the trace omits part of it.
 std::optional<raft::MemoryStorage> told_log(const sim::NodeView& node) {
   raft::MemoryStorage storage;
   if (node.first.value > 1) {
@@ -174,7 +174,7 @@ std::optional<raft::MemoryStorage> told_log(const sim::NodeView& node) {
   return storage;
 }
 
-// What a follower makes of the message if it has this log, and the rest is so.
+// Delivers the message to a follower with this log and with `rest` as its remaining state.
 std::optional<Forecast> step(const sim::ClusterView& told, const sim::NodeView& node,
                              raft::MemoryStorage storage, const Unsaid& rest,
                              const raft::Message& message) {
@@ -185,7 +185,7 @@ std::optional<Forecast> step(const sim::ClusterView& told, const sim::NodeView& 
   Decisions decisions(node.id);
   raft::Config config;
   config.id = node.id;
-  config.answer_old_terms = true;  // somebody else's Raft is held to the paper
+  config.answer_old_terms = true;  // as the paper says; the trace may be from any Raft
   auto core = raft::RawNode::create(config, storage, &decisions);
   if (!core) return std::nullopt;
   if (rest.leader != raft::kNoNode) {
@@ -217,7 +217,7 @@ bool same_outcome(const Forecast& a, const Forecast& b) {
 }  // namespace
 
 Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message) {
-  // To ask it would be a call that it never got in this run.
+  // Asking the user's program would be an extra call that is not part of the run.
   if (cluster.config().program != nullptr && message.to.client == 0) {
     return unknown(phrase("Your program decides that"),
                    phrase("it is asked when the message arrives"));
@@ -239,7 +239,7 @@ Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message) 
     lost.steps.push_back(words::narrate(*trial.end()));
     return lost;
   }
-  // An answer may wait until the disk has what it says.
+  // A reply may have to wait for a disk sync.
   const bool asks = message.to.client == 0 && !scene::is_reply_type(message.type);
   for (int writes = 0; asks && trial.answer() == nullptr && writes < kWritesMax; ++writes) {
     if (!copy.execute(sim::Sync{message.to.node})) break;
@@ -247,7 +247,7 @@ Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message) 
   return or_nothing_new(trial.told(), message);
 }
 
-// What is not told is tried out: where it makes no difference, nobody needs it.
+// Tries all values for the state that the trace omits. The forecast is known if they all agree.
 Forecast forecast(const sim::ClusterView& told, const sim::MessageView& message) {
   const sim::NodeView* node = told.node(message.to.node);
   if (message.message == nullptr || node == nullptr) {

@@ -1,6 +1,5 @@
-// What a receiver will make of a message that is under way, as things stand: each step with its
-// reason. It is tried out, on a copy of the cluster, or on a core that is made of what a trace
-// tells.
+// Predicts what the receiver of a message in flight would do with it now, step by step and with
+// reasons. It delivers the message to a copy of the cluster, or to a core rebuilt from a trace.
 #pragma once
 
 #include <cstdint>
@@ -16,17 +15,17 @@ struct Forecast {
   enum class Answer : std::uint8_t { kNone, kYes, kNo };
   std::vector<words::Narration> steps;
   Answer answer = Answer::kNone;
-  bool appends = false;      // entries enter its log
-  bool truncates = false;    // entries leave it
-  std::uint64_t commit = 0;  // its commit index afterwards, if it rises; else 0
-  bool sure = true;          // false: it is not known; the steps say why
+  bool appends = false;      // the receiver appends entries
+  bool truncates = false;    // the receiver removes entries
+  std::uint64_t commit = 0;  // its new commit index; 0 if unchanged
+  bool sure = true;          // false: the outcome is unknown, and the steps say why
 };
 
 Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message);
-// Of somebody else's run: what Raft's rules make of the message, if all that they need is told.
+// For a trace: predicts by Raft's rules, if the trace has all the data that they need.
 Forecast forecast(const sim::ClusterView& told, const sim::MessageView& message);
 
-// Keeps the last forecast, since whoever points at a message asks in every frame.
+// Caches the last forecast, because a panel asks for it in every frame.
 class Forecasts {
  public:
   const Forecast& of(const sim::Cluster& cluster, const sim::MessageView& message);

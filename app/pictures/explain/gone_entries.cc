@@ -7,9 +7,9 @@ namespace explain {
 
 namespace {
 
-constexpr std::size_t kTail = 64;  // what is older folds, and is committed
+constexpr std::size_t kTail = 64;  // older entries are committed and shown folded
 constexpr std::uint64_t kTogether =
-    3000;  // thousandths of a tick in which several logs change at once
+    3000;  // changes this close (in 1/1000 tick) count as one moment
 
 void put(std::map<std::uint64_t, raft::EntryPtr>& tail, const raft::EntryPtr& entry) {
   tail[entry->index.value] = entry;
@@ -75,7 +75,7 @@ void GoneEntries::update(const std::deque<sim::Fact>& facts, const sim::ClusterV
   }
   for (std::size_t i = list_.size(); i-- > 0;) {
     const sim::Position& at = when_[i];
-    // Those behind it alone: a run may have many.
+    // Look only at later moments, because a run may have many.
     bool over = false;
     for (auto moment = moments.rbegin();
          !over && moment != moments.rend() && moment->at.events > at.events; ++moment) {

@@ -1,4 +1,4 @@
-// Entries that were replaced or taken by a crash, for as long as the picture shows them.
+// Tracks entries that were overwritten or lost in a crash, for as long as the picture shows them.
 #pragma once
 
 #include <cstdint>
@@ -14,10 +14,10 @@ namespace explain {
 
 class GoneEntries {
  public:
-  // Takes over what is new. Cost: in proportion to the new facts.
+  // Processes the new facts. The cost is proportional to their number.
   void update(const std::deque<sim::Fact>& facts, const sim::ClusterView& view,
               const std::vector<session::Milestone>& moments);
-  // Up to the next moment behind the one in which they went.
+  // An entry stays in the list until the run has passed the next key moment.
   const std::vector<scene::GoneEntry>& list() const { return list_; }
 
  private:
@@ -26,9 +26,9 @@ class GoneEntries {
   void take(raft::NodeId node, std::uint64_t first, bool crash, const sim::Position& at);
 
   std::map<raft::NodeId, Tail> tails_;  // the newest entries of each log
-  std::set<raft::NodeId> crashed_;      // whose disk has not told yet what it kept
+  std::set<raft::NodeId> crashed_;      // crashed; their lost entries are not known yet
   std::vector<scene::GoneEntry> list_;
-  std::vector<sim::Position> when_;  // [i] is of list_[i]
+  std::vector<sim::Position> when_;  // when_[i] is when list_[i] was removed
   std::uint64_t last_ = 0;           // id of the newest fact seen
 };
 

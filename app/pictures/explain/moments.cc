@@ -52,7 +52,7 @@ MomentWords moment_words(const session::Milestone& moment) {
     case MilestoneKind::kResume:
     case MilestoneKind::kHalt:
     case MilestoneKind::kWrite:
-      break;  // is_moment() says no
+      break;  // is_moment() is false for these
   }
   return {};
 }

@@ -1,4 +1,4 @@
-// What changed the story of a run, in words: a leader, a cut, a crash, entries that were replaced.
+// Describes a run's key moments in words: a new leader, a cut, a crash, overwritten entries.
 #pragma once
 
 #include <string>
@@ -13,7 +13,7 @@ struct MomentWords {
 };
 MomentWords moment_words(const session::Milestone& moment);
 
-// Of the user's own program from Raft's rules; null: none is known.
+// Returns the first point at which the user's program deviates from Raft's rules, or null.
 const session::Milestone* first_difference(const std::vector<session::Milestone>& milestones);
 
 }  // namespace explain

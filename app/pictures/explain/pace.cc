@@ -7,13 +7,13 @@
 namespace explain {
 namespace {
 
-// A message that flies for a tick is seen for so long.
+// The playback time of one tick at normal speed.
 constexpr double kSecondsPerTick = 0.7;
-// So much time before and behind what happens passes at that speed, in thousandths of a tick. All
-// that lies between takes no longer than kRush seconds.
+// The time before and after a notable event plays at normal speed (in thousandths of a tick). The
+// quiet time in between takes at most kRush seconds.
 constexpr std::uint64_t kBefore = 1200, kBehind = 600;
 constexpr double kRush = 0.5;
-// The eye finds its way before anything changes.
+// An initial pause, so that the user can look at the picture before it changes.
 constexpr double kFirstLook = 0.3;
 
 double moment_of(int weight) {
@@ -23,9 +23,9 @@ double moment_of(int weight) {
 }
 
 int weight_here(const sim::Fact& fact) {
-  // Options change what will happen, not what is seen.
+  // Setting an option changes nothing on the screen.
   if (fact.kind == sim::FactKind::kCommand && fact.text.starts_with("set ")) return 0;
-  // The sentence has no room for arrivals, but one sees them.
+  // weight() ignores arrivals, but they are visible in the picture.
   const bool heartbeat = fact.message_type.starts_with("heartbeat");
   if (fact.kind == sim::FactKind::kReceive && !heartbeat) return 2;
   return weight(fact);
@@ -36,7 +36,7 @@ double even(std::uint64_t millis) { return static_cast<double>(millis) / 1000 * 
 }  // namespace
 
 Pace::Pace(const std::deque<sim::Fact>& facts, const sim::Position& from, const sim::Position& to) {
-  // Where too much happens only what matters more is waited for, and all of the time is used.
+  // If playback would take too long, pause only for more important events and scale to kMost.
   bool much = false;
   for (const int least : {2, 4, 6}) {
     lay(facts, from, to, least);

@@ -1,6 +1,5 @@
-// How a stretch of a run is shown so that one can follow it: quiet time passes quickly, and
-// whatever is worth a sentence gets a moment of its own, also where all of it happens at one
-// instant.
+// Times the playback of a stretch of a run so that the user can follow it. Quiet periods pass
+// quickly. Each notable event gets a short pause, even if several happen at the same instant.
 #pragma once
 
 #include <deque>
@@ -13,20 +12,20 @@ namespace explain {
 
 class Pace {
  public:
-  // The shortest and the longest time that a stretch takes in which something is to be seen.
+  // The shortest and longest playback time in seconds, for a stretch that has something to see.
   static constexpr double kLeast = 2, kMost = 6;
 
-  // `facts`: those of the stretch, oldest first; others are left out.
+  // `facts` are sorted oldest first. Facts outside the stretch are ignored.
   Pace(const std::deque<sim::Fact>& facts, const sim::Position& from, const sim::Position& to);
 
-  // 0: there is nothing to be seen.
+  // Returns the playback time, or 0 if there is nothing to see.
   double seconds() const { return keys_.back().second; }
-  // Where the run stands so long after the stretch began: never further back than before.
+  // Returns the run's position at this playback time. It never moves backwards.
   sim::Position at(double second) const;
   const sim::Position& end() const { return keys_.back().at; }
 
  private:
-  // Between two of them time passes evenly; the events of one have happened once it is reached.
+  // A key frame. Time passes evenly between two keys, and a key's events happen when it is reached.
   struct Key {
     double second = 0;
     sim::Position at;

@@ -28,7 +28,7 @@ Phrase refusal_words(kv::ErrorKind refusal) {
   return {};
 }
 
-// How a request ended, and why; nothing while it is open.
+// Describes how a request ended and why. Returns nothing for an open request.
 words::Narration ending_words(const sim::Fact& fact, const sim::Ending& ending) {
   const std::string who = "c" + std::to_string(fact.client);
   const std::string which = "r" + std::to_string(fact.message);
@@ -104,7 +104,7 @@ words::Narration plain_words(const sim::Fact& fact) {
 std::optional<scene::Told> network_told(const std::vector<session::Milestone>& milestones,
                                         const sim::Position& now, std::uint64_t since) {
   for (auto milestone = milestones.rbegin(); milestone != milestones.rend(); ++milestone) {
-    // A command stands at the position before it.
+    // A command's milestone has the position just before its event.
     const std::uint64_t event = milestone->at.events + 1;
     if (event > now.events) continue;
     if (event < since) break;

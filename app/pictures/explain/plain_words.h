@@ -1,5 +1,5 @@
-// Words for what the language of scenarios says in a word of its own: how a request ended, and what
-// somebody did to the network, which no fact tells.
+// Sentences for two things that words::narrate() does not explain: how a request ended, and the
+// user's changes to the network.
 #pragma once
 
 #include <optional>
@@ -12,10 +12,10 @@
 
 namespace explain {
 
-// words::narrate(), and the end of a request as a sentence.
+// Like words::narrate(), but also describes the end of a request in a sentence.
 words::Narration plain_words(const sim::Fact& fact);
 
-// The last cut or healing up to `now`, unless a later event than `since` came after it.
+// Describes the last cut or heal up to `now`. Returns nullopt if it happened before event `since`.
 std::optional<scene::Told> network_told(const std::vector<session::Milestone>& milestones,
                                         const sim::Position& now, std::uint64_t since);
 

@@ -42,13 +42,13 @@ Phrase received(const session::Printed& printed) {
 }  // namespace
 
 std::vector<std::string> lines_within(const std::string& printed, std::size_t letters) {
-  constexpr std::size_t kLeast = 12;  // nobody reads narrower lines
+  constexpr std::size_t kLeast = 12;  // narrower lines are unreadable
   std::vector<std::string> lines = words::printed_lines(printed);
   if (letters < kLeast) return lines;
   std::vector<std::string> out;
   for (std::string& line : lines) {
     while (true) {
-      // Where the line is full, and the last blank before that.
+      // Find where the line is full, and the last space before that.
       std::size_t end = 0, seen = 0, blank = 0;
       for (; end < line.size(); ++end) {
         if (is_inside_letter(line[end])) continue;
@@ -86,7 +86,7 @@ Phrase occasion_words(const session::Printed& printed) {
 }
 
 void PrintedLog::update(const std::vector<session::Printed>& printed, const PrintedFilter& filter) {
-  // The newest may have grown since.
+  // The newest text may have grown since the last update.
   const bool grown =
       seen_ > 0 && seen_ <= printed.size() && printed[seen_ - 1].lines.size() != last_size_;
   if (filter != filter_ || printed.size() < seen_) {

@@ -36,7 +36,7 @@ std::size_t holders(const sim::ClusterView& view, const raft::Entry& entry) {
 std::string row_note(const sim::ClusterView& view, const sim::NodeView& node,
                      const std::vector<scene::GoneEntry>& gone) {
   std::vector<raft::EntryPtr> lost, waiting, wrong;
-  bool for_sure = true;  // what stands there instead is committed
+  bool for_sure = true;  // the entries that will replace `wrong` are committed
   for (const scene::GoneEntry& entry : gone) {
     if (entry.node == node.id && entry.crash) lost.push_back(entry.entry);
   }
@@ -47,7 +47,7 @@ std::string row_note(const sim::ClusterView& view, const sim::NodeView& node,
   if (!lost.empty()) return tr("lost {1} in its crash", named_or_counted(lost));
   if (node.log == nullptr || node.state != sim::NodeState::kUp) return "";
   const sim::NodeView* leader = view.node(view.leader);
-  // Only what a picture shows entry by entry.
+  // Look only at the last entries, which the picture shows one by one.
   constexpr std::uint64_t kLooked = 12;
   const std::uint64_t from =
       std::max(node.first.value, node.last.value > kLooked ? node.last.value - kLooked + 1 : 1);

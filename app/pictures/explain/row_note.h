@@ -1,4 +1,4 @@
-// The few words beside a row of the logs.
+// The short note beside a node's row in the logs.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace explain {
 
-// What a log's row differs by from the others', in a few words: "x=8 is on 2 of 5 disks", "19
-// behind". Empty: nothing.
+// Says in a few words how the node's log differs from the others: "x=8 is on 2 of 5 disks", "19
+// behind". Returns an empty string if there is nothing to say.
 std::string row_note(const sim::ClusterView& view, const sim::NodeView& node,
                      const std::vector<scene::GoneEntry>& gone);
 

@@ -20,14 +20,14 @@ std::optional<TrafficKind> traffic_kind(const sim::Fact& fact) {
 }  // namespace
 
 void RunFigures::update(const std::deque<sim::Fact>& facts, const sim::ClusterView& view) {
-  // Time went back, or to another branch: what was seen is not what is.
+  // Time went back or the branch changed, so the collected data is invalid.
   if (facts.empty() || facts.back().id < seen_ || facts.front().id < oldest_ ||
       view.requests.size() < sequence_.size()) {
     *this = {};
     if (facts.empty()) return;
   }
   if (oldest_ == 0 || facts.front().id > seen_ + 1) {
-    // A jump ahead leaves a gap, behind which all begins anew.
+    // A jump ahead leaves a gap in the facts, so start over.
     *this = {};
     first_ = facts.front().at;
   }
@@ -57,7 +57,7 @@ void RunFigures::take(const sim::Fact& fact) {
     case sim::FactKind::kAppend:
       if (fact.role != raft::Role::kLeader) break;
       for (const raft::EntryPtr& entry : fact.entries) {
-        // The leader's first entry of a term opens it; nobody waits for that.
+        // Skip the empty entry that starts a term, because no client waits for it.
         if (!entry->data.empty() && entry->term == fact.term)
           waiting_[{entry->index, entry->term}] = fact.at;
       }
@@ -115,7 +115,7 @@ void RunFigures::settle(const raft::Entry& entry) {
     latencies_.push_back(
         {commit->second, commit->second.millis - appended->second.millis, entry.term});
   }
-  // Whatever else was appended there, or before, will never be.
+  // No other entry at this index or below can be committed any more.
   waiting_.erase(waiting_.begin(), waiting_.upper_bound({entry.index, raft::Term{UINT64_MAX}}));
 }
 
@@ -147,7 +147,7 @@ std::optional<RunFigures::Effect> RunFigures::effect_of(const sim::RequestView& 
   if (request.id == 0 || request.id > sequence_.size()) return std::nullopt;
   const auto found = effects_.find({request.client, sequence_[request.id - 1]});
   if (found != effects_.end()) return found->second;
-  // A read that needs no entry: where the answer that the client got has left.
+  // A read without an entry takes effect when the node sends the reply that the client received.
   if (!request.returned || request.outcome != sim::Outcome::kOk) return std::nullopt;
   const auto answers = answers_.find(request.client);
   if (answers == answers_.end()) return std::nullopt;

@@ -1,5 +1,5 @@
-// What lanes and charts show of a run, gathered from the facts that are kept and from the clients'
-// requests. Follows the facts as they come; starts anew when time went back.
+// Collects the data for lanes and charts from the retained facts and the clients' requests. It
+// updates incrementally, and starts over when time goes back.
 #pragma once
 
 #include <deque>
@@ -14,25 +14,25 @@
 
 namespace explain {
 
-// Kinds of messages that the chart counts, in its order.
+// The kinds of messages that the chart counts, in the chart's order.
 enum class TrafficKind : std::uint8_t { kAppend, kHeartbeat, kVote, kSnapshot, kClient };
 inline constexpr std::size_t kTrafficKinds = 5;
 
 class RunFigures {
  public:
-  // Where an operation took effect: the first node that applied its entry, or for a read the node
-  // that answered.
+  // When an operation took effect: when the first node applied its entry, or when a node answered
+  // the read.
   struct Effect {
     sim::Instant at;
     raft::Term term;
-    raft::Index index{};  // of its entry: several are applied at once, in this order; 0: a read
+    raft::Index index{};  // orders entries applied at the same instant; 0 for a read
   };
   struct Latency {
     sim::Instant at;  // when it was committed
     std::uint64_t millis = 0;
     raft::Term term;
   };
-  // What a node's log held from an instant on.
+  // The state of a node's log from `at` on.
   struct Held {
     sim::Instant at;
     raft::Index first{1}, last, commit;
@@ -41,7 +41,7 @@ class RunFigures {
   };
   struct Traffic {
     std::uint64_t tick = 0;  // whole ticks
-    raft::Term term;         // of most of them; 0: clients
+    raft::Term term;         // the senders' term; 0 for client traffic
     std::uint64_t count = 0;
   };
 
@@ -49,12 +49,12 @@ class RunFigures {
 
   std::optional<Effect> effect_of(const sim::RequestView& request) const;
   const std::vector<Latency>& latencies() const { return latencies_; }
-  // By node, ascending in time.
+  // For each node, sorted by time.
   const std::map<raft::NodeId, std::vector<Held>>& held() const { return held_; }
   const std::vector<Traffic>& traffic(TrafficKind kind) const {
     return traffic_[static_cast<std::size_t>(kind)];
   }
-  // The first instant that the facts which are kept tell about.
+  // The time of the first fact that these figures cover.
   sim::Instant first() const { return first_; }
 
  private:
@@ -64,22 +64,22 @@ class RunFigures {
   void settle(const raft::Entry& entry);
   void counted(const sim::Fact& fact);
 
-  std::uint64_t seen_ = 0, oldest_ = 0;  // ids
+  std::uint64_t seen_ = 0, oldest_ = 0;  // fact ids
   sim::Instant first_;
-  // (client, sequence) to the first application of its entry.
+  // Maps (client, sequence) to the first time that its entry was applied.
   std::map<std::pair<std::uint64_t, std::uint64_t>, Effect> effects_;
-  std::map<std::uint64_t, std::vector<Effect>> answers_;  // by client, ascending
-  // When a leader appended which command. Of two leaders that fill one place one has its entry
-  // committed: the commit says up to where, and whoever applies first says which.
+  std::map<std::uint64_t, std::vector<Effect>> answers_;  // replies by client, sorted by time
+  // When a leader appended each entry. Two leaders may append at the same index, and a commit
+  // reports only the index. The first node that applies the entry reveals which term won.
   std::map<std::pair<raft::Index, raft::Term>, sim::Instant> waiting_;
-  std::vector<std::pair<raft::Index, sim::Instant>> commits_;  // highest of leaders, ascending
-  raft::Index settled_;                                        // applied somewhere
+  std::vector<std::pair<raft::Index, sim::Instant>> commits_;  // leaders' commits, ascending
+  raft::Index settled_;                                        // highest index applied on any node
   std::vector<Latency> latencies_;
   std::map<raft::NodeId, std::vector<Held>> held_;
   std::vector<Traffic> traffic_[kTrafficKinds];
-  // Of each request its number among its client's.
+  // The number of requests that each client has made.
   std::map<std::uint64_t, std::uint64_t> calls_;
-  std::vector<std::uint64_t> sequence_;  // by request id
+  std::vector<std::uint64_t> sequence_;  // each request's number within its client, by request id
 };
 
 }  // namespace explain

@@ -42,7 +42,7 @@ int weight(const sim::Fact& fact) {
     case FactKind::kConfig:
       return 1;
     case FactKind::kNote:
-      // What somebody asked for and did not get.
+      // A refused request is important, unless the refusal is a repeat.
       if (words::is_refusal(fact)) return words::is_repeated(fact) ? 0 : 8;
       if (const auto* note = std::get_if<kv::Note>(&fact.detail)) return note->difference ? 9 : 0;
       if (!fact.has_core) return 0;
@@ -72,7 +72,7 @@ int weight(const sim::Fact& fact) {
 scene::Told narration(const std::deque<sim::Fact>& facts, const Words& words_of,
                       const std::function<bool(const sim::Fact&)>& hides) {
   constexpr std::size_t kLooked = 6000;
-  // Of the newest event that has something to tell, the weightiest fact.
+  // Find the latest event with a notable fact, and take its fact with the highest weight.
   const sim::Fact* best = nullptr;
   std::size_t looked = 0;
   for (auto fact = facts.rbegin(); fact != facts.rend(); ++fact) {
@@ -102,7 +102,7 @@ std::vector<Reasoned> why_list(const std::deque<sim::Fact>& facts, raft::NodeId 
       continue;
     if (fact->kind == FactKind::kNote && fact->core.kind == raft::EventKind::kReadConfirmed)
       continue;
-    // Answers that tell nothing new are most of what a leader hears.
+    // Skip stale replies, which are most of what a leader receives.
     if (fact->kind == FactKind::kNote && fact->core.reason == raft::Reason::kStaleReply) continue;
     const words::Narration told = words_of(*fact);
     out.push_back({fact->id, fact->at, told.did.empty() ? told.what : told.did.capitalised(),
@@ -131,7 +131,7 @@ std::vector<scene::LostMessage> lost_messages(const std::deque<sim::Fact>& facts
 
 namespace {
 
-// Whether a violation was found late, so that it stands among those that were seen before.
+// Returns true if a violation was found late and inserted among the milestones already processed.
 bool lacks_violation(const std::vector<session::Milestone>& milestones, std::size_t seen,
                      const scene::TapeInput& input) {
   if (seen >= milestones.size()) return false;
@@ -170,7 +170,7 @@ void TapeBuilder::update(const std::vector<session::Milestone>& milestones, sim:
       case MilestoneKind::kDifference:
         break;
       case MilestoneKind::kLeader:
-        // Until now the leader of the term before led on, unless it had stepped down.
+        // End the previous leader's band, unless it has ended already.
         close(milestone.at.at);
         input.bands.push_back({milestone.at.at, milestone.at.at, milestone.term, milestone.node});
         open_ = true;

@@ -1,5 +1,5 @@
-// What window and exports tell about a run: the sentence below the stage, why a node did what it
-// did, what was lost a moment ago, the bands of the tape. All from facts and milestones.
+// Derives what the window and exports say about a run from its facts and milestones: the sentence
+// below the stage, a node's reasons, recently lost messages, and the bands of the tape.
 #pragma once
 
 #include <deque>
@@ -15,12 +15,13 @@
 
 namespace explain {
 
-// How much a fact deserves the sentence below the stage, up to 10; 0: not at all.
+// Rates how much a fact deserves the sentence below the stage, from 0 (not at all) to 10.
 int weight(const sim::Fact& fact);
 
-// The newest decision worth a sentence.
+// Turns a fact into words.
 using Words = std::function<words::Narration(const sim::Fact&)>;
-// `hides`: what is passed over; null: nothing.
+// Describes the most important fact of the latest notable event. Skips facts for which `hides`, if
+// given, returns true.
 scene::Told narration(const std::deque<sim::Fact>& facts, const Words& words,
                       const std::function<bool(const sim::Fact&)>& hides = nullptr);
 
@@ -30,18 +31,18 @@ struct Reasoned {
   words::Phrase what, why;
   std::string rule;
 };
-// A node's decisions, newest first, for a list below its name: that is not said again.
+// Lists a node's decisions, newest first. The texts omit the node's name, which the heading shows.
 std::vector<Reasoned> why_list(const std::deque<sim::Fact>& facts, raft::NodeId node,
                                std::size_t most, const Words& words);
 
 // Messages lost within the last tick.
 std::vector<scene::LostMessage> lost_messages(const std::deque<sim::Fact>& facts, sim::Instant now);
 
-// Milestones to bands and marks; goes on where it stopped.
+// Converts milestones to the tape's bands and marks, incrementally.
 class TapeBuilder {
  public:
-  // `tip`: where the branch ends, if time stands before it; `known`: up to where it was played, if
-  // not to the tip.
+  // `tip` is the end of the branch, if that is later than `now`. `known` is how far the branch has
+  // been played, if not to its tip.
   void update(const std::vector<session::Milestone>& milestones, sim::Instant now,
               sim::Instant tip = {}, std::optional<sim::Instant> known = std::nullopt);
   scene::TapeInput input;

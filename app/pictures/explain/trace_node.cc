@@ -72,7 +72,7 @@ void TraceNode::take(const check::TraceRecord& record) {
     return;
   }
   const FactKind kind = *record.known;
-  // What lived in memory alone is gone with a crash; whether it comes back, the trace must tell.
+  // A crash loses the state in memory. It stays unknown until the trace reports it again.
   if (kind == FactKind::kCrash) {
     state = NodeState::kDown;
     role = RoleName::kNone;
@@ -154,7 +154,7 @@ sim::NodeView TraceNode::view(raft::NodeId id) {
   out.durable.value = durable.value_or(0);
   out.first.value = log.empty() ? std::max<std::uint64_t>(1, snapshot_index + 1) : log.first();
   out.last.value = std::max(last.value_or(0), log.empty() ? snapshot_index : log.last());
-  // What was told to be cut off again is not held, whatever was told before.
+  // The reported last index takes priority over entries that earlier lines reported after it.
   if (last && !log.empty() && log.last() > *last) out.last.value = *last;
   out.snapshot_index.value = snapshot_index;
   out.snapshot_term = snapshot_term;

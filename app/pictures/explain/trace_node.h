@@ -1,4 +1,4 @@
-// What a trace has told about one node up to a line, and nothing else.
+// The state of one node at a line of a trace. It holds only what the trace has reported.
 #pragma once
 
 #include <optional>
@@ -10,13 +10,13 @@
 
 namespace explain {
 
-// The entries that the lines told, without a hole.
+// The log entries that the trace has reported, without gaps.
 class TraceLog final : public sim::LogView {
  public:
   raft::EntryPtr entry(raft::Index index) const override;
 
-  // Puts the entries in their places; what stood there and behind is replaced. Entries that would
-  // leave a hole are left out.
+  // Stores each entry at its index, and removes the old entries from that index on. Ignores entries
+  // that would leave a gap.
   void put(const std::vector<check::TraceEntry>& entries);
   void cut_from(std::uint64_t index);
   void compact_to(std::uint64_t index);
@@ -41,10 +41,10 @@ struct TraceNode {
   std::uint64_t snapshot_index = 0;
   raft::Term snapshot_term;
   TraceLog log;
-  std::set<raft::NodeId> answered;  // whose reply to its request for a vote has arrived, this term
+  std::set<raft::NodeId> answered;  // nodes whose vote reply has arrived in this term
 
   void take(const check::TraceRecord& record);
-  // Points into this node: valid until it takes another line.
+  // The view points into this node, and is valid until the next take().
   sim::NodeView view(raft::NodeId id);
 };
 

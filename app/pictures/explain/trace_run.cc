@@ -17,7 +17,7 @@ using check::TraceRecord;
 using sim::FactKind;
 using Nodes = std::map<raft::NodeId, TraceNode>;
 
-// The state is kept at so many places, evenly: going back replays at most that part of the trace.
+// The number of evenly spaced copies of the state. Going back replays only from the nearest copy.
 constexpr std::size_t kCheckpoints = 16;
 
 bool of_message(FactKind kind) {
@@ -33,7 +33,7 @@ std::optional<raft::Role> core_role(const TraceRecord& record) {
   return raft::Role::kFollower;
 }
 
-// What a request says, if that is told (docs/trace-your-own.md).
+// Rebuilds a request message, if the trace has all its fields (docs/trace-your-own.md).
 std::optional<raft::Message> content_of(const TraceRecord& sent, const sim::MessageView& flight) {
   raft::Message out;
   out.from = flight.from.node;
@@ -71,24 +71,24 @@ std::optional<raft::Message> content_of(const TraceRecord& sent, const sim::Mess
 struct TraceRun::State {
   std::string name;
   std::vector<TraceRecord> records;
-  std::vector<std::uint64_t> causes;                   // of each record: an id of ours, 0: not told
-  std::set<std::string> types;                         // facts point into it
-  std::vector<session::Milestone> milestones, passed;  // all, and those up to here
+  std::vector<std::uint64_t> causes;                   // for each record: our fact id, or 0
+  std::set<std::string> types;                         // owns the strings that facts point to
+  std::vector<session::Milestone> milestones, passed;  // all, and those up to `now`
   check::TraceReport report;
   std::size_t every = 1;  // lines between checkpoints
   std::vector<std::pair<Nodes, sim::CommittedTerms>> checkpoints;
-  bool vote_replies_arrive = false;               // some line tells the receipt of one
-  std::map<std::uint64_t, std::size_t> arrivals;  // message to the record that ends its way
+  bool vote_replies_arrive = false;               // the trace reports receipts of vote replies
+  std::map<std::uint64_t, std::size_t> arrivals;  // message to its receive or drop record
 
   std::size_t done = 0;
   sim::Instant now;
   Nodes nodes;
   sim::CommittedTerms committed;
-  std::map<std::uint64_t, std::size_t> flying;  // message to the record of its send
+  std::map<std::uint64_t, std::size_t> flying;  // message to its send record
   std::deque<sim::Fact> facts;
   std::optional<sim::ClusterView> view;
-  std::map<std::uint64_t, raft::Message> contents;  // of messages in the view, if they are told
-  std::map<std::uint64_t, Forecast> forecasts;      // that were asked for
+  std::map<std::uint64_t, raft::Message> contents;  // rebuilt messages of the view
+  std::map<std::uint64_t, Forecast> forecasts;      // cache, by message
 
   sim::Fact fact_of(std::size_t place) const;
   void find_links();
@@ -100,7 +100,7 @@ struct TraceRun::State {
   void build_view();
 };
 
-// What the line tells, where narration and pictures look for it.
+// Converts a record to a fact, filling the fields that narration and pictures read.
 sim::Fact TraceRun::State::fact_of(std::size_t place) const {
   const TraceRecord& record = records[place];
   sim::Fact fact;
@@ -144,8 +144,8 @@ sim::Fact TraceRun::State::fact_of(std::size_t place) const {
   return fact;
 }
 
-// Told ids are the implementation's own; ours are the places. A receipt that tells no cause comes
-// from the send with its message's number: that is what the number means.
+// Links each record to its cause. The trace uses its own ids, while our ids are record numbers. A
+// receipt without a cause is linked to the send with the same message number.
 void TraceRun::State::find_links() {
   std::map<std::uint64_t, std::size_t> told, sends;
   for (std::size_t i = 0; i < records.size(); ++i) {
@@ -181,7 +181,7 @@ void TraceRun::State::find_milestones() {
   for (std::size_t i = 0; i < records.size(); ++i) {
     sim::Fact fact = fact_of(i);
     if (!records[i].known || fact.node.value == 0) continue;
-    // Whoever tells no term lines tells terms all the same.
+    // A trace may have no term lines, so derive a new term from any line.
     if (fact.term > highest && fact.kind != FactKind::kTerm) {
       sim::Fact risen = fact;
       risen.kind = FactKind::kTerm;
@@ -189,7 +189,8 @@ void TraceRun::State::find_milestones() {
     }
     highest = std::max(highest, fact.term);
     if (fact.kind == FactKind::kRole && !records[i].role) continue;
-    // Few say in each line what they are; the first commit of a term is its leader's.
+    // Few traces repeat the role in every line. Carry it over, because the finder needs it to
+    // recognise a leader's first commit.
     raft::Role& role = roles[fact.node];
     if (records[i].role) role = fact.role;
     fact.role = role;
@@ -231,7 +232,7 @@ void TraceRun::State::apply(std::size_t place) {
     flying.erase(*record.message);
 }
 
-// The facts up to here, the latest of them.
+// Updates `facts` to hold the latest facts up to the current position.
 void TraceRun::State::keep_facts() {
   const std::size_t first = done > session::kFactWindow ? done - session::kFactWindow : 0;
   if (!facts.empty() && (facts.back().id < first + 1 || facts.front().id > done)) facts.clear();
@@ -246,10 +247,10 @@ void TraceRun::State::keep_facts() {
     facts.push_back(fact_of(i));
 }
 
-// A trace without receipts does not say which votes are still on their way: all count.
+// Counts the votes that have reached the leader. If the trace reports no receipts, all votes count.
 std::uint64_t TraceRun::State::votes_arrived(raft::NodeId leader) const {
   const TraceNode& elected = nodes.at(leader);
-  std::uint64_t votes = 1;  // its own
+  std::uint64_t votes = 1;  // the leader's own vote
   for (const auto& [id, voter] : nodes) {
     const bool arrived = !vote_replies_arrive || elected.answered.contains(id);
     if (id != leader && arrived && voter.term == elected.term && voter.vote == leader) ++votes;
@@ -320,7 +321,7 @@ Result<TraceRun> TraceRun::read(std::string_view text, const std::string& name) 
   state->find_links();
   state->find_milestones();
   state->name_facts();
-  // Every node from the start, although nothing is known of it before its first line.
+  // Show every node from the start, although nothing is known about it before its first line.
   for (const TraceRecord& record : state->records) {
     if (record.node.value != 0) state->nodes[record.node];
     for (const auto& end : {record.from, record.to}) {
@@ -372,7 +373,7 @@ void TraceRun::seek(std::size_t lines) {
         s.flying[*record.message] = i;
     }
   }
-  // Standing between two lines after the clock ran on, the clock goes back to the line.
+  // run_until() may have left the time between two lines. Reset it to the time of the last line.
   s.now = {};
   if (s.done > 0) s.now = s.records[s.done - 1].at;
   for (; s.done < lines; ++s.done) s.apply(s.done);

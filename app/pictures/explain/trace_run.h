@@ -1,6 +1,6 @@
-// The run of any implementation, read from its trace: the same facts and the same view as of a run
-// of ours, as far as the lines tell them. What they do not tell stays unknown; nothing is filled
-// in. Nobody can act on it: one moves through its lines.
+// A run of any Raft implementation, read from its trace. It provides the same facts and view as a
+// simulated run, as far as the trace has the data. Missing data stays unknown and is never guessed.
+// The user can move through the lines, but cannot act on the run.
 #pragma once
 
 #include <deque>
@@ -21,40 +21,40 @@ namespace explain {
 
 class TraceRun {
  public:
-  // Reads and checks the file, and stands at its end. Errors: those of read_file() and
-  // read_trace(), with the file's name; kCorruption for a file without lines.
+  // Reads and checks the file, and moves to its end. Errors name the file: it cannot be read, is
+  // not a valid trace, or has no lines (kCorruption).
   static Result<TraceRun> open(const std::string& path);
-  // The same of a text; `name` is for messages.
+  // Like open(), but takes the text. `name` is used in error messages.
   static Result<TraceRun> read(std::string_view text, const std::string& name);
   TraceRun(TraceRun&&) noexcept;
   TraceRun& operator=(TraceRun&&) noexcept;
   ~TraceRun();
 
   std::size_t lines() const;
-  // Lines that have happened; the view stands behind the last of them.
+  // Returns the number of lines played. The view shows the state after the last of them.
   std::size_t position() const;
-  // Moves to behind that many lines, forwards or backwards.
+  // Moves forwards or backwards, so that position() equals `lines`.
   void seek(std::size_t lines);
-  // Behind every line before `at`; the clock then stands at `at`, or at the trace's end.
+  // Plays all lines before `at`. The time is then `at`, or the end of the trace.
   void run_until(sim::Instant at);
-  // To a tick, behind a line (AtEvent), or to the end. Errors: kInvalidArgument for a place that is
-  // not in the trace.
+  // Moves to a tick, to just after a line (AtEvent), or to the end. Errors: kInvalidArgument if the
+  // target is not in the trace.
   Status go_to(const session::Target& target);
   bool at_end() const { return position() == lines(); }
   sim::Instant now() const;
   sim::Instant end() const;
 
-  // The latest facts up to here, oldest first; a fact's id is the number of its line among those
-  // that were read, from 1.
+  // The latest facts up to the current position, oldest first. A fact's id is the number of its
+  // record, counted from 1.
   const std::deque<sim::Fact>& facts() const;
-  // Up to here.
+  // The milestones up to the current time.
   const std::vector<session::Milestone>& milestones() const;
   const sim::ClusterView& view() const;
-  // What becomes of a message of the view, as far as that can be known.
+  // Predicts what the receiver will do with a message from the view, if the trace has enough data.
   const Forecast& forecast(const sim::MessageView& message) const;
-  // What the checks say about the whole trace; facts are named by their ids here.
+  // The check results for the whole trace. They refer to facts by the ids that facts() uses.
   const check::TraceReport& report() const;
-  // A fact of this trace in words.
+  // Describes a fact of this trace in words.
   words::Narration words(const sim::Fact& fact) const;
   const std::string& name() const;
 

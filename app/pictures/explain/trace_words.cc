@@ -11,7 +11,7 @@ using words::Phrase;
 
 namespace {
 
-// What others write may be of any length.
+// Words from a trace may have any length, so we cut them.
 constexpr std::size_t kLongestWord = 60;
 
 Phrase name(const std::optional<raft::NodeId>& node) {
@@ -67,7 +67,8 @@ words::Narration message(const TraceRecord& record, const sim::Fact& fact) {
           {}};
 }
 
-// Where the line leaves out what our sentences need; empty: it does not.
+// Returns a simpler text for a line that lacks the data for words::narrate(). Returns an empty
+// phrase if words::narrate() can describe the line.
 Phrase own_deed(const TraceRecord& record) {
   switch (*record.known) {
     case FactKind::kStart:
@@ -121,7 +122,7 @@ words::Narration sentence(const TraceRecord& record, const sim::Fact& fact) {
 
 words::Narration trace_words(const TraceRecord& record, const sim::Fact& fact) {
   words::Narration out = sentence(record, fact);
-  // Its own words, which are quoted.
+  // The reason is quoted from the trace.
   out.reason = Phrase::of_key(record.reason);
   if (!record.known && out.reason.empty()) out.reason = Phrase::as_is(record.json.substr(0, 300));
   return out;

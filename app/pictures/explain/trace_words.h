@@ -1,4 +1,4 @@
-// What the line of a trace says, in a sentence. It may tell less than a fact of ours does.
+// Describes a line of a trace in a sentence. The line may have less data than a simulated fact.
 #pragma once
 
 #include "app/checking/checks/trace.h"
@@ -7,7 +7,7 @@
 
 namespace explain {
 
-// `fact`: what was made of the line.
+// `fact` is the fact that was built from `record`.
 words::Narration trace_words(const check::TraceRecord& record, const sim::Fact& fact);
 
 }  // namespace explain

@@ -31,10 +31,11 @@ enum class Says : std::uint8_t {
 struct FormField {
   std::string_view name;
   Says says = Says::kNumber;
-  WireForm inside = WireForm::kNone;  // kFields
+  WireForm inside = WireForm::kNone;  // only for kFields
 };
 
-// Number 1 first. The browser's protobuf knows no names; a test compares these with the file.
+// The fields in order, starting with number 1. The browser's protobuf library has no field names,
+// so we list them here. A test compares them with eraft.proto.
 constexpr std::array kEntry = {FormField{"entry_type", Says::kEntryType}, FormField{"term"},
                                FormField{"index"}, FormField{"data", Says::kBytes}};
 constexpr std::array kConfState = {
@@ -95,14 +96,14 @@ std::string number_text(Says says, std::uint64_t number) {
   return std::to_string(number);
 }
 
-// What bytes spell if they are a short text.
+// Returns the bytes in quotes if they are a short text, or else an empty string.
 std::string spelt(std::string_view bytes) {
   constexpr std::size_t kMost = 40;
   if (bytes.size() > kMost || !scene::is_plain(bytes)) return "";
   return "\"" + std::string(bytes) + "\"";
 }
 
-// "1, 2, 5" of numbers that lie one behind the other.
+// Formats packed varints as "1, 2, 5".
 std::string numbers_text(std::string_view bytes) {
   CodedInputStream in(start_of(bytes), static_cast<int>(bytes.size()));
   std::string text;
@@ -112,7 +113,7 @@ std::string numbers_text(std::string_view bytes) {
   return text;
 }
 
-// All that lie in [begin, end) of the message; nothing if these bytes are not of that form.
+// Returns the fields in [begin, end) of the message, or nothing if the bytes do not match `form`.
 std::vector<WireField> read(std::string_view message, std::size_t begin, std::size_t end,
                             WireForm form) {
   if (message.size() > INT_MAX) return {};

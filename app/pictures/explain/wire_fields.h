@@ -1,4 +1,4 @@
-// The bytes of a message between nodes, field by field, as raft/eraft.proto names them.
+// Splits an encoded Raft message into its fields, with the names from raft/eraft.proto.
 #pragma once
 
 #include <cstddef>
@@ -9,10 +9,10 @@
 
 namespace explain {
 
-// How the bytes of a field say where it ends.
+// The protobuf wire type, which determines where a field ends.
 enum class WireType : std::uint8_t { kVarint, kLengthDelimited };
 
-// Messages of eraft.proto: which fields may be there.
+// The message types of eraft.proto. Each has its own set of fields.
 enum class WireForm : std::uint8_t {
   kNone,
   kEntry,
@@ -23,25 +23,25 @@ enum class WireForm : std::uint8_t {
 };
 
 struct WireField {
-  std::string_view name{};  // of eraft.proto
+  std::string_view name{};  // as in eraft.proto
   std::size_t number = 0;
   WireType type = WireType::kVarint;
-  // Places in the whole message: [begin, value) has number, type and length, [value, end) what it
-  // says.
+  // Byte offsets in the whole message. [begin, value) holds number, type and length, and [value,
+  // end) holds the value.
   std::size_t begin = 0, value = 0, end = 0;
-  WireForm inside = WireForm::kNone;  // what lies in it, if other fields do
-  // "3", "MsgApp", "true", "1, 2, 5"; of bytes that spell a short text "\"text\"", of others
-  // nothing.
+  WireForm inside = WireForm::kNone;  // the type of the nested message, if any
+  // The value as text: "3", "MsgApp", "true", "1, 2, 5". Bytes appear in quotes if they are a short
+  // text; for other bytes this is empty.
   std::string text{};
 };
 
-// In the order of the bytes: a message has thousands of entries at most, so what lies in them is
-// read by itself. Empty: nothing is there, or no such message.
+// Returns the top-level fields in byte order, or nothing if the message is empty or invalid. Nested
+// fields are read separately, because a message may have thousands of entries.
 std::vector<WireField> wire_fields(std::string_view message);
-// Those that lie in a field of that message.
+// Returns the fields nested in the field `in` of the message.
 std::vector<WireField> wire_fields(std::string_view message, const WireField& in);
 
-// Fields of the message itself that take no bytes, since they are 0, false or empty.
+// Returns the top-level fields that take no bytes, because they are 0, false or empty.
 std::vector<std::string_view> fields_without_bytes(const std::vector<WireField>& fields);
 
 }  // namespace explain
