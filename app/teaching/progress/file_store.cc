@@ -24,8 +24,8 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kMostAside = 20;
 
-// Held by one program at a time, for as long as this lives. The file itself cannot be locked, since
-// another one takes its place.
+// An exclusive lock, held from wait() until this object is destroyed. It uses a separate lock file,
+// because each write replaces the data file.
 class Turn {
  public:
   explicit Turn(const std::string& path)
@@ -36,13 +36,13 @@ class Turn {
   Turn(const Turn&) = delete;
   Turn& operator=(const Turn&) = delete;
 
-  // False: somebody else has it for longer than a write takes.
+  // Takes the lock. Returns false if another program holds it for much longer than a write takes.
   bool wait() const {
     constexpr int kTries = 300;
     constexpr std::chrono::milliseconds kBetween{10};
     for (int i = 0; i < kTries; ++i) {
       if (file_ < 0 || ::flock(file_, LOCK_EX | LOCK_NB) == 0) return true;
-      // On a file system without locks one window is all that there is to hope for.
+      // If the file system has no locks, continue and assume that only one window is open.
       if (errno != EWOULDBLOCK && errno != EINTR) return true;
       std::this_thread::sleep_for(kBetween);
     }

@@ -1,21 +1,21 @@
-// A file for its user alone. Programs that write into it at one time take turns.
+// A Store in a file that only its owner can read. Several programs take turns writing to it.
 #pragma once
 
 #include "app/teaching/progress/store.h"
 
 namespace progress {
 
-// learning.jsonl in $XDG_STATE_HOME/raftarium, else in ~/.local/state/raftarium; empty: there is no
-// home.
+// Returns the path of learning.jsonl in $XDG_STATE_HOME/raftarium, or else in
+// ~/.local/state/raftarium. Returns an empty string if there is no home folder.
 std::string learning_path();
 
 class FileStore : public Store {
  public:
   explicit FileStore(std::string path) : path_(std::move(path)) {}
   Result<std::string> read() override;
-  // Errors also: another program has held it for seconds (kUnavailable).
+  // Also fails with kUnavailable if another program holds the lock for several seconds.
   Status change(const Make& make) override;
-  // As learning.damaged.jsonl, learning.damaged-2.jsonl, …
+  // Uses the names learning.damaged.jsonl, learning.damaged-2.jsonl, and so on.
   Status set_aside(const std::string& damaged) override;
   Status forget_set_aside() override;
   std::string stamp() override;

@@ -38,7 +38,7 @@ Result<std::uint64_t> count(const JsonValue& object, std::string_view name) {
   return wrong("'" + std::string(name) + "' counts from 1");
 }
 
-// The objects of a list.
+// Returns the items of the member `name`, which must be a list of objects.
 Result<const std::vector<JsonValue>*> list(const JsonValue& object, std::string_view name) {
   const JsonValue& value = object[name];
   const bool fits = value.is(JsonValue::Kind::kList) &&

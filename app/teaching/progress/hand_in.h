@@ -1,5 +1,5 @@
-// What a learner hands in (docs/formats.md): lessons, questions and answers, in their order and
-// without times. Of person and machine it has nothing but the name that somebody wrote.
+// The file that a learner hands in (docs/formats.md). It lists lessons, questions and answers in
+// order, without times. The only personal data in it is the name that the learner entered.
 #pragma once
 
 #include <string>
@@ -15,18 +15,17 @@ inline constexpr std::uint64_t kMostHandedInBytes = 4u << 20;
 inline constexpr std::size_t kMostWriterBytes = 200;
 
 struct HandedIn {
-  std::string name;  // empty: the learner wrote none
-  std::string copy;  // a number by chance, by which copies of one file are known
+  std::string name;  // empty if the learner gave none
+  std::string copy;  // a random id that identifies copies of the same file
   std::map<std::string, LessonLearnt> lessons;
 };
 
-// What there is to hand in of what was learnt. Errors: no lesson was begun, or the name is too
-// long.
+// Builds the data to hand in. Errors: no lesson was started, or the name is too long.
 Result<HandedIn> hand_in(const Learnt& learnt, const std::string& name);
 
 std::string print_handed_in(const HandedIn& handed_in);
-// Errors: kInvalidArgument, it is something else; kVersion, it is newer; kCorruption, what cannot
-// be.
+// Errors: kInvalidArgument for another kind of file, kVersion for a newer format, kCorruption for
+// invalid content.
 Result<HandedIn> read_handed_in(std::string_view text);
 
 }  // namespace progress

@@ -27,7 +27,7 @@ void merge(Question& into, const Question& more) {
 }
 
 void merge(LessonLearnt& into, const LessonLearnt& more) {
-  // An edited lesson may have fewer steps than before: what was seen last counts.
+  // Editing a lesson may change its number of steps, so the newer record wins.
   const auto newer = [](const LessonLearnt& a, const LessonLearnt& b) {
     return std::tie(a.at, a.steps, a.file) > std::tie(b.at, b.steps, b.file);
   };

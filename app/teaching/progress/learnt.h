@@ -1,5 +1,5 @@
-// What somebody has learnt so far: how far they came in each lesson, what they answered to each
-// question, which puzzles they solved. Plain values.
+// Plain data types for a learner's progress: the step reached in each lesson, the answers to each
+// question, and the solved puzzles.
 #pragma once
 
 #include <compare>
@@ -11,35 +11,35 @@
 
 namespace progress {
 
-// Since 1970, by the clock of the computer. The simulation has no part in it.
+// Wall-clock seconds since 1970, not simulated time.
 using Seconds = std::uint64_t;
 
 struct Answer {
   Seconds at = 0;
-  std::uint64_t choice = 1;  // of the question's options, from 1
+  std::uint64_t choice = 1;  // the chosen option, counted from 1
   bool right = false;
   auto operator<=>(const Answer&) const = default;
 };
 
 struct Question {
-  // Where it stood when it was last answered, from 1: the step, and which question of it.
+  // The question's step and its number within that step when it was last answered, both from 1.
   std::uint64_t step = 1, number = 1;
-  std::vector<Answer> answers;  // by time
+  std::vector<Answer> answers;  // sorted by time
   bool operator==(const Question&) const = default;
 };
 
 struct LessonLearnt {
-  std::uint64_t step = 0, steps = 0;  // the furthest step that was shown, of how many; 0: none
-  bool finished = false;              // once
-  Seconds at = 0;                     // when it last went on
-  std::string file;                   // of one that did not come with the program; else empty
+  std::uint64_t step = 0, steps = 0;          // furthest step shown (0: none), and total steps
+  bool finished = false;                      // finished at least once
+  Seconds at = 0;                             // time of the last progress
+  std::string file;                           // path of the lesson; empty if it is bundled
   std::map<std::string, Question> questions;  // by QuestionPlace::marks
   bool operator==(const LessonLearnt&) const = default;
 };
 
 struct PuzzleLearnt {
-  std::uint64_t moves = 0;  // the fewest
-  Seconds at = 0;           // when that was
+  std::uint64_t moves = 0;  // moves in the shortest solution
+  Seconds at = 0;           // time of that solution
   bool operator==(const PuzzleLearnt&) const = default;
 };
 
@@ -50,14 +50,14 @@ struct Learnt {
   bool empty() const { return lessons.empty() && puzzles.empty(); }
 };
 
-// Of each question the newest are kept.
+// Only this many of the newest answers are kept for each question.
 inline constexpr std::size_t kMostAnswers = 100;
 
-// Adds what `more` has. In whatever order, and however often: the result is the same, so that
-// several windows can write into one file.
+// Merges `more` into `into`. Order and repetition do not affect the result, so several windows can
+// write to one file.
 void merge(Learnt& into, const Learnt& more);
 
-// How many questions were answered right when they were last asked, of those in `marks`.
+// Counts the questions in `marks` whose latest answer was right.
 std::uint64_t right_answers(const LessonLearnt& lesson, const std::vector<std::string>& marks);
 
 }  // namespace progress

@@ -1,5 +1,5 @@
-// Remembers what somebody has learnt, from one start of the program to the next, on this machine
-// alone. What is remembered is kept at once, beside what other windows have kept meanwhile.
+// Keeps a learner's progress between starts of the program, on this machine only. Each change is
+// saved at once, and merged with what other windows have saved.
 #pragma once
 
 #include <cstdint>
@@ -19,33 +19,34 @@ Seconds wall_clock();
 class Memory {
  public:
   using Clock = std::function<Seconds()>;
-  // Without a store it lasts as long as the program.
+  // Without a store, the progress lasts only until the program exits.
   explicit Memory(Clock clock = wall_clock) : clock_(std::move(clock)) {}
   void keep_in(std::unique_ptr<Store> store);
 
-  // --- `lesson`: its name, as lesson::name_of() has it. `choice`: from 1.
+  // `lesson` is the name from lesson::name_of(). `choice` counts from 1.
   void remember_answer(const std::string& lesson, const QuestionPlace& question,
                        std::uint64_t choice, bool right);
-  // The furthest step that was shown, from 1, of how many. `file`: of a lesson that did not come
-  // with the program; else empty.
+  // `step` is the furthest step shown, counted from 1. `file` is the lesson's path, or empty for a
+  // bundled lesson.
   void remember_step(const std::string& lesson, std::uint64_t step, std::uint64_t steps,
                      bool finished, const std::string& file = {});
 
-  // --- `puzzle`: a name that stays. Of several solutions the shortest counts.
+  // `puzzle` is a stable name. Only the shortest solution is kept.
   void remember_solved(const std::string& puzzle, std::uint64_t moves);
   bool solved(const std::string& puzzle) const { return best(puzzle).has_value(); }
   std::optional<std::uint64_t> best(const std::string& puzzle) const;  // the fewest moves
 
   const Learnt& learnt() const { return learnt_; }
   Seconds now() const { return clock_(); }
-  // Counts up whenever what is learnt has changed.
+  // Increases whenever the progress changes.
   std::uint64_t version() const { return version_; }
 
-  // Takes over what other windows have kept since.
+  // Loads the changes that other windows have saved.
   void refresh();
-  // All of it, also what lies damaged beside it. Errors: why not.
+  // Deletes all progress, including the damaged files that were set aside.
   Status forget();
-  // Why something is not kept, or was damaged; each is said once. Empty: nothing.
+  // Returns a new problem with saving or reading, or an empty string. Each problem is returned
+  // once.
   std::string take_problem() { return std::exchange(problem_, {}); }
 
  private:
@@ -54,9 +55,9 @@ class Memory {
   void tell(const Status& done);
 
   Clock clock_;
-  std::unique_ptr<Store> store_;  // null: none
+  std::unique_ptr<Store> store_;  // may be null
   Learnt learnt_;
-  Learnt waiting_;  // is not in the store yet
+  Learnt waiting_;  // changes that are not in the store yet
   std::string stamp_;
   std::uint64_t version_ = 0;
   std::string problem_, told_;

@@ -1,4 +1,4 @@
-// What the questions of a lesson are known by, in whatever language it is read.
+// Identifies the questions of a lesson, independently of its language.
 #pragma once
 
 #include <string>
@@ -9,15 +9,15 @@
 namespace progress {
 
 struct QuestionPlace {
-  // A digest of which options are right and what must hold for each. It stays when the lesson
-  // around the question or its words are edited, and is another one when the question is. Of
-  // several alike the second ends in -2.
+  // The question's id: a digest of which options are right and what must hold for each. It changes
+  // only with those, not with the wording or the rest of the lesson. Questions with equal digests
+  // get the suffixes -2, -3 and so on.
   std::string marks;
-  std::uint64_t step = 1, number = 1;        // from 1: the step, and which question of it
-  const lesson::Predict* predict = nullptr;  // in the lesson
+  std::uint64_t step = 1, number = 1;        // from 1; `number` counts within the step
+  const lesson::Predict* predict = nullptr;  // points into the lesson
 };
 
-// In the order of the lesson, which must outlive them.
+// Returns the questions in lesson order. The lesson must outlive the result.
 std::vector<QuestionPlace> questions_of(const lesson::Lesson& lesson);
 
 }  // namespace progress

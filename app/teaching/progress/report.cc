@@ -9,7 +9,7 @@ namespace {
 
 struct Counted {
   std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t> places;
-  std::map<std::uint64_t, std::uint64_t> wrong;  // choice, learners
+  std::map<std::uint64_t, std::uint64_t> wrong;  // choice to number of learners
   std::uint64_t right = 0;
 };
 
@@ -33,7 +33,7 @@ QuestionReport sum_up(const std::string& marks, const Counted& counted) {
   return out;
 }
 
-// Each question of `earlier` begins as that of `later` does.
+// Returns true if each question's answers in `earlier` are a prefix of those in `later`.
 bool goes_on(const LessonLearnt& later, const LessonLearnt& earlier) {
   const auto same = [](const Answer& a, const Answer& b) { return a.choice == b.choice; };
   return std::all_of(earlier.questions.begin(), earlier.questions.end(), [&](const auto& question) {

@@ -1,5 +1,5 @@
-// What a class has answered, summed up. Of each learner the first answer to a question counts: it
-// is what they believed, and later ones follow a comment.
+// Sums up the answers of a class. Only each learner's first answer to a question counts, because
+// later answers come after they have read the explanation.
 #pragma once
 
 #include <cstdint>
@@ -16,8 +16,8 @@ struct WrongAnswer {
 };
 
 struct QuestionReport {
-  std::string marks;                   // as QuestionPlace has them
-  std::uint64_t step = 1, number = 1;  // as most learners had it
+  std::string marks;                   // see QuestionPlace::marks
+  std::uint64_t step = 1, number = 1;  // the position in most learners' files
   std::uint64_t answered = 0, right = 0;
   std::vector<WrongAnswer> wrong;  // the most frequent first
 };
@@ -28,11 +28,11 @@ struct LessonReport {
   std::vector<QuestionReport> questions;  // the one with the most wrong answers first
 };
 
-// By the names of lessons.
+// Returns one report per lesson, sorted by lesson name.
 std::vector<LessonReport> report_on(const std::vector<HandedIn>& all);
 
-// Whether both are of one learner, and `later` has all that `earlier` has: a copy of the file, or
-// one that somebody of the same name has handed in later.
+// Returns true if both come from the same learner and `later` contains all of `earlier`. `later` is
+// then a copy of the file, or a newer file with the same learner's name.
 bool holds_all_of(const HandedIn& later, const HandedIn& earlier);
 
 }  // namespace progress

@@ -6,14 +6,14 @@ namespace progress {
 namespace {
 
 constexpr Seconds kHour = 3600, kDay = 24 * kHour;
-// Whoever comes a little earlier in the day than the last time is asked, too.
+// A question is due a few hours early, in case the learner comes earlier in the day than last time.
 constexpr Seconds kEarlier = 4 * kHour;
 
 }  // namespace
 
 std::optional<Seconds> asked_again_at(const std::vector<Answer>& answers) {
   std::optional<Seconds> due;
-  std::size_t pause = 0;  // which of kDaysBetween lies before `due`
+  std::size_t pause = 0;  // index of the current interval in kDaysBetween
   for (const Answer& answer : answers) {
     if (!answer.right) {
       pause = 0;

@@ -1,5 +1,5 @@
-// When a question that was answered wrong is asked again: after a day, then after 3, 7 and 21. A
-// right answer leads to the next of these, a wrong one back to the first.
+// Schedules the repetition of a wrongly answered question: after 1 day, then after 3, 7 and 21
+// days. A right answer moves to the next interval, and a wrong answer goes back to the first.
 #pragma once
 
 #include <array>
@@ -11,15 +11,15 @@ namespace progress {
 
 inline constexpr std::array<std::uint64_t, 4> kDaysBetween = {1, 3, 7, 21};
 
-// From when on it is to be asked; nullopt: it is not. Right answers before that change nothing:
-// who has just read the comment knows it anyway.
+// Returns when the question is due, or nullopt if it needs no repetition. Right answers before that
+// time do not count, because the learner has just read the explanation.
 std::optional<Seconds> asked_again_at(const std::vector<Answer>& answers);
 
-// Whether it is to be asked now. Answers from the future are those of a clock that was wrong, and
-// do not put a question off for years.
+// Returns true if the question is due now. An answer dated in the future comes from a wrong clock,
+// and must not postpone the question for years.
 bool is_due(const std::vector<Answer>& answers, Seconds now);
 
-// Whole days from now on until it is asked again, one at least.
+// Returns the days from `now` until `then`, rounded up, and at least 1.
 std::uint64_t days_until(Seconds then, Seconds now);
 
 }  // namespace progress

@@ -1,4 +1,4 @@
-// Where it is kept: a file, or what a browser keeps for a page.
+// Storage for a learner's progress: a file, or the browser's storage for the page.
 #pragma once
 
 #include <functional>
@@ -11,19 +11,19 @@ namespace progress {
 class Store {
  public:
   virtual ~Store() = default;
-  // Empty: nothing is kept.
+  // Returns the stored text, or an empty string if there is none.
   virtual Result<std::string> read() = 0;
-  // Puts in its place what `make` makes of it, whole or not at all; an empty text: nothing is kept.
-  // Nobody else writes meanwhile. Errors: those of `make`, and why not; then nothing has changed.
+  // change() atomically replaces the stored text with the result of `make`, and keeps other writers
+  // out meanwhile. An empty result deletes the text. If `make` or the write fails, nothing changes.
   using Make = std::function<Result<std::string>(const std::string& before)>;
   virtual Status change(const Make& make) = 0;
-  // Keeps a text that is damaged under another name. Called within change().
+  // Saves a damaged text under another name. It is called from within change().
   virtual Status set_aside(const std::string& damaged) = 0;
-  // All that set_aside() has kept goes.
+  // Deletes everything that set_aside() has saved.
   virtual Status forget_set_aside() = 0;
-  // Another text whenever somebody may have written.
+  // Returns a value that changes whenever the stored text may have changed.
   virtual std::string stamp() = 0;
-  // For messages.
+  // Returns the store's name for error messages.
   virtual std::string name() const = 0;
 };
 

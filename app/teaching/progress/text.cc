@@ -11,9 +11,9 @@ namespace {
 using check::JsonValue;
 
 constexpr std::string_view kFormat = "learning";
-constexpr std::size_t kMostNameBytes = 4096;  // of lessons, puzzles and paths
+constexpr std::size_t kMostNameBytes = 4096;  // for lesson names, puzzle names and paths
 
-// The members of a line; `whole` is false if one is missing or cannot be.
+// Reads the members of one line. `whole` becomes false if a member is missing or invalid.
 class Members {
  public:
   explicit Members(const JsonValue& object) : object_(object) {}
@@ -62,7 +62,7 @@ void read_progress(Members& line, LessonLearnt& lesson) {
   if (line.has("file")) lesson.file = line.text("file");
 }
 
-// False: the line is damaged.
+// Returns false if the line is damaged.
 bool read_line(const JsonValue& object, Learnt& out) {
   Members line(object);
   Learnt one;
@@ -105,7 +105,7 @@ void print_lesson(const std::string& name, const LessonLearnt& lesson, std::stri
 
 Read read_learnt(std::string_view kept) {
   Read out;
-  // An editor may have saved it in another way.
+  // An editor may have saved the file in another encoding.
   const auto plain = files::plain_text(std::string(kept));
   if (!plain || (plain->empty() && !kept.empty())) return {{}, kVersion, 1};
   std::string_view text = *plain;

@@ -1,5 +1,5 @@
-// The file in which it is kept (docs/formats.md): a JSON object a line, so that what one damaged
-// line says is all that is lost.
+// The format of the progress file (docs/formats.md). It has one JSON object per line, so a damaged
+// line does not affect the others.
 #pragma once
 
 #include <string>
@@ -14,10 +14,10 @@ inline constexpr std::uint64_t kMostBytes = 16u << 20;
 
 struct Read {
   Learnt learnt;
-  std::uint64_t version = kVersion;  // a higher one: nothing of it was read
-  std::size_t damaged = 0;           // lines that say nothing
+  std::uint64_t version = kVersion;  // if above kVersion, nothing was read
+  std::size_t damaged = 0;           // number of unreadable lines
 };
 Read read_learnt(std::string_view kept);
-std::string print_learnt(const Learnt& learnt);  // empty if there is nothing
+std::string print_learnt(const Learnt& learnt);  // empty if `learnt` is empty
 
 }  // namespace progress
