@@ -1,7 +1,6 @@
 #include "app/front_ends/window/app.h"
 
 #include <algorithm>
-#include <filesystem>
 
 #include "app/front_ends/window/actions/keys.h"
 #include "app/front_ends/window/app_layout.h"

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "app/pictures/explain/plain_words.h"
-#include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 

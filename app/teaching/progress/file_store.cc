@@ -11,7 +11,6 @@
 #include <thread>
 
 #include "app/simulation/session/journal.h"
-#include "app/simulation/session/recording.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/progress/text.h"

@@ -1,7 +1,6 @@
 #include "app/teaching/progress/hand_in.h"
 
 #include <algorithm>
-#include <array>
 #include <random>
 #include <utility>
 

@@ -1,7 +1,6 @@
 #include "app/front_ends/window/actions/completion.h"
 
 #include <algorithm>
-#include <cctype>
 
 #include "app/simulation/cluster/config.h"
 #include "app/simulation/scenario/parser.h"

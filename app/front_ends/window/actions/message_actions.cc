@@ -6,8 +6,6 @@
 
 namespace ui {
 
-const OnMessage* on_message(Action action) { return std::get_if<OnMessage>(&info(action).does); }
-
 sim::MessageSelector only(const sim::MessageView& message) {
   sim::MessageSelector selector;
   selector.id = message.id;

@@ -10,9 +10,6 @@
 
 namespace ui {
 
-// Returns null if this is not an action on a message.
-const OnMessage* on_message(Action action);
-
 // --- Commands for the action table.
 sim::MessageSelector only(const sim::MessageView& message);
 template <class Command>

@@ -1,7 +1,6 @@
 #include "app/front_ends/window/learning/learning.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 #include "app/front_ends/window/learning/guide.h"
@@ -9,7 +8,6 @@
 #include "app/front_ends/window/learning/puzzling.h"
 #include "app/front_ends/window/platform/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/simulation/session/recording.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/progress/hand_in.h"

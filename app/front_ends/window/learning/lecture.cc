@@ -1,6 +1,5 @@
 #include "app/front_ends/window/learning/lecture.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <utility>
 

@@ -22,7 +22,6 @@ class Lecture {
 
   // Opens a playlist and shows its first scene. On an error nothing changes.
   Status open(const std::string& path);
-  void close() { playlist_.reset(); }
   const lesson::Playlist* playlist() const { return playlist_ ? &*playlist_ : nullptr; }
   std::size_t scene() const { return scene_; }
   bool at_last_scene() const { return !playlist_ || scene_ + 1 == playlist_->scenes.size(); }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "app/simulation/session/recording.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/front_matter.h"

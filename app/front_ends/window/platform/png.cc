@@ -2,7 +2,6 @@
 
 #include <stb/stb_image_write.h>
 
-#include "app/simulation/session/recording.h"
 #include "app/support/files/whole_file.h"
 
 namespace ui {

@@ -1,7 +1,6 @@
 // Draws screenshots of the window without a display.
 #include <imgui.h>
 
-#include <algorithm>
 #include <functional>
 
 #include "app/front_ends/window/app.h"

@@ -113,7 +113,6 @@ class TracedRun final : public Run {
  public:
   explicit TracedRun(explain::TraceRun trace);
   ~TracedRun() override;
-  explain::TraceRun& trace() { return *trace_; }
 
   const std::deque<sim::Fact>& facts() const override;
   const std::vector<session::Milestone>& milestones() const override;

@@ -4,11 +4,9 @@
 #include <charconv>
 #include <cstdlib>
 #include <filesystem>
-#include <optional>
 
 #include "app/front_ends/window/window.h"
 #include "app/pictures/scene/theme.h"
-#include "app/simulation/session/recording.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/new_file.h"

@@ -1,7 +1,6 @@
 #include "app/front_ends/window/widgets/kept_drawings.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 

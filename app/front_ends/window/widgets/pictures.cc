@@ -6,7 +6,6 @@
 
 #include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/window.h"
-#include "app/simulation/session/recording.h"
 #include "app/support/files/whole_file.h"
 
 namespace ui {
