@@ -141,7 +141,7 @@ Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
       ++out.equal;
     }
   }
-  // Timers come last and belong to no node. All of them differ soon, so they would mark every node.
+  // Do not attach timers to a node. They soon differ on all nodes, and every node would be marked.
   for (const raft::NodeId id : ids) {
     const sim::NodeView* one = a.node(id);
     const sim::NodeView* other = b.node(id);

@@ -115,7 +115,7 @@ Status OwnCores::start(const std::string& command, std::uint64_t seed, std::uint
   return ok();
 }
 
-// The settings file has only one line for the command.
+// Keeps the command for the settings file, unless it has a line break, which that file cannot hold.
 void OwnCores::remember(const std::string& command) {
   if (command.find('\n') == std::string::npos) state_.core.started = command;
 }
