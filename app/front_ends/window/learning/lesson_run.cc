@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "app/simulation/session/recording.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/front_matter.h"
@@ -79,7 +78,7 @@ std::vector<LessonEntry> lesson_entries(words::Language language) {
         language == words::Language::kChinese && std::filesystem::exists(translated);
     const std::string& path = chinese ? translated : original;
     const auto text = files::read_text_file(path, 16 * lesson::kMaxLessonBytes);
-    // What is broken is told by whoever opens it.
+    // List a broken lesson too. Its errors are reported when it is opened.
     std::vector<lesson::Complaint> ignored;
     const lesson::FrontMatter read = lesson::read_front_matter(text ? *text : "", ignored);
     const auto number = lesson::number_of(path);

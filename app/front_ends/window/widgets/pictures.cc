@@ -6,7 +6,6 @@
 
 #include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/window.h"
-#include "app/simulation/session/recording.h"
 #include "app/support/files/whole_file.h"
 
 namespace ui {
@@ -17,7 +16,7 @@ Result<Image> read_picture(const std::string& path) {
   const int size = static_cast<int>(bytes.size());
   Image image;
   int channels = 0;
-  // The head first: what is too large is not unpacked.
+  // Read the header first, so that a picture that is too large is never decoded.
   if (stbi_info_from_memory(data, size, &image.width, &image.height, &channels) == 0) {
     return Error{Code::kCorruption, path + ": is no picture that can be read (PNG or JPEG)"};
   }
