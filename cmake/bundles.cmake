@@ -9,7 +9,7 @@ set(options_WARM $<$<CXX_COMPILER_ID:GNU>:--param=early-inlining-insns=2 --param
 # The program spends little time here. This takes a third less time to compile.
 set(options_COLD $<$<CONFIG:Release>:-Os> ${options_WARM})
 
-# bundle(NAME HOT|WARM|COLD LIBRARY[/FOLDER]...): moves their sources into one unity build, and links that into the program.
+# bundle(NAME HOT|WARM|COLD LIBRARY[/PATH]...): moves their sources into one unity build.
 # A library keeps the sources that are generated or have options of their own, and still names its dependencies.
 function(bundle name heat)
   add_library(${name} OBJECT ${PROJECT_BINARY_DIR}/nothing.cc)
@@ -21,6 +21,9 @@ function(bundle name heat)
     endif()
     get_target_property(folder ${library} SOURCE_DIR)
     set(wanted ${folder}${CMAKE_MATCH_2})
+    if(NOT EXISTS ${wanted})
+      message(FATAL_ERROR "cmake/bundles.cmake names ${wanted}, which does not exist")
+    endif()
     get_target_property(sources ${library} SOURCES)
     set(kept ${PROJECT_BINARY_DIR}/nothing.cc)
     foreach(source ${sources})
@@ -42,18 +45,22 @@ function(bundle name heat)
   endforeach()
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(${name} PRIVATE raftarium_warnings recording_generated $<TARGET_NAME_IF_EXISTS:glad>)
-  # g++ then collects its garbage only once or twice, and still needs less than 2 GB.
+  # g++ then collects its garbage seldom, and still needs no more than 2 GB.
   target_compile_options(${name} PRIVATE ${options_${heat}}
-    $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1200000 --param=ggc-min-expand=40>)
-  target_link_libraries(raftarium PRIVATE ${name})
+    $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=900000 --param=ggc-min-expand=40>)
 endfunction()
 
 # Our own headers are no system headers: their warnings count.
 string(REGEX REPLACE "[^A-Za-z0-9/]" "." root_pattern "${PROJECT_SOURCE_DIR}")
 file(CONFIGURE OUTPUT nothing.cc CONTENT "")
 
-# The linker keeps the first copy of a template that it finds, so the hot bundles come first.
+# These come first, because the first bundle that names a source gets it. They write JSON and other files.
+set(cold_parts bench/bench.cc session/difference.cc session/disk_images.cc session/growing_recording.cc session/journal.cc
+  session/link.cc session/link_file.cc session/narration.cc session/run_scenario.cc session/scenario_text.cc session/state_json.cc
+  explore/interaction.cc explore/interaction_trace.cc explore/job.cc explore/question.cc explore/schedule.cc)
+bundle(cold_bundle COLD ${cold_parts} os files own scenario interact core_check fuzz lesson progress puzzle raftarium_cli)
 bundle(simulation_bundle HOT characters sim check session explore bench)
 bundle(pictures_bundle WARM words readers scene explain exporter ui/widgets)
 bundle(window_bundle COLD ui ui_window)
-bundle(cold_bundle COLD os files own scenario interact core_check fuzz lesson progress puzzle raftarium_cli)
+# The linker keeps the first copy of a template that it finds, so the hot bundle comes first.
+target_link_libraries(raftarium PRIVATE simulation_bundle pictures_bundle window_bundle cold_bundle)

@@ -25,7 +25,7 @@ jobs:
       - name: Install git
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git xauth
+          apt-get install -y --no-install-recommends ca-certificates git
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
         with:

@@ -125,7 +125,7 @@ void Lecture::lesson_from_start() {
 
 void Lecture::healthy_cluster() {
   for (const session::Milestone& milestone : playback_.run().milestones()) {
-    if (milestone.kind != session::MilestoneKind::kElection) continue;
+    if (milestone.kind != session::MilestoneKind::kLeader) continue;
     return playback_.go_to(session::AtPosition{milestone.at});
   }
   state_.notice = tr("Nobody has led in this run so far");
