@@ -1,4 +1,4 @@
-// Mistakes of the core that a search finds, each within the bounds that docs/mistakes.md names.
+// Mistakes of the core that a search finds, each within the bounds that README.md names.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -56,7 +56,7 @@ TEST_P(FindsMistake, OnWholeNodes) {
   EXPECT_EQ(played.broken, GetParam().property) << played.text;
 }
 
-// Two more take some seconds; scripts/schedules looks for all that docs/mistakes.md names.
+// Two more take some seconds; scripts/schedules looks for all that README.md names.
 INSTANTIATE_TEST_SUITE_P(
     Core, FindsMistake,
     testing::Values(
