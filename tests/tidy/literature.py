@@ -1,11 +1,11 @@
-"""What a lesson cites of paper and thesis stands in docs/raft.md, with what it says."""
+"""Every section or figure that a lesson cites has a summary in literature.md."""
 
 import re
 from pathlib import Path
 
 from sources import Problem, files, read
 
-PAGE = "docs/raft.md"
+PAGE = "tests/tidy/literature.md"
 WORK = {"paper": "paper", "论文": "paper", "thesis": "thesis", "博士论文": "thesis"}
 # A work, or a place in the one that was named last.
 CITED = re.compile(r"(?P<work>博士论文|论文|\bpaper\b|\bthesis\b)|§\s?(?P<section>\d+(?:\.\d+)*)|(?:\bfigure\s|图\s?)(?P<figure>\d+)",

@@ -64,8 +64,8 @@ class Portable(TreeTest):
 
 class Literature(TreeTest):
     def test_a_section_of_which_nobody_says_what_it_says(self):
-        self.write("docs/raft.md", "| paper | |\n|---|---|\n| §5.2 | elections |\n| figure 2 | |\n\n"
-                                   "| thesis | |\n|---|---|\n| §3.4, §3.5 | the same |\n")
+        self.write(literature.PAGE, "| paper | |\n|---|---|\n| §5.2 | elections |\n| figure 2 | |\n\n"
+                                    "| thesis | |\n|---|---|\n| §3.4, §3.5 | the same |\n")
         self.assert_good(literature, "lessons/a.md", "**Sources:** Raft paper §5.2. Thesis §3.4, §3.5.\n")
         self.assert_good(literature, "lessons/zh/a.md", "**出处**：Raft 论文 §5.2。博士论文 §3.4。\n")
         self.assert_bad(literature, "lessons/a.md", "x\nThesis §5.2 says it.\n", "lessons/a.md:2", "§5.2 of the thesis")
