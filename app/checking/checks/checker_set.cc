@@ -27,26 +27,4 @@ void CheckerSet::after_event(const sim::ClusterView& view) {
   liveness_.after_event(view, findings_);
 }
 
-bool CheckerSet::covers(Property property) {
-  switch (property) {
-    case Property::kElectionSafety:
-    case Property::kLeaderAppendOnly:
-    case Property::kLogMatching:
-    case Property::kLeaderCompleteness:
-    case Property::kStateMachineSafety:
-    case Property::kMonotonic:
-    case Property::kVoteOnce:
-    case Property::kDurableBeforeAck:
-    case Property::kDiskLogMatching:
-    case Property::kAppliedEqualsLog:
-    case Property::kOneOutcome:
-    case Property::kMembership:
-    case Property::kLiveness:
-      return true;
-    case Property::kLinearizability:
-      return false;
-  }
-  return false;
-}
-
 }  // namespace check

@@ -43,7 +43,7 @@ class CheckerSet {
   void expect_nothing() { findings_.expect_nothing(); }
   // Whether a property is among those that run along. Linearizability is not: it is decided on the
   // history, when asked.
-  static bool covers(Property property);
+  static bool covers(Property property) { return property != Property::kLinearizability; }
   // See StateMachineChecks.
   void without_replay() { state_machine_.without_replay(); }
 

@@ -1,6 +1,8 @@
 #include "app/checking/checks/trace_seen.h"
 
 #include <algorithm>
+#include <array>
+#include <cstdint>
 #include <utility>
 
 namespace check {
@@ -46,20 +48,17 @@ void keep_what_was_checked(const Seen& seen, std::vector<Violation>& violations)
   });
 }
 
-}  // namespace
+struct Requirement {
+  bool met = false;
+  words::Phrase why_not = phrase("a trace does not hold what it needs");
+};
 
-// What broke in a part that can be checked is not called unchecked.
-void say_what_was_checked(const Seen& seen, TraceReport& report) {
-  keep_what_was_checked(seen, report.violations);
-  const auto add = [&](Property property, bool checked, words::Phrase why) {
-    const bool broken =
-        std::any_of(report.violations.begin(), report.violations.end(),
-                    [&](const Violation& violation) { return violation.property == property; });
-    if (checked) {
-      report.checked.push_back(property);
-    } else if (!broken) {
-      report.not_checked.push_back({property, std::move(why)});
-    }
+// Returns, indexed by property, whether the trace has the lines that the check needs. A property
+// that is not listed here counts as not checked.
+std::array<Requirement, kProperties> requirements(const Seen& seen) {
+  std::array<Requirement, kProperties> all;
+  const auto add = [&all](Property property, bool met, words::Phrase why_not) {
+    all[static_cast<std::uint8_t>(property)] = {met, std::move(why_not)};
   };
   add(Property::kElectionSafety, seen.leader,
       phrase("no line of kind role says that a node leads"));
@@ -83,6 +82,27 @@ void say_what_was_checked(const Seen& seen, TraceReport& report) {
       phrase("no line of kind start, restart or config says who the voters are"));
   add(Property::kLinearizability, false, phrase("it is checked on a history (raftarium check)"));
   add(Property::kLiveness, false, phrase("links and delays are not in a trace"));
+  return all;
+}
+
+}  // namespace
+
+void say_what_was_checked(const Seen& seen, TraceReport& report) {
+  keep_what_was_checked(seen, report.violations);
+  const auto needed = requirements(seen);
+  for (std::uint8_t i = 0; i < kProperties; ++i) {
+    const auto property = static_cast<Property>(i);
+    // A violated property is never listed as not checked, even if the trace lacks some lines for
+    // it.
+    const bool broken =
+        std::any_of(report.violations.begin(), report.violations.end(),
+                    [&](const Violation& violation) { return violation.property == property; });
+    if (needed[i].met) {
+      report.checked.push_back(property);
+    } else if (!broken) {
+      report.not_checked.push_back({property, needed[i].why_not});
+    }
+  }
 }
 
 }  // namespace check

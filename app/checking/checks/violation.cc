@@ -6,28 +6,6 @@
 #include "app/support/words/narrate.h"
 
 namespace check {
-namespace {
-
-constexpr std::string_view kNames[kProperties] = {
-    "election-safety",      "leader-append-only", "log-matching", "leader-completeness",
-    "state-machine-safety", "monotonic",          "vote-once",    "durable-before-ack",
-    "disk-log-matching",    "applied-equals-log", "one-outcome",  "membership",
-    "linearizability",      "liveness",
-};
-
-}  // namespace
-
-std::string_view property_name(Property property) {
-  return kNames[static_cast<std::uint8_t>(property)];
-}
-
-std::optional<Property> property_of(std::string_view name) {
-  for (std::uint8_t i = 0; i < kProperties; ++i) {
-    if (kNames[i] == name) return static_cast<Property>(i);
-  }
-  return std::nullopt;
-}
-
 FactNote note_of(const sim::Fact& fact) {
   return {fact.id, fact.node, fact.at, words::narrate(fact).what};
 }

@@ -5,37 +5,14 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
+#include "app/checking/checks/property.h"
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/cluster/time.h"
 #include "app/support/words/phrase.h"
 
 namespace check {
-
-// In the order in which they are told when several break in one event.
-enum class Property : std::uint8_t {
-  kElectionSafety,
-  kLeaderAppendOnly,
-  kLogMatching,
-  kLeaderCompleteness,
-  kStateMachineSafety,
-  kMonotonic,
-  kVoteOnce,
-  kDurableBeforeAck,
-  kDiskLogMatching,
-  kAppliedEqualsLog,
-  kOneOutcome,
-  kMembership,
-  kLinearizability,
-  kLiveness,
-};
-inline constexpr std::uint64_t kProperties = 14;
-
-// "election-safety", as in scenarios and JSON.
-std::string_view property_name(Property property);
-std::optional<Property> property_of(std::string_view name);
 
 // Enough of a fact to show it after the fact itself is gone.
 struct FactNote {

@@ -7,12 +7,10 @@
 #include "app/pictures/scene/display_list.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
-#include "app/support/words/tr.h"
 
 namespace explain {
 
 using words::phrase;
-using words::tr_later;
 
 namespace {
 
@@ -45,59 +43,6 @@ void count(ChecksView& view) {
 }
 
 }  // namespace
-
-PropertyWords words_of(Property property) {
-  switch (property) {
-    case Property::kElectionSafety:
-      return {tr_later("Election safety"), tr_later("At most one leader is elected in a term."),
-              "§5.2"};
-    case Property::kLeaderAppendOnly:
-      return {tr_later("Leader append-only"),
-              tr_later("A leader only appends to its log: it removes nothing."), "§5.3"};
-    case Property::kLogMatching:
-      return {tr_later("Log matching"),
-              tr_later("Two logs that hold the same index and term are the same up to there."),
-              "§5.3"};
-    case Property::kLeaderCompleteness:
-      return {tr_later("Leader completeness"),
-              tr_later("What was committed in a term is in the log of every later leader."),
-              "§5.4"};
-    case Property::kStateMachineSafety:
-      return {tr_later("State machine safety"),
-              tr_later("All nodes apply the same entry at the same index."), "§5.4.3"};
-    case Property::kMonotonic:
-      return {tr_later("Monotonic figures"),
-              tr_later("Term, commit, match and applied index never go back."), "fig. 2"};
-    case Property::kVoteOnce:
-      return {tr_later("One vote a term"),
-              tr_later("A node votes for one candidate in a term, restarts included."), "§5.2"};
-    case Property::kDurableBeforeAck:
-      return {tr_later("Durable before answering"),
-              tr_later("A vote or an entry is on the disk before anybody is told so."), "fig. 2"};
-    case Property::kDiskLogMatching:
-      return {tr_later("Disk log matching"),
-              tr_later("The logs on the disks match each other as those in memory do."), "§5.3"};
-    case Property::kAppliedEqualsLog:
-      return {tr_later("Store equals log"),
-              tr_later("Each store is what its log up to the applied index makes of an empty one."),
-              "§2"};
-    case Property::kOneOutcome:
-      return {tr_later("One outcome"),
-              tr_later("A request has one outcome, and takes effect at most once."), "§8"};
-    case Property::kMembership:
-      return {tr_later("Membership"),
-              tr_later("Two configurations in force never decide apart from each other."), "§6"};
-    case Property::kLinearizability:
-      return {tr_later("Linearizability"),
-              tr_later(
-                  "What clients saw can be put in an order that one single store could have made."),
-              "§8"};
-    case Property::kLiveness:
-      return {tr_later("Liveness"),
-              tr_later("A majority that can talk elects a leader and serves requests."), "§5.6"};
-  }
-  return {};
-}
 
 const CheckRow* ChecksView::row(Property property) const {
   for (const CheckRow& row : rows) {

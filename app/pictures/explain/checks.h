@@ -3,7 +3,6 @@
 
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "app/checking/checks/linearizability.h"
@@ -18,12 +17,8 @@ class Session;
 
 namespace explain {
 
-struct PropertyWords {
-  std::string_view title;     // "Election safety"
-  std::string_view sentence;  // what it promises
-  std::string_view rule;      // section of the paper, or of the thesis
-};
-PropertyWords words_of(check::Property property);
+using check::PropertyWords;
+using check::words_of;
 
 enum class CheckState : std::uint8_t {
   kHeld,
