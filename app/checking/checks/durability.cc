@@ -78,8 +78,7 @@ std::optional<Phrase> fault_of(const sim::Fact& fact, const NodeModel& node,
     }
   } else if (fact.kind == sim::FactKind::kCommit && fact.role == Role::kLeader) {
     return own_commit_fault(fact, node, disk);
-  } else if (fact.has_core && fact.core.kind == raft::EventKind::kVoteCounted &&
-             fact.core.granted && !fact.core.pre_vote && fact.core.peer == fact.node) {
+  } else if (counts_vote(fact) && fact.core.peer == fact.node) {
     return own_vote_fault(fact, disk);
   }
   return std::nullopt;
@@ -87,14 +86,9 @@ std::optional<Phrase> fault_of(const sim::Fact& fact, const NodeModel& node,
 
 void add(const sim::Fact& fact, const NodeModel& disk, Phrase text, bool ordered,
          Findings& findings) {
-  Violation violation;
-  violation.property = Property::kDurableBeforeAck;
-  violation.event = fact.event;
-  violation.at = fact.at;
-  violation.text = std::move(text);
-  violation.earlier = note_of(disk.durable_source, disk_text(disk, fact.node));
-  violation.later = note_of(fact);
-  violation.nodes = {fact.node};
+  Violation violation =
+      violation_at(Property::kDurableBeforeAck, fact, std::move(text),
+                   note_of(disk.durable_source, disk_text(disk, fact.node)), {fact.node});
   violation.ordered = ordered;
   findings.add(std::move(violation));
 }

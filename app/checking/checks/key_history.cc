@@ -5,6 +5,8 @@
 #include <string>
 #include <tuple>
 
+#include "app/checking/checks/operations.h"
+
 namespace check {
 namespace {
 
@@ -20,7 +22,7 @@ class Reader {
     out.done = op.effect == Effect::kDone;
     out.has_output = op.has_output;
     out.truth = op.truth;
-    if (op.op == HistoryOp::kPut || op.op == HistoryOp::kCas || op.op == HistoryOp::kAppend) {
+    if (has_value(op.op)) {
       out.value_bytes = static_cast<std::uint32_t>(op.value.size());
       out.value = op.op == HistoryOp::kAppend ? fingerprint_of(op.value) : state(op.value);
     }

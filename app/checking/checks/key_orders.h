@@ -46,7 +46,6 @@ class KeyOrders {
 
   // Work done so far.
   std::uint64_t steps() const { return steps_; }
-  std::size_t configurations() const { return now_.configurations.size(); }
 
  private:
   using Value = std::shared_ptr<const std::string>;  // null: absent

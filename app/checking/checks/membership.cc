@@ -98,10 +98,7 @@ void MembershipChecks::on_fact(const sim::Fact& fact, const Model& model, Findin
     case FactKind::kRole:
       return campaigned(fact, node, findings);
     case FactKind::kNote:
-      if (fact.has_core && fact.core.kind == raft::EventKind::kVoteCounted && fact.core.granted &&
-          !fact.core.pre_vote) {
-        node.votes.insert(fact.core.peer);
-      }
+      if (counts_vote(fact)) node.votes.insert(fact.core.peer);
       return;
     case FactKind::kCrash:
     case FactKind::kPause:

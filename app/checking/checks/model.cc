@@ -146,7 +146,6 @@ void start(NodeModel& node, const sim::Fact& fact) {
     }
   }
   node.log = node.disk;
-  node.up = true;
   node.role = Role::kFollower;
   // What was read from the disk is on it.
   node.durable_term = fact.term;
@@ -175,7 +174,6 @@ void Model::update(const sim::Fact& fact) {
   if (starts) return start(node, fact);
   switch (fact.kind) {
     case sim::FactKind::kCrash:
-      node.up = false;
       node.role = Role::kFollower;
       if (std::holds_alternative<sim::DiskLost>(fact.detail)) {
         // The disk is lost. The node comes back as an empty one: nothing may be demanded of it, and

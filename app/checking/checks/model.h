@@ -71,7 +71,6 @@ class NodeLog {
 };
 
 struct NodeModel {
-  bool up = true;
   Term term;
   Role role = Role::kFollower;
   NodeId vote;
@@ -92,7 +91,6 @@ class Model {
   const NodeModel* find(NodeId node) const;
   // As above; a node that nobody has spoken of is up with an empty log.
   const NodeModel& node(NodeId node) const;
-  const std::map<NodeId, NodeModel>& nodes() const { return nodes_; }
   void update(const sim::Fact& fact);
 
  private:
@@ -101,5 +99,11 @@ class Model {
 
 // True if term, role, commit, … of the fact are the node's: it was running when it was told.
 bool tells_state(const sim::Fact& fact);
+
+// Returns true if the fact says that a candidate counted a granted vote. Pre-votes do not count.
+inline bool counts_vote(const sim::Fact& fact) {
+  return fact.has_core && fact.core.kind == raft::EventKind::kVoteCounted && fact.core.granted &&
+         !fact.core.pre_vote;
+}
 
 }  // namespace check

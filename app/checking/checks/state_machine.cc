@@ -40,7 +40,6 @@ void Replay::write(const std::string& key, Index index, std::shared_ptr<const st
 }
 
 void Replay::apply(const raft::Entry& entry) {
-  took_effect_ = false;
   const auto done = [&] { rows_at_.push_back(row_count_); };
   if (entry.data.empty() || entry.type != raft::EntryType::kNormal) return done();
   const Result<kv::Command> decoded = kv::decode(entry.data);
@@ -51,7 +50,6 @@ void Replay::apply(const raft::Entry& entry) {
   const kv::Command& command = *decoded;
   if (kv::is_read(command.op) || command.op == kv::Op::kCompact) return done();
   if (command.client != 0 && !new_in_session(command, entry.index)) return done();
-  took_effect_ = true;
   if (command.op == kv::Op::kBatch) {
     for (const kv::Command& part : command.ops) carry_out(part, entry.index);
   } else {

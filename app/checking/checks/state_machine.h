@@ -33,8 +33,6 @@ class Replay {
   std::uint64_t rows(Index at) const;  // how many there are
   // Of each row there ever was, in the order of keys.
   const std::map<std::string, sim::Chunked<Version>>& versions() const { return versions_; }
-  // Whose command it was that the entry carried, if it took effect there for the first time.
-  bool took_effect() const { return took_effect_; }
   // An entry could not be read: from there on nothing is known.
   bool lost() const { return lost_; }
 
@@ -53,7 +51,6 @@ class Replay {
   std::map<Index, std::uint64_t> session_ages_;  // by the index of the last entry
   sim::Chunked<std::uint64_t> rows_at_;          // number of rows after entry i+1
   std::uint64_t row_count_ = 0;
-  bool took_effect_ = false;
   bool lost_ = false;
 };
 

@@ -166,19 +166,14 @@ void TraceCauses::see_commit(const sim::Fact& fact) {
   if (fact.role != Role::kLeader || leads == leads_.end() || leads->second != fact.term) return;
   const Term term = node.log.term_at(fact.commit);
   if (!node.log.has(fact.commit) || term >= fact.term || fact.commit <= node.commit) return;
-  Violation violation;
-  violation.property = Property::kLeaderCompleteness;
-  violation.event = fact.event;
-  violation.at = fact.at;
-  violation.text = phrase(
-      "{1}, leader of term {2}, commits {3} by counting who holds it; that is safe only for "
-      "entries "
-      "of its own term, which commit those before them",
-      fact.node, fact.term, entry_name(fact.commit, term));
-  violation.earlier = note_of(node.log.source(fact.commit), phrase("{1} holds entry {2} (term {3})",
-                                                                   fact.node, fact.commit, term));
-  violation.later = note_of(fact);
-  violation.nodes = {fact.node};
+  Violation violation = violation_at(
+      Property::kLeaderCompleteness, fact,
+      phrase("{1}, leader of term {2}, commits {3} by counting who holds it; that is safe only for "
+             "entries of its own term, which commit those before them",
+             fact.node, fact.term, entry_name(fact.commit, term)),
+      note_of(node.log.source(fact.commit),
+              phrase("{1} holds entry {2} (term {3})", fact.node, fact.commit, term)),
+      {fact.node});
   old_commits_.try_emplace(fact.node, OldCommit{std::move(violation), fact.term});
 }
 
@@ -251,15 +246,7 @@ void TraceCauses::refused_again(Walk& walk, NodeId leader, NodeId follower, Inde
 
 void TraceCauses::add(Property property, const sim::Fact& now, Phrase text, FactNote earlier,
                       std::vector<NodeId> nodes) {
-  Violation violation;
-  violation.property = property;
-  violation.event = now.event;
-  violation.at = now.at;
-  violation.text = std::move(text);
-  violation.earlier = std::move(earlier);
-  violation.later = note_of(now);
-  violation.nodes = std::move(nodes);
-  checkers_.add(std::move(violation));
+  checkers_.add(violation_at(property, now, std::move(text), std::move(earlier), std::move(nodes)));
 }
 
 }  // namespace check

@@ -70,23 +70,19 @@ void TraceHolders::see_removal(const sim::Fact& fact) {
   const Index index = acknowledged ? given->second.index : committed;
   if (index < first || !node.log.has(index)) return;
   const Term term = node.log.term_at(index);
-  Violation violation;
-  violation.property = Property::kLeaderCompleteness;
-  violation.event = fact.event;
-  violation.at = fact.at;
-  violation.text =
+  words::Phrase text =
       acknowledged
           ? phrase(
                 "{1} removes {2}, which it has acknowledged in term {3}: its leader counts on it",
                 fact.node, entry_name(index, term), fact.term)
           : phrase("{1} removes {2}, which is committed", fact.node, entry_name(index, term));
-  violation.earlier =
+  FactNote earlier =
       acknowledged ? note_of(given->second.source,
                              phrase("{1} acknowledges entries up to {2}", fact.node, index))
                    : note_of(node.applied > node.commit ? node.applied_source : node.commit_source,
                              phrase("{1} has committed up to {2}", fact.node, index));
-  violation.later = note_of(fact);
-  violation.nodes = {fact.node};
+  Violation violation = violation_at(Property::kLeaderCompleteness, fact, std::move(text),
+                                     std::move(earlier), {fact.node});
   const Index lost = committed >= first ? committed : Index{};
   removals_.try_emplace(fact.node,
                         Removal{index, term, std::move(violation), lost, node.log.term_at(lost)});
@@ -136,19 +132,13 @@ void TraceHolders::see_commit(const sim::Fact& fact) {
   const bool known = told != told_.end() && told->second == fact.term;
   if (2 * (servers - lacking) > servers || known) return;
   told_[fact.node] = fact.term;
-  Violation violation;
-  violation.property = Property::kLeaderCompleteness;
-  violation.event = fact.event;
-  violation.at = fact.at;
-  violation.text =
+  checkers_.add(violation_at(
+      Property::kLeaderCompleteness, fact,
       phrase("{1}, leader of term {2}, commits {3}, which {4} of {5} servers do not hold",
-             fact.node, fact.term, entry_name(fact.commit, term), lacking, servers);
-  violation.earlier =
+             fact.node, fact.term, entry_name(fact.commit, term), lacking, servers),
       note_of(leader.log.source(fact.commit),
-              phrase("{1} holds entry {2} (term {3})", fact.node, fact.commit, term));
-  violation.later = note_of(fact);
-  violation.nodes = {fact.node};
-  checkers_.add(std::move(violation));
+              phrase("{1} holds entry {2} (term {3})", fact.node, fact.commit, term)),
+      {fact.node}));
 }
 
 }  // namespace check

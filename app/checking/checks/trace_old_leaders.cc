@@ -105,19 +105,14 @@ bool TraceOldLeaders::took_later(NodeId follower, Term term, Index index) const 
 void TraceOldLeaders::report(const sim::Fact& fact, NodeId leader, Term old_term) {
   if (!reported_.emplace(fact.node, fact.term).second) return;
   const NodeModel& node = model_.node(fact.node);
-  Violation violation;
-  violation.property = Property::kLeaderCompleteness;
-  violation.event = fact.event;
-  violation.at = fact.at;
-  violation.text = phrase(
-      "{1} is in term {2}, but acknowledges an append of {3}, leader of the older term {4}: it has "
-      "to reject it",
-      fact.node, fact.term, leader, old_term);
-  violation.earlier = note_of(node.term == fact.term ? node.term_source : source_of(fact),
-                              phrase("the term of {1} was {2}", fact.node, fact.term));
-  violation.later = note_of(fact);
-  violation.nodes = {fact.node, leader};
-  checkers_.add(std::move(violation));
+  checkers_.add(violation_at(Property::kLeaderCompleteness, fact,
+                             phrase("{1} is in term {2}, but acknowledges an append of {3}, leader "
+                                    "of the older term {4}: it has "
+                                    "to reject it",
+                                    fact.node, fact.term, leader, old_term),
+                             note_of(node.term == fact.term ? node.term_source : source_of(fact),
+                                     phrase("the term of {1} was {2}", fact.node, fact.term)),
+                             {fact.node, leader}));
 }
 
 }  // namespace check

@@ -10,8 +10,8 @@ FactNote note_of(const sim::Fact& fact) {
   return {fact.id, fact.node, fact.at, words::narrate(fact).what};
 }
 
-void Findings::add(Property property, const sim::Fact& now, words::Phrase text, FactNote earlier,
-                   std::vector<sim::NodeId> nodes) {
+Violation violation_at(Property property, const sim::Fact& now, words::Phrase text,
+                       FactNote earlier, std::vector<sim::NodeId> nodes) {
   Violation violation;
   violation.property = property;
   violation.event = now.event;
@@ -20,7 +20,12 @@ void Findings::add(Property property, const sim::Fact& now, words::Phrase text, 
   violation.earlier = std::move(earlier);
   violation.later = note_of(now);
   violation.nodes = std::move(nodes);
-  add(std::move(violation));
+  return violation;
+}
+
+void Findings::add(Property property, const sim::Fact& now, words::Phrase text, FactNote earlier,
+                   std::vector<sim::NodeId> nodes) {
+  add(violation_at(property, now, std::move(text), std::move(earlier), std::move(nodes)));
 }
 
 void Findings::add(Violation violation) {

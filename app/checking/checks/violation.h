@@ -40,6 +40,10 @@ struct Violation {
   bool operator==(const Violation&) const = default;
 };
 
+// Builds a violation that the fact `now` reveals. `earlier` is the fact that `now` contradicts.
+Violation violation_at(Property property, const sim::Fact& now, words::Phrase text,
+                       FactNote earlier, std::vector<sim::NodeId> nodes);
+
 // Violations in the order in which they are told: by event, then by property.
 class Findings {
  public:

@@ -98,12 +98,6 @@ std::string list_text(const std::vector<raft::NodeId>& nodes) {
   return '[' + out + ']';
 }
 
-// Of all decisions of a core without a kind of their own: a real vote that was granted.
-bool counts_vote(const sim::Fact& fact) {
-  return fact.has_core && fact.core.kind == raft::EventKind::kVoteCounted && fact.core.granted &&
-         !fact.core.pre_vote;
-}
-
 void write_config(const sim::Fact& fact, Line& line) {
   line.raw("voters", list_text(fact.config.voters));
   line.raw("outgoing", list_text(fact.config.outgoing));

@@ -10,8 +10,6 @@
 namespace cli {
 namespace {
 
-Error usage_error(std::string message) { return {Code::kInvalidArgument, std::move(message)}; }
-
 Error unknown_option(const CommandSpec& command, const std::string& name) {
   std::string message = "there is no option " + name;
   const std::string_view near = nearest_option(command, name);
@@ -125,6 +123,17 @@ Result<session::Target> Arguments::target() const {
   if (!text) return session::Target{session::AtEnd{}};
   return session::parse_target(*text);
 }
+
+std::optional<PixelSize> to_pixel_size(std::string_view text, std::uint64_t most) {
+  const std::size_t cross = text.find('x');
+  if (cross == std::string_view::npos) return std::nullopt;
+  const std::uint64_t width = scenario::to_number(text.substr(0, cross)).value_or(0);
+  const std::uint64_t height = scenario::to_number(text.substr(cross + 1)).value_or(0);
+  if (width == 0 || height == 0 || width > most || height > most) return std::nullopt;
+  return PixelSize{static_cast<int>(width), static_cast<int>(height)};
+}
+
+Error usage_error(std::string message) { return {Code::kInvalidArgument, std::move(message)}; }
 
 Error bad_value(std::string_view option, std::string_view expects, const std::string& value) {
   return {Code::kInvalidArgument,

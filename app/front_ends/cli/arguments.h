@@ -1,6 +1,7 @@
 // The words behind a command, sorted into options and the rest by the table of options.h.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -35,6 +36,17 @@ class Arguments {
   std::vector<std::string> rest_;
   bool help_ = false;
 };
+
+struct PixelSize {
+  int width = 0;
+  int height = 0;
+};
+
+// Reads "WxH". Returns nullopt unless both numbers are between 1 and `most`.
+std::optional<PixelSize> to_pixel_size(std::string_view text, std::uint64_t most);
+
+// Returns an error with the code kInvalidArgument.
+Error usage_error(std::string message);
 
 // kInvalidArgument: "OPTION expects EXPECTS, found 'VALUE'".
 Error bad_value(std::string_view option, std::string_view expects, const std::string& value);

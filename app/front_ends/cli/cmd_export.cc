@@ -12,8 +12,6 @@
 namespace cli {
 namespace {
 
-Error invalid(std::string text) { return {Code::kInvalidArgument, std::move(text)}; }
-
 // The format's option, which names the file.
 Result<exporter::Format> format_of(const Arguments& arguments, std::string& out) {
   std::optional<exporter::Format> found;
@@ -24,13 +22,13 @@ Result<exporter::Format> format_of(const Arguments& arguments, std::string& out)
     const auto path = arguments.value(option);
     if (!path) continue;
     if (found)
-      return invalid(option + " and --" + std::string(exporter::format_name(*found)) +
-                     " were both given: export to one file at a time");
-    if (path->empty()) return invalid(option + " expects the name of a file");
+      return usage_error(option + " and --" + std::string(exporter::format_name(*found)) +
+                         " were both given: export to one file at a time");
+    if (path->empty()) return usage_error(option + " expects the name of a file");
     found = format;
     out = *path;
   }
-  if (!found) return invalid("nothing says what to write: give one of " + all);
+  if (!found) return usage_error("nothing says what to write: give one of " + all);
   return *found;
 }
 
@@ -42,36 +40,33 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
     const auto text = arguments.value(name);
     if (!text) continue;
     auto parsed = session::parse_target(*text);
-    if (!parsed) return invalid(std::string(name) + ": " + parsed.error().message);
+    if (!parsed) return usage_error(std::string(name) + ": " + parsed.error().message);
     *target = *std::move(parsed);
   }
   if (const auto name = arguments.value("--view")) {
     const auto view = exporter::find_view(*name);
-    if (!view) return invalid("--view expects ring, sequence or logs, found '" + *name + "'");
+    if (!view) return usage_error("--view expects ring, sequence or logs, found '" + *name + "'");
     options.view = *view;
   }
   if (const auto size = arguments.value("--size")) {
-    const std::size_t cross = size->find('x');
-    const auto width = scenario::to_number(std::string_view(*size).substr(0, cross));
-    const auto height = cross == std::string::npos
-                            ? std::nullopt
-                            : scenario::to_number(std::string_view(*size).substr(cross + 1));
-    if (!width || !height || *width == 0 || *height == 0 || *width > 100000 || *height > 100000)
-      return invalid("--size expects WxH in pixels, such as 1600x1000, found '" + *size + "'");
-    options.width = static_cast<int>(*width);
-    options.height = static_cast<int>(*height);
+    constexpr std::uint64_t kMostPixels = 100000;
+    const auto pixels = to_pixel_size(*size, kMostPixels);
+    if (!pixels) return bad_value("--size", "WxH in pixels, such as 1600x1000", *size);
+    options.width = pixels->width;
+    options.height = pixels->height;
   }
   if (const auto name = arguments.value("--theme")) {
     options.theme = scene::find_theme(*name);
     if (options.theme == nullptr)
-      return invalid("--theme expects dark, light or projector, found '" + *name + "'");
+      return usage_error("--theme expects dark, light or projector, found '" + *name + "'");
   }
   RAFT_TRY_ASSIGN(const auto fps, arguments.number("--fps"));
   options.fps = fps.value_or(options.fps);
   if (const auto speed = arguments.value("--speed")) {
     const auto parsed = scenario::to_duration(*speed);  // a number with up to three decimals
     if (!parsed)
-      return invalid("--speed expects ticks a second, such as 2 or 0.5, found '" + *speed + "'");
+      return usage_error("--speed expects ticks a second, such as 2 or 0.5, found '" + *speed +
+                         "'");
     options.millis_per_second = parsed->millis;
   }
   RAFT_TRY(exporter::check(options));

@@ -27,17 +27,11 @@ Exit exit_of(const Error& error) {
 Result<ui::ShotOptions> shot_options(const Arguments& arguments) {
   ui::ShotOptions options;
   if (const auto size = arguments.value("--size")) {
-    constexpr std::uint64_t kMost = 16384;
-    const std::size_t cross = size->find('x');
-    const auto width = scenario::to_number(std::string_view(*size).substr(0, cross));
-    const auto height = cross == std::string::npos
-                            ? std::nullopt
-                            : scenario::to_number(std::string_view(*size).substr(cross + 1));
-    if (!width || !height || *width == 0 || *height == 0 || *width > kMost || *height > kMost) {
-      return bad_value("--size", "WxH in pixels, such as 1920x1080", *size);
-    }
-    options.width = static_cast<int>(*width);
-    options.height = static_cast<int>(*height);
+    constexpr std::uint64_t kMostPixels = 16384;
+    const auto pixels = to_pixel_size(*size, kMostPixels);
+    if (!pixels) return bad_value("--size", "WxH in pixels, such as 1920x1080", *size);
+    options.width = pixels->width;
+    options.height = pixels->height;
   }
   if (const auto scale = arguments.value("--scale")) {
     const auto parsed = scenario::to_duration(*scale);  // a number with up to three decimals

@@ -61,8 +61,6 @@ Exit link_command(const Arguments& arguments);
 Exit diff_command(const Arguments& arguments);
 Exit recover_command(const Arguments& arguments);
 Exit replay_command(const Arguments& arguments);
-Exit branches_command(const Arguments& arguments);
-Exit diff_command(const Arguments& arguments);
 Exit shot_command(const Arguments& arguments);
 Exit disk_extract_command(const Arguments& arguments);
 Exit disk_check_command(const Arguments& arguments);
