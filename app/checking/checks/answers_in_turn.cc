@@ -7,7 +7,8 @@
 namespace check {
 namespace {
 
-// KeyOrders knows no text that stands for nothing. False: the operation cannot do without.
+// Some histories use a text, `nothing`, for an absent value, but KeyOrders does not. Rewrites `op`
+// without that text. Returns false if that is impossible.
 bool without_text_for_nothing(const std::string& nothing, Operation& op) {
   if (op.output == nothing) op.output.reset();
   if (op.expect == nothing) op.expect.reset();

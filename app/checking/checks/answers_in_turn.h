@@ -1,6 +1,7 @@
-// One key's answers, each held against the orders that explain those before it (key_orders.h). That
-// costs no more at the end of a long history than at its beginning, and tells which answer is the
-// first that no order explains. Where a great many orders are possible it may stay undecided.
+// Checks the answers for one key in time order, each against the orders that explain the earlier
+// answers (key_orders.h). A late answer costs no more than an early one, and the result names the
+// first answer that no order explains. If very many orders are possible, the result may be
+// undecided.
 #pragma once
 
 #include <cstdint>
@@ -11,11 +12,11 @@
 namespace check {
 
 struct Judgement {
-  Fit fit = Fit::kExplained;  // of all; otherwise of the first that is not explained for sure
-  std::size_t moment = 0;     // its return
+  Fit fit = Fit::kExplained;  // kExplained only if every answer is explained
+  std::size_t moment = 0;     // otherwise: the return of the first answer that is not explained
 };
 
-// Adds what it needed to `steps`; beyond `max_steps` it is undecided.
+// Adds the steps that it used to `steps`. Gives up as undecided after `max_steps`.
 Judgement judge_answers(const History& history, const KeyHistory& key, std::uint64_t& steps,
                         std::uint64_t max_steps);
 

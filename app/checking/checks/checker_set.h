@@ -1,6 +1,6 @@
-// All checks that run along with a cluster (docs/checks.md). A plain value, copied with it. Hand it
-// every fact, and the view after every world event; it says what broke. The cost of a fact goes
-// with what the fact says (entries appended or applied), not with the length of the logs.
+// All checks that run along with a cluster (docs/checks.md). Give it every fact, and the view after
+// every world event; it collects the violations. It is copied with the cluster. The cost of a fact
+// depends on the entries in the fact, and not on the length of the logs.
 #pragma once
 
 #include <optional>
@@ -24,25 +24,25 @@ namespace check {
 
 class CheckerSet {
  public:
-  // REQUIRES: facts come in the order in which they were told, from the boot on.
+  // REQUIRES: facts arrive in order, starting at the boot.
   void on_fact(const sim::Fact& fact);
   void after_event(const sim::ClusterView& view);
-  // In the order in which they are told; final once the event is over.
+  // Sorted by event, then by property. The list is final once the event is over.
   const std::vector<Violation>& violations() const { return findings_.list(); }
 
-  // A violation that somebody else found (linearizability, liveness).
+  // Adds a violation that was found elsewhere, such as one of linearizability.
   void add(Violation violation) { findings_.add(std::move(violation)); }
-  // The vote of a fact of that kind counts, though neither a disk nor a reply tells it.
+  // Records the vote in a kVote fact as binding, although no durable fact or reply shows it.
   void count_vote(const sim::Fact& fact) {
     elections_.voted(fact, fact.term, fact.core.peer, findings_);
   }
   void forget_vote(NodeId node, Term term) { elections_.forget_vote(node, term); }
-  // `expect violation NAME`; nullopt: of every property.
+  // Implements `expect violation NAME`. nullopt means every property.
   void expect(std::optional<Property> property) { findings_.expect(property); }
-  // Takes all of that back.
+  // Undoes all calls of expect().
   void expect_nothing() { findings_.expect_nothing(); }
-  // Whether a property is among those that run along. Linearizability is not: it is decided on the
-  // history, when asked.
+  // Returns true if this class checks the property. Linearizability is checked on the history
+  // instead.
   static bool covers(Property property) { return property != Property::kLinearizability; }
   // See StateMachineChecks.
   void without_replay() { state_machine_.without_replay(); }

@@ -21,7 +21,7 @@ Phrase disk_text(const NodeModel& disk, NodeId id) {
 }
 
 bool vote_is_durable(const NodeModel& disk, Term term, NodeId candidate) {
-  // A later term on the disk: the vote was there before, and the reply took its time.
+  // If the disk holds a later term, the vote was stored earlier and the reply was only slow.
   return disk.durable_term > term || (disk.durable_term == term && disk.durable_vote == candidate);
 }
 
@@ -40,8 +40,8 @@ std::optional<Phrase> append_reply_fault(const sim::Fact& fact, const NodeModel&
     return phrase("{1} acknowledges entries up to {2} in term {3} before that term is on its disk",
                   fact.node, reply.index, reply.term);
   }
-  // A reply of the present term speaks of the log as it is; a late one of an older term, of a log
-  // that may have been replaced meanwhile.
+  // A reply in the current term refers to the current log. A late reply from an older term refers
+  // to a log that may have been replaced since.
   const bool of_this_log = reply.term == node.term && node.log.has(reply.index);
   const bool on_disk = of_this_log ? disk.disk.holds(reply.index, node.log.term_at(reply.index))
                                    : reply.index <= disk.disk.last();
@@ -68,7 +68,7 @@ std::optional<Phrase> own_vote_fault(const sim::Fact& fact, const NodeModel& dis
                 fact.term);
 }
 
-// What the fact promises and `disk` does not hold; nullopt: nothing.
+// Describes the promise in `fact` that `disk` does not hold. Returns nullopt if there is none.
 std::optional<Phrase> fault_of(const sim::Fact& fact, const NodeModel& node,
                                const NodeModel& disk) {
   if (fact.kind == sim::FactKind::kSend && fact.content && fact.node != raft::kNoNode) {
@@ -95,7 +95,7 @@ void add(const sim::Fact& fact, const NodeModel& disk, Phrase text, bool ordered
 
 }  // namespace
 
-// The first fact behind a lie comes before the model has believed it.
+// At the first fact after a lie, the model still has the true state of the disk. Saves that state.
 void DurabilityChecks::follow_disk(const sim::Fact& fact, const NodeModel& node) {
   if (fact.disk_lied) {
     lies_.try_emplace(fact.node, Lie{node, false});

@@ -1,8 +1,10 @@
-// durable-before-ack: what a node promises is on its disk: entries it acknowledges, votes it
-// grants, and, as leader or candidate, what it counts of itself (paper figure 2, "updated on stable
-// storage before responding"). The disk counts, not what the node was told of it: where a disk was
-// made to lie, the node keeps the rule and its promise is void all the same. That is told once for
-// each lie, and as ordered.
+// durable-before-ack: a node stores each promise on its disk before it makes it (paper figure 2,
+// "updated on stable storage before responding"). Promises are the entries that it acknowledges and
+// the votes that it grants. Counting its own vote or its own entry is a promise too.
+//
+// The check looks at what the disk really holds. If a command makes a disk lie about a sync, the
+// node follows the rule and still breaks its promise. The check reports that once per lie, and
+// marks it as Violation::ordered.
 #pragma once
 
 #include <map>
@@ -17,13 +19,13 @@ class DurabilityChecks {
 
  private:
   struct Lie {
-    NodeModel before;   // what the disk holds: that of the last sync that was one
-    bool told = false;  // something was promised that is not on it
+    NodeModel before;   // the state at the last real sync, which is what the disk holds
+    bool told = false;  // a broken promise has been reported for this lie
   };
 
   void follow_disk(const sim::Fact& fact, const NodeModel& node);
 
-  std::map<NodeId, Lie> lies_;  // of disks that do not hold all that they have said
+  std::map<NodeId, Lie> lies_;  // the disks that hold less than they have confirmed
 };
 
 }  // namespace check

@@ -12,7 +12,8 @@ void ElectionChecks::on_fact(const sim::Fact& fact, const Model&, Findings& find
   } else if (fact.kind == sim::FactKind::kDurable) {
     voted(fact, fact.durable_term, fact.durable_vote, findings);
   } else if (fact.kind == sim::FactKind::kRestart) {
-    // What it read from its disk was durable, whether it had been told so or not.
+    // A vote that the node reads back from its disk was durable, even if the sync was never
+    // confirmed.
     voted(fact, fact.term, fact.vote, findings);
   } else if (fact.kind == sim::FactKind::kSend && fact.content &&
              fact.content->type == raft::MessageType::kVoteReply && !fact.content->reject) {

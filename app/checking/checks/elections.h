@@ -1,5 +1,6 @@
-// election-safety: at most one leader per term (paper 5.2). vote-once: at most one candidate gets a
-// node's vote in a term, crashes or not (paper figure 2, votedFor).
+// election-safety: at most one leader per term (paper 5.2).
+// vote-once: a node votes for at most one candidate in a term, even across crashes (paper figure 2,
+// votedFor).
 #pragma once
 
 #include <map>
@@ -12,9 +13,9 @@ namespace check {
 class ElectionChecks {
  public:
   void on_fact(const sim::Fact& fact, const Model& model, Findings& findings);
-  // A vote that counts.
+  // Records a binding vote (see ballots_), and reports a second candidate in the same term.
   void voted(const sim::Fact& now, Term term, NodeId candidate, Findings& findings);
-  // A vote was counted that a crash has taken back before anybody could rely on it.
+  // Forgets a recorded vote that a crash erased before any node could rely on it.
   void forget_vote(NodeId node, Term term) { ballots_.erase({node, term}); }
 
  private:
@@ -26,8 +27,8 @@ class ElectionChecks {
   void led(const sim::Fact& fact, Findings& findings);
 
   std::map<Term, Source> leaders_;
-  // Votes that count: durable, or promised to somebody. A vote that was only in memory when its
-  // node crashed never happened.
+  // The binding votes: those that are on a disk or were sent in a reply. A vote that was only in
+  // memory when its node crashed does not count.
   std::map<std::pair<NodeId, Term>, Ballot> ballots_;
 };
 

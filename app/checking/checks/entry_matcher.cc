@@ -11,7 +11,7 @@ using words::Phrase;
 void EntryMatcher::seen(const sim::Fact& fact, const std::vector<raft::EntryPtr>& entries,
                         const NodeLog& log, bool unknown_base, Findings& findings) {
   if (entries.empty()) return;
-  // What stands before the first one; nothing before index 1.
+  // Find the term of the entry before the first one. Before index 1, that term is 0.
   const Index before = raft::previous_index(entries.front()->index);
   const bool has_previous =
       before.value == 0 || log.has(before) || (!unknown_base && before == log.base());
@@ -22,7 +22,7 @@ void EntryMatcher::seen(const sim::Fact& fact, const std::vector<raft::EntryPtr>
   }
 }
 
-// Where the term is, or would be.
+// Returns the position of `term` in the sorted list, or the position at which to insert it.
 template <class List>
 auto EntryMatcher::place_of(List& list, Term term) {
   return std::lower_bound(list.begin(), list.end(), term,

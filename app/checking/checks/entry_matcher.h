@@ -1,6 +1,6 @@
-// The induction behind log matching (paper 5.3): if each entry (index, term) has one content and
-// one predecessor wherever it is seen, logs that share an entry share all before it. So one look
-// per entry is enough.
+// Checks log matching (paper 5.3) by induction. Suppose that each entry (index, term) has the same
+// content and the same predecessor in every log. Then logs that share an entry share all earlier
+// entries, so it is enough to check each entry once.
 #pragma once
 
 #include <vector>
@@ -12,12 +12,12 @@ namespace check {
 
 class EntryMatcher {
  public:
-  // `on_disks`: what the nodes' disks hold is compared, not their memory.
+  // With `on_disks`, violations name the disk of a node instead of the node.
   explicit EntryMatcher(Property property, bool on_disks = false)
       : property_(property), on_disks_(on_disks) {}
 
-  // The fact's node holds `entries` in a row; before the first of them `log` is as it was.
-  // `unknown_base`: what stands before the first entry of `log` is not known.
+  // Checks consecutive `entries` that the fact's node holds. `log` supplies the entry before them.
+  // If `unknown_base` is set, the term of the entry just before the start of `log` is unknown.
   void seen(const sim::Fact& fact, const std::vector<raft::EntryPtr>& entries, const NodeLog& log,
             bool unknown_base, Findings& findings);
 
@@ -38,13 +38,15 @@ class EntryMatcher {
 
   Property property_;
   bool on_disks_;
-  // By index, one per term: the first that was seen, and the others by term. They are few, unless
-  // leaders follow each other without committing anything.
+  // The first copy seen of each (index, term). For each index, first_ has the term seen first, and
+  // others_ has the other terms, sorted. There are few others, unless many leaders in a row commit
+  // nothing.
   sim::SparseTable<Known> first_;
   sim::SparseTable<std::vector<Known>> others_;
 };
 
-// disk-log-matching: the same of what the disks hold, as far as finished writes and starts tell.
+// disk-log-matching: log matching for the logs on the disks. It checks the entries of each finished
+// write, and the entries that a node reads back when it starts.
 class DiskLogChecks {
  public:
   void on_fact(const sim::Fact& fact, const Model& model, Findings& findings);

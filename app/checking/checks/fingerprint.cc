@@ -3,8 +3,8 @@
 namespace check {
 namespace {
 
-// Polynomials modulo a prime, the text's bytes as coefficients behind a leading 1 (Karp and Rabin
-// 1987).
+// A fingerprint is a polynomial modulo a prime. Its coefficients are a leading 1 and then the bytes
+// of the text (Karp and Rabin 1987).
 constexpr std::uint64_t kPrime = (std::uint64_t{1} << 61) - 1;
 constexpr std::uint64_t kFirstBase = 0x1B873593CC9E2D51u;
 constexpr std::uint64_t kSecondBase = 0x0E6546B64F1BBCDCu;
@@ -14,7 +14,8 @@ constexpr std::uint64_t reduced(std::uint64_t value) {
   return value >= kPrime ? value - kPrime : value;
 }
 
-// Of numbers below the prime. By halves, since the product has 122 bits.
+// Returns a * b modulo the prime. The product has 122 bits, so it multiplies halves. REQUIRES: both
+// are below the prime.
 constexpr std::uint64_t product(std::uint64_t a, std::uint64_t b) {
   constexpr std::uint64_t kLow31 = (std::uint64_t{1} << 31) - 1;
   constexpr std::uint64_t kLow30 = (std::uint64_t{1} << 30) - 1;

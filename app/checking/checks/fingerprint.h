@@ -1,6 +1,5 @@
-// Texts as numbers that can be joined without the texts: the state of a key to which a hundred
-// thousand pieces were appended costs as much as an empty one. Two texts that differ have the same
-// numbers as good as never.
+// A hash of a text. The hash of two joined texts can be computed from their hashes, so a key costs
+// the same after 100,000 appends as when it is empty. Collisions are very unlikely.
 #pragma once
 
 #include <compare>
@@ -10,12 +9,12 @@
 namespace check {
 
 struct Fingerprint {
-  std::uint64_t first = 0, second = 0;  // 0, 0: there is no text, not even an empty one
+  std::uint64_t first = 0, second = 0;  // both 0: absent, which differs from an empty text
   auto operator<=>(const Fingerprint&) const = default;
 };
 
 Fingerprint fingerprint_of(std::string_view text);
-// Of the text with another behind it, which has `length` bytes.
+// Returns the fingerprint of `text` followed by `added`. `length` is the size of `added` in bytes.
 Fingerprint joined(const Fingerprint& text, const Fingerprint& added, std::uint64_t length);
 
 }  // namespace check

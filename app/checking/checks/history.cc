@@ -9,7 +9,7 @@
 namespace check {
 namespace {
 
-// Clients that go on under another number get one beyond all that a scenario can name.
+// Added to a client's number when it needs a new one. No scenario can name a client this high.
 constexpr std::uint64_t kNextSelf = 1000000;
 
 HistoryOp op_of(sim::Operation operation) {
@@ -55,7 +55,7 @@ std::string_view history_op_name(HistoryOp op) {
 
 namespace {
 
-// Every key that some request names or some scan has found.
+// Returns every key that a request names or that a scan has found.
 std::set<std::string> known_keys(const sim::Requests& requests) {
   std::set<std::string> keys;
   for (const sim::RequestView& request : requests) {
@@ -67,8 +67,8 @@ std::set<std::string> known_keys(const sim::Requests& requests) {
   return keys;
 }
 
-// A scan has read each key of its range, at one instant; a checker of single keys needs to know no
-// more than that.
+// Adds a scan as one get for each key in its range. That is all that a checker of single keys
+// needs.
 void add_scan(const sim::RequestView& request, const std::set<std::string>& keys,
               Operation operation, History& history) {
   operation.scan = request.id;
@@ -93,7 +93,7 @@ Effect effect_of(const sim::RequestView& request) {
     case sim::Outcome::kDropped:
       return Effect::kNever;
     case sim::Outcome::kRefused:
-      // It was in a log once: an earlier try of it may have taken effect.
+      // A stale command reached a log, so an earlier try of it may have taken effect.
       return request.reason == "stale-command" ? Effect::kUnknown : Effect::kNever;
     case sim::Outcome::kPending:
     case sim::Outcome::kUnknown:
@@ -125,10 +125,10 @@ Operation operation_of(const sim::RequestView& request) {
 
 History history_of(const sim::Requests& requests) {
   History history;
-  std::map<std::uint64_t, std::uint64_t> selves;  // by client: how often it went on as another
+  std::map<std::uint64_t, std::uint64_t> selves;  // by client: how often it got a new number
   const std::set<std::string> keys = known_keys(requests);
   for (const sim::RequestView& request : requests) {
-    // It asks for no key.
+    // A read-index request has no key.
     if (request.request.operation == sim::Operation::kReadIndex) continue;
     Operation operation = operation_of(request);
     std::uint64_t& before = selves[request.client];

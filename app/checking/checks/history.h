@@ -1,5 +1,5 @@
-// What clients asked and what they were told: the input of linearizability checkers, ours and
-// others' (format: docs/trace-your-own.md). A plain value.
+// A history lists the requests of clients and the answers that they got. It is the input of
+// linearizability checkers, ours and others (format: docs/trace-your-own.md).
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ namespace check {
 
 enum class Effect : std::uint8_t {
   kDone,     // took effect between call and return
-  kNever,    // refused for good
+  kNever,    // was refused and never takes effect
   kUnknown,  // may take effect at any time after the call, or never
 };
 
@@ -26,27 +26,27 @@ struct Operation {
   std::uint64_t client = 0;
   HistoryOp op = HistoryOp::kGet;
   std::string key;
-  std::string value;                  // put, cas (the new one), append
-  std::optional<std::string> expect;  // cas; nullopt: absent
-  std::uint64_t call = 0;             // world events
-  std::uint64_t returned = 0;         // kDone and kNever; call <= returned
+  std::string value;                  // put, cas, append: the value to write
+  std::optional<std::string> expect;  // cas: the expected value; nullopt: absent
+  std::uint64_t call = 0;             // time of the call, counted in world events
+  std::uint64_t returned = 0;  // time of the return, not before `call`; only for kDone and kNever
   Effect effect = Effect::kUnknown;
   bool has_output = false;
   std::optional<std::string> output;  // get, append: the value; nullopt: absent
-  bool truth = false;                 // cas: did it match; delete: was it there
-  std::uint64_t scan = 0;             // get: it is a part of this request, a scan; 0: of none
+  bool truth = false;                 // cas: the value matched; delete: the key existed
+  std::uint64_t scan = 0;             // get: the id of the scan that it is part of; 0: none
   bool operator==(const Operation&) const = default;
 };
 
 struct History {
   std::vector<Operation> operations;
-  // An answer that means the same as null: there is nothing.
+  // A text that means the same as null in an answer: the key is absent.
   std::optional<std::string> absent = {};
   bool operator==(const History&) const = default;
 };
 
-// The requests of a run so far. After an outcome that nobody knows, a client goes on under another
-// number, since for a checker it may still be busy with the old one.
+// Returns the requests of a run as a history. After a request with an unknown outcome, the client
+// continues under a new number, because a checker treats the old request as still open.
 History history_of(const sim::Requests& requests);
 
 }  // namespace check

@@ -37,7 +37,7 @@ void HistoryWatch::begin() {
   }
 }
 
-// What is known now would have changed what was said before `event`.
+// Starts over, because new knowledge at `event` changes the verdicts on earlier answers.
 void HistoryWatch::begin_again(std::uint64_t event) {
   again_at_ = std::max(again_at_, event);
   before_.insert(before_.end(), unexplained_.begin(), unexplained_.end());
@@ -46,7 +46,8 @@ void HistoryWatch::begin_again(std::uint64_t event) {
   begin();
 }
 
-// What was told once, and is not any more, was told up to then.
+// Keeps the answers that were unexplained only before the watch started over. They count as
+// unexplained up to that event.
 void HistoryWatch::told_again() {
   for (Unexplained& one : before_) {
     one.until = std::min(one.until, again_at_);
@@ -113,7 +114,8 @@ void HistoryWatch::call(const sim::RequestView& request) {
   const Effect effect = effect_of(request);
   if (operation == sim::Operation::kReadIndex) return;
   if (operation != sim::Operation::kScan) {
-    // A scan has found nothing there, and nobody knew that there was something.
+    // An earlier scan skipped this key because no request had named it, but the key had a value
+    // from the start. Start over, so that the scan is checked against it.
     const auto held = keys_.find(request.request.key);
     if (held != keys_.end() && !held->second.known && scanned_) {
       held_and_known_.insert(request.request.key);
@@ -121,7 +123,7 @@ void HistoryWatch::call(const sim::RequestView& request) {
     }
     key(request.request.key);
   }
-  // If all begins again on its account it is known from the start.
+  // After starting over, skip the writes that are already known to be refused.
   if (effect == Effect::kNever && request.return_event <= again_at_) return;
   const bool open = request.outcome == sim::Outcome::kPending;
   if (open) open_.push_back(request.id);
@@ -139,7 +141,7 @@ void HistoryWatch::call(const sim::RequestView& request) {
   });
 }
 
-// Of requests that were open when they were last looked at.
+// Finds the requests that have ended since the last call of follow().
 void HistoryWatch::notice_ends(const sim::Requests& requests) {
   std::erase_if(open_, [&](std::uint64_t id) {
     const sim::RequestView& request = requests[id - 1];
@@ -161,7 +163,7 @@ void HistoryWatch::read(const sim::Requests& requests, const sim::RequestView& r
     const Fit fit = judge(at, [&](KeyOrders& orders) { return orders.read(operation); });
     return note(fit, requests, request, operation.key, at);
   }
-  // It has read each key of its range.
+  // A scan reads every key in its range.
   scanned_ = true;
   std::map<std::string_view, std::string_view> rows;
   for (const auto& [found, value] : request.rows) {
@@ -185,7 +187,7 @@ void HistoryWatch::end(const sim::Requests& requests, const sim::RequestView& re
     return;
   }
   const auto write = writes_.find(request.id);
-  if (write == writes_.end()) return;  // its key is undecided
+  if (write == writes_.end()) return;  // its key is undecided, so the write is not tracked
   const std::uint32_t number = write->second;
   writes_.erase(write);
   const Operation operation = operation_of(request);

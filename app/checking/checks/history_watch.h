@@ -1,6 +1,6 @@
-// Whether what clients heard can be explained, answer by answer while a run goes on. It says what
-// check_linearizability() would say at each event, for a share of the effort; where that would take
-// too much it says that it does not know. A plain value.
+// Checks linearizability during a run, one answer at a time. At each event it gives the verdict of
+// check_linearizability(), with much less work. If a key would take too much work, it reports the
+// key as undecided. It can be copied.
 #pragma once
 
 #include <cstdint>
@@ -19,14 +19,14 @@
 
 namespace check {
 
-// An answer that no order of the requests explains. Those behind it are judged as if it had never
-// been heard.
+// An answer that no order of the requests explains. Later answers are judged as if the client had
+// never received this one.
 struct Unexplained {
   std::uint64_t request = 0;
   std::string key;
-  std::uint64_t returned = 0;  // event
-  // Told from that event on and before the other. The first is later than `returned` if the answer
-  // rested on a write that was refused later.
+  std::uint64_t returned = 0;  // the event at which the answer arrived
+  // The answer counts as unexplained in the events [since, until). `since` is later than `returned`
+  // if the answer depended on a write that was refused afterwards.
   std::uint64_t since = 0;
   std::uint64_t until = std::numeric_limits<std::uint64_t>::max();
   std::uint64_t newer = 0;  // see newer_than()
@@ -34,7 +34,7 @@ struct Unexplained {
   bool operator==(const Unexplained&) const = default;
 };
 
-// A key that has too many orders to follow, from that event on.
+// A key that has too many possible orders to follow, from the event `since` on.
 struct Undecided {
   std::string key;
   std::uint64_t since = 0;
@@ -43,26 +43,27 @@ struct Undecided {
 
 class HistoryWatch {
  public:
-  // `held`: what the databases held when the run began.
+  // `held` are writes that describe the contents of the databases at the start of the run.
   explicit HistoryWatch(std::vector<Operation> held = {});
 
-  // Takes in what happened up to and with `event`. `requests` are those of the run as they are
-  // behind it. Stops after about so many steps; true: all is taken in.
-  // REQUIRES: they go on where the last ones ended.
+  // Processes the calls and answers up to and including `event`. `requests` are the run's requests
+  // after that event. Stops after about `steps` steps, and returns true if it has processed
+  // everything. REQUIRES: `requests` continue those of the previous call.
   bool follow(const sim::Requests& requests, std::uint64_t event, std::uint64_t steps);
 
-  // All up to that event is taken in.
+  // Returns the last event that is completely processed.
   std::uint64_t upto() const { return upto_; }
   const std::vector<Unexplained>& unexplained() const { return unexplained_; }
   const std::vector<Undecided>& undecided() const { return undecided_; }
-  // What check_linearizability() names of the history up to `event`; null: nothing.
+  // Returns the answer that check_linearizability() would blame in the history up to `event`, or
+  // null.
   const Unexplained* first_at(std::uint64_t event) const;
 
  private:
   struct Key {
     KeyOrders orders;
     bool decided = true;
-    bool known = false;  // somebody named it, or found it
+    bool known = false;  // a request has named the key, or a scan has found it
   };
   using End = std::pair<std::uint64_t, std::uint64_t>;  // event, request
 
@@ -82,16 +83,18 @@ class HistoryWatch {
   std::vector<Operation> held_;
   std::set<std::string> held_and_known_;
   std::map<std::string, Key> keys_;
-  std::uint64_t next_ = 0;                                           // request to be called
-  std::vector<std::uint64_t> open_;                                  // requests
-  std::map<std::uint64_t, std::uint32_t> writes_;                    // open ones, in their key
-  std::priority_queue<End, std::vector<End>, std::greater<>> ends_;  // known, to be taken in
+  std::uint64_t next_ = 0;           // position of the next request whose call is to be processed
+  std::vector<std::uint64_t> open_;  // ids of the pending requests
+  // Request id -> number of the open write in its KeyOrders.
+  std::map<std::uint64_t, std::uint32_t> writes_;
+  // Answers that are waiting to be processed.
+  std::priority_queue<End, std::vector<End>, std::greater<>> ends_;
   bool scanned_ = false;
   std::uint64_t steps_ = 0;
   std::uint64_t upto_ = 0;
   std::vector<Unexplained> unexplained_;
   std::vector<Undecided> undecided_;
-  // What was told before all began again, at that event.
+  // The unexplained answers from before the last begin_again(), which was at the event again_at_.
   std::vector<Unexplained> before_;
   std::uint64_t again_at_ = 0;
 };

@@ -31,7 +31,7 @@ class Reader {
   }
 
  private:
-  // Of what may stand for nothing, too.
+  // Returns the empty Fingerprint for null and for the history's `absent` text.
   Fingerprint state(const std::optional<std::string>& text) const {
     return !text || text == history_.absent ? Fingerprint{} : fingerprint_of(*text);
   }
@@ -70,8 +70,8 @@ KeyHistory::KeyHistory(const History& history, const std::vector<std::uint64_t>&
   for (const Timed& one : timed) moments_.push_back(one.moment);
 }
 
-// Where only puts and gets are, such a write could stand anywhere, or nowhere. Clients of a broken
-// cluster leave many, and each would stay open to the end.
+// If a key has only puts and gets, an unanswered put that nobody read cannot change the verdict. A
+// broken cluster leaves many such puts, and each would stay open until the end of the search.
 void KeyHistory::leave_out_unread() {
   std::vector<Fingerprint> read;
   bool open = false;

@@ -1,4 +1,5 @@
-// The operations on one key, small and in the order of time: what the searches through them need.
+// The operations on one key, in a compact form for the searches, with their calls and returns
+// sorted by time.
 #pragma once
 
 #include <cstdint>
@@ -10,17 +11,17 @@
 namespace check {
 
 struct KeyOperation {
-  std::uint64_t place = 0;  // in the history
+  std::uint64_t place = 0;  // position in History::operations
   HistoryOp op = HistoryOp::kGet;
   bool done = false;  // it has an answer; otherwise it may take effect at any time, or never
   bool has_output = false;
   bool truth = false;
   std::uint32_t value_bytes = 0;
-  Fingerprint value;  // that it writes
-  Fingerprint told;   // cas: that it expects; get, append: its answer
+  Fingerprint value;  // the value that it writes
+  Fingerprint told;   // cas: the expected value; get, append: the answer
 };
 
-// A call or a return.
+// The call or the return of an operation.
 struct KeyMoment {
   std::uint32_t subject = 0;  // position in the operations
   bool is_return = false;
@@ -28,14 +29,14 @@ struct KeyMoment {
 
 class KeyHistory {
  public:
-  // `places`: ascending positions in the history. Left out is what no answer can rest on: reads
-  // without one, and writes whose outcome nobody knows and whose value nobody has read.
+  // `places` are ascending positions in the history. Leaves out the operations that no answer can
+  // depend on: unanswered reads, and writes with an unknown outcome whose value was never read.
   KeyHistory(const History& history, const std::vector<std::uint64_t>& places);
 
   const std::vector<KeyOperation>& operations() const { return operations_; }
-  // Calls before returns: what has equal times overlaps.
+  // Sorted by time. At equal times calls come before returns, so those operations overlap.
   const std::vector<KeyMoment>& moments() const { return moments_; }
-  // A text that says that there is nothing; absent, if none does.
+  // Returns the fingerprint of History::absent, or the empty Fingerprint if that is not set.
   const Fingerprint& nothing() const { return nothing_; }
 
  private:

@@ -9,12 +9,13 @@ namespace check {
 namespace {
 
 constexpr char kWaits = 'w';   // has not taken effect
-constexpr char kPlaced = 'p';  // has
-// Either: it may have stood right before a write that left nothing of it. Only of writes that do
-// not look at what they replace.
+constexpr char kPlaced = 'p';  // has taken effect
+// May have taken effect, just before a write that overwrote it. Only blind writes (see is_blind)
+// get this mark.
 constexpr char kEither = 'e';
 
-// Not marks, but what covers them.
+// These two appear only in better_. kNotPlaced stands for any mark but kPlaced. kNone means that no
+// mark is better than another.
 constexpr char kNotPlaced = 'n';
 constexpr char kNone = '-';
 
@@ -22,22 +23,22 @@ constexpr std::size_t kMomentsBetweenBases = 16;
 
 }  // namespace
 
-// It can always take effect, and what was there before does not show in it.
+// A blind write can always take effect, and its result does not depend on the old value.
 bool KeyOrders::is_blind(const Op& op) {
   return op.op == HistoryOp::kPut || (op.op == HistoryOp::kDelete && !op.has_output);
 }
 
-// It changes nothing.
+// Returns true if the operation changes nothing: a get, or a cas or delete that answered false.
 bool KeyOrders::is_read(const Op& op) {
   const bool changes_if_true = op.op == HistoryOp::kCas || op.op == HistoryOp::kDelete;
   return op.op == HistoryOp::kGet || (changes_if_true && op.has_output && !op.truth);
 }
 
-// It must have taken effect when its answer comes. A put says nothing more by its answer than that:
-// so it can be treated like that before.
+// Returns true if the operation must have taken effect by the time of its answer. The answer to a
+// put carries no other information, so a put counts as owed even before it is answered.
 bool KeyOrders::is_owed(const Op& op) { return op.known || (op.op == HistoryOp::kPut && !op.lost); }
 
-// The value behind the operation; nullopt if its answer contradicts `state`.
+// Returns the value after the operation, or nullopt if its answer contradicts `state`.
 std::optional<KeyOrders::Value> KeyOrders::effect(const Op& op, const Value& state) {
   ++steps_;
   switch (op.op) {
@@ -70,7 +71,7 @@ std::optional<KeyOrders::Value> KeyOrders::effect(const Op& op, const Value& sta
 
 // ---------------------------------------------------------------- one answer
 
-// Of two marks of an operation that differ, the one with which more can follow.
+// For each open operation, notes the mark that leaves the most possibilities open.
 void KeyOrders::note_better() {
   better_.clear();
   for (const std::uint32_t number : now_.open) {
@@ -79,19 +80,20 @@ void KeyOrders::note_better() {
   }
 }
 
-// Whether `a` can go on in every way in which `b` can.
+// Returns true if `a` can continue in every way that `b` can.
 bool KeyOrders::covers(const Configuration& a, const Configuration& b) {
   ++steps_;
   for (std::size_t i = 0; i < a.marks.size(); ++i) {
     const char mark = a.marks[i];
     if (mark == b.marks[i] || mark == better_[i]) continue;
-    // What nobody waits for need not happen, but may.
+    // An operation that is not owed may still take effect later, so not placed covers placed.
     if (better_[i] != kNotPlaced || mark == kPlaced) return false;
   }
   return same(a.state, b.state);
 }
 
-// `tidy`: those that it covers go.
+// Adds `one` unless the list covers it. With `tidy`, also removes the configurations that it
+// covers.
 void KeyOrders::add(std::vector<Configuration>& list, Configuration&& one, bool tidy) {
   for (const Configuration& other : list) {
     if (covers(other, one)) return;
@@ -104,7 +106,7 @@ void KeyOrders::add(std::vector<Configuration>& list, Configuration&& one, bool 
   list.push_back(std::move(one));
 }
 
-// The open operation takes effect now.
+// Returns the configuration after the open operation in `slot` has taken effect.
 KeyOrders::Configuration KeyOrders::after(const Configuration& before, std::size_t slot,
                                           Value state) {
   Configuration next{std::move(state), before.marks};
@@ -116,14 +118,14 @@ KeyOrders::Configuration KeyOrders::after(const Configuration& before, std::size
     if (is_blind(op)) {
       if (hides) next.marks[i] = kEither;
     } else if (is_read(op) && op.known && effect(op, next.state)) {
-      next.marks[i] = kPlaced;  // it loses nothing by that
+      next.marks[i] = kPlaced;  // placing a matching read early loses nothing
     }
   }
   return next;
 }
 
-// Whether an open operation could need `state`, or what appends make of it. `not_by` does not
-// count.
+// Returns true if an open operation other than `not_by` could need `state`, either as it is or
+// after some appends.
 bool KeyOrders::is_wanted(const Configuration& now, std::size_t not_by, const Value& state) {
   bool appends = false;
   for (std::size_t i = 0; i < now.marks.size(); ++i) {
@@ -157,8 +159,8 @@ bool KeyOrders::is_wanted(const Configuration& now, std::size_t not_by, const Va
   return false;
 }
 
-// The answer to the open operation has come: whatever does not lead to its having taken effect by
-// now falls away.
+// The open operation in `slot` was answered. Keeps only the configurations in which it has taken
+// effect.
 void KeyOrders::settle(std::size_t slot) {
   note_better();
   std::vector<Configuration> done, todo;
@@ -175,11 +177,11 @@ void KeyOrders::settle(std::size_t slot) {
       now_.cut = true;
       break;
     }
-    const Configuration now = todo[next];  // the list grows
+    const Configuration now = todo[next];  // a copy, because `todo` grows
     if (auto state = effect(ops_[now_.open[slot]], now.state)) {
       add(done, after(now, slot, std::move(*state)), true);
     }
-    // Others come before it only if somebody who waits for an answer can tell.
+    // Try other operations before this one only if some owed answer could show the difference.
     const auto could_tell = [&](std::size_t i) {
       const Op& op = ops_[now_.open[i]];
       return now.marks[i] != kPlaced && is_owed(op) && !is_blind(op);
@@ -215,7 +217,7 @@ void KeyOrders::take(const Moment& moment) {
   }
 }
 
-// ---------------------------------------------------------------- what lies behind
+// ---------------------------------------------------------------- earlier moments
 
 void KeyOrders::append(Moment moment) {
   moments_.push_back(moment);
@@ -223,7 +225,7 @@ void KeyOrders::append(Moment moment) {
   if (moments_.size() % kMomentsBetweenBases == 0) bases_.push_back({moments_.size(), now_});
 }
 
-// Of the moments: behind all calls up to that time.
+// Returns the position in moments_ after all calls up to the time `call`.
 std::size_t KeyOrders::place_of(std::uint64_t call) const {
   const auto before = [](const std::pair<std::uint64_t, bool>& at, const Moment& moment) {
     return at < std::pair(moment.time, moment.is_return);
@@ -233,8 +235,8 @@ std::size_t KeyOrders::place_of(std::uint64_t call) const {
       moments_.begin());
 }
 
-// Something is known now that was not when moments_[from] was taken in: from there again. Nothing
-// has changed unless all of it can be explained.
+// Processes the moments again, because there is new knowledge about moments_[from]. If some answer
+// is then unexplained, restores the previous state.
 Fit KeyOrders::explain(std::size_t from) {
   const auto later =
       std::find_if(bases_.begin(), bases_.end(), [&](const Base& base) { return base.at > from; });
@@ -291,7 +293,7 @@ Fit KeyOrders::read(const Operation& answer) {
   Op op;
   op.known = op.has_output = true;
   if (answer.output) op.output = std::make_shared<const std::string>(*answer.output);
-  // Where every order ends with that value nothing is learnt.
+  // If every order already ends with this value, the read adds no information.
   const bool plain =
       !now_.cut &&
       std::all_of(now_.configurations.begin(), now_.configurations.end(),
@@ -326,7 +328,7 @@ Fit KeyOrders::refused(std::uint32_t write) {
     return true;
   };
   forget(now_);
-  // It is open in all that lie behind its call.
+  // The write is also open in every base that was saved after its call.
   for (auto base = bases_.rbegin(); base != bases_.rend() && forget(base->front);) ++base;
   if (!now_.configurations.empty()) return Fit::kExplained;
   return now_.cut ? Fit::kUndecided : Fit::kUnexplained;

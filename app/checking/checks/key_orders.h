@@ -1,9 +1,9 @@
-// The orders that explain what clients heard of one key so far: what the history's running check
-// keeps of it (Lowe 2017, just-in-time linearization). A plain value.
+// Tracks the orders of one key's operations that explain all answers so far (Lowe 2017,
+// just-in-time linearization). HistoryWatch keeps one KeyOrders per key. It can be copied.
 //
-// An order is remembered by what it leads to: the key's value, and which open writes have taken
-// effect on the way. A write gets its place only when an answer needs it. So a new answer costs
-// what is open beside it, and not the length of the history.
+// An order is stored as its result, called a configuration: the key's value, and which open writes
+// have taken effect. A write is placed in the order only when an answer needs it. The cost of an
+// answer therefore depends on the number of open operations, and not on the length of the history.
 #pragma once
 
 #include <cstdint>
@@ -19,29 +19,29 @@ namespace check {
 enum class Fit : std::uint8_t {
   kExplained,
   kUnexplained,
-  kUndecided,  // more orders were possible than are kept, and those that are kept do not explain it
+  kUndecided,  // no kept order explains the answer, but some orders were dropped at a limit
 };
 
 class KeyOrders {
  public:
-  // More configurations than that are not kept. A key needs some tens where many clients write at
-  // once.
+  // The most configurations that are kept. A key needs a few dozen when many clients write at once.
   static constexpr std::size_t kMost = 256;
-  // Nor is there more work than that in what an answer leads to: it must not hold up a frame.
+  // The most steps that one answer may cost, so that it does not delay a frame.
   static constexpr std::uint64_t kMostSteps = 60000;
 
-  // REQUIRES of all: they come in the order of events, and the calls of an event before its
-  // answers.
+  // REQUIRES: the following functions are called in the order of events. Within an event, calls
+  // come before answers.
 
-  // Somebody asked for a write: it may take effect from now on. Returns its number.
+  // A client has asked for a write, which may take effect from now on. Returns the write's number.
   std::uint32_t called(const Operation& write);
-  // The write is answered. kUnexplained: then it goes on as one whose outcome nobody knows.
+  // The write was answered. If the answer is unexplained, the write's outcome counts as unknown.
   Fit returned(std::uint32_t write, const Operation& answer);
-  // A read is answered. kUnexplained: it is forgotten.
+  // A read was answered. If the answer is unexplained, the read is forgotten.
   Fit read(const Operation& answer);
-  // The write was refused for good. kUnexplained: an answer from before rests on it.
+  // The write was refused and never takes effect. Returns kUnexplained if an earlier answer depends
+  // on it.
   Fit refused(std::uint32_t write);
-  // Nobody will ever know what became of the write.
+  // The outcome of the write will never be known.
   void lost(std::uint32_t write);
 
   // Work done so far.
@@ -67,14 +67,14 @@ class KeyOrders {
   };
   struct Configuration {
     Value state;
-    std::string marks;  // of each open operation
+    std::string marks;  // one mark (kWaits, kPlaced or kEither) per open operation
   };
   struct Front {
     std::vector<std::uint32_t> open;
     std::vector<Configuration> configurations{{}};
-    bool cut = false;  // there were more
+    bool cut = false;  // some configurations were dropped at a limit
   };
-  // The front before moments_[at], kept now and then: to begin again from there.
+  // A copy of the front before moments_[at]. explain() starts again from such a copy.
   struct Base {
     std::size_t at = 0;
     Front front;
@@ -101,8 +101,7 @@ class KeyOrders {
   std::vector<Moment> moments_;  // by time; calls first
   std::vector<Base> bases_;
   Front now_;
-  std::string
-      better_;  // while an answer settles: of each open operation the mark that covers others
+  std::string better_;  // set by note_better(): the best mark of each open operation
   std::uint64_t steps_ = 0;
 };
 

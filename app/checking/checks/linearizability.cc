@@ -19,19 +19,19 @@ using words::Phrase;
 
 namespace {
 
-// A key gets at least so many steps for each of its operations: a long history must not be
-// undecided for its length.
+// A key gets at least this many steps per operation, so that length alone never makes a history
+// undecided.
 constexpr std::uint64_t kStepsAnOperation = 16;
-// The steps of who judges answer by answer are shorter.
+// This many steps of judge_answers() count as one step of OrderSearch.
 constexpr std::uint64_t kShorter = 16;
 
 std::uint64_t steps_of(std::uint64_t steps, std::size_t operations) {
   return std::max(steps, kStepsAnOperation * operations);
 }
 
-// The place of the first answer that no order explains. What has returned by a moment is
-// linearizable or not whatever comes later, and once it is not, it stays so: so halving finds it.
-// REQUIRES: the whole is not linearizable; up to the moment `explained` it is.
+// Returns the position of the first answer that no order explains. A binary search finds it,
+// because a prefix that is not linearizable stays so when it grows. REQUIRES: the whole history is
+// not linearizable, but the prefix up to the moment `explained` is.
 std::uint64_t first_unexplained(const KeyHistory& key, std::size_t explained, std::uint64_t& steps,
                                 std::uint64_t max_steps) {
   std::vector<std::size_t> returns;
@@ -43,7 +43,7 @@ std::uint64_t first_unexplained(const KeyHistory& key, std::size_t explained, st
   while (low < high) {
     const std::size_t middle = (low + high) / 2;
     const std::optional<bool> found = OrderSearch(key, returns[middle] + 1).run(steps, max_steps);
-    if (!found) break;  // as near as the steps allow
+    if (!found) break;  // out of steps: return the best bound so far
     if (*found) {
       low = middle + 1;
     } else {
@@ -97,7 +97,7 @@ struct Decided {
   std::uint64_t unexplained = 0;  // place in the history
 };
 
-// nullopt: the steps did not suffice.
+// Returns nullopt if it runs out of steps.
 std::optional<Decided> decide(const History& history, const std::vector<std::uint64_t>& places,
                               std::uint64_t limit, std::uint64_t max_steps, std::uint64_t& steps) {
   const KeyHistory key(history, places);
@@ -109,7 +109,8 @@ std::optional<Decided> decide(const History& history, const std::vector<std::uin
     const auto wrong = zones->first_unexplained();
     return wrong ? Decided{false, place_at(*wrong)} : Decided{};
   }
-  // If there is an order, it is found soon, as a rule; whether there is none the answers tell.
+  // If an order exists, OrderSearch usually finds it soon. If none exists, judge_answers() shows
+  // that faster.
   const std::optional<bool> found = OrderSearch(key).run(steps, steps + limit);
   if (found == true) return Decided{};
   std::uint64_t short_steps = 0;
@@ -121,8 +122,8 @@ std::optional<Decided> decide(const History& history, const std::vector<std::uin
   return Decided{false, first_unexplained(key, judged.moment, steps, steps + max_steps)};
 }
 
-// Decides what so many steps a key suffice for; the others stay in `open`. `tried`: so many did
-// not.
+// Decides the keys that need at most `share` steps each, and leaves the others in `open`. `tried`
+// is the share of the previous round.
 void decide_keys(const History& history, std::uint64_t tried, std::uint64_t share,
                  std::uint64_t max_steps, Keys& open, LinearizabilityReport& report) {
   const std::uint64_t most = 10 * max_steps + 8 * kStepsAnOperation * history.operations.size();
@@ -136,7 +137,7 @@ void decide_keys(const History& history, std::uint64_t tried, std::uint64_t shar
       continue;
     }
     if (!decided->linearizable) {
-      // Of several keys the one that goes wrong first.
+      // If several keys fail, report the one that fails first.
       const std::uint64_t at = decided->unexplained;
       const bool first =
           report.verdict != Verdict::kNotLinearizable ||
@@ -153,15 +154,14 @@ void decide_keys(const History& history, std::uint64_t tried, std::uint64_t shar
 
 }  // namespace
 
-// A key that is hard to decide must not keep others from being looked at: all get a few steps
-// first.
+// All keys first get a few steps, so that one hard key cannot use up the steps of the others.
 LinearizabilityReport check_linearizability(const History& history, std::uint64_t max_steps) {
   LinearizabilityReport report;
   Keys open;
   for (std::uint64_t i = 0; i < history.operations.size(); ++i) {
     const Operation& op = history.operations[i];
     if (op.effect == Effect::kNever) continue;
-    if (op.effect == Effect::kUnknown && op.op == HistoryOp::kGet) continue;  // says nothing
+    if (op.effect == Effect::kUnknown && op.op == HistoryOp::kGet) continue;  // no answer to check
     open[op.key].push_back(i);
   }
   std::uint64_t tried = 0;

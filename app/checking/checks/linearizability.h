@@ -1,7 +1,7 @@
-// Decides whether a history is linearizable: whether all operations can be put into one order that
-// keeps to their times and explains every output (Herlihy and Wing 1990; search of Wing and Gong
-// with Lowe's cache). Keys are independent of each other, so each is decided alone. The effort is
-// counted in steps, not in seconds: the same history has the same answer everywhere.
+// Decides whether a history is linearizable: whether one order of all operations respects their
+// times and explains every output (Herlihy and Wing 1990; search of Wing and Gong with Lowe's
+// cache). Keys are independent, so each key is decided alone. Effort is counted in steps and not in
+// seconds, so a history gets the same verdict on every machine.
 #pragma once
 
 #include <cstdint>
@@ -16,10 +16,9 @@ enum class Verdict : std::uint8_t { kLinearizable, kNotLinearizable, kUnknown };
 
 struct LinearizabilityReport {
   Verdict verdict = Verdict::kLinearizable;
-  std::string key;  // kNotLinearizable: of the unexplained operation; kUnknown: the first undecided
-  // kNotLinearizable: position in the history of the operation whose return is the first that
-  // cannot be explained: without it, and with all that returned later still open, there is an
-  // order.
+  std::string key;  // the key of the unexplained operation, or the first undecided key
+  // kNotLinearizable: the position in the history of the first operation whose return cannot be
+  // explained. The history up to just before that return is linearizable.
   std::uint64_t operation = 0;
   words::Phrase text;  // a sentence for people; empty if linearizable
   std::uint64_t steps = 0;

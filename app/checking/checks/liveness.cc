@@ -35,9 +35,9 @@ std::string names_of(std::uint16_t nodes) { return words::names(list_of(nodes));
 
 sim::Duration times(sim::Duration timeout, std::uint64_t n) { return {timeout.millis * n}; }
 
-// Elections succeed for sure only where a question and its answer take far less time than an
-// election timeout (paper section 5.6), and both wait for a disk. A disk that was slow stays so
-// until it has finished what it began.
+// Elections are only sure to succeed if a round trip takes far less time than an election timeout
+// (paper section 5.6). The request and the reply both wait for a disk. A slow disk counts as slow
+// until it has finished the writes that it began.
 bool disk_is_quick(const sim::NodeView& node, sim::Instant now) {
   const sim::Duration most{sim::ticks(node.options.election_tick).millis / 10};
   return node.options.sync_latency <= most && node.disk_busy_until <= now + most;
@@ -54,7 +54,7 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
   using sim::FactKind;
   switch (fact.kind) {
     case FactKind::kReceive:
-      // A client's request; one that asks again is not yet answered.
+      // A request from a client. A retry keeps the time of the first try.
       if (fact.from.client != 0 && fact.role == raft::Role::kLeader) {
         open_.try_emplace({fact.to.node, fact.from.client}, fact.at);
         overdue_from_ = std::min(overdue_from_, fact.at + shortest_limit());
@@ -64,7 +64,7 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
       if (fact.to.client != 0) open_.erase({fact.from.node, fact.to.client});
       return;
     case FactKind::kRequest:
-      // A client that gives up, and then asks for something else, is still not served.
+      // If a client gives up and sends another request, it is still waiting for an answer.
       if (!is_answered(fact)) return;
       for (std::uint64_t node = 1; node <= sim::kMaxNodes; ++node)
         open_.erase({{node}, fact.client});
@@ -73,7 +73,8 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
       const auto* loss = std::get_if<sim::Loss>(&fact.detail);
       if (loss == nullptr || *loss != sim::Loss::kCopyOfEnded) return;
       const auto open = open_.find({fact.to.node, fact.from.client});
-      if (open != open_.end() && open->second == fact.at) open_.erase(open);  // it asks for nothing
+      // A copy of an ended request needs no answer.
+      if (open != open_.end() && open->second == fact.at) open_.erase(open);
       return;
     }
     case FactKind::kRole:
@@ -118,16 +119,17 @@ void LivenessChecks::after_event(const sim::ClusterView& view, Findings& finding
   find_unanswered(view.position, findings);
 }
 
-// Where a follower's log joins may take a round trip per entry to find (paper section 5.3, without
-// what it calls an optimization), and as long again to fill what it lacks. Both end: a probe falls
-// no lower than the log's begin, and what is counted of the match index ends at the goal.
+// Catching up counts as progress. Finding where a follower's log matches may take one round trip
+// per entry (paper section 5.3, without its optimization), and sending the missing entries may take
+// as long again. Both phases end: a probe cannot go below the start of the log, and the match index
+// only counts up to the goal.
 void LivenessChecks::see_who_comes_nearer(const sim::ClusterView& view) {
   for (auto at = nearness_.begin(); at != nearness_.end();) {
     const auto owes = open_.lower_bound({at->first, 0});
     at =
         owes == open_.end() || owes->first.first != at->first ? nearness_.erase(at) : std::next(at);
   }
-  // From leader to leader, whatever each of them owes.
+  // Visit each leader once, however many requests it has open.
   for (auto open = open_.begin(); open != open_.end();) {
     const sim::NodeId owes = open->first.first;
     open = open_.lower_bound({{owes.value + 1}, 0});
@@ -151,14 +153,15 @@ void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now
     const raft::Progress& progress = peer.progress;
     if (peer.node.value > nearness.peers.size()) continue;
     Nearness::Peer& known = nearness.peers[peer.node.value - 1];
-    if (!known.known || progress.match < known.match) {  // or it was removed, and is back
+    // match falls if it was removed and added again.
+    if (!known.known || progress.match < known.match) {
       known.known = true;
       known.next = progress.next;
       known.match = progress.match;
       continue;
     }
     const bool grows = progress.match > known.match;
-    // The requests for which the goal was set are answered: now the later ones count.
+    // The requests that set the goal are answered, so set a new goal for the later ones.
     if (grows && known.match >= nearness.goal && !owes_since(leader.id, nearness.goal_set)) {
       nearness.goal = leader.last;
       nearness.goal_set = now;
@@ -170,7 +173,7 @@ void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now
   }
 }
 
-// Each chunk counts once, so a transfer that begins again and again is no progress.
+// Each chunk counts once, so a transfer that keeps restarting makes no progress.
 void LivenessChecks::see_chunks_arrive(const sim::NodeView& leader, sim::Instant now,
                                        Nearness& nearness) {
   for (const kv::TransferStatus& transfer : leader.transfers) {
@@ -180,7 +183,7 @@ void LivenessChecks::see_chunks_arrive(const sim::NodeView& leader, sim::Instant
     if (transfer.acked <= known.chunks) continue;
     known.chunks = transfer.acked;
     known.changed = now;
-    // Transfers that wait for a free stream come nearer to their turn.
+    // Transfers that wait for a free stream also make progress, because their turn comes closer.
     for (const kv::TransferStatus& other : leader.transfers) {
       if (other.waiting && other.to.value <= nearness.peers.size()) {
         nearness.peers[other.to.value - 1].changed = now;
@@ -195,9 +198,9 @@ bool LivenessChecks::owes_since(sim::NodeId leader, sim::Instant at) const {
                      [at](const auto& open) { return open.second <= at; });
 }
 
-// In place: after nearly every event it is what it was.
+// Updates in place, because almost no event changes the situation.
 bool LivenessChecks::update_situation(const sim::ClusterView& view) {
-  // By id: members that were added may leave gaps. Who is not there is not healthy.
+  // Nodes are indexed by id, and added members may leave gaps. A gap counts as an unhealthy node.
   const std::size_t places = view.nodes.empty() ? 0 : view.nodes.back().id.value;
   bool changed = situation_.nodes.size() != places;
   situation_.nodes.resize(places);
@@ -217,7 +220,8 @@ bool LivenessChecks::update_situation(const sim::ClusterView& view) {
                         node.hears, node.options.election_tick});
     if (newest == nullptr || node.applied > newest->applied) newest = &node;
   }
-  // The members: those of the leader of the highest term, else of who has applied most.
+  // Use the members known to the leader of the highest term. Without a leader, use those of the
+  // node that has applied the most.
   if (const sim::NodeView* leader = view.node(view.leader)) newest = leader;
   const raft::ConfState none;
   const raft::ConfState& members = newest != nullptr ? newest->config : none;
@@ -229,7 +233,7 @@ bool LivenessChecks::update_situation(const sim::ClusterView& view) {
 }
 
 bool LivenessChecks::is_majority(const raft::ConfState& config, Nodes nodes) {
-  // In a joint phase, of both (thesis section 4.3).
+  // A joint configuration needs a majority of both halves (thesis section 4.3).
   return more_than_half(config.voters, nodes) &&
          (config.outgoing.empty() || more_than_half(config.outgoing, nodes));
 }
@@ -243,7 +247,8 @@ bool LivenessChecks::is_healthy(const Situation& situation, Nodes nodes) {
   return true;
 }
 
-// Which majorities are healthy now, and who leads them. What held before goes on.
+// Finds the healthy majorities and their leaders. A majority that was already healthy keeps its
+// start time.
 void LivenessChecks::look_again(sim::Instant now) {
   Nodes members = 0;
   for (const auto* list : {&situation_.config.voters, &situation_.config.outgoing}) {
@@ -278,8 +283,8 @@ void LivenessChecks::look_again(sim::Instant now) {
   led_ = led;
 }
 
-// A slow link or disk, or a disk fault that has not struck, keeps a leader out of every healthy
-// majority. It leads all the same while a majority answers it.
+// A slow link, a slow disk or a pending disk fault keeps a leader out of every healthy majority. It
+// still leads while a majority answers it.
 bool LivenessChecks::find_outside_leader(const sim::ClusterView& view) {
   const auto before = std::exchange(outside_leader_, raft::kNoNode);
   const bool owed = outside_leader_owes_;
@@ -330,7 +335,7 @@ void LivenessChecks::find_leaderless(const sim::Position& now, Findings& finding
     violation.later = {0, {}, now.at, phrase("still nobody of them leads")};
     violation.nodes = list_of(majority.nodes);
     findings.add(std::move(violation));
-    leaderless_since_ = now.at;  // told once for all of them; the next time after as long again
+    leaderless_since_ = now.at;  // one report for all majorities; the next comes a full limit later
     return;
   }
 }
@@ -344,8 +349,8 @@ sim::Duration LivenessChecks::shortest_limit() const {
   return shortest;
 }
 
-// What a majority has waited for since: for an outcome, and for one of it to come nearer to the
-// leader's log.
+// Returns when the wait for an outcome began. The wait starts again whenever a node of the majority
+// catches up further with the leader's log.
 sim::Instant LivenessChecks::waits_since(const Majority& majority, sim::NodeId leader,
                                          sim::Instant since) const {
   sim::Instant from = std::max(since, majority.healthy_since);
@@ -389,7 +394,7 @@ void LivenessChecks::find_unanswered(const sim::Position& now, Findings& finding
       violation.later = {0, leader, now.at, phrase("it still has no outcome")};
       violation.nodes = list_of(majority.nodes);
       findings.add(std::move(violation));
-      since = now.at;  // told once; the next time after as long again
+      since = now.at;  // the next report comes a full limit later
       overdue_from_ = std::min(overdue_from_, now.at + shortest_limit());
       break;
     }

@@ -1,14 +1,24 @@
-// liveness: while some majority of the members is up and hears each other, one of them leads, and a
-// request that waits at that leader gets its outcome. Violated when a majority has been healthy
-// (up, unpaused, whole and lossless links both ways with a delay of at most 2 ticks, healthy disks
-// that take at most a tenth of the election timeout for a write) for 10 election timeouts without a
-// break, and in all that time no member of it led in a term not below that of the others; or for
-// 12, and a request was open at its leader all the while and none of them came nearer to the
-// leader's log (a long way, where each step takes a round trip). Where several majorities are
-// healthy, a leader of any is one for all: it can serve clients. So is a leader that is in none,
-// for its slow links or disk or a disk fault that has not struck, while a majority of the members
-// answers it. It owes outcomes in time if a majority is quick, with or without itself. Plain Raft
-// breaks it in some topologies (Howard 2020): that is what pre-vote and check-quorum are for.
+// liveness: while a majority of the members is healthy, one of them leads, and each request at that
+// leader gets an outcome.
+//
+// A majority is healthy if
+// - its nodes are up and not paused;
+// - the links between them work both ways, lose nothing, and delay by at most 2 ticks;
+// - their disks have no fault, and a write takes at most a tenth of the election timeout.
+//
+// The property is violated in two cases:
+// - A majority was healthy for 10 election timeouts in a row and had no leader. A leader counts
+//   only if no other node of that majority has a higher term.
+// - A majority was healthy for 12 election timeouts, a request was open at its leader all that
+//   time, and none of its nodes caught up any further with the leader's log.
+//
+// If several majorities are healthy, a leader in one of them is enough. A leader may also be
+// outside all of them, because its links or its disk are slow or a disk fault is pending. It counts
+// as long as a majority answers it. It must answer requests in time if a majority is fast, with or
+// without the leader itself.
+//
+// Plain Raft violates the property in some topologies (Howard 2020). Pre-vote and check-quorum
+// prevent that.
 #pragma once
 
 #include <cstdint>
@@ -24,14 +34,14 @@ namespace check {
 class LivenessChecks {
  public:
   void on_fact(const sim::Fact& fact);
-  // What it costs: a look at each node; more only when a role, a term, a link or a disk has
+  // Usually only looks at each node once. It does more when a role, a term, a link or a disk has
   // changed.
   void after_event(const sim::ClusterView& view, Findings& findings);
 
  private:
   using Nodes = std::uint16_t;  // a set, bit i - 1 for node i
 
-  // What decides whether a majority is healthy and led.
+  // Everything that decides whether a majority is healthy and has a leader.
   struct Situation {
     struct Node {
       bool healthy = false;
@@ -50,26 +60,26 @@ class LivenessChecks {
   struct Majority {
     Nodes nodes = 0;
     sim::Instant healthy_since;
-    sim::NodeId leader;     // of its nodes, in a term not below the others'
+    sim::NodeId leader;     // its node that leads in its highest term; 0: none
     sim::Duration timeout;  // the longest election timeout of its nodes
   };
 
-  // How near the others are to a leader's log while it owes an outcome.
+  // How far the followers have caught up with the log of a leader that has open requests.
   struct Nearness {
     struct Peer {
       bool known = false;
-      raft::Index next;          // the lowest that was probed
-      raft::Index match;         // the highest
-      sim::Instant changed;      // when one of them last was
-      raft::Index snapshot;      // the last one that was sent to it
-      std::uint64_t chunks = 0;  // the most of them that it has acknowledged
+      raft::Index next;          // the lowest next index that the leader has probed
+      raft::Index match;         // the highest match index
+      sim::Instant changed;      // when the follower last made progress
+      raft::Index snapshot;      // the last snapshot that was sent to the follower
+      std::uint64_t chunks = 0;  // the most chunks of that snapshot that it has acknowledged
     };
     raft::Index goal;  // the end of the leader's log at `goal_set`: entries after it do not count
     sim::Instant goal_set;
     std::vector<Peer> peers;  // [i] is n(i+1)
   };
 
-  // True if it is no longer what it was.
+  // Returns true if the situation has changed.
   bool update_situation(const sim::ClusterView& view);
   static bool is_healthy(const Situation& situation, Nodes nodes);
   static bool is_majority(const raft::ConfState& config, Nodes nodes);
@@ -82,24 +92,24 @@ class LivenessChecks {
   bool find_outside_leader(const sim::ClusterView& view);
   void look_for_outside_leader(const sim::ClusterView& view);
   sim::Instant waits_since(const Majority& majority, sim::NodeId leader, sim::Instant since) const;
-  sim::Duration shortest_limit() const;  // until a leader of some majority owes an outcome
+  // The shortest time that any healthy majority gives its leader to answer.
+  sim::Duration shortest_limit() const;
   void find_leaderless(const sim::Position& now, Findings& findings);
   void find_unanswered(const sim::Position& now, Findings& findings);
 
   Situation situation_;
   std::vector<Majority> majorities_;
   bool led_ = false;                  // a healthy majority has a leader
-  sim::NodeId outside_leader_;        // if none has: one that leads all the same; 0: none
-  bool outside_leader_owes_ = false;  // its requests get their outcome in time
-  sim::Instant outside_since_;        // when one of these two last changed
-  sim::Duration outside_timeout_;     // its election timeout
-  sim::Instant leaderless_since_;     // meaningful while there is neither
-  // Since when a leader has had a client's request without an answer: (leader, client).
+  sim::NodeId outside_leader_;        // otherwise: a leader outside all healthy majorities; 0: none
+  bool outside_leader_owes_ = false;  // that leader must answer its requests in time
+  sim::Instant outside_since_;        // when one of the two fields above last changed
+  sim::Duration outside_timeout_;     // that leader's election timeout
+  sim::Instant leaderless_since_;     // only valid while there is no leader of either kind
+  // (leader, client) -> since when the client's request has been waiting at that leader.
   std::map<std::pair<sim::NodeId, std::uint64_t>, sim::Instant> open_;
-  // Before this none of them has waited for too long, so that nobody goes through all of them after
-  // each event.
+  // No request can be overdue before this time. This saves a scan of open_ after each event.
   sim::Instant overdue_from_;
-  std::map<sim::NodeId, Nearness> nearness_;  // by leader, of those in `open_`
+  std::map<sim::NodeId, Nearness> nearness_;  // for each leader in open_
 };
 
 }  // namespace check

@@ -10,7 +10,8 @@ using words::Phrase;
 
 namespace {
 
-// A leader of long ago that still commits something would have to miss this many elections.
+// A commit is checked against this many of the newest elections. An old leader would have to miss
+// more elections than that for a violation to go unnoticed.
 constexpr std::uint64_t kElectionsKept = 64;
 
 }  // namespace
@@ -39,10 +40,11 @@ void LogChecks::appended(const sim::Fact& fact, const NodeModel& node, Findings&
   matcher_.seen(fact, fact.entries, read_back ? node.disk : node.log, read_back, findings);
 }
 
-// `first` and what is behind it leaves the log, or is overwritten.
+// The node removes or overwrites the entries from `first` on.
 void LogChecks::removed(const sim::Fact& fact, const NodeModel& node, Index first,
                         Findings& findings) {
-  // Both before and after: who learns of a new leader may overwrite, in the same message.
+  // The node must be leader before and after the fact. One message can depose a leader and
+  // overwrite its entries, and that is allowed.
   if (node.role != Role::kLeader || fact.role != Role::kLeader || !node.log.has(first)) return;
   const Term term = node.log.term_at(first);
   const Phrase what = entry_name(first, term);

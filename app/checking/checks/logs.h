@@ -1,6 +1,6 @@
 // leader-append-only (paper 5.3): a leader never overwrites or deletes entries of its log.
 // log-matching (5.3): two logs that hold an entry of the same index and term agree up to it.
-// leader-completeness (5.4): what was committed in a term is in the log of every leader of a later
+// leader-completeness (5.4): an entry committed in a term is in the log of every leader of a later
 // term.
 #pragma once
 
@@ -18,11 +18,11 @@ class LogChecks {
  private:
   struct Election {
     Source source;
-    NodeLog log;  // as it was when it was elected; shares its parts with the model's
+    NodeLog log;  // the leader's log at its election; shares storage with the model
   };
   struct Commit {
     Index index;
-    Term term;  // of the entry
+    Term term;  // the entry's term
     Source source;
   };
 
@@ -35,8 +35,9 @@ class LogChecks {
                       Findings& findings);
 
   EntryMatcher matcher_{Property::kLogMatching};
-  std::map<Term, Election> elections_;  // the newest few
-  // By the term in which it was committed. A later one with a higher index stands for those before.
+  std::map<Term, Election> elections_;  // only the newest kElectionsKept
+  // The highest commit of each term. A commit replaces those of earlier terms that have no higher
+  // index.
   std::map<Term, Commit> commits_;
 };
 

@@ -17,7 +17,7 @@ bool has(const Nodes& nodes, NodeId id) {
   return std::find(nodes.begin(), nodes.end(), id) != nodes.end();
 }
 
-// `some` holds more than half of `of`; so it does of nothing.
+// Returns true if `some` contains more than half of `of`, or if `of` is empty.
 template <class Some>
 bool majority(const Nodes& of, const Some& some) {
   std::uint64_t in = 0;
@@ -41,8 +41,9 @@ std::uint64_t differences(const Nodes& a, const Nodes& b) {
   return count;
 }
 
-// Every majority of the one has a node in every majority of the other: so it is if one voter
-// differs, if the old voters are the outgoing half, and if that half goes (thesis 4.1 and 4.3).
+// Returns true if every majority of `before` overlaps every majority of `after`. That holds in
+// three cases: at most one voter differs, the old voters become the outgoing half, or the outgoing
+// half is dropped (thesis 4.1 and 4.3).
 bool meet(const raft::ConfState& before, const raft::ConfState& after) {
   if (!after.outgoing.empty() && before.outgoing.empty()) return after.outgoing == before.voters;
   if (!before.outgoing.empty()) return after.voters == before.voters;
@@ -139,7 +140,7 @@ void MembershipChecks::appended(const sim::Fact& fact, Node& node, Findings& fin
 
 void MembershipChecks::committed(const sim::Fact& fact, const Node& node,
                                  Findings& findings) const {
-  // A follower takes its leader's word.
+  // Only leaders count replicas. A follower takes the commit index from its leader.
   if (!node.config || fact.core.members.empty() || fact.role != Role::kLeader) return;
   if (decides(*node.config, fact.core.members)) return;
   findings.add(Property::kMembership, fact,
@@ -151,9 +152,9 @@ void MembershipChecks::committed(const sim::Fact& fact, const Node& node,
 void MembershipChecks::campaigned(const sim::Fact& fact, Node& node, Findings& findings) const {
   if (!node.config || fact.role == Role::kFollower) return;
   const FactNote by = note_of(node.source, goes_by(fact.node, *node.config));
-  // A trace may leave out which votes were counted; a core never does.
+  // A trace may leave out which votes were counted. A core always reports them.
   const bool votes_told = fact.has_core || !node.votes.empty();
-  // Who leads has voted for itself; a program of the user's own does not say so.
+  // A leader has voted for itself, but a user's own core does not report that vote.
   std::set<NodeId> granted = node.votes;
   granted.insert(fact.node);
   if (!votes(*node.config, fact.node)) {
@@ -172,7 +173,7 @@ void MembershipChecks::campaigned(const sim::Fact& fact, Node& node, Findings& f
 
 void MembershipChecks::configured(const sim::Fact& fact, Node& node, Findings& findings) {
   if (fact.config.voters.empty()) return;
-  // A snapshot leaps over changes.
+  // A snapshot may skip several changes at once.
   const bool leaps = std::exchange(node.by_snapshot, false);
   if (node.config && !leaps && !meet(*node.config, fact.config)) {
     findings.add(Property::kMembership, fact,
@@ -184,7 +185,8 @@ void MembershipChecks::configured(const sim::Fact& fact, Node& node, Findings& f
   node.source = source_of(fact);
 }
 
-// The configuration that it has by now is that behind the last change among what it applied.
+// The node's configuration is the result of the last change that it applied. Compares it with that
+// of the first node that applied the same change.
 void MembershipChecks::applied(const sim::Fact& fact, const Node& node, Findings& findings) {
   if (!node.config) return;
   Index last;

@@ -1,12 +1,13 @@
-// membership: configurations that are in force at the same time never decide apart from each other
-// (thesis chapter 4). Of each node the configuration is followed from its facts. Violated when
-//  - a leader appends a change while its log holds one that it has not applied;
-//  - a leader counts an entry as committed, or a candidate wins, without a majority of the voters
-//    of its configuration, of both halves while that is joint;
-//  - a node campaigns that is no voter in it;
-//  - a node goes over to a configuration whose majorities need not meet those of the one before;
-//  - two nodes have different configurations behind the same change.
-// A node of which no configuration was told (traces) is not judged.
+// membership: two configurations that are in force at the same time never decide independently
+// (thesis chapter 4). The check follows each node's configuration through its facts. The property
+// is violated when
+// - a leader appends a change while its log holds an earlier change that it has not applied;
+// - a leader commits an entry, or a candidate wins, without a majority of its voters (of both
+//   halves, in a joint configuration);
+// - a node starts an election although it is not a voter in its own configuration;
+// - a node moves to a configuration whose majorities need not overlap those of the previous one;
+// - two nodes have different configurations after the same change.
+// A node whose configuration is unknown, as in some traces, is not checked.
 #pragma once
 
 #include <map>
@@ -26,10 +27,10 @@ class MembershipChecks {
  private:
   struct Node {
     std::optional<raft::ConfState> config;
-    Source source;                    // that told it
-    bool by_snapshot = false;         // the next configuration comes with one
-    std::map<Index, Source> changes;  // in its log
-    std::set<NodeId> votes;           // granted to it in its term, itself included
+    Source source;                    // the fact that reported `config`
+    bool by_snapshot = false;         // the next configuration comes from a snapshot
+    std::map<Index, Source> changes;  // the membership changes in its log
+    std::set<NodeId> votes;           // the votes that it got in its term, including its own
   };
   struct Agreed {
     raft::ConfState config;
@@ -43,7 +44,7 @@ class MembershipChecks {
   void configured(const sim::Fact& fact, Node& node, Findings& findings);
 
   std::map<NodeId, Node> nodes_;
-  std::map<Index, Agreed> agreed_;  // by the change that led to it
+  std::map<Index, Agreed> agreed_;  // by the index of the change that led to the configuration
 };
 
 }  // namespace check

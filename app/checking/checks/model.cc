@@ -55,10 +55,10 @@ void NodeLog::reset(Index base, Term base_term) {
 bool tells_state(const sim::Fact& fact) {
   if (fact.node == raft::kNoNode) return false;
   switch (fact.kind) {
-    case sim::FactKind::kCrash:  // a halted node has no state any more
+    case sim::FactKind::kCrash:  // a node that is down has no state
     case sim::FactKind::kHalt:
     case sim::FactKind::kDrop:
-    case sim::FactKind::kDuplicate:  // the network's doing, whatever the sender is by now
+    case sim::FactKind::kDuplicate:  // the network does this, whatever state the sender is in
     case sim::FactKind::kCommand:
     case sim::FactKind::kRequest:
       return false;
@@ -99,7 +99,7 @@ namespace {
 
 void append_all(NodeLog& log, const std::vector<raft::EntryPtr>& entries, Source source) {
   for (const raft::EntryPtr& entry : entries) {
-    // A log that the model has not followed from its start begins where it is first seen.
+    // If the model has not seen the start of a log, the log begins at the first entry seen.
     if (log.last().value == 0 && entry->index.value > 1) {
       log.reset(raft::previous_index(entry->index), {});
     }
@@ -109,11 +109,11 @@ void append_all(NodeLog& log, const std::vector<raft::EntryPtr>& entries, Source
   }
 }
 
-// The entries of `log` up to `upto` are on the disk. Logs that agree in a place agree before it, so
-// the walk back ends where the disk is as it should be.
+// Copies the entries of `log` up to `upto` to `disk`. Logs that agree at one index agree before it,
+// so the backward search stops at the first match.
 void store(const NodeLog& log, Index upto, NodeLog& disk) {
   upto = std::min(upto, log.last());
-  // A write from before a snapshot took the log's place says nothing of the log as it is now.
+  // A write from before a snapshot replaced the log says nothing about the current log.
   if (upto < log.base()) return;
   if (!disk.holds(log.base(), log.term_at(log.base()))) {
     disk.reset(log.base(), log.term_at(log.base()));
@@ -133,7 +133,8 @@ void store(const NodeLog& log, Index upto, NodeLog& disk) {
 void start(NodeModel& node, const sim::Fact& fact) {
   const NodeLog before = std::exchange(node.disk, {});
   if (fact.entries.empty() && fact.base.value == 0) {
-    // A trace does not list what was read back: what the disk held for sure, up to its last index.
+    // A trace does not list the entries that were read back. Use the disk's known entries up to the
+    // fact's last index.
     node.disk = before;
     node.disk.truncate_from(raft::next_index(fact.last));
   } else {
@@ -147,7 +148,7 @@ void start(NodeModel& node, const sim::Fact& fact) {
   }
   node.log = node.disk;
   node.role = Role::kFollower;
-  // What was read from the disk is on it.
+  // Everything that the node has read from its disk is durable.
   node.durable_term = fact.term;
   node.durable_vote = fact.vote;
   node.durable_applied = fact.applied;
@@ -176,8 +177,8 @@ void Model::update(const sim::Fact& fact) {
     case sim::FactKind::kCrash:
       node.role = Role::kFollower;
       if (std::holds_alternative<sim::DiskLost>(fact.detail)) {
-        // The disk is lost. The node comes back as an empty one: nothing may be demanded of it, and
-        // what follows from that is told with this cause.
+        // The node comes back with an empty disk, so it has no promises left to keep. Later
+        // violations name the lost disk as their cause.
         node.disk.reset({}, {});
         node.durable_term = {};
         node.durable_vote = {};
@@ -189,7 +190,8 @@ void Model::update(const sim::Fact& fact) {
     case sim::FactKind::kTruncate:
       return node.log.truncate_from(fact.core.index);
     case sim::FactKind::kSnapshot:
-      // A log that has its last entry may keep what follows; `last` tells whether it did.
+      // A log that holds the snapshot's last entry may keep the entries after it. `fact.last` shows
+      // whether it did.
       if (!node.log.holds(fact.core.index, fact.core.term) || fact.last == fact.core.index)
         node.log.reset(fact.core.index, fact.core.term);
       return;

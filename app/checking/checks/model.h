@@ -1,5 +1,5 @@
-// What the checkers know of each node, from facts alone: its term, role and log in memory, and what
-// its disk holds for sure. All checks look at the model as it was before the fact at hand.
+// The checks' model of each node, built from facts alone: its term, role and log in memory, and
+// what its disk certainly holds. Every check sees the model as it was before the current fact.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,7 @@ using raft::NodeId;
 using raft::Role;
 using raft::Term;
 
-// Where something was said.
+// Identifies a fact: its id, its node and its time.
 struct Source {
   std::uint64_t fact = 0;
   NodeId node;
@@ -26,37 +26,39 @@ struct Source {
 Source source_of(const sim::Fact& fact);
 FactNote note_of(const Source& source, words::Phrase text);
 
-// "n3", "entry 5 (term 2)".
+// These return "n3" and "entry 5 (term 2)".
 std::string name(NodeId node);
 words::Phrase entry_name(Index index, Term term);
 
-// Equal as log entries: same term, kind and content. The index is that of their place.
+// Returns true if term, type and content are equal. The index is not compared.
 bool same_entry(const raft::EntryPtr& a, const raft::EntryPtr& b);
 
-// A log with what stands before its first entry: (0, 0), or the last entry of a snapshot.
+// A log and its base. The base is the index and term before the first entry: (0, 0), or the last
+// entry of a snapshot.
 class NodeLog {
  public:
   Index base() const { return base_; }
   Index last() const { return {base_.value + cells_.size()}; }
   bool has(Index index) const { return index > base_ && index <= last(); }
-  // 0 if the index is above the log, or below what it knows.
+  // Returns 0 if the index is after the last entry or before the base.
   Term term_at(Index index) const;
-  // True if the place is held and its term is `term`, or it is covered by a snapshot.
+  // Returns true if the log has an entry with this index and term, or if a snapshot covers the
+  // index.
   bool holds(Index index, Term term) const;
-  // REQUIRES of both: has(index).
+  // REQUIRES for at() and source(): has(index).
   const raft::EntryPtr& at(Index index) const { return cells_[place(index)].entry; }
   Source source(Index index) const {
     const Cell& cell = cells_[place(index)];
     return {cell.fact, node_, cell.told};
   }
 
-  // REQUIRES: entry->index is the next one, and all of a log comes from facts of one node.
+  // REQUIRES: entry->index is last() + 1, and all sources of one log name the same node.
   void append(raft::EntryPtr entry, const Source& source);
   void truncate_from(Index first);
   void reset(Index base, Term base_term);
 
  private:
-  // There are ten of each entry in a cluster of five, for as long as the run is.
+  // Keep this small: a cluster of five has ten cells per entry, and they last for the whole run.
   struct Cell {
     raft::EntryPtr entry;
     std::uint64_t fact = 0;
@@ -75,9 +77,9 @@ struct NodeModel {
   Role role = Role::kFollower;
   NodeId vote;
   Index commit, applied;
-  Source term_source, commit_source, applied_source;  // the facts that raised them
+  Source term_source, commit_source, applied_source;  // the facts that last changed them
   NodeLog log;
-  // The disk, for sure: a crash may leave more, never less.
+  // What the disk certainly holds. After a crash it may hold more, but never less.
   NodeLog disk;
   Term durable_term;
   NodeId durable_vote;
@@ -87,9 +89,9 @@ struct NodeModel {
 
 class Model {
  public:
-  // Null if nothing is known of it; a node is known from its first fact.
+  // Returns null until the model has seen a fact of this node.
   const NodeModel* find(NodeId node) const;
-  // As above; a node that nobody has spoken of is up with an empty log.
+  // Like find(), but an unknown node has term 0 and an empty log.
   const NodeModel& node(NodeId node) const;
   void update(const sim::Fact& fact);
 
@@ -97,7 +99,7 @@ class Model {
   std::map<NodeId, NodeModel> nodes_;
 };
 
-// True if term, role, commit, … of the fact are the node's: it was running when it was told.
+// Returns true if the fact's term, role, commit index and so on are the current state of its node.
 bool tells_state(const sim::Fact& fact);
 
 // Returns true if the fact says that a candidate counted a granted vote. Pre-votes do not count.

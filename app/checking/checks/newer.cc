@@ -12,15 +12,15 @@
 namespace check {
 namespace {
 
-constexpr std::uint64_t kLooksBack = 4096;  // requests
-constexpr std::size_t kMostProofs = 64;     // that are tried
+constexpr std::uint64_t kLooksBack = 4096;  // how many requests the search looks back
+constexpr std::size_t kMostProofs = 64;     // how many of them it tries as a proof
 constexpr std::size_t kMostWriters = 16;
 
 using Value = std::optional<std::string>;
 
 bool reads(const sim::RequestView& request) { return sim::is_read(request.request.operation); }
 
-// The request as a plain write or read of that value.
+// Returns the request as a plain write or read of `value`.
 Operation plain(const sim::RequestView& request, const Value& value) {
   Operation out;
   out.op = reads(request) ? HistoryOp::kGet : value ? HistoryOp::kPut : HistoryOp::kDelete;
@@ -73,7 +73,7 @@ std::uint64_t newer_than(const sim::Requests& requests, const sim::RequestView& 
                          std::string_view key) {
   const auto given = value_told(read, key);
   if (!given || !reads(read)) return 0;
-  // What is about the key and began before the read was answered, the latest first.
+  // The requests for this key that began before the read was answered, latest first.
   std::vector<std::pair<const sim::RequestView*, Value>> others;
   std::uint64_t last = read.id;
   while (last < requests.size() && requests[last].call_event <= read.return_event) ++last;
@@ -91,7 +91,7 @@ std::uint64_t newer_than(const sim::Requests& requests, const sim::RequestView& 
     return writers > 0;
   };
   History base{{plain(read, *given)}};
-  // Nobody wrote it, as far as one can see: then nothing is newer.
+  // If no request in range wrote the value, no request can be shown to be newer.
   if (!add_writers(base, *given) && *given) return 0;
   std::uint64_t found = 0;
   std::size_t tried = 0;

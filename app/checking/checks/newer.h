@@ -1,4 +1,5 @@
-// Why a read was stale, in two requests: what it gave, and what shows that this was over.
+// Explains a stale read with one other request, which shows that the value had already been
+// replaced.
 #pragma once
 
 #include <cstdint>
@@ -10,14 +11,15 @@
 
 namespace check {
 
-// What the key held when the request took effect, or behind it, as far as the request tells; null
-// inside: nothing. nullopt: it does not tell, or is about other keys.
+// Returns the value that the request shows `key` to have, right after the request took effect. The
+// inner nullopt means that the key was absent. The outer nullopt means that the request shows
+// nothing about the key.
 std::optional<std::optional<std::string>> value_told(const sim::RequestView& request,
                                                      std::string_view key);
 
-// The latest request that had ended before `read` began and that shows, with it alone, that `read`
-// gave an old value of the key: a write if there is one, else another read. 0: none does, be it
-// that it takes more than two to see it, or that it lies far back.
+// Returns the id of the latest request that ended before `read` began and that alone proves `read`
+// stale. Prefers a write to another read. Returns 0 if the proof needs more requests, or if the
+// request is too far back.
 std::uint64_t newer_than(const sim::Requests& requests, const sim::RequestView& read,
                          std::string_view key);
 

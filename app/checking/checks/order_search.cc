@@ -14,7 +14,8 @@ constexpr std::uint64_t mixed(std::uint64_t value) {  // SplitMix64
 
 constexpr Fingerprint kAbsent{};
 
-// Whenever it takes effect. If it can do so now, nothing is lost by letting it.
+// Returns true if the operation never changes the state. If it fits the current state, placing it
+// at once loses nothing.
 bool changes_nothing(const KeyOperation& answered) {
   const bool changes_if_true = answered.op == HistoryOp::kCas || answered.op == HistoryOp::kDelete;
   return answered.op == HistoryOp::kGet ||
@@ -23,7 +24,7 @@ bool changes_nothing(const KeyOperation& answered) {
 
 }  // namespace
 
-// ---------------------------------------------------------------- what was tried
+// ---------------------------------------------------------------- tried configurations
 
 std::size_t OrderSearch::Tried::free_place(const Configuration& one) const {
   const std::size_t mask = places_.size() - 1;
@@ -65,7 +66,7 @@ OrderSearch::OrderSearch(const KeyHistory& history, std::size_t moments) : histo
       calls[moment.subject] = at;
     }
   }
-  // A read that is still open says nothing.
+  // An open read has no answer to check.
   for (std::uint32_t at = 1; at < list_.size(); ++at) {
     const Item& item = list_[at];
     const bool open = !item.is_return && item.partner == kEnd;
@@ -78,7 +79,7 @@ std::optional<bool> OrderSearch::run(std::uint64_t& steps, std::uint64_t max_ste
   std::uint32_t at = list_[kHead].next;
   while (open_returns_ > 0) {
     if (++steps > max_steps) return std::nullopt;
-    // An operation found no place before its return.
+    // Backtrack: an operation has reached its return without being placed.
     if (dead || list_[at].is_return) {
       while (!stack_.empty() && stack_.back().only_way) take_back();
       if (stack_.empty()) return false;
@@ -92,14 +93,14 @@ std::optional<bool> OrderSearch::run(std::uint64_t& steps, std::uint64_t max_ste
       dead = !place_reads(steps);
       at = list_[kHead].next;
     } else {
-      at = item.next;  // calls alone never end the list: a return is still open
+      at = item.next;  // never kEnd, because an open return follows
     }
   }
   return true;
 }
 
-// What changes nothing and fits the state takes effect at once: nothing is lost by it. False: all
-// that can follow was tried before.
+// Places every operation that changes nothing and fits the state. Returns false if that leads to a
+// configuration that was tried before.
 bool OrderSearch::place_reads(std::uint64_t& steps) {
   std::uint32_t before = kHead;
   while (list_[before].next != kEnd && !list_[list_[before].next].is_return) {
@@ -116,7 +117,7 @@ bool OrderSearch::place_reads(std::uint64_t& steps) {
   return true;
 }
 
-// The state behind the operation; nullopt if its answer contradicts it.
+// Returns the state after the operation, or nullopt if its answer contradicts `state`.
 std::optional<Fingerprint> OrderSearch::step(const KeyOperation& op, bool answered,
                                              const Fingerprint& state) const {
   const bool absent = state == kAbsent;
@@ -149,8 +150,8 @@ void OrderSearch::turn(std::uint32_t subject) {
   placed_.second ^= mixed(2 * std::uint64_t{subject} + 2);
 }
 
-// Gives the operation of the call at `at` the next place. False if that leads to a configuration
-// that was tried before.
+// Places the operation whose call is at `at` next in the order. Returns false if that leads to a
+// configuration that was tried before.
 bool OrderSearch::place(std::uint32_t at, const Fingerprint& state, bool only_way) {
   const std::uint32_t subject = list_[at].subject;
   turn(subject);
@@ -167,7 +168,7 @@ bool OrderSearch::place(std::uint32_t at, const Fingerprint& state, bool only_wa
   return true;
 }
 
-// Undoes the last placing; returns its call.
+// Undoes the last place() and returns the position of its call.
 std::uint32_t OrderSearch::take_back() {
   const Placed last = stack_.back();
   stack_.pop_back();

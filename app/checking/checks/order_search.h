@@ -1,6 +1,6 @@
-// The search for an order of one key's operations that explains every answer (Wing and Gong 1993,
-// with Lowe's cache of what was tried). It finds one quickly where there is one and few operations
-// overlap; that there is none it knows only once it has tried everything.
+// Searches for an order of one key's operations that explains every answer (Wing and Gong 1993,
+// with Lowe's cache of tried configurations). It is fast if an order exists and few operations
+// overlap. To show that none exists, it has to try every order.
 #pragma once
 
 #include <cstdint>
@@ -13,47 +13,48 @@ namespace check {
 
 class OrderSearch {
  public:
-  // Of the history up to its first `moments`: what returns later is still open there.
+  // Searches only the first `moments` moments. Operations that return later count as open.
   OrderSearch(const KeyHistory& history, std::size_t moments);
   explicit OrderSearch(const KeyHistory& history)
       : OrderSearch(history, history.moments().size()) {}
 
-  // Adds what it needed to `steps`. nullopt: there would be more than `max_steps`.
+  // Returns whether an order exists, or nullopt if `steps` would exceed `max_steps`. Adds the steps
+  // that it used to `steps`.
   std::optional<bool> run(std::uint64_t& steps, std::uint64_t max_steps);
 
  private:
   static constexpr std::uint32_t kHead = 0;
   static constexpr std::uint32_t kEnd = UINT32_MAX;
 
-  // Calls and returns stand in a list by time; an operation that gets its place leaves the list.
-  // Whoever's return comes first must have its place before anything that is called behind that
-  // return.
+  // Calls and returns form a linked list, sorted by time. An operation leaves the list when it is
+  // placed in the order. It must be placed before any operation that is called after its return.
   struct Item {
     std::uint32_t next = kEnd;
     std::uint32_t previous = kEnd;
-    std::uint32_t partner = kEnd;  // the return of a call; kEnd: it may come at any time, or never
+    std::uint32_t partner = kEnd;  // the return of this call; kEnd: the operation has no answer
     std::uint32_t subject = 0;     // position in the operations
     bool is_return = false;
   };
   struct Placed {
     std::uint32_t call = 0;
-    bool only_way = false;  // nothing is lost by it, so that nothing else need be tried there
+    bool only_way = false;  // placing it here loses nothing, so no alternative is tried
     Fingerprint state_before;
   };
-  // Which operations have their place in the order, and the state that they lead to, as 128 bits,
-  // whatever their number: each operation and each state has its own random ones, and they are
-  // added without carry. Two that differ agree in all of them as good as never.
+  // A 128-bit hash of the placed operations and the resulting state. Each operation and each state
+  // has pseudo-random bits, and these are combined with XOR. Collisions are very unlikely.
   struct Configuration {
     std::uint64_t first = 0, second = 0;
     bool operator==(const Configuration&) const = default;
   };
-  // What was tried: so many that a set of nodes would need most of the time and the memory.
+  // A hash set of the configurations tried, with open addressing. A node-based set would take most
+  // of the search's time and memory.
   class Tried {
    public:
-    bool add(const Configuration& one);  // false: it was there
+    bool add(const Configuration& one);  // returns false if it was already there
 
    private:
-    std::size_t free_place(const Configuration& one) const;  // or where it is
+    // Returns the slot that holds `one`, or the free slot for it.
+    std::size_t free_place(const Configuration& one) const;
 
     std::vector<Configuration> places_;  // 0, 0: free
     std::size_t size_ = 0;
@@ -69,7 +70,7 @@ class OrderSearch {
   void relink(std::uint32_t at);
 
   const KeyHistory& history_;
-  std::vector<Item> list_;  // [kHead] is before the first
+  std::vector<Item> list_;  // [kHead] is a dummy before the first item
   std::uint64_t open_returns_ = 0;
   Configuration placed_;
   Fingerprint state_;

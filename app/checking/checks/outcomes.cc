@@ -11,7 +11,8 @@ using words::phrase;
 
 namespace {
 
-// Refused before any log. A stale command may stand in one: an earlier try may have taken effect.
+// Returns true if the request was refused before it reached any log. A stale command is different:
+// an earlier try of it may have taken effect.
 bool is_final_refusal(const sim::Ending& ending) {
   return ending.outcome == sim::Outcome::kDropped ||
          (ending.outcome == sim::Outcome::kRefused &&

@@ -1,5 +1,5 @@
-// one-outcome: a request has one outcome, told once; a server answers each request that reaches it
-// at most once; what was refused for good never takes effect.
+// one-outcome: a request has one outcome, which is reported once. A server sends at most one answer
+// for each request that it receives. A request that was finally refused never takes effect.
 #pragma once
 
 #include <map>
@@ -19,20 +19,22 @@ class OutcomeChecks {
   struct Request {
     std::uint64_t client = 0;
     std::uint64_t sequence = 0;
-    std::optional<sim::Ending> ending;  // nullopt: it has none yet
+    std::optional<sim::Ending> ending;  // nullopt: the request is still open
     Source ending_source;
   };
 
   void requested(const sim::Fact& fact, Findings& findings);
   void applied(const sim::Fact& fact, Findings& findings);
 
-  Index seen_;  // the highest to be applied anywhere: a later node's apply says nothing new
-  sim::SparseTable<Request> requests_;            // by request
-  std::map<std::uint64_t, std::uint64_t> calls_;  // by client: requests so far
+  Index seen_;  // the highest index that any node has applied; each entry is checked once
+  sim::SparseTable<Request> requests_;            // by request id
+  std::map<std::uint64_t, std::uint64_t> calls_;  // client -> number of its requests so far
   std::map<std::uint64_t, sim::SparseTable<std::uint64_t>>
-      by_sequence_;                                                // client, sequence: request
-  std::map<std::uint64_t, sim::SparseTable<Source>> effects_;      // client, sequence
-  std::map<std::pair<NodeId, std::uint64_t>, std::int64_t> owed_;  // node, client: answers
+      by_sequence_;  // client, sequence -> request id
+  // client, sequence -> the fact that applied the request.
+  std::map<std::uint64_t, sim::SparseTable<Source>> effects_;
+  // node, client -> number of answers that the node may still send.
+  std::map<std::pair<NodeId, std::uint64_t>, std::int64_t> owed_;
 };
 
 }  // namespace check

@@ -10,7 +10,7 @@ using words::Phrase;
 
 namespace {
 
-// The figures of a node that never go back.
+// The numbers of a node that never decrease.
 enum class Figure : std::uint8_t { kTerm, kCommit, kApplied };
 
 Phrase fell(Figure figure, NodeId node, std::uint64_t from, std::uint64_t to) {
@@ -40,7 +40,7 @@ Phrase stood(Figure figure, NodeId node, std::uint64_t value) {
 }  // namespace
 
 void MonotonicChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& findings) {
-  // A leader may learn that rot took from a peer what it had acknowledged.
+  // A match index may decrease if the leader learns that disk rot destroyed acknowledged entries.
   if (fact.has_core && fact.core.reason == raft::Reason::kEntriesLost) {
     for (Match& known : matches_[fact.node]) {
       if (known.peer == fact.core.peer) known = {known.peer, {}, {}, {}};
@@ -103,7 +103,7 @@ void MonotonicChecks::after_event(const sim::ClusterView& view, Findings& findin
   }
 }
 
-// Who was a member and comes back begins anew.
+// A member that is removed and added again starts with a new match index.
 void MonotonicChecks::follow_members(const sim::NodeView& leader, std::vector<Match>& matches) {
   const bool same = std::equal(
       matches.begin(), matches.end(), leader.progress.begin(), leader.progress.end(),

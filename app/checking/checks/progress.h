@@ -1,5 +1,6 @@
-// monotonic: term, commit index, applied index and the match indexes of a leader never fall. Over a
-// restart term and applied index may fall back to what the disk held for sure, no further.
+// monotonic: the term, the commit index, the applied index and a leader's match indexes never
+// decrease. At a restart, the term and the applied index may fall back to what the disk certainly
+// held, but no further.
 #pragma once
 
 #include <map>
@@ -14,7 +15,8 @@ namespace check {
 class MonotonicChecks {
  public:
   void on_fact(const sim::Fact& fact, const Model& model, Findings& findings);
-  // The leaders' knowledge of their followers, which facts tell only in part.
+  // Checks the leaders' match indexes. It needs the view, because facts do not report every change
+  // of them.
   void after_event(const sim::ClusterView& view, Findings& findings);
 
  private:
@@ -25,10 +27,10 @@ class MonotonicChecks {
     Source source;
   };
 
-  // Makes `matches` speak of the peers that the leader has now, in their order.
+  // Updates `matches` to list the leader's current peers, in the same order.
   static void follow_members(const sim::NodeView& leader, std::vector<Match>& matches);
 
-  std::map<NodeId, std::vector<Match>> matches_;  // by leader, of its last time as one
+  std::map<NodeId, std::vector<Match>> matches_;  // by leader, from the last time that it led
   std::map<NodeId, Source> last_;                 // each node's newest fact
 };
 

@@ -8,7 +8,7 @@ namespace check {
 std::optional<RegisterZones> RegisterZones::of(const KeyHistory& key) {
   RegisterZones out(key);
   const auto& operations = key.operations();
-  // What was written, by whom.
+  // Each written value with the number of its write.
   std::vector<std::pair<Fingerprint, std::uint32_t>> written{{Fingerprint{}, 0}};
   out.writes_.resize(operations.size(), kNobody);
   for (std::size_t i = 0; i < operations.size(); ++i) {
@@ -37,9 +37,10 @@ std::optional<RegisterZones> RegisterZones::of(const KeyHistory& key) {
   return out;
 }
 
-// The value of a write has to be there from the first return of those that are about it to their
-// last call. If that is a span, no other span may reach into it; if they have a moment in common,
-// they can all stand there, unless it lies within the span of another value.
+// Each value has a zone, which runs from the first return to the last call of the operations that
+// write or read it. If the return is earlier, the key must hold the value for that whole span, so
+// no two spans may overlap. Otherwise those operations share a moment and can all take effect then,
+// unless their shared time lies inside another value's span.
 bool RegisterZones::linearizable(std::size_t moments) const {
   struct Zone {
     std::uint32_t first_return = kNobody;
@@ -52,12 +53,12 @@ bool RegisterZones::linearizable(std::size_t moments) const {
     const KeyMoment& moment = key_->moments()[at];
     const std::uint32_t write = writes_[moment.subject];
     const bool reads = key_->operations()[moment.subject].op == HistoryOp::kGet;
-    if (reads && returns_[moment.subject] >= moments) continue;  // it says nothing yet
+    if (reads && returns_[moment.subject] >= moments) continue;  // the read is still open
     if (write == kNobody) return false;
     Zone& zone = zones[write];
-    // Moments count from 1: before them is the time of the first value.
+    // Moments count from 1 here, because the initial value is written at 0.
     if (moment.is_return) {
-      if (!zone.written) return false;  // it was read before somebody asked to write it
+      if (!zone.written) return false;  // the value was read before its write was called
       zone.first_return = std::min(zone.first_return, at + 1);
     } else {
       zone.last_call = at + 1;
@@ -80,8 +81,7 @@ bool RegisterZones::linearizable(std::size_t moments) const {
   });
 }
 
-// What has returned by a moment is linearizable or not whatever comes later, and once it is not, it
-// stays so.
+// A binary search works, because a prefix that is not linearizable stays so when it grows.
 std::optional<std::size_t> RegisterZones::first_unexplained() const {
   std::size_t low = 0, high = key_->moments().size();
   if (linearizable(high)) return std::nullopt;

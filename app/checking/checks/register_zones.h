@@ -1,6 +1,6 @@
-// A key of which every answer says whose write it saw: it is only written and read, and no value
-// that was read was written twice. Then nothing need be searched, however many clients write at
-// once (Gibbons and Korach 1997).
+// A fast linearizability check for a key that is only written and read, where no value that was
+// read was written twice. Each read then identifies its write, so no search is needed, however many
+// clients write at once (Gibbons and Korach 1997).
 #pragma once
 
 #include <cstdint>
@@ -13,12 +13,12 @@ namespace check {
 
 class RegisterZones {
  public:
-  // nullopt: the key is another one.
+  // Returns nullopt if the key does not meet these conditions.
   static std::optional<RegisterZones> of(const KeyHistory& key);
 
-  // Of the history up to its first `moments`: what returns later is still open there.
+  // Checks only the first `moments` moments. Operations that return later count as open.
   bool linearizable(std::size_t moments) const;
-  // The return of the first answer that no order explains; nullopt: there is none.
+  // Returns the moment at which the first unexplained answer returned, or nullopt if there is none.
   std::optional<std::size_t> first_unexplained() const;
 
  private:
@@ -27,11 +27,12 @@ class RegisterZones {
   explicit RegisterZones(const KeyHistory& key) : key_(&key) {}
 
   const KeyHistory* key_;
-  // Of each operation the number of the write whose value it is about: 0 is what was there at
-  // first.
+  // For each operation, the number of the write whose value it writes or reads. 0 is the initial
+  // value.
   std::vector<std::uint32_t> writes_;
   std::uint32_t count_ = 1;
-  std::vector<std::uint32_t> returns_;  // of each operation its moment; kNobody: it stays open
+  // For each operation, the moment of its return; kNobody: open.
+  std::vector<std::uint32_t> returns_;
 };
 
 }  // namespace check

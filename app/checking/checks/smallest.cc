@@ -8,8 +8,8 @@ namespace {
 constexpr std::size_t kMostOperations = 300;
 constexpr std::uint64_t kSteps = 200000;
 
-// Whether every value that somebody read was written by one of them: else a missing write alone
-// would explain nothing.
+// Returns true if `part` has a write for every value that it reads. Without this test, a read alone
+// would count as the smallest part.
 bool writes_are_there(const History& part) {
   for (const Operation& read : part.operations) {
     if (read.op != HistoryOp::kGet || read.effect != Effect::kDone || !read.output) continue;
@@ -47,8 +47,8 @@ std::vector<std::size_t> smallest_unordered(const History& history,
     places.push_back(i);
   }
   if (places.size() > kMostOperations || !cannot_be_ordered(part)) return {};
-  // One after the other is left out if the rest still cannot be ordered; the latest ones first, so
-  // that what remains is early and close together.
+  // Remove each operation if the rest still cannot be ordered. Start with the latest, so that the
+  // remaining operations are early and close together.
   for (std::size_t i = places.size(); i-- > 0;) {
     if (places[i] == report.operation) continue;
     History less = part;

@@ -1,4 +1,4 @@
-// The smallest part of a history that cannot be ordered: what a person has to look at.
+// Finds the smallest part of a history that cannot be ordered, so that a person has little to read.
 #pragma once
 
 #include <vector>
@@ -7,10 +7,10 @@
 
 namespace check {
 
-// Positions in the history, ascending: operations on the key of the unexplained one which no order
-// explains, from which none can be taken away without there being an order, and in which every
-// value that is read has its write. Empty if the report says that all can be ordered, or if the key
-// has so many operations that the search would take long.
+// Returns ascending positions in the history, all on the key of the unexplained operation. No order
+// explains these operations, and every value that they read has its write among them. Removing one
+// of them would break one of these two conditions. Returns nothing if the report found no
+// violation, or if the key has too many operations.
 std::vector<std::size_t> smallest_unordered(const History& history,
                                             const LinearizabilityReport& report);
 

@@ -34,7 +34,7 @@ void Replay::write(const std::string& key, Index index, std::shared_ptr<const st
   if (value && !was) ++row_count_;
   if (!value && was) --row_count_;
   if (!all.empty() && all.back().index == index) {
-    all.truncate(all.size() - 1);  // of the same batch
+    all.truncate(all.size() - 1);  // an earlier write of the same batch
   }
   all.push_back({index, std::move(value)});
 }
@@ -58,8 +58,8 @@ void Replay::apply(const raft::Entry& entry) {
   done();
 }
 
-// A retry of what has taken effect changes nothing (thesis 6.3). Beyond the limit that the command
-// carries the oldest sessions are forgotten.
+// A retry of a command that has taken effect changes nothing (thesis 6.3). If there are more
+// sessions than the command's limit, the oldest are forgotten.
 bool Replay::new_in_session(const kv::Command& command, Index index) {
   Session& session = sessions_[command.client];
   if (command.sequence <= session.sequence) return false;
@@ -110,7 +110,7 @@ void StateMachineChecks::on_fact(const sim::Fact& fact, const Model& model, Find
   } else if (fact.kind == sim::FactKind::kRestart) {
     restarted(fact);
   } else if (fact.kind == sim::FactKind::kSnapshot) {
-    // All its rows are replaced: they must be those that its applied index makes.
+    // A snapshot replaces all rows, so all of them have to be compared.
     nodes_[fact.node].compare_all = true;
   } else if (fact.kind == sim::FactKind::kCrash) {
     nodes_[fact.node].touched.clear();
@@ -160,7 +160,8 @@ void StateMachineChecks::applied(const sim::Fact& fact, const NodeModel& model,
   }
 }
 
-// What it applied in its last moment, told by nobody, it has read back.
+// A node may apply entries just before a crash, without a fact that reports them. Takes those
+// entries from the log that it reads back.
 void StateMachineChecks::restarted(const sim::Fact& fact) {
   Node& node = nodes_[fact.node];
   node.compare_all = true;
@@ -176,7 +177,8 @@ void StateMachineChecks::after_event(const sim::ClusterView& view, const Model& 
   for (auto& [id, node] : nodes_) {
     if (node.touched.empty() && !node.compare_all) continue;
     const sim::NodeView* now = view.node(id);
-    // A retry that takes effect again is for the history to find; its rows must differ then.
+    // With this mistake a retry takes effect twice, so the rows must differ. The linearizability
+    // check reports that.
     if (now != nullptr && now->mistakes.has(raft::Mistake::kNoDedupe)) node.diverged = true;
     const bool readable = now != nullptr && now->state != sim::NodeState::kDown &&
                           now->state != sim::NodeState::kHalted;
@@ -207,7 +209,7 @@ void StateMachineChecks::compare(const sim::NodeView& view, Node& node, const Mo
     }
     violation.nodes = {view.id};
     findings.add(std::move(violation));
-    node.diverged = true;  // told once; what follows from it is no news
+    node.diverged = true;  // report once, because later differences follow from this one
   };
   const auto check_row = [&](const std::string& key) {
     const Replay::Version expected = replay_.row(key, view.applied);

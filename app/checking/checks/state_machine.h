@@ -1,6 +1,6 @@
 // state-machine-safety (paper 5.4.3): no two nodes apply different entries at one index.
-// applied-equals-log: what applying did to a node's rows is what its entries say. The checker has a
-// state machine of its own, written a second time, that runs along the first log to be applied.
+// applied-equals-log: a node's rows are the result of the entries that it has applied. The check
+// has its own, separately written state machine, which applies each entry when the first node does.
 #pragma once
 
 #include <map>
@@ -16,24 +16,24 @@
 
 namespace check {
 
-// Every state the machine has been in: the versions of each row by the entry that wrote it. Nodes
-// apply at their own pace and start again from older states, so each is compared with the state of
-// its own applied index.
+// The check's state machine. It keeps every version of every row, with the index of the entry that
+// wrote it. Nodes apply at their own pace and restart from older states, so each node is compared
+// with the state at its own applied index.
 class Replay {
  public:
-  // The next entry. REQUIRES: index == head() + 1.
+  // Applies the next entry. REQUIRES: entry.index == head() + 1.
   void apply(const raft::Entry& entry);
   Index head() const { return {rows_at_.size()}; }
-  // The row after entry `at`. REQUIRES: at <= head().
   struct Version {
-    Index index;                               // of the entry that wrote it; 0: never written
+    Index index;                               // the entry that wrote the row; 0: never written
     std::shared_ptr<const std::string> value;  // null: absent
   };
+  // Returns the row after entry `at`. REQUIRES: at <= head().
   Version row(const std::string& key, Index at) const;
-  std::uint64_t rows(Index at) const;  // how many there are
-  // Of each row there ever was, in the order of keys.
+  std::uint64_t rows(Index at) const;  // returns the number of rows after entry `at`
+  // Returns the versions of every row that has ever existed.
   const std::map<std::string, sim::Chunked<Version>>& versions() const { return versions_; }
-  // An entry could not be read: from there on nothing is known.
+  // Returns true if an entry could not be decoded. The state after that entry is unknown.
   bool lost() const { return lost_; }
 
  private:
@@ -48,7 +48,7 @@ class Replay {
 
   std::map<std::string, sim::Chunked<Version>> versions_;
   std::map<std::uint64_t, Session> sessions_;    // by client
-  std::map<Index, std::uint64_t> session_ages_;  // by the index of the last entry
+  std::map<Index, std::uint64_t> session_ages_;  // index of a session's last entry -> client
   sim::Chunked<std::uint64_t> rows_at_;          // number of rows after entry i+1
   std::uint64_t row_count_ = 0;
   bool lost_ = false;
@@ -58,7 +58,8 @@ class StateMachineChecks {
  public:
   void on_fact(const sim::Fact& fact, const Model& model, Findings& findings);
   void after_event(const sim::ClusterView& view, const Model& model, Findings& findings);
-  // Of a foreign trace, whose commands are not ours: entries are compared, not carried out.
+  // Compares entries but does not execute them. Traces of other programs need this, because their
+  // commands are not ours.
   void without_replay() { replaying_ = false; }
 
  private:
@@ -67,7 +68,7 @@ class StateMachineChecks {
     Source source;
   };
   struct Node {
-    bool diverged = false;  // it has applied another entry somewhere: its rows must differ
+    bool diverged = false;  // it has applied a different entry, so its rows are not compared
     bool compare_all = false;
     std::set<std::string> touched;
   };
@@ -79,7 +80,7 @@ class StateMachineChecks {
                const sim::Position& position, Findings& findings);
 
   bool replaying_ = true;
-  sim::SparseTable<Applied> applied_;  // by index: the first to be applied there
+  sim::SparseTable<Applied> applied_;  // by index: the first entry that any node applied there
   Replay replay_;
   std::map<NodeId, Node> nodes_;
 };

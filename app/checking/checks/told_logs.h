@@ -1,5 +1,5 @@
-// Where the logs of a trace end, as far as it tells. A model of them is wrong where lines are
-// missing: what a line says of a log's last index shows it.
+// Tracks where each node's log ends according to a trace. If lines are missing, the model's log is
+// wrong. A line that states the last index reveals that.
 #pragma once
 
 #include <map>
@@ -11,20 +11,21 @@
 namespace check {
 
 struct LogEnd {
-  Term term;  // first: the one with the later term is newer
+  Term term;  // compared first: the log with the later term is newer
   Index index;
   auto operator<=>(const LogEnd&) const = default;
 };
 
 class ToldLogs {
  public:
-  // A line, before the model has taken it in.
+  // Call this for each line, before the model is updated with it.
   void look(const TraceRecord& record, const sim::Fact& fact, const Model& model);
-  // nullopt: not told.
+  // Returns nullopt if the trace does not say where the log ends, or if it disagrees with the
+  // model.
   std::optional<LogEnd> end_of(NodeId node, const Model& model) const;
 
  private:
-  // As the last line said; nullopt: where the model has it.
+  // The last index that a line stated for each node. nullopt: trust the model.
   std::map<NodeId, std::optional<Index>> ends_;
 };
 

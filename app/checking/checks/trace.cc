@@ -3,7 +3,7 @@
 namespace check {
 
 bool implies_own_vote(const TraceRecord& record) {
-  // A line of another kind may come between the new term and the new role.
+  // Only role lines count, because another line may show the new term with the old role.
   return record.known == sim::FactKind::kRole && !record.term_guessed && record.term.value > 0 &&
          (record.role == "candidate" || record.role == "leader");
 }

@@ -1,5 +1,6 @@
-// Traces: what happened in a run of any Raft, one JSON object a line (docs/trace-your-own.md). Ours
-// are written from facts; others' are read, shown and checked.
+// A trace describes a run of any Raft implementation, with one JSON object per line
+// (docs/trace-your-own.md). We write our own traces from facts. We read, show and check the traces
+// of other programs.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +16,7 @@
 
 namespace check {
 
-// An entry as a trace tells it; `text` is its content, or a hash of it.
+// A log entry in a trace. `text` is its content, or a hash of the content.
 struct TraceEntry {
   raft::Index index;
   raft::Term term;
@@ -23,53 +24,55 @@ struct TraceEntry {
   bool operator==(const TraceEntry&) const = default;
 };
 
-// One line. Only line, at, node, kind and term are always there.
+// One line of a trace. Only line, at, node, kind and term are always set.
 struct TraceRecord {
-  std::uint64_t line = 0;  // of its file; of several files: its place among the lines of all
-  std::shared_ptr<const std::string> file;  // of several files: its name
+  std::uint64_t line = 0;  // the line number; with several files, the position in the merged trace
+  std::shared_ptr<const std::string> file;  // the file's name; null if the trace has only one file
   std::uint64_t file_line = 0;
   sim::Instant at;
   sim::NodeId node;  // 0: a client, or the network
   std::string kind;
-  std::optional<sim::FactKind> known;  // nullopt: a kind of somebody's own, shown and not checked
+  std::optional<sim::FactKind> known;  // nullopt: a custom kind, which is shown but not checked
   raft::Term term;
   std::optional<std::uint64_t> id, cause, event;
   std::string reason;
-  // The node after it.
+  // The state of the node after this line.
   std::optional<std::string> role;  // a word of the scenario language
   std::optional<raft::NodeId> vote;
   std::optional<raft::Index> commit, applied, last;
-  // Of single kinds.
+  // Fields that only some kinds have. The comments name the kinds.
   std::optional<raft::NodeId> candidate;  // vote
-  std::optional<bool> granted, pre_vote;  // of it
-  std::vector<TraceEntry> entries;        // append, apply, send; restart: what was read back
+  std::optional<bool> granted, pre_vote;  // vote
+  std::vector<TraceEntry> entries;  // append, apply, send; restart: the entries that were read back
   std::optional<raft::Index> from_index;  // truncate
-  // Snapshot. Send of an append-reply: what it acknowledges; of an append: the entry before those
-  // that it sends; of a vote: the last of the log.
+  // snapshot: its last index. For a send it depends on the type. append-reply: the acknowledged
+  // index. append: the index before the new entries. vote: the candidate's last index.
   std::optional<raft::Index> index;
-  std::optional<raft::Term> entry_term;      // of that entry; not of an append-reply
+  std::optional<raft::Term> entry_term;      // the term at `index`; not set for an append-reply
   std::optional<raft::Index> leader_commit;  // send of an append or a heartbeat
   std::optional<std::uint64_t> message;      // send, receive, drop, duplicate
   std::string type;
   std::optional<sim::Endpoint> from, to;
-  std::optional<bool> reject;              // of replies
-  std::optional<raft::Term> message_term;  // of replies; else the node's term
-  std::optional<raft::Term> stored_term;   // durable: what the disk holds; else the node's
+  std::optional<bool> reject;              // replies
+  std::optional<raft::Term> message_term;  // if unset, the node's term is used
+  // durable: the term on the disk; if unset, the node's term is used.
+  std::optional<raft::Term> stored_term;
   std::optional<raft::NodeId> stored_vote;
   std::optional<raft::ConfState> config;  // start, restart, config: the node's members from now on
-  std::vector<raft::NodeId> holders;      // a leader's commit: who holds the entry
-  std::optional<raft::NodeId> counted;    // note: whose granted vote a candidate has counted
-  std::string group;                      // of several clusters in one trace: which one
-  std::string json;                       // the line as it stands
-  bool term_guessed = false;              // rules have filled it in: it may be an older one
-  bool indexes_shifted = false;           // they are one higher than in `json`
-  bool plain_names = false;               // read as with_plain_names() has it
+  std::vector<raft::NodeId> holders;      // commit by a leader: the nodes that hold the entry
+  std::optional<raft::NodeId> counted;  // note: the node whose granted vote a candidate has counted
+  std::string group;                    // the cluster, if one trace has several
+  std::string json;                     // the original line
+  bool term_guessed = false;            // print rules filled in the term, so it may be too old
+  bool indexes_shifted = false;         // the indexes are one higher than in `json`
+  bool plain_names = false;             // the field names were converted by with_plain_names()
 };
 
-// "line 7"; of several files "n2.jsonl line 7".
+// Returns "line 7", or "n2.jsonl line 7" if the trace has several files.
 std::string place_of(const TraceRecord& record);
 
-// The node says that it is a candidate or the leader, so it has voted for itself in that term.
+// Returns true if the line shows its node as candidate or leader. Such a node has voted for itself
+// in that term.
 bool implies_own_vote(const TraceRecord& record);
 
 struct NotChecked {
@@ -79,15 +82,15 @@ struct NotChecked {
 
 struct TraceReport {
   std::vector<Violation> violations;
-  std::vector<Property> checked;  // as far as the trace tells; empty: no line says anything
+  std::vector<Property> checked;  // empty if the trace has nothing to check
   std::vector<NotChecked> not_checked;
-  std::vector<std::string> remarks;  // lines that contradict those before, "line N: …", and others
-  // The first of the remarks that is about a line which could not be understood; empty: none.
+  std::vector<std::string> remarks;  // for people, such as "line N: …" for a contradictory line
+  // The first remark about a line that could not be understood. Empty if there is none.
   std::string unread;
 };
 
-// Runs the properties over the trace, in the order of its lines. What an implementation does not
-// tell is taken as harmless: without `durable` lines everything counts as stored at once.
+// Runs the checks over the trace, line by line. Missing information counts as harmless: without
+// `durable` lines, for example, everything counts as stored at once.
 TraceReport check_trace(const std::vector<TraceRecord>& trace);
 
 }  // namespace check

@@ -10,11 +10,12 @@ using words::Phrase;
 
 namespace {
 
-// So often a leader may send the same again: answers cross requests, and both may be doubled. Where
-// nobody tells what has arrived, answers may have been lost.
+// How often a leader may repeat a refused append. Some repeats are normal, because messages cross
+// and can be duplicated. Without receive lines the limit is higher, because replies may be lost.
 constexpr std::uint64_t kMostSeen = 5;
 constexpr std::uint64_t kMostSent = 10;
-// Who commits entry by entry tells those of older terms first, at the same moment.
+// A program that commits one entry at a time reports the entries of older terms first. A commit in
+// its own term within this time (one tick) makes them safe.
 constexpr std::uint64_t kSameMoment = 1000;
 
 bool is_append_reply(const TraceRecord& record) {
@@ -76,7 +77,7 @@ void TraceCauses::finish() {
   votes_.clear();
 }
 
-// A candidate's log stays as it is until its term is over.
+// A candidate's log does not change during its term.
 void TraceCauses::see_candidacy(const TraceRecord& record, const sim::Fact& fact) {
   if (record.known == FactKind::kSend && record.index && record.entry_term) {
     const Term term = record.message_term.value_or(fact.term);
@@ -101,7 +102,7 @@ void TraceCauses::see_own_vote(const TraceRecord& record, const sim::Fact& fact)
   }
 }
 
-// A candidate that crashes before its disk has the term may vote for another one in it.
+// If a candidate crashes before its vote is on its disk, it may vote for another node in that term.
 void TraceCauses::forget_unstored_votes(const sim::Fact& restart) {
   const NodeModel& node = model_.node(restart.node);
   for (const Term term : std::exchange(candidacies_[restart.node], {})) {
@@ -146,7 +147,7 @@ void TraceCauses::settle_vote(const sim::Fact& fact) {
   votes_.erase(waiting);
 }
 
-// Another vote than before is found where votes are counted.
+// Reports a vote that is gone after a restart. ElectionChecks reports a vote that has changed.
 void TraceCauses::see_restart(const TraceRecord& record, const sim::Fact& fact) {
   const NodeModel& node = model_.node(fact.node);
   if (!record.vote || *record.vote != raft::kNoNode || node.durable_vote == raft::kNoNode) return;
@@ -215,7 +216,7 @@ void TraceCauses::see_answer(const TraceRecord& record, const sim::Fact& fact) {
     const bool of_this = !record.index || record.index == walk.before;
     walk.refused = walk.refused || (of_this && !late);
   } else if (record.index) {
-    // The answer itself says which entry is missing.
+    // The reply itself says which entry is missing.
     if (walk.before != record.index || walk.term != fact.term) walk.begin(fact.term, record.index);
     refused_again(walk, leader, follower, *record.index, fact);
   }

@@ -1,7 +1,10 @@
-// Mistakes that show before they break a property: a vote for an older log (paper 5.4.1), an entry
-// of an older term that is committed by counting (5.4.2, figure 8), a vote that a restart has lost,
-// and a leader that never walks back to where a follower's log agrees with its own (5.3). They are
-// told of the property that they lead to break. For traces: what is not told is taken as harmless.
+// Finds mistakes in a trace before they break a property:
+// - a vote for a candidate with an older log (paper 5.4.1);
+// - an entry of an older term that is committed by counting replicas (5.4.2, figure 8);
+// - a vote that is lost in a restart;
+// - a leader that never backs up to where a follower's log matches its own (5.3).
+// Each mistake is reported under the property that it would break. Missing information counts as
+// harmless.
 #pragma once
 
 #include <map>
@@ -23,11 +26,11 @@ class TraceCauses {
  public:
   TraceCauses(const std::vector<TraceRecord>& trace, CheckerSet& checkers);
 
-  // A line and what was made of it, before anybody takes it in.
+  // Call this with each line and its fact, before the checks and the model see them.
   void look(const TraceRecord& record, const sim::Fact& fact);
-  // Every fact, also those that no line tells.
+  // Call this with every fact, including those that were inferred and have no line.
   void follow(const sim::Fact& fact) { model_.update(fact); }
-  // Behind the last line.
+  // Call this after the last line.
   void finish();
 
  private:
@@ -39,15 +42,15 @@ class TraceCauses {
     Violation violation;
     Term term;
   };
-  // What a leader sends to a follower, and what comes back.
+  // Tracks how a leader backs up through one follower's log.
   struct Walk {
     Term term;
-    std::optional<Index> before;  // the entry before those that it sent last
-    bool refused = false;         // since then
+    std::optional<Index> before;  // the index before the entries of the last append
+    bool refused = false;         // the follower has refused since that append
     std::uint64_t times = 0;
     Source first;
-    // Requests without an answer so far, and how many of them asked for something else: their
-    // refusals may still come, and few say what they refuse.
+    // `open` counts the unanswered appends. `late` counts those among them that asked for another
+    // index. Their refusals may still arrive, and few traces say which append a refusal answers.
     std::uint64_t open = 0, late = 0;
 
     void begin(Term in, std::optional<Index> entry);
@@ -70,19 +73,20 @@ class TraceCauses {
 
   CheckerSet& checkers_;
   Model model_;
-  bool answers_arrive_ = false;  // receipts of append-replies are told
-  bool told_before_ = false;     // appends say which entry is before theirs
-  bool vote_replies_ = false;    // are told
+  bool answers_arrive_ = false;  // the trace has receive lines for append-replies
+  bool told_before_ = false;     // its appends state the index before their entries
+  bool vote_replies_ = false;    // it has send lines for vote-replies
   ToldLogs logs_;
   TraceHolders holders_;
   TraceOldLeaders old_leaders_;
-  // The terms of each node's candidacies since it started, in which it did not come to lead.
+  // For each node, the terms in which it was a candidate and did not win, since it last started.
   std::map<NodeId, std::set<Term>> candidacies_;
   std::map<NodeId, Candidacy> candidates_;
-  std::map<NodeId, sim::Fact> votes_;  // that no reply tells: they count if their node lives on
-  std::map<NodeId, Term> leads_;       // the term in which a node was told to lead
+  // Votes without a reply line; they count unless the node crashes next.
+  std::map<NodeId, sim::Fact> votes_;
+  std::map<NodeId, Term> leads_;  // the last term in which a line showed the node as leader
   std::map<NodeId, OldCommit> old_commits_;
-  std::set<std::uint64_t> refusals_;  // messages
+  std::set<std::uint64_t> refusals_;  // the numbers of the messages that are refusals
   std::map<std::pair<NodeId, NodeId>, Walk> walks_;
 };
 

@@ -1,5 +1,5 @@
-// A trace as facts, so that the same checks run over it; what it does not tell is filled in from
-// what it told before.
+// Converts the lines of a trace to facts, so that the same checks can run on them. Missing fields
+// are filled in from earlier lines.
 #include <algorithm>
 #include <map>
 #include <memory>
@@ -18,7 +18,7 @@ namespace {
 
 using sim::FactKind;
 
-// An entry that changes members says so in the first word of its content.
+// The content of an entry that changes the members begins with "conf-change".
 bool changes_members(const std::string& text) { return text.rfind("conf-change", 0) == 0; }
 
 std::optional<Role> role_of(const std::string& word) {
@@ -63,8 +63,8 @@ class Adapter {
         if (!record.index) return remark_unread(record, "a snapshot line without 'index'");
         fact.core.index = *record.index;
         fact.core.term = record.entry_term.value_or(Term{});
-        // Who says where it stands is believed: log and state machine may take it in one after the
-        // other, ours do.
+        // Keep the commit and applied indexes if the line states them. The log and the state
+        // machine may install a snapshot at different times, as ours do.
         if (!record.commit) fact.commit = std::max(fact.commit, *record.index);
         if (!record.applied) fact.applied = std::max(fact.applied, *record.index);
         nodes_[record.node].snapshot = *record.index;
@@ -92,7 +92,7 @@ class Adapter {
     }
     causes_.look(record, fact);
     hand_over(fact);
-    // Whoever does not say when things are stored is taken to store them at once.
+    // If the trace has no durable lines, assume that every change is stored at once.
     const bool changes = fact.kind == FactKind::kVote || fact.kind == FactKind::kTerm ||
                          fact.kind == FactKind::kRole || fact.kind == FactKind::kAppend ||
                          fact.kind == FactKind::kTruncate || fact.kind == FactKind::kSnapshot;
@@ -110,10 +110,10 @@ class Adapter {
     Role role = Role::kFollower;
     NodeId vote, stored_vote;
     Index commit, applied, stored_last;
-    Index snapshot;  // that took the place of its log
+    Index snapshot;  // the last index of the snapshot that replaced its log
     bool applies = false;
     bool known = false;
-    std::string fell;  // the line of the crash behind which it has not started
+    std::string fell;  // the line of its crash, until it starts again
   };
 
   void remark(const TraceRecord& record, const std::string& text) {
@@ -125,7 +125,8 @@ class Adapter {
     if (report_.unread.empty()) report_.unread = place_of(record) + ": " + text;
   }
 
-  // Once a crash: a killed server that runs on prints many lines.
+  // Adds a remark if a crashed node keeps acting. It does so once per crash, because such a server
+  // prints many lines.
   void see_whether_it_runs(const TraceRecord& record) {
     std::string& fell = nodes_[record.node].fell;
     switch (*record.known) {
@@ -177,7 +178,8 @@ class Adapter {
         remark_unread(record, "'" + record.role->substr(0, 40) + "' is no role");
       }
     }
-    // Not everybody tells that a leader has stepped down; in a later term it leads only anew.
+    // Some programs do not report that a leader steps down. In a later term it is a follower until
+    // it wins again.
     if (!record.role && record.term > node.term && node.role == Role::kLeader) {
       node.role = Role::kFollower;
     }
@@ -219,9 +221,9 @@ class Adapter {
     fact.applied = node.applied;
     if (record.config) fact.config = *record.config;
     fact.core.members = record.holders;
-    // A restart that does not say where its log ends has kept what was stored.
+    // If a restart line does not say where the log ends, the node has kept all stored entries.
     fact.last = record.last.value_or(Index{UINT64_MAX / 2});
-    // What a message carries is in nobody's log for that.
+    // The entries in a message are not added to any log.
     const auto end =
         record.known == FactKind::kSend ? record.entries.begin() : record.entries.end();
     for (auto entry = record.entries.begin(); entry != end; ++entry) {
@@ -244,7 +246,7 @@ class Adapter {
     return fact;
   }
 
-  // All that the node has is on its disk.
+  // Adds a durable fact that says that the node's current state is on its disk.
   void suppose_stored(const sim::Fact& fact) {
     sim::Fact stored = fact;
     stored.kind = FactKind::kDurable;
@@ -258,8 +260,9 @@ class Adapter {
     hand_over(stored);
   }
 
-  // A trace may begin in the middle: the first entry that a node applies says where. And what comes
-  // right behind a snapshot says that this is in the state machine, too.
+  // A trace may begin in the middle of a run, so a node's first apply line sets its applied index.
+  // An apply line for the entry right after a snapshot shows that the state machine has the
+  // snapshot too.
   void begin_applying(const sim::Fact& fact) {
     Node& node = nodes_[fact.node];
     if (fact.entries.empty()) return;
@@ -304,7 +307,7 @@ class Adapter {
   std::shared_ptr<const raft::Message> message(const TraceRecord& record, const sim::Fact& fact) {
     const bool vote = sends(record, "vote-reply");
     if (!vote && !(sends(record, "append-reply") && record.index)) return nullptr;
-    // Its disk has told of entries that no line has put into its log.
+    // Skip the reply if a durable line covers these entries but no append line does.
     const bool untold = !vote && *record.index > logs_[record.node] &&
                         *record.index <= nodes_[record.node].stored_last;
     if (untold) return nullptr;
@@ -314,7 +317,7 @@ class Adapter {
     reply.to = record.to->node;
     reply.term = record.message_term.value_or(fact.term);
     reply.index = record.index.value_or(Index{});
-    // A vote reply that does not say what it says grants if the node's vote is its receiver's.
+    // A vote reply without `reject` grants the vote if the node has voted for the receiver.
     const bool grants = fact.vote == reply.to && reply.term == fact.term;
     reply.reject = record.reject.value_or(vote && !grants);
     return std::make_shared<const raft::Message>(std::move(reply));

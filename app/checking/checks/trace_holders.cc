@@ -27,7 +27,7 @@ void TraceHolders::look(const TraceRecord& record, const sim::Fact& fact) {
     case FactKind::kTruncate:
       return see_removal(fact);
     case FactKind::kSnapshot:
-      return;  // it may hold what was removed
+      return;  // the snapshot may hold the removed entry
     case FactKind::kCrash:
     case FactKind::kStart:
     case FactKind::kRestart:
@@ -54,10 +54,11 @@ void TraceHolders::see_answer(const TraceRecord& record, const sim::Fact& fact) 
   known = {fact.term, *record.index, source_of(fact)};
 }
 
-// In one term there is one leader, which removes nothing: neither does who follows it.
+// A term has one leader, and a leader removes nothing. So a follower must not remove an entry that
+// it acknowledged in the same term.
 void TraceHolders::see_removal(const sim::Fact& fact) {
   const NodeModel& node = model_.node(fact.node);
-  // A log may be cut off further down than the lines have told of it.
+  // A truncation may start before the first entry that the trace has shown.
   const Index first = fact.kind == FactKind::kTruncate
                           ? std::max(fact.core.index, raft::next_index(node.log.base()))
                           : fact.core.index;
@@ -65,7 +66,7 @@ void TraceHolders::see_removal(const sim::Fact& fact) {
   const auto given = promises_.find(fact.node);
   const bool acknowledged =
       given != promises_.end() && given->second.term == fact.term && given->second.index >= first;
-  // What is applied is committed, also where no line says `commit`.
+  // An applied entry is committed, even if no line says `commit`.
   const Index committed = std::min(std::max(node.commit, node.applied), node.log.last());
   const Index index = acknowledged ? given->second.index : committed;
   if (index < first || !node.log.has(index)) return;
@@ -88,8 +89,8 @@ void TraceHolders::see_removal(const sim::Fact& fact) {
                         Removal{index, term, std::move(violation), lost, node.log.term_at(lost)});
 }
 
-// A node that is killed from outside may have been about to put its entries back. But programs
-// panic exactly where they lose a committed one, whatever their disk still holds.
+// A node that is killed may have been about to append its entries again, so that is not reported.
+// Losing a committed entry is reported, because programs often panic at exactly that point.
 void TraceHolders::settle_removal_at_crash(NodeId node) {
   const auto waiting = removals_.find(node);
   if (waiting == removals_.end()) return;
@@ -101,7 +102,7 @@ void TraceHolders::settle_removal_at_crash(NodeId node) {
   removals_.erase(waiting);
 }
 
-// Some cut their log and put the same entries back before they do anything else.
+// Some programs truncate their log and at once append the same entries again. That is harmless.
 void TraceHolders::settle_removal(NodeId node, std::optional<Index> last) {
   const auto waiting = removals_.find(node);
   if (waiting == removals_.end()) return;
@@ -119,7 +120,7 @@ void TraceHolders::see_commit(const sim::Fact& fact) {
   const bool rises = fact.commit > leader.commit && leader.log.has(fact.commit);
   if (!counts_ || !rises || peers == peers_.end()) return;
   const Term term = leader.log.term_at(fact.commit);
-  // Who says nothing of its log may hold everything.
+  // A node whose log is unknown may hold any entry.
   const auto lacks = [&](NodeId id) {
     const NodeLog& log = model_.node(id).log;
     return id != fact.node && logs_.end_of(id, model_) && fact.commit != log.base() &&

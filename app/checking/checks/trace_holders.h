@@ -1,6 +1,5 @@
-// Who holds which entry. A leader may commit what a majority holds, and counts on what it was told:
-// two mistakes that break nothing yet are named here, a follower that removes what it has
-// acknowledged, and a leader that commits what no majority holds. For traces.
+// Finds two mistakes in a trace before they break a property: a follower removes an entry that it
+// has acknowledged, or a leader commits an entry that no majority holds.
 #pragma once
 
 #include <map>
@@ -18,20 +17,20 @@ class TraceHolders {
   TraceHolders(const std::vector<TraceRecord>& trace, const Model& model, const ToldLogs& logs,
                CheckerSet& checkers);
 
-  // A line, before the model has taken it in.
+  // Call this for each line, before the model is updated with it.
   void look(const TraceRecord& record, const sim::Fact& fact);
-  // After the last line.
+  // Call this after the last line.
   void finish();
 
  private:
   struct Promise {
-    Term term;  // in which it was given; its leader has the entries
+    Term term;  // the term of the acknowledgement
     Index index;
     Source source;
   };
   struct Removal {
     Index index;
-    Term term;  // of the entry
+    Term term;  // the entry's term
     Violation violation;
     Index committed;  // the last committed entry among those removed; 0: none
     Term committed_term;
@@ -39,7 +38,7 @@ class TraceHolders {
 
   void see_answer(const TraceRecord& record, const sim::Fact& fact);
   void see_removal(const sim::Fact& fact);
-  // `last`: where the log ends by the line at hand, if it says so.
+  // `last` is the last index of the log, if the current line states it.
   void settle_removal(NodeId node, std::optional<Index> last);
   void settle_removal_at_crash(NodeId node);
   void see_commit(const sim::Fact& fact);
@@ -47,11 +46,14 @@ class TraceHolders {
   const Model& model_;
   const ToldLogs& logs_;
   CheckerSet& checkers_;
-  std::map<NodeId, std::set<NodeId>> peers_;  // whom each sends to
-  bool counts_ = true;                        // the servers are known, and what they do is in order
+  // The nodes that each node sends appends or vote requests to.
+  std::map<NodeId, std::set<NodeId>> peers_;
+  // The members are fixed and the lines are in order, so holders can be counted.
+  bool counts_ = true;
   std::map<NodeId, Promise> promises_;
-  std::map<NodeId, Removal> removals_;  // whose entry may come back at once
-  std::map<NodeId, Term> told_;         // the last term of a leader in which it committed too much
+  // Not reported yet, because the entry may be appended again at once.
+  std::map<NodeId, Removal> removals_;
+  std::map<NodeId, Term> told_;  // the last term in which each leader's early commit was reported
 };
 
 }  // namespace check

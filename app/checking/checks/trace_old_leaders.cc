@@ -14,14 +14,15 @@ bool is_leaders_request(const std::string& type) {
   return type == "append" || type == "heartbeat" || type == "snapshot" || type == "snapshot-chunk";
 }
 
-// The term that the line shows its node to lead.
+// If the line shows that its node is a leader, returns the term.
 std::optional<Term> term_led(const TraceRecord& record) {
   if (record.known == FactKind::kRole && record.role == "leader") return record.term;
   if (record.known != FactKind::kSend || !is_leaders_request(record.type)) return std::nullopt;
   return record.message_term.value_or(record.term);
 }
 
-// etcd tells a deposed leader the new term with an append-reply that accepts index 0.
+// etcd sends the new term to a deposed leader in an append-reply that accepts index 0. That is not
+// an acknowledgement.
 bool acknowledges(const TraceRecord& reply) {
   if (reply.type != "append-reply" || reply.reject == true) return false;
   return reply.index ? reply.index->value > 0 : reply.reject.has_value();
@@ -70,7 +71,8 @@ void TraceOldLeaders::see_request(const TraceRecord& record, const sim::Fact& fa
 }
 
 std::optional<Term> TraceOldLeaders::answer(Requests& requests, bool acknowledges) {
-  // In doubt an acknowledgement answers a current request, and any other reply an outdated one.
+  // If in doubt, assume that an acknowledgement answers a current request, and any other reply an
+  // outdated one.
   if (requests.outdated > 0 && (!acknowledges || requests.current == 0)) {
     --requests.outdated;
     return requests.newest_outdated;

@@ -20,32 +20,35 @@ class TraceOldLeaders {
  public:
   TraceOldLeaders(const std::vector<TraceRecord>& trace, const Model& model, CheckerSet& checkers);
 
-  // A line, before the model has taken it in.
+  // Call this for each line, before the model is updated with it.
   void look(const TraceRecord& record, const sim::Fact& fact);
 
  private:
-  // The requests of one leader that a follower has received and not answered.
+  // Counts the requests from one leader that a follower has received and not answered.
   struct Requests {
     std::uint64_t current = 0;
     std::uint64_t outdated = 0;
-    std::optional<Term> newest_outdated;  // its term, if the last one to arrive was outdated
+    // The term of the last request, if that request was outdated.
+    std::optional<Term> newest_outdated;
   };
 
-  // The last term that the node has led, if that is below `term` and it never leads `term`.
+  // Returns the last term that the node has led, if that is below `term` and the node never leads
+  // `term`.
   std::optional<Term> deposed_in(NodeId leader, Term term) const;
   void see_request(const TraceRecord& record, const sim::Fact& fact);
   void see_reply(const TraceRecord& record, const sim::Fact& fact);
-  // Takes the request that a reply answers off the count. Returns its term if it was outdated.
+  // Removes the request that a reply answers from the counts. Returns its term if it was outdated.
   static std::optional<Term> answer(Requests& requests, bool acknowledges);
   bool took_later(NodeId follower, Term term, Index index) const;
   void report(const sim::Fact& fact, NodeId leader, Term old_term);
 
   const Model& model_;
   CheckerSet& checkers_;
-  std::set<std::pair<NodeId, Term>> leaderships_;          // in the whole trace
-  std::map<NodeId, Term> last_led_;                        // up to the line at hand
+  std::set<std::pair<NodeId, Term>> leaderships_;  // every leader and term in the whole trace
+  std::map<NodeId, Term> last_led_;                // the last term that each node has led so far
   std::map<NodeId, std::map<NodeId, Requests>> requests_;  // by follower, then by leader
-  std::map<NodeId, std::map<Term, Index>> longest_logs_;   // of each node, up to each of its terms
+  // node, term -> the length of its longest log up to that term.
+  std::map<NodeId, std::map<Term, Index>> longest_logs_;
   std::set<std::pair<NodeId, Term>> reported_;
 };
 

@@ -40,7 +40,7 @@ Seen what_is_told(const std::vector<TraceRecord>& trace) {
 
 namespace {
 
-// Without durable lines nothing is known of the disks, whatever is supposed of them.
+// Without durable lines the state of the disks is only assumed, so it proves no violation.
 void keep_what_was_checked(const Seen& seen, std::vector<Violation>& violations) {
   if (seen.durable) return;
   std::erase_if(violations, [](const Violation& violation) {

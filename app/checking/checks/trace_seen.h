@@ -1,4 +1,4 @@
-// Which properties a trace can be checked for, by what it tells at all.
+// Decides which properties a trace can be checked for, from the kinds of line that it has.
 #pragma once
 
 #include <string_view>
@@ -8,20 +8,20 @@
 
 namespace check {
 
-// Which kinds and fields there are at all.
+// The kinds and fields that occur anywhere in a trace.
 struct Seen {
   bool leader = false, append = false, commit = false, leader_commit = false, apply = false;
   bool vote = false, durable = false, vote_reply = false, append_reply = false;
   bool config = false;
-  bool server = false;  // any line of a server that is more than words to show
+  bool server = false;  // a server has a line that is more than a plain note
 };
 
-// A message of that type to somebody who is named.
+// Returns true if the line sends a message of this type and names the receiver.
 bool sends(const TraceRecord& record, std::string_view type);
 Seen what_is_told(const std::vector<TraceRecord>& trace);
 
-// Takes violations out that rest on nothing that was told, and fills in what was checked and what
-// was not, and why. REQUIRES: all violations are in the report.
+// Removes violations that the trace has no evidence for. Then lists the checked properties, and the
+// unchecked ones with a reason. REQUIRES: all violations are in the report.
 void say_what_was_checked(const Seen& seen, TraceReport& report);
 
 }  // namespace check

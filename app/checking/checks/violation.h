@@ -1,5 +1,5 @@
-// What a check found: a property of the simulated world that does not hold. A value: shown,
-// recorded, never an abort.
+// A violation says that a property does not hold in the simulated world. It is a value that is
+// shown and recorded; it never aborts the program.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,7 @@
 
 namespace check {
 
-// Enough of a fact to show it after the fact itself is gone.
+// Keeps enough of a fact to show it after the fact itself is gone.
 struct FactNote {
   std::uint64_t id = 0;  // 0: there is none
   sim::NodeId node;
@@ -23,19 +23,19 @@ struct FactNote {
   bool operator==(const FactNote&) const = default;
 };
 
-// The fact with its short narration.
+// Returns a note with the short narration of the fact.
 FactNote note_of(const sim::Fact& fact);
 
 struct Violation {
   Property property = Property::kElectionSafety;
-  std::uint64_t event = 0;  // world event in which it broke
+  std::uint64_t event = 0;  // the world event in which the property broke
   sim::Instant at;
   words::Phrase text;              // one sentence for people
   FactNote earlier;                // the two facts that contradict each other
   FactNote later;                  //
-  std::vector<sim::NodeId> nodes;  // those involved, ascending
-  bool expected = false;           // somebody said beforehand, or afterwards, that it would break
-  // A fault that a command asked for is this violation itself: so it is expected.
+  std::vector<sim::NodeId> nodes;  // the nodes involved, ascending
+  bool expected = false;           // an `expect violation` covers it, or it is `ordered`
+  // A command asked for a fault that is itself this violation. It always counts as expected.
   bool ordered = false;
   bool operator==(const Violation&) const = default;
 };
@@ -44,24 +44,25 @@ struct Violation {
 Violation violation_at(Property property, const sim::Fact& now, words::Phrase text,
                        FactNote earlier, std::vector<sim::NodeId> nodes);
 
-// Violations in the order in which they are told: by event, then by property.
+// The list of violations, sorted by event and then by property.
 class Findings {
  public:
-  // `now`: the fact that shows it. `earlier`: what it contradicts.
+  // Adds violation_at() of the same arguments.
   void add(Property property, const sim::Fact& now, words::Phrase text, FactNote earlier,
            std::vector<sim::NodeId> nodes);
   void add(Violation violation);
 
   const std::vector<Violation>& list() const { return list_; }
-  // All of a property (nullopt: of every one), so far and from now on, count as expected.
+  // Marks all past and future violations of the property as expected. nullopt means every property.
   void expect(std::optional<Property> property);
   void expect_nothing();
-  // What every further violation ends with: the command of a fault that breaks Raft's assumptions.
-  // Each once.
+  // Adds the command of a fault that breaks Raft's assumptions. Every later violation names it as a
+  // cause. A repeated command is ignored.
   void add_cause(std::string line);
 
  private:
-  // A broken world breaks again and again; behind this many of one property nothing new is learnt.
+  // A broken cluster violates a property again and again. More violations than this add nothing
+  // new.
   static constexpr std::uint64_t kMaxPerProperty = 100;
 
   std::vector<Violation> list_;

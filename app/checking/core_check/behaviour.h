@@ -1,10 +1,10 @@
-// What every Raft core has to do, seen from outside: a scenario of a few ticks for each rule, in
-// the order in which one builds a core. They lie in scenarios/, a file each, and are a part of the
-// program.
+// The behaviours that every Raft core must show. Each is a short scenario for one rule, and they
+// are listed in the order in which you would build a core. Each has a file in scenarios/, which is
+// compiled into the program.
 //
-// The first line of a file has the part of TinyKV's lab that asks for the behaviour, and what it
-// is. The comment behind an `until`, `never` or `expect` tells a person what is wrong if that
-// fails.
+// The first line of a file names the part of TinyKV's lab that asks for the behaviour, and gives a
+// title. The comment after an `until`, `never` or `expect` is the message that the user sees if
+// that line fails.
 #pragma once
 
 #include <cstdint>
@@ -16,17 +16,17 @@
 namespace core_check {
 
 struct Behaviour {
-  std::string name;   // "one-vote"; recordings of it are named so
+  std::string name;   // "one-vote"; also the name of its recording
   std::string part;   // "2AA"
   std::string title;  // "a node votes once in a term"
   std::string_view scenario;
 };
 std::vector<Behaviour> all();
 
-// The comment of a line of the scenario, counted from 1; empty: it has none.
+// Returns the comment on a line of the scenario, or an empty text. Lines count from 1.
 std::string_view comment(const Behaviour& behaviour, std::uint64_t line);
 
-// As they lie in the folder: "04-one-vote" and the text.
+// A file in scenarios/. Its name looks like "04-one-vote".
 struct File {
   std::string_view name;
   std::string_view text;

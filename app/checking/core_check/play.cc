@@ -23,7 +23,7 @@ struct Trouble {
   std::uint64_t event = 0;
 };
 
-// Keeps what the program did wrong, or said no to.
+// Remembers the program's first error and its last refusal.
 class Watcher : public session::Listener {
  public:
   void on_fact(const sim::Fact& fact) override {
@@ -34,7 +34,7 @@ class Watcher : public session::Listener {
     }
     if (note != nullptr && note->kind == kv::NoteKind::kRefuses) refusal = sentence(fact);
   }
-  // A refusal explains what fails behind it, up to the next command.
+  // A refusal explains the failures after it, until the next command.
   void on_begin(const scenario::Statement& statement, const sim::Position& /*at*/) override {
     if (std::holds_alternative<sim::Command>(statement.what)) refusal.clear();
   }
@@ -45,8 +45,8 @@ class Watcher : public session::Listener {
   std::string refusal;
 };
 
-// The first that is violated before `trouble`: what contradicts the rules may break a property in
-// the same event, and says more.
+// Returns the first violation if it came before `trouble`. Within one event `trouble` wins, because
+// the broken rule explains more than the violated property.
 std::optional<Trouble> earlier_violation(const session::Session& session,
                                          const std::optional<Trouble>& trouble) {
   if (session.violations().empty()) return std::nullopt;
@@ -88,7 +88,7 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
   std::optional<Trouble> trouble = watcher.first;
   if (const auto violated = earlier_violation(session, trouble)) {
     trouble = violated;
-    // A property says what broke, the comment where to look.
+    // The property says what broke, and the scenario's comment says where to look.
     if (failed) trouble->why += "; " + failed->why;
   }
   if (!trouble) trouble = failed;
@@ -97,7 +97,7 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
   out.answers = std::any_of(program->steps().begin(), program->steps().end(),
                             [](const own::Step& step) { return step.number > 1; });
   if (trouble) {
-    // A node that halts as it boots tells no fact.
+    // A node that halts while it boots produces no fact.
     out.why = out.answers ? trouble->why : words::trouble(session.view().nodes.front()).english();
     out.event = trouble->event;
     session.note(out.why);

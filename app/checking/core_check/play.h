@@ -1,4 +1,4 @@
-// One behaviour played by a program of somebody's own, and the first thing that is wrong with it.
+// Plays one behaviour with a user's own core, and reports the first thing that goes wrong.
 #pragma once
 
 #include <cstdint>
@@ -13,17 +13,19 @@ namespace core_check {
 
 struct Outcome {
   bool holds = false;
-  // What is wrong: the first node that halted, difference from the reference core or violated
-  // property; where there is none of them, the expectation that failed. Empty: it holds.
+  // Describes the first halted node, difference from the reference core, or violated property. If
+  // there is none, it describes the failed expectation. It is empty if the behaviour holds.
   std::string why;
-  std::uint64_t event = 0;  // at which that was
-  // The program has answered more than `start`. If not, no other behaviour can hold either.
+  std::uint64_t event = 0;  // the event at which that happened
+  // The program has answered a request after `start`. If it has not, no other behaviour can hold
+  // either.
   bool answers = false;
-  std::optional<session::Session> session;  // where the run stopped
+  std::optional<session::Session> session;  // positioned where the run stopped
 };
 
-// Starts `command` for each node. `patience` is asked while an answer takes long; once it says no,
-// the outcome means nothing. Errors: kInvalidArgument, the command has no word or an open quote.
+// Starts `command` once for each node. Calls `patience` while an answer is slow; if that gives up,
+// the outcome is meaningless. Errors: kInvalidArgument if the command is empty or has an unclosed
+// quote.
 Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
                      const own::Patience& patience);
 

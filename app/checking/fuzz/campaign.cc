@@ -7,7 +7,7 @@
 namespace fuzz {
 namespace {
 
-// Under faults, up to `end`. False: a property was violated.
+// Runs with faults until `end`. Returns false if a property was violated.
 bool make_trouble(session::Session& session, const Plan& plan, sim::Instant end) {
   Nemesis nemesis(session, plan);
   while (true) {
@@ -48,7 +48,7 @@ Played play(const RunSpec& spec) {
   auto booted = session::Session::start(plan.config);
   RAFT_ASSERT(booted.has_value());
   session::Session session = *std::move(booted);
-  session.set_checkpoint_budget(0);  // nobody goes back
+  session.set_checkpoint_budget(0);  // a fuzzing run never seeks back
   session.set_about(command_of(spec), "");
   const auto must = [&](const sim::Command& command) {
     const Status done = session.act(command);

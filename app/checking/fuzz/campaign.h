@@ -1,6 +1,6 @@
-// One run of a campaign: a cluster, its clients and its faults, all made from a seed; every check
-// along the way; then everything is mended, and the cluster must come to rest. What it does are
-// commands that the session records, so that anybody can replay what was found.
+// Plays one run of a fuzzing campaign. A seed decides the cluster, its clients and its faults, and
+// all checks run along. At the end all faults are repaired, and the cluster must converge. Every
+// action is a command that the session records, so anyone can replay a failure.
 #pragma once
 
 #include <optional>
@@ -14,23 +14,23 @@ namespace fuzz {
 // How a run ended.
 struct Outcome {
   session::Exit exit = session::Exit::kOk;
-  std::optional<check::Property> property;  // that was violated
-  std::uint64_t event = 0;                  // in which
+  std::optional<check::Property> property;  // the violated property
+  std::uint64_t event = 0;                  // the event in which it was violated
   sim::Instant at;
-  std::string text;  // one sentence; kOk: empty, or what stays unknown
+  std::string text;  // one sentence; for kOk it is empty, or says what could not be decided
 };
 
 struct Played {
   Outcome outcome;
-  session::Session session;  // right behind what was violated, or at the end
+  session::Session session;  // stopped right after the violation, or at the end
 };
 
 Played play(const RunSpec& spec);
 
-// "raftarium fuzz --seeds 7..7 --profile network": makes the run once more.
+// Returns the command that repeats the run: "raftarium fuzz --seeds 7..7 --profile network".
 std::string command_of(const RunSpec& spec);
 
-// How the run stands: the first violation, what clients saw included.
+// Checks the clients' history too, and returns the first violation of the run, if any.
 Outcome outcome_of(session::Session& session);
 
 }  // namespace fuzz

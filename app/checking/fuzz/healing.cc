@@ -7,12 +7,13 @@
 namespace fuzz {
 namespace {
 
-constexpr sim::Duration kLastWork = sim::ticks(50);    // of the clients, on the healed cluster
-constexpr sim::Duration kPatience = sim::ticks(1000);  // to come to rest
-constexpr sim::Duration kLook = sim::ticks(1);         // how often one looks
-constexpr sim::Duration kSlowestDisk{500};             // that is whole: quick enough to elect
+constexpr sim::Duration kLastWork = sim::ticks(50);  // how long the clients use the healed cluster
+constexpr sim::Duration kPatience = sim::ticks(1000);  // how long the cluster may take to converge
+constexpr sim::Duration kLook = sim::ticks(1);         // how often convergence is tested
+// The highest sync latency after healing; fast enough for elections.
+constexpr sim::Duration kSlowestDisk{500};
 
-// Whether the node's disk was made to lose what it had stored.
+// Returns true if a command made the node's disk lose stored data.
 bool was_damaged(const session::Session& session, sim::NodeId node) {
   const std::string disk = "disk n" + std::to_string(node.value) + " ";
   const auto commands = session.commands();
@@ -23,15 +24,15 @@ bool was_damaged(const session::Session& session, sim::NodeId node) {
   });
 }
 
-// What cannot be done just then need not be done.
+// A command that is impossible at this moment is not needed, so its error is ignored.
 void try_to(session::Session& session, const sim::Command& command) { (void)session.act(command); }
 
 void mend_everything(session::Session& session) {
   try_to(session, sim::Heal{});
   try_to(session, sim::SetNetwork{"lan"});
-  // Entry by entry a follower would go back for as long as the run was.
+  // Without this, catching up entry by entry could take as long as the whole run.
   try_to(session, sim::SetOption{{}, "fast-backtracking", "on"});
-  // A trap that waits would strike yet.
+  // Crash the nodes that have an armed trap, so that the trap cannot fire later.
   for (const sim::ArmedTrap& trap : session.cluster().traps()) {
     try_to(session, sim::Crash{trap.crash.node});
   }
@@ -51,7 +52,7 @@ void mend_everything(session::Session& session) {
   }
 }
 
-// A joint phase that waits for its end gets it; members that were removed go.
+// Ends a joint configuration that waits for an explicit end, and shuts down removed members.
 void tidy_up(session::Session& session) {
   const sim::ClusterView& view = session.view();
   if (view.leader == raft::kNoNode) return;
@@ -83,7 +84,8 @@ std::optional<std::string> missing(session::Session& session) {
   return "not converged: " + scenario::explain(converged, session.view());
 }
 
-// Nullopt also if a property was violated on the way.
+// Returns what is still missing. Returns nullopt if the cluster converged or a property was
+// violated.
 std::optional<std::string> wait_for_rest(session::Session& session) {
   const sim::Instant end = session.position().at + kPatience;
   while (auto still = missing(session)) {

@@ -1,5 +1,5 @@
-// The second phase of a campaign's run: all that was broken is mended, and then the cluster must
-// come to rest again. Faults that never stop would hide a cluster that stands still for ever.
+// The second phase of a fuzzing run: all faults are repaired, and the cluster must converge.
+// Without this phase, endless faults would hide a cluster that is stuck for good.
 #pragma once
 
 #include <optional>
@@ -9,20 +9,20 @@
 
 namespace fuzz {
 
-// Where in a recording the phase begins.
+// The bookmark that marks the start of this phase in a recording.
 inline constexpr char kHealingBookmark[] = "everything heals";
 
-// Every event before `at`, then now = `at`; stops right behind the first event that violates a
-// property that nobody expected. False: it stopped, or had been violated before.
+// Runs every event before `at`, then sets the time to `at`. Stops right after an event with an
+// unexpected violation. Returns false if the run has such a violation, new or old.
 bool run_safely(session::Session& session, sim::Instant at);
-// The first in time that nobody expected; null: none. Linearizability is among it only once it was
-// checked.
+// Returns the earliest unexpected violation, or null. It includes linearizability only after that
+// has been checked.
 const check::Violation* first_violation(const session::Session& session);
 
-// Sets the bookmark, mends everything, lets the clients finish, and demands a leader, equal state
-// everywhere, and that a write goes through. Nodes whose disk lost something may stay halted.
-// Returns what is still missing in the end, as one sentence; nullopt: nothing, or a property was
-// violated.
+// Sets the bookmark, repairs all faults and lets the clients finish. Then it requires a leader, the
+// same state on all nodes, and a successful write. Nodes whose disk lost data may stay halted.
+// Returns one sentence about what is still missing. Returns nullopt if nothing is missing, or if a
+// property was violated.
 std::optional<std::string> heal_and_demand(session::Session& session);
 
 }  // namespace fuzz

@@ -11,7 +11,7 @@ Nemesis::Nemesis(session::Session& session, const Plan& plan)
       plan_(plan),
       rng_(plan.config.seed, static_cast<std::uint64_t>(Stream::kTroubles)) {
   for (const auto& [kind, weight] : plan.troubles) weights_ += weight;
-  // Mostly there is a leader to begin with.
+  // Wait a little, so that most runs begin with a leader.
   const std::uint64_t begin = rng_.below(40);
   next_trouble_ = session.position().at + sim::ticks(begin);
 }
@@ -143,7 +143,7 @@ void Nemesis::power_cut() {
 
 void Nemesis::last_word() {
   if (rng_.chance(1, 3)) {
-    // Whoever said what is on its way is gone before it arrives.
+    // Crash the sender of a message that is still in flight.
     std::vector<NodeId> speakers;
     for (const sim::MessageView& message : session_.view().messages) {
       if (message.from.client == 0) speakers.push_back(message.from.node);
@@ -153,8 +153,9 @@ void Nemesis::last_word() {
     if (doing(sim::Crash{node})) later(sim::Restart{node}, {rng_.between(100, 3000)});
     return;
   }
-  // A candidate whose disk is behind crashes while it is answered, and asks again as soon as it is
-  // back. With check-quorum others vote for it only once their leader has been gone for a while.
+  // A candidate with a slow disk crashes while the votes are on their way, and starts another
+  // election as soon as it is back. With check-quorum, the others vote for it only after their
+  // leader has been gone for a while.
   const NodeId node = any_node();
   const NodeId leader = session_.view().leader;
   const bool leader_goes = plan_.config.options[node.value - 1].check_quorum &&
@@ -191,7 +192,7 @@ void Nemesis::trap() {
   if (counted) crash.nth = rng_.between(1, crash.at == CrashPoint::kIo ? 40 : 3);
   if (rng_.chance(1, 6)) crash.lose = sim::Lose::kNothing;
   if (!doing(crash)) return;
-  // A trap that waits in vain would be a failed expectation.
+  // A trap that never fires counts as a failed expectation, so crash the node before it expires.
   const std::uint64_t patience = sim::kTrapPatience.millis - 1000;
   const std::uint64_t back = patience + some_time().millis;
   later(sim::Crash{crash.node}, {patience}, true);
@@ -211,7 +212,8 @@ void Nemesis::partition() {
   std::vector<std::vector<NodeId>> groups(one ? 1 : rng_.between(1, 2));
   for (const NodeId node : nodes) {
     const std::uint64_t group = one ? (node == alone ? 0 : 1) : rng_.below(groups.size() + 1);
-    if (group < groups.size()) groups[group].push_back(node);  // the others form one more
+    // The remaining nodes form one more group.
+    if (group < groups.size()) groups[group].push_back(node);
   }
   std::erase_if(groups, [](const auto& group) { return group.empty(); });
   if (groups.empty()) return;
@@ -263,7 +265,8 @@ void Nemesis::message() {
   const sim::ClusterView& view = session_.view();
   if (view.messages.empty()) return;
   const sim::MessageView& chosen = view.messages[rng_.below(view.messages.size())];
-  // By type and place rather than by number: that stays right when earlier commands are left out.
+  // Select the message by type and position, and not by id. That stays valid when shrinking removes
+  // earlier commands.
   sim::MessageSelector selector{0, std::string(chosen.type), chosen.from, chosen.to, 0};
   for (const sim::MessageView& other : view.messages) {
     const bool alike =
@@ -299,7 +302,7 @@ void Nemesis::change() {
   const raft::ConfState* members = session_.view().members();
   if (members == nullptr) return;
   raft::ConfChange change;
-  if (!members->outgoing.empty() && !members->auto_leave) {  // the joint phase has to be ended
+  if (!members->outgoing.empty() && !members->auto_leave) {  // end the joint configuration first
     doing(sim::Change{change});
     return;
   }
@@ -318,7 +321,7 @@ void Nemesis::change() {
     const bool learner = rng_.chance(1, 4);
     raft::ConfChangeSingle single{raft::ConfChangeType::kAddNode, node};
     if (votes || is_in(members->learners, node)) {
-      if (votes && voters <= 3) continue;  // fewer would lose their majority at the next crash
+      if (votes && voters <= 3) continue;  // with fewer voters, one crash would cost the majority
       if (votes || learner) {
         single.type =
             learner ? raft::ConfChangeType::kAddLearner : raft::ConfChangeType::kRemoveNode;
@@ -354,8 +357,8 @@ void Nemesis::rot() {
     fault.key = std::next(view->rows->begin(), static_cast<std::ptrdiff_t>(which))->first;
   }
   if (!doing(fault)) return;
-  // It is seen when the disk is read. A leader that does not know of it would lead on, and count as
-  // one that is not healthy.
+  // Restart the node, because it notices rot only when it reads its disk. Otherwise a leader would
+  // keep leading while it counts as unhealthy.
   doing(sim::Crash{node}, sim::Restart{node});
 }
 
@@ -393,7 +396,7 @@ void Nemesis::later(const sim::Command& command, sim::Duration in, bool trap) {
   due_.push_back({session_.position().at + in, command, trap});
 }
 
-// In whole ticks: that is easier to read.
+// Uses whole ticks, which are easier to read.
 sim::Duration Nemesis::some_time() {
   return sim::ticks(
       rng_.between(plan_.lasting.low.millis / 1000, plan_.lasting.high.millis / 1000));

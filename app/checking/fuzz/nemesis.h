@@ -1,5 +1,5 @@
-// Who makes trouble while a run goes on: at moments of its own it looks at the cluster and acts, by
-// commands that the session records. What begins ends again, too.
+// The nemesis injects faults during a run. At random moments it looks at the cluster and issues
+// commands, which the session records. It also ends each lasting fault after some time.
 #pragma once
 
 #include <cstdint>
@@ -13,20 +13,20 @@ namespace fuzz {
 
 class Nemesis {
  public:
-  // Both must outlive it.
+  // The session and the plan must outlive the nemesis.
   Nemesis(session::Session& session, const Plan& plan);
 
-  // When it acts next.
+  // Returns the time of its next action.
   sim::Instant next() const;
-  // Does all that is due at the session's instant. What cannot be done just then is left out.
+  // Issues all commands that are due at the session's time. Skips those that are impossible then.
   void act();
 
  private:
-  // The end of a trouble.
+  // A command that is scheduled for later, usually to end a fault.
   struct Due {
     sim::Instant at;
     sim::Command command;
-    bool trap = false;  // only while its node still waits for the trap's moment
+    bool trap = false;  // issue it only if the node's trap is still armed
   };
 
   void begin_trouble();
@@ -49,14 +49,14 @@ class Nemesis {
   void full_disk();
 
   bool doing(const sim::Command& command) { return session_.act(command).has_value(); }
-  // Does it now, and `after` at the end of the trouble.
+  // Issues `command` now. If it succeeds, schedules `after` to end the fault.
   void doing(const sim::Command& command, const sim::Command& after);
   void later(const sim::Command& command, sim::Duration in, bool trap = false);
   void finish(const Due& due);
   sim::Duration some_time();
   sim::NodeId any_node();
   sim::NodeId fragile_node();
-  sim::NodeId leader_or_any();  // each half of the time
+  sim::NodeId leader_or_any();  // returns the leader half of the time
   std::vector<sim::NodeId> in_some_order();
 
   session::Session& session_;

@@ -13,7 +13,8 @@ constexpr std::array<std::string_view, kProfiles> kNames = {
 
 using Weighted = std::pair<Trouble, std::uint64_t>;
 
-// What a profile is about comes often, and a few crashes everywhere but in calm weather.
+// The faults that a profile is about have high weights. Every profile but kCalm also has some
+// crashes.
 std::vector<Weighted> troubles_of(Profile profile) {
   switch (profile) {
     case Profile::kCalm:
@@ -82,7 +83,8 @@ class Planner {
       plan_.troubles = troubles_of(profile_);
       return;
     }
-    // Of all that there is a part, so that some runs have a lot of a little (swarm testing).
+    // Pick a random subset of all faults, so that some runs have many faults of a few kinds (swarm
+    // testing).
     for (std::uint64_t i = 1; i + 1 < kProfiles; ++i) {
       const bool whole = rng_.chance(1, 3);
       for (const auto& [kind, weight] : troubles_of(static_cast<Profile>(i))) {
@@ -90,7 +92,8 @@ class Planner {
         if (taken && !has(kind)) plan_.troubles.emplace_back(kind, weight);
       }
     }
-    // Which members there are decides how many may lose something: not both in one run.
+    // The members decide how many nodes may lose data. So a run with membership changes has no data
+    // loss.
     if (!has(Trouble::kChange)) return;
     std::erase_if(plan_.troubles, [](const Weighted& entry) {
       return entry.first == Trouble::kRot || entry.first == Trouble::kMisdirect;
@@ -104,8 +107,8 @@ class Planner {
     for (std::uint64_t i = 0; i < (nodes - 1) / 2; ++i) {
       plan_.fragile.push_back({(first + i) % nodes + 1});
     }
-    // A removed member that does not know it disturbs plain Raft for ever (thesis section 4.2.3),
-    // and partial meshes do, too.
+    // In plain Raft, a removed member that does not know of its removal disturbs the cluster for
+    // ever (thesis section 4.2.3). Partial meshes do the same.
     const bool guarded = has(Trouble::kChange) || has(Trouble::kMesh);
     const bool pre_vote = rng_.chance(1, 2);
     const bool check_quorum = rng_.chance(1, 2);
@@ -142,7 +145,7 @@ class Planner {
     options.think.low = {1000};
     options.think.high = sim::ticks(pick<std::uint64_t>(rng_, {2, 10, 40}));
     options.read = pick(rng_, {sim::ReadMode::kIndex, sim::ReadMode::kIndex, sim::ReadMode::kLog});
-    // A lease is right only where clocks go alike and nobody is paused.
+    // Leases are only safe if all clocks run at the same rate and no node is paused.
     const bool lease = plan_.config.options[0].check_quorum && !has(Trouble::kClock) &&
                        !has(Trouble::kPause) && rng_.chance(1, 2);
     if (lease) options.read = sim::ReadMode::kLease;

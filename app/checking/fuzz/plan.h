@@ -1,6 +1,6 @@
-// What a seed makes of a campaign's run: how the cluster is set up, what its clients do, and which
-// faults strike it. A pure function of the seed and the profile; the run itself is made of commands
-// of the scenario language alone.
+// The plan of a fuzzing run: the cluster's setup, its clients' workload, and the kinds of fault.
+// The plan is a pure function of the seed and the profile. The run itself consists only of commands
+// of the scenario language.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,7 @@
 
 namespace fuzz {
 
-// Which faults may come. kAll: of the faults of all of them, each seed takes some.
+// Selects the kinds of fault. With kAll, each seed picks some faults from the other profiles.
 enum class Profile : std::uint8_t {
   kCalm,
   kNetwork,
@@ -28,7 +28,7 @@ enum class Profile : std::uint8_t {
   kAll,
 };
 inline constexpr std::uint64_t kProfiles = 7;
-// "network", as on the command line.
+// Returns the name on the command line, such as "network".
 std::string_view profile_name(Profile profile);
 std::optional<Profile> profile_of(std::string_view name);
 
@@ -37,24 +37,24 @@ inline constexpr std::uint64_t kDefaultTicks = 2000;
 // Everything that decides a run.
 struct RunSpec {
   std::uint64_t seed = 1;
-  std::uint64_t ticks = kDefaultTicks;  // under faults; healing comes behind them
+  std::uint64_t ticks = kDefaultTicks;  // the time with faults; healing comes after it
   Profile profile = Profile::kAll;
   std::optional<raft::Mistake> mistake;  // switched on at tick 0
 };
 
-// Kinds of trouble that a run may have.
+// The kinds of fault that a run may have.
 enum class Trouble : std::uint8_t {
-  kCrash,      // of one node; it comes back
-  kPowerCut,   // of all nodes at once
-  kLastWord,   // of one that has just said something: what it said, and the answers, outlive it
-  kTrap,       // a crash at a moment that matters
+  kCrash,      // one node crashes and restarts
+  kPowerCut,   // all nodes crash at once
+  kLastWord,   // a node crashes while its messages or their replies are in flight
+  kTrap,       // a node crashes at a critical point, such as before a sync
   kPause,      //
-  kPartition,  // groups, or the leader alone
-  kCut,        // of a link, often one way
-  kMesh,       // some links only: a star, a line
-  kLink,       // one link is slow, loses or doubles
-  kHold,       // messages of a link wait, and come late
-  kMessage,    // one message is dropped, doubled, delayed or comes first
+  kPartition,  // the nodes are split into groups, or one node is isolated
+  kCut,        // one link is cut, often in one direction
+  kMesh,       // only a star or a line of links remains
+  kLink,       // one link is slow, or loses or duplicates messages
+  kHold,       // the messages on a link are held back and arrive late
+  kMessage,    // one message is dropped, duplicated, delayed or delivered early
   kDuel,       // timers of several nodes fire together
   kCampaign,   //
   kTransfer,   //
@@ -64,26 +64,26 @@ enum class Trouble : std::uint8_t {
   kClock,      // a clock is fast or slow
   kDiskError,  // a write, sync or read fails
   kDiskFull,   //
-  kRot,        // only of the fragile nodes
-  kMisdirect,  // likewise
-  kChange,     // of members
+  kRot,        // stored data is damaged, only on a fragile node
+  kMisdirect,  // a write goes to the wrong place, only on a fragile node
+  kChange,     // the members change
 };
 
 struct Plan {
   sim::ClusterConfig config;
-  std::string network;  // a preset
+  std::string network;  // the name of a network preset
   sim::Workload workload;
-  // With weights; empty: none.
+  // Each kind of fault with its weight. If this is empty, the run has no faults.
   std::vector<std::pair<Trouble, std::uint64_t>> troubles;
-  sim::DelayRange pause;    // between one trouble and the next
-  sim::DelayRange lasting;  // of a trouble that ends by itself
-  // The fault atlas: a minority, whose disks may lose what they held. The others' never do.
+  sim::DelayRange pause;    // the time between two faults
+  sim::DelayRange lasting;  // the duration of a fault
+  // A minority of the nodes, whose disks may lose stored data. The other disks never do.
   std::vector<sim::NodeId> fragile;
 };
 
 Plan make_plan(const RunSpec& spec);
 
-// The numbers of a campaign, apart from those of the cluster that it plays with.
+// The fuzzer's random streams, which are separate from those of the cluster.
 enum class Stream : std::uint64_t { kPlan = 0xF0220001, kTroubles = 0xF0220002 };
 
 }  // namespace fuzz

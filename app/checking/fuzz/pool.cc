@@ -15,7 +15,7 @@ namespace fuzz {
 namespace {
 
 constexpr int kLookMilliseconds = 100;
-// How far ahead of the slowest piece others are begun.
+// Limits how far the pool runs ahead of the slowest piece, in pieces per process.
 constexpr std::uint64_t kAhead = 16;
 
 struct Child {
@@ -26,7 +26,7 @@ struct Child {
 };
 
 [[noreturn]] void be_child(const PoolWork& pool, std::uint64_t piece, int pipe) {
-  // What the parent holds back is not for the child: Ctrl+C ends it.
+  // Unblock the signals that the parent blocks, so that Ctrl+C ends the child.
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
@@ -95,7 +95,7 @@ class Pool {
     return ok();
   }
 
-  // Reads what has come; a child that has closed its pipe is done.
+  // Reads the available output. A child that has closed its pipe is done.
   void wait() {
     std::vector<pollfd> pipes;
     for (const Child& child : children_) pipes.push_back({child.pipe, POLLIN, 0});
@@ -128,7 +128,7 @@ class Pool {
   std::uint64_t begun_ = 0;
   std::uint64_t taken_ = 0;
   std::vector<Child> children_;
-  std::map<std::uint64_t, ChildResult> done_;  // and not taken yet
+  std::map<std::uint64_t, ChildResult> done_;  // finished, but not yet passed to `take`
 };
 
 }  // namespace

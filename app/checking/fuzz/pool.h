@@ -1,5 +1,5 @@
-// Work in child processes, at most so many at a time, with results in the order of the work. A
-// child that dies takes nobody with it.
+// Runs pieces of work in a limited number of child processes, and returns the results in the order
+// of the pieces. If a child dies, the parent and the other children continue.
 #pragma once
 
 #include <cstdint>
@@ -11,21 +11,22 @@
 namespace fuzz {
 
 struct ChildResult {
-  std::string bytes;  // what the work returned
-  int signal = 0;     // not 0: the child died of it, and `bytes` may be cut off
+  std::string bytes;  // the result of PoolWork::work
+  int signal = 0;     // the signal that killed the child, or 0; `bytes` may then be incomplete
 };
 
 struct PoolWork {
-  std::uint64_t count = 0;                         // pieces 0 to count - 1
-  std::uint64_t processes = 1;                     // at least 1
-  std::function<std::string(std::uint64_t)> work;  // in a child; it must write nowhere else
-  // In the parent, in the order of the pieces; false: the rest is not wanted.
+  std::uint64_t count = 0;      // the pieces are numbered from 0 to count - 1
+  std::uint64_t processes = 1;  // at least 1
+  // Runs in a child; must not write anywhere but its result.
+  std::function<std::string(std::uint64_t)> work;
+  // Runs in the parent, in the order of the pieces. Return false to stop.
   std::function<bool(std::uint64_t, ChildResult)> take;
-  std::function<bool()> more;  // asked some times a second; false: stop
+  std::function<bool()> more;  // called several times a second; return false to stop
 };
 
-// Until all is done, or take or more say no; then children that are still at work are ended.
-// Errors: kIo, no process can be started.
+// Runs until all pieces are done, or until `take` or `more` returns false. Then it kills the
+// remaining children. Errors: kIo if no process can be started.
 Status run_pool(const PoolWork& pool);
 
 }  // namespace fuzz

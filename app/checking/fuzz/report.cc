@@ -6,7 +6,7 @@
 namespace fuzz {
 namespace {
 
-// Takes a line off the front.
+// Removes the first line from `bytes` and returns it.
 std::string_view next_line(std::string_view& bytes) {
   const std::size_t end = std::min(bytes.find('\n'), bytes.size());
   const std::string_view line = bytes.substr(0, end);

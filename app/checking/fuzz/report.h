@@ -1,4 +1,4 @@
-// What a child process tells of its seed, as bytes.
+// Encodes the result of one seed as bytes, which a child process sends to its parent.
 #pragma once
 
 #include <string>
@@ -10,12 +10,12 @@ namespace fuzz {
 
 struct SeedReport {
   Outcome outcome;
-  std::string recording;  // of a run that failed, if it is wanted
+  std::string recording;  // only set if the run failed and a recording was asked for
 };
 
 std::string encode_report(const Played& run, bool with_recording);
-// `signal`: not 0, the child died of it; that is the outcome then, with the exit code that a shell
-// would give.
+// If `signal` is not 0, it killed the child. The outcome then has the exit code that a shell would
+// give.
 SeedReport decode_report(std::string_view bytes, int signal);
 
 }  // namespace fuzz

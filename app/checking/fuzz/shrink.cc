@@ -16,7 +16,7 @@ RunSize size_of(const session::Session& session) {
           session.cluster().config().nodes};
 }
 
-// Where the healing of a campaign begins; nullopt: the recording has none.
+// Returns where the healing phase begins, or nullopt if the recording has none.
 std::optional<sim::Position> healing_of(const session::Session& session) {
   for (const session::Mark& mark : session.marks()) {
     if (mark.kind == session::MarkKind::kBookmark && mark.text == kHealingBookmark) return mark.at;
@@ -24,7 +24,8 @@ std::optional<sim::Position> healing_of(const session::Session& session) {
   return std::nullopt;
 }
 
-// The command where the nodes behind `nodes` do not exist; nullopt: nothing is left of it.
+// Adapts the command to a cluster with only the first `nodes` nodes. Returns nullopt if nothing is
+// left of it.
 std::optional<sim::Command> with_fewer_nodes(const sim::Command& command, std::uint64_t nodes) {
   const auto is_gone = [nodes](sim::NodeId node) { return node.value > nodes; };
   if (const auto* partition = std::get_if<sim::Partition>(&command)) {
@@ -49,11 +50,11 @@ class Shrinker {
   Shrinker(Candidate start, Goal goal, const ShrinkProgress& progress)
       : best_(std::move(start)), goal_(goal), progress_(progress) {}
 
-  // False: the candidate as it was given does not fail.
+  // Returns false if the original candidate does not fail.
   bool begin() { return accept(best_); }
 
   void shrink() {
-    // Each way of making it smaller may open the door to another.
+    // One reduction can make another possible, so repeat them all.
     constexpr int kRounds = 4;
     for (int round = 0; round < kRounds && !given_up_; ++round) {
       const std::uint64_t before = accepted_;
@@ -73,7 +74,7 @@ class Shrinker {
   bool given_up() const { return given_up_; }
 
  private:
-  // Whether it fails in the same way; then it is the best so far.
+  // If the candidate fails in the same way, makes it the best so far and returns true.
   bool accept(const Candidate& candidate) {
     if (given_up_) return false;
     ++runs_;
@@ -96,7 +97,7 @@ class Shrinker {
       bool again = true;
       while (again && !given_up_) {
         again = false;
-        // From the end: what comes late leaves more of the run as it was.
+        // Start at the end, because removing a late command changes less of the run.
         for (std::size_t end = best_.steps.size(); end > 0 && !given_up_;) {
           const std::size_t begin = end > chunk ? end - chunk : 0;
           Candidate smaller = best_;
@@ -136,7 +137,7 @@ class Shrinker {
     }
   }
 
-  // Options that are not the default.
+  // Tries to reset each option to its default.
   void drop_settings() {
     const auto defaults = sim::option_values(sim::ClusterConfig{}, raft::kNoNode);
     for (const sim::OptionValue& option : defaults) {
@@ -146,9 +147,11 @@ class Shrinker {
     }
   }
 
-  // Time in which nothing is done: all of it, else as much as halving finds out.
+  // Shortens the idle time between commands. It tries to remove each gap, and otherwise searches
+  // for the shortest gap that still fails.
   void close_gaps() {
-    // Behind the last command the run goes on as long as it takes to fail.
+    // The run stops at the violation, so the gap after the last command only matters before a
+    // healing phase.
     const std::size_t behind = goal_.healing ? 1 : 0;
     for (std::size_t i = 0; i < best_.steps.size() + behind && !given_up_; ++i) close_gap(i);
   }
@@ -165,7 +168,7 @@ class Shrinker {
     bool none_fails = true;
     while (!given_up_) {
       const std::uint64_t now = gap();
-      // In whole ticks, which are easier to read.
+      // Use whole ticks, which are easier to read.
       const std::uint64_t wanted =
           none_fails ? 0 : (too_short + (now - std::min(now, too_short)) / 2) / 1000 * 1000;
       if (wanted >= now || (!none_fails && wanted <= too_short)) return;
@@ -181,20 +184,20 @@ class Shrinker {
   Candidate best_;
   Goal goal_;
   const ShrinkProgress& progress_;
-  std::optional<Failure> failure_;  // of `best_`
+  std::optional<Failure> failure_;  // how `best_` fails
   RunSize size_;
   std::uint64_t runs_ = 0;
   std::uint64_t accepted_ = 0;
   bool given_up_ = false;
 };
 
-// What fails in the recording; nullopt: nothing.
+// Returns the failure that shrinking must keep, or nullopt if nothing fails in the recording.
 std::optional<Goal> goal_of(session::Session& session) {
   const auto healing = healing_of(session);
   session.check_linearizability();
   const check::Violation* violation = first_violation(session);
   if (violation == nullptr && !session.violations().empty()) {
-    violation = &session.violations().front();  // one that was expected fails just as well
+    violation = &session.violations().front();  // an expected violation can be shrunk too
   }
   if (violation == nullptr) {
     if (!healing) return std::nullopt;

@@ -1,6 +1,5 @@
-// Makes a run that fails smaller, as long as the same property is violated: without commands that
-// do not matter, shorter, with fewer nodes and clients (delta debugging, Zeller 1999).
-// Deterministic.
+// Makes a failing run smaller while it still violates the same property: fewer commands, less time,
+// fewer nodes and fewer clients (delta debugging, Zeller 1999). The result is deterministic.
 #pragma once
 
 #include <cstdint>
@@ -26,12 +25,12 @@ std::string size_text(const RunSize& size);
 struct Shrunk {
   check::Property property = check::Property::kElectionSafety;
   RunSize before, after;
-  std::uint64_t runs = 0;  // that were tried
-  bool complete = true;    // false: it was given up, and could become smaller yet
+  std::uint64_t runs = 0;  // the number of runs tried
+  bool complete = true;    // false: it was stopped early, and a smaller run may exist
   session::Recording recording;
 };
 
-// Told the smallest size so far; false gives up.
+// Called after each run with the smallest size so far. Return false to stop.
 using ShrinkProgress = std::function<bool(const RunSize& smallest, std::uint64_t runs)>;
 
 // Errors: those of Session::replay(); kInvalidArgument if nothing fails in the recording.

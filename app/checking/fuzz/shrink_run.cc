@@ -9,7 +9,7 @@
 namespace fuzz {
 namespace {
 
-// The violation in question, once it is there.
+// Returns the violation that the goal asks for, or null.
 const check::Violation* found(const session::Session& session, const Goal& goal) {
   const auto& all = session.violations();
   const auto it = std::find_if(all.begin(), all.end(), [&](const check::Violation& violation) {
@@ -23,7 +23,7 @@ class Player {
  public:
   Player(session::Session& session, const Goal& goal) : session_(session), goal_(goal) {}
 
-  // False: it is decided, whether it fails in the same way or not.
+  // Runs until `at`. Returns false if it stops early, because a violation has decided the result.
   bool go_to(sim::Instant at) {
     while (const auto next = session_.next_instant()) {
       if (*next >= at) break;
@@ -42,7 +42,7 @@ class Player {
     return true;
   }
 
-  // Whether the command was carried out.
+  // Returns true if the command was carried out.
   bool act(const sim::Command& command) { return session_.act(command).has_value(); }
 
   bool decided() const {
@@ -57,7 +57,8 @@ class Player {
   const Goal& goal_;
 };
 
-// Commands and the way to the end. False: it was decided on the way.
+// Plays the commands and runs to the candidate's end. Returns false if a violation decided the
+// result earlier.
 bool carry_out(Player& player, const Candidate& candidate, std::vector<Step>& kept) {
   for (const Step& step : candidate.steps) {
     if (step.at >= candidate.end) break;
@@ -80,7 +81,7 @@ std::optional<Failure> play(const Candidate& candidate, const Goal& goal) {
   Player player(played, goal);
   const bool undecided = carry_out(player, candidate, failure.steps);
   if (goal.healing) {
-    // What is broken before the healing is something else.
+    // A violation before the healing phase is a different failure.
     if (!undecided) return std::nullopt;
     const auto missing = heal_and_demand(played);
     if (missing && goal.property == check::Property::kLiveness && played.violations().empty()) {

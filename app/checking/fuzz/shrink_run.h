@@ -1,5 +1,4 @@
-// A run as shrinking sees it: a list of commands with their moments, to be played in whole or in
-// part.
+// For shrinking, a run is a list of timed commands that can be played in whole or in part.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +10,8 @@
 
 namespace fuzz {
 
-// A command at its moment: behind every event before `at` and so many at that very instant.
+// A command and its moment: after every event before `at`, and after `behind` events at `at`
+// itself.
 struct Step {
   sim::Instant at;
   std::uint64_t behind = 0;
@@ -22,30 +22,31 @@ struct Candidate {
   sim::ClusterConfig config;
   session::DiskImages disk_images;
   std::vector<Step> steps;
-  sim::Instant end;  // what has not failed before it has not failed
+  sim::Instant end;  // a failure only counts before this time
 };
 
-// What has to fail in the same way.
+// The failure that a smaller run must reproduce.
 struct Goal {
   check::Property property = check::Property::kElectionSafety;
-  bool first = true;  // nothing else was violated before it
-  // It is the phase of healing in which it failed; the phase is not a part of the candidate, but
-  // made anew behind its end.
+  bool first = true;  // it must be the first violation of the run
+  // The failure is in the healing phase. That phase is not part of the candidate; it is played
+  // again after the candidate's end.
   bool healing = false;
 };
 
-// What is left of a candidate that fails.
+// The result of playing a candidate that fails.
 struct Failure {
-  session::Session session;  // right behind the violation, or where the healing gave up
-  std::vector<Step> steps;   // that could be carried out
-  sim::Instant end;          // of its commands and of what they led to
+  session::Session session;  // stopped right after the violation, or where the healing gave up
+  std::vector<Step> steps;   // the steps that could be carried out
+  sim::Instant end;          // the end for the next candidate
 };
 
-// Plays it. Commands that cannot be done are left out. Nullopt: it does not fail in the same way.
+// Plays the candidate and skips the commands that are impossible. Returns nullopt if it does not
+// fail in the same way.
 std::optional<Failure> play(const Candidate& candidate, const Goal& goal);
 
-// The active branch. Errors: as Session::start(), and kCorruption for a command that cannot be
-// done.
+// Converts the active branch to a candidate. Errors: those of Session::start(), and kCorruption for
+// a command that is impossible.
 Result<Candidate> candidate_of(const session::Recording& recording);
 
 }  // namespace fuzz

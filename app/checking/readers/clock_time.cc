@@ -33,7 +33,7 @@ class Parts {
   Parts(const Pattern& pattern, Pattern::Caught caught)
       : names_(pattern.names()), caught_(std::move(caught)) {}
 
-  // Empty: the time has no such part.
+  // Returns an empty text if the time has no such part.
   std::string_view text(std::string_view name) const {
     const auto place = std::find(names_.begin(), names_.end(), name) - names_.begin();
     return caught_[static_cast<std::size_t>(place)].value_or("");
@@ -48,7 +48,7 @@ class Parts {
   Pattern::Caught caught_;
 };
 
-// 0: it is none.
+// Returns 1 to 12, or 0 if the month is invalid.
 std::uint64_t month_of(const Parts& parts) {
   constexpr std::array<std::string_view, 12> kMonths = {"jan", "feb", "mar", "apr", "may", "jun",
                                                         "jul", "aug", "sep", "oct", "nov", "dec"};

@@ -13,7 +13,7 @@ using Kind = JsonValue::Kind;
 
 constexpr std::uint64_t kMaxEdnDepth = 16;
 constexpr std::uint64_t kMaxEdnValues =
-    1000000;  // in one another; each takes 40 times its two bytes
+    1000000;  // per top-level value; a value of 2 bytes takes 80 bytes of memory
 
 bool ends_word(char c) {
   return std::string_view(" \t\r\n,;\"()[]{}").find(c) != std::string_view::npos;
@@ -36,7 +36,7 @@ void EdnReader::skip() {
       ++line_;
       comment = false;
     } else if (c == ';' || (c == '#' && at_ + 1 < text_.size() && text_[at_ + 1] == ' ')) {
-      comment = true;  // the second as in all files of ours: EDN has no blank there
+      comment = true;  // "# " starts a comment in all our files, and is not valid EDN
     } else if (!comment && c != ' ' && c != '\t' && c != '\r' && c != ',') {
       return;
     }
@@ -64,7 +64,7 @@ Result<JsonValue> EdnReader::value() {
   if (depth_ == 0) values_ = 0;
   if (++values_ > kMaxEdnValues) return bad_edn("has more than 1000000 values in one map");
   if (take('#')) {
-    // #jepsen.history.Op{…}, and #{…}, a set.
+    // A tagged map such as #jepsen.history.Op{…}, or a set, #{…}.
     if (!more()) return bad_edn("ends behind a '#'");
     if (text_[at_] == '_') return bad_edn("has '#_', which is not read here");
     if (text_[at_] != '{') word();
@@ -83,7 +83,7 @@ Result<JsonValue> EdnReader::value() {
   if (found.empty()) {
     return Error{Code::kCorruption, std::string("has a '") + c + "' that nothing belongs to"};
   }
-  // A curly quote would become a part of it.
+  // Reject look-alike characters. A curly quote would otherwise become part of the word.
   if (const std::string other = characters::first_meant_otherwise(found); !other.empty()) {
     return Error{Code::kCorruption, "has the word '" + std::string(found) + "', whose " + other +
                                         "; only texts between \" have such characters"};
@@ -112,7 +112,7 @@ Result<JsonValue> EdnReader::items(char end, bool object) {
   return out;
 }
 
-// 'a' as people type "a". In EDN itself no quote begins a word.
+// Accepts 'a' for "a", because people type it. No word in EDN data begins with a quote.
 std::optional<JsonValue> EdnReader::single_quoted() {
   const std::size_t begin = at_ + 1;
   const std::size_t end = text_.find_first_of("'\n", begin);
@@ -122,8 +122,8 @@ std::optional<JsonValue> EdnReader::single_quoted() {
   return JsonValue{Kind::kText, std::string(text_.substr(begin, end - begin)), {}, {}};
 }
 
-// "; line 1 has a curly quote ” (U+201D), which ends no text": what a quote that is not closed was
-// meant to end with.
+// Returns a hint for a string that is not closed, such as "; line 1 has a curly quote ” (U+201D),
+// which ends no text".
 std::string EdnReader::other_end() const {
   std::size_t line = 1;
   for (std::size_t at = 0; at < text_.size();) {

@@ -1,4 +1,4 @@
-// EDN, the notation of Clojure's data (github.com/edn-format/edn), as far as histories need it.
+// Reads EDN, Clojure's data notation (github.com/edn-format/edn), as far as histories need it.
 #pragma once
 
 #include <cstdint>
@@ -11,16 +11,15 @@
 
 namespace check {
 
-// Reads values one after the other. Keywords and symbols are texts as they stand (":ok"), texts are
-// without their quotes, tags are passed over, and a map's names are those texts, keywords in small
-// letters.
+// Reads one value after another. Keywords and symbols become texts (":ok"), strings lose their
+// quotes, and tags are skipped. A keyword that is the key of a map is converted to lower case.
 class EdnReader {
  public:
   explicit EdnReader(std::string_view text) : text_(text) {}
 
-  // Passes over space, commas and comments. False at the end.
+  // Skips white space, commas and comments. Returns false at the end of the text.
   bool more();
-  // Takes the byte if it is the next one.
+  // Consumes `c` and returns true if it is the next byte.
   bool take(char c);
   // REQUIRES: more(). Errors: kCorruption.
   Result<JsonValue> value();
@@ -38,7 +37,7 @@ class EdnReader {
   std::size_t at_ = 0;
   std::uint64_t line_ = 1;
   std::uint64_t depth_ = 0;
-  std::uint64_t values_ = 0;  // read since depth_ was 0
+  std::uint64_t values_ = 0;  // values read inside the current top-level value
 };
 
 }  // namespace check

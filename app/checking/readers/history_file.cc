@@ -42,7 +42,7 @@ Status read_output(const JsonValue& output, Operation& operation) {
     }
     return ok();
   }
-  if (operation.op == HistoryOp::kPut) return ok();  // it says nothing
+  if (operation.op == HistoryOp::kPut) return ok();  // the output of a put is ignored
   operation.has_output = true;
   if (!answers_with_bool(operation.op)) {
     RAFT_TRY_ASSIGN(operation.output, bytes_or_null(output, "output"));

@@ -1,4 +1,4 @@
-// A history as a file with one operation a line (docs/trace-your-own.md).
+// Writes and reads a history as a file with one operation per line (docs/trace-your-own.md).
 #pragma once
 
 #include <string>

@@ -44,14 +44,15 @@ std::optional<std::string> text_or_nil(const JsonValue& value) {
 
 struct Event {
   std::string process, type, f;
-  const JsonValue* key = nullptr;  // null: in the value, or there is one register
+  // null: the key is inside the value, or there is only one register.
+  const JsonValue* key = nullptr;
   const JsonValue* value = nullptr;
   bool printed = false;
 };
 
 class JepsenReader {
  public:
-  // `line` is that of the event, for messages and as its time.
+  // `line` is the event's line number, which serves as its time.
   Status take(const Event& event, std::uint64_t line) {
     now_ = std::max(now_ + 1, line);
     if (event.type == ":invoke") return call(event);
@@ -61,7 +62,7 @@ class JepsenReader {
     }
     const auto open = open_.find(event.process);
     if (open == open_.end()) {
-      if (event.type == ":info") return ok();  // a word, of nobody's operation
+      if (event.type == ":info") return ok();  // a message that belongs to no operation
       return bad_op("process " + event.process + " has an answer without a call");
     }
     Operation& operation = history_.operations[open->second];
@@ -75,7 +76,7 @@ class JepsenReader {
   }
 
  private:
-  // jepsen.independent: the value has the key in front of it.
+  // With jepsen.independent, the value is a pair that begins with the key.
   static bool has_key(HistoryOp op, const JsonValue& value) {
     if (!value.is(Kind::kList) || value.items.size() != 2) return false;
     return op != HistoryOp::kCas || value.items[1].is(Kind::kList);
@@ -91,7 +92,7 @@ class JepsenReader {
     }
     Operation operation;
     operation.op = *op;
-    // Whoever calls again has given up the call before: it may still take effect.
+    // If a process calls again, it has given up its previous call, which may still take effect.
     open_[event.process] = history_.operations.size();
     const auto process = scaled_number(event.process, 0, true);
     if (!process)
@@ -128,7 +129,8 @@ class JepsenReader {
     operation.effect = event.type == ":ok" ? Effect::kDone : Effect::kNever;
     operation.returned = now_;
     if (operation.op == HistoryOp::kCas) {
-      // What was printed says what a store found; in a file :fail says that it was not asked.
+      // In a printed log, a :fail with [old new] means that the comparison failed. In the other
+      // formats, :fail means that the cas was never executed.
       const bool refused = event.printed && event.value->is(Kind::kList);
       if (event.type == ":ok" || refused) {
         operation.effect = Effect::kDone;
@@ -146,7 +148,7 @@ class JepsenReader {
   }
 
   History history_;
-  std::map<std::string, std::uint64_t> open_;  // of each process the operation that it waits for
+  std::map<std::string, std::uint64_t> open_;  // process -> the position of its open operation
   std::uint64_t now_ = 0;
   bool keys_ = false;
 };
@@ -154,7 +156,7 @@ class JepsenReader {
 Status take_map(const JsonValue& map, std::uint64_t line, JepsenReader& reader) {
   if (!map.is(Kind::kObject)) return bad_op("is no map with :process, :type and :f");
   const JsonValue& process = map[":process"];
-  if (process.is(Kind::kText)) return ok();  // :nemesis, who breaks things
+  if (process.is(Kind::kText)) return ok();  // :nemesis injects faults and is not a client
   if (!process.is(Kind::kNumber)) return bad_op("':process' must be a number");
   const JsonValue& key = map[":key"];
   const JsonValue& value = map[":value"];
@@ -166,7 +168,7 @@ Status take_map(const JsonValue& map, std::uint64_t line, JepsenReader& reader) 
 
 enum class LineForm : std::uint8_t { kOther, kEdn, kPrinted, kColumns };
 
-// What stands behind brackets and comments; a comment of ours has a space behind its '#'.
+// Skips leading brackets and comments. Our own comments begin with "# ".
 std::string_view first_words(std::string_view file) {
   while (!file.empty()) {
     file.remove_prefix(std::min(file.find_first_not_of(" \t\r\n,[("), file.size()));
@@ -176,7 +178,7 @@ std::string_view first_words(std::string_view file) {
   return file;
 }
 
-// EDN has a map whose first name is a keyword, or a tag; JSON has neither.
+// EDN begins with a tag, or with a map whose first key is a keyword. JSON has neither.
 bool is_edn(std::string_view file) {
   if (file.substr(0, 4) == "#jep" || file.substr(0, 4) == "#kno") return true;
   if (file.empty() || file[0] != '{') return false;
@@ -206,7 +208,8 @@ Result<History> read_printed(std::string_view file) {
     line.remove_prefix(place + kPrinter.size());
     while (!line.empty()) {
       const std::string_view next = characters::bytes_at(line, 0);
-      const std::string meant = characters::as_meant(next);  // a page has other blanks and dashes
+      // Text copied from a web page has other blanks and dashes.
+      const std::string meant = characters::as_meant(next);
       if (meant.find_first_not_of(" \t:-") != std::string::npos) break;
       line.remove_prefix(next.size());
     }
@@ -214,7 +217,7 @@ Result<History> read_printed(std::string_view file) {
     EdnReader words(line);
     JsonValue found[4];
     for (JsonValue& value : found) {
-      if (!words.more()) return ok();  // it says something else
+      if (!words.more()) return ok();  // some other log message
       RAFT_TRY_ASSIGN(value, words.value());
     }
     return reader.take({found[0].text, characters::in_small_letters(found[1].text),
@@ -224,8 +227,8 @@ Result<History> read_printed(std::string_view file) {
   return reader.finish();
 }
 
-// history.txt: process, type, function, value, and perhaps an error. It is written beside
-// history.edn, and means the same.
+// Reads Jepsen's history.txt, whose columns are process, type, function, value and sometimes an
+// error. It has the same meaning as history.edn.
 Result<History> read_columns(std::string_view file) {
   JepsenReader reader;
   RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view line) -> Status {

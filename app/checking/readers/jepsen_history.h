@@ -1,10 +1,11 @@
-// Histories as Jepsen and Knossos keep them, in EDN: a map for each call and each answer, one
-// behind the other or in a vector; and as Jepsen prints them, which Porcupine's examples are. Time
-// is their order.
+// Reads the histories of Jepsen and Knossos. In EDN they have one map for each call and each
+// answer, either in a row or inside a vector. Jepsen's printed log, which Porcupine's examples use,
+// works too. The position in the file serves as the time.
 //
-// A register has :read, :write and :cas; a store :get, :put, :append, :delete and a :key, or, as
-// jepsen.independent has it, [key value] as the :value. :fail never took effect, :info may have at
-// any time. Whoever has a :key as in Porcupine's examples reads "" where nothing was written.
+// A register has :read, :write and :cas. A store has :get, :put, :append and :delete, with a :key
+// or, as in jepsen.independent, with [key value] as the :value. An operation that ends in :fail
+// never took effect; one that ends in :info may have taken effect at any time. In a history with
+// :key, as in Porcupine's examples, reading an absent key gives "".
 #pragma once
 
 #include <string_view>

@@ -11,14 +11,16 @@ namespace check {
 namespace {
 
 constexpr std::uint64_t kMaxDepth = 8;
-constexpr std::uint64_t kMaxValues = 1000000;  // of a line; each takes 40 times its two bytes
+// Per line; a value of 2 bytes takes 80 bytes of memory.
+constexpr std::uint64_t kMaxValues = 1000000;
 
 // Builds values from the parser's events, so that numbers keep their digits and depth has a limit.
 class Builder : public nlohmann::json_sax<nlohmann::json> {
  public:
   JsonValue root;
   std::string problem;
-  std::size_t wrong_byte = 0;  // where it is no JSON, from 1; behind the end: it goes on
+  // Position of the syntax error, from 1; past the end if the line is cut off.
+  std::size_t wrong_byte = 0;
 
   bool null() override { return put({JsonValue::Kind::kNull, {}, {}, {}}); }
   bool boolean(bool value) override {
@@ -93,7 +95,8 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
 
 bool is_letter(char32_t c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 
-// Python prints True and None, others NaN, and people leave out quotes.
+// Returns a hint for a bare word. Python prints True and None, other programs print NaN, and people
+// leave out quotes.
 std::string other_word(std::string_view word) {
   const std::string small = characters::in_small_letters(word);
   if (word == "true" || word == "false" || word == "null") return {};
@@ -105,20 +108,21 @@ std::string other_word(std::string_view word) {
   return what + ", which JSON has between \" alone";
 }
 
-// "; column 2 has a curly quote “ (U+201C), JSON has \"": what stands outside of JSON's texts and
-// was meant otherwise, or is no UTF-8. Empty: nothing does.
+// Returns a hint for a line that is not JSON, such as "; column 2 has a curly quote “ (U+201C),
+// JSON has \"". It looks for invalid UTF-8, and for look-alike characters and common slips outside
+// of strings. Returns an empty text if it finds none.
 std::string other_than_meant(std::string_view line) {
   bool in_text = false;
   std::size_t column = 1;
   const auto here = [&column](const std::string& what) {
     return "; column " + std::to_string(column) + " has " + what;
   };
-  char32_t before = 0;   // the last that was no blank, outside of texts
-  std::string unclosed;  // within a text, but it looks like its end
+  char32_t before = 0;   // the last character outside of strings that is not a blank
+  std::string unclosed;  // the hint for a curly quote that seems meant to end a string
   for (std::size_t at = 0; at < line.size(); ++column) {
     const characters::Character character = characters::character_at(line, at);
     if (character.bytes == 0) return here("a byte that is no UTF-8: save the file in UTF-8");
-    // Where a value or a name begins.
+    // A letter at the start of a value or a name begins a bare word.
     if (!in_text && is_letter(character.code) && before < 0x80 &&
         std::string_view("{[:,").find(static_cast<char>(before)) != std::string_view::npos) {
       const std::string_view rest = line.substr(at);
@@ -134,7 +138,8 @@ std::string other_than_meant(std::string_view line) {
     }
     at += character.bytes;
     if (character.code == '"') in_text = !in_text;
-    if (character.code == '\\' && in_text) ++at, ++column;  // what follows it is ASCII
+    // Skip the escaped character, which is ASCII.
+    if (character.code == '\\' && in_text) ++at, ++column;
     if (character.code == '\'' && !in_text) return here("a ', JSON has \"");
     const bool closes = character.code == '}' || character.code == ']';
     if (closes && !in_text && before == ',') return here("nothing behind the comma before it");
@@ -164,7 +169,7 @@ Error wrong(std::string_view what, std::string_view right) {
   return {Code::kCorruption, "'" + std::string(what) + "' must be " + std::string(right)};
 }
 
-// Of a number that stands as a text.
+// Like wrong(), but adds a hint if the number is in quotes.
 Error wrong_number(const JsonValue& value, std::string_view what, std::string_view right) {
   Error error = wrong(what, right);
   if (value.is(JsonValue::Kind::kText) && scaled_number(value.text, 0))
@@ -174,7 +179,7 @@ Error wrong_number(const JsonValue& value, std::string_view what, std::string_vi
   return error;
 }
 
-// "{""term"":3}" with these quotes, as spreadsheets save a cell, has but {"term":3}.
+// Undoes the quoting of a spreadsheet cell: "{""term"":3}" becomes {"term":3}.
 std::optional<std::string> of_cell(std::string_view line) {
   if (!line.starts_with("\"{\"\"") || !line.ends_with("}\"")) return std::nullopt;
   std::string out;
@@ -185,7 +190,7 @@ std::optional<std::string> of_cell(std::string_view line) {
   return out;
 }
 
-// Digits as a number, at most `limit`.
+// Parses the digits. Returns `error` if the number is invalid or above `limit`.
 Result<std::uint64_t> whole(std::string_view digits, std::uint64_t limit, const Error& error) {
   if (digits.empty()) return error;
   std::uint64_t value = 0;
@@ -237,8 +242,8 @@ const JsonValue& JsonValue::operator[](std::string_view name) const {
 Result<std::uint64_t> JsonValue::number(std::string_view what) const {
   const Error error = wrong_number(*this, what, "a whole number from 0 on");
   if (kind != Kind::kNumber) return error;
-  // Half of the range, so that nobody's arithmetic on it overflows. Many programs print 3 as 3.0,
-  // and a million as 1e+06.
+  // Numbers are limited to 63 bits, so that arithmetic on them does not overflow. Many programs
+  // print 3 as 3.0, and a million as 1e+06.
   const auto number = scaled_number(text, 0, true);
   return number ? Result<std::uint64_t>(*number) : error;
 }
@@ -339,7 +344,7 @@ bool is_cut_off(std::string_view line) {
 
 Result<JsonValue> parse_json_object(std::string_view line) {
   if (const auto cell = of_cell(line)) return parse_json_object(*cell);
-  // One line of a list is an object all the same.
+  // Ignore a trailing comma, so that one line of a JSON list can be read as an object.
   const std::size_t last = line.find_last_not_of(" \t");
   if (last != std::string_view::npos && line[last] == ',') line = line.substr(0, last);
   Builder builder;

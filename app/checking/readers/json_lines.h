@@ -1,6 +1,7 @@
-// Files of one JSON object per line, from strangers: histories and traces. What is too long, too
-// deep or no JSON is refused with the line's number. Bytes outside UTF-8 stand as \xHH, and a
-// backslash as two (docs/trace-your-own.md).
+// Reads and writes files with one JSON object per line: histories and traces. The input is
+// untrusted. A line that is too long, too deeply nested or not JSON gives an error with its number.
+// In texts, an invalid UTF-8 byte is written as \xHH and a backslash is doubled
+// (docs/trace-your-own.md).
 #pragma once
 
 #include <cstdint>
@@ -16,46 +17,49 @@
 namespace check {
 
 inline constexpr std::uint64_t kMaxFileBytes = 268435456;
-inline constexpr std::uint64_t kMaxLineBytes = 16777216;  // a cas of two escaped values of 1 MiB
+// Room for a cas with two escaped values of 1 MiB.
+inline constexpr std::uint64_t kMaxLineBytes = 16777216;
 inline constexpr std::uint64_t kMaxLines = 10000000;
 
 struct JsonValue {
   enum class Kind : std::uint8_t { kAbsent, kNull, kFalse, kTrue, kNumber, kText, kList, kObject };
   Kind kind = Kind::kAbsent;
-  std::string text;                // kText; kNumber: as it was written
-  std::vector<JsonValue> items;    // of a list or an object
+  std::string text;                // kText: the text; kNumber: the digits as written
+  std::vector<JsonValue> items;    // kList, kObject
   std::vector<std::string> names;  // kObject: one for each item
 
-  // Absent if there is none; of several of one name the last.
+  // Returns the member with this name, or a kAbsent value. If the name is repeated, the last one
+  // wins.
   const JsonValue& operator[](std::string_view name) const;
   bool is(Kind k) const { return kind == k; }
 
-  // Errors name `what`, the key, and say what would be right.
-  Result<std::uint64_t> number(std::string_view what) const;  // a whole number from 0 on
-  // Ticks; finer than 0.001 is cut off. `power`: of ten, from what stands there to thousandths.
+  // These convert the value. An error names the key, `what`, and describes a valid value.
+  Result<std::uint64_t> number(std::string_view what) const;  // a whole number, not negative
+  // Reads a time and drops anything finer than 0.001 ticks. The number times 10^power is the time
+  // in thousandths of ticks.
   Result<sim::Instant> instant(std::string_view what, int power = 3) const;
   Result<std::string> bytes(std::string_view what) const;  // a text, unescaped
 };
 
-// For error messages: the beginning of the value as it stands in the file, "a list", "nothing".
+// Describes the value for an error message: its beginning, or "a list", "nothing" and so on.
 std::string shown_value(const JsonValue& value);
 
-// What stands before the point of a number such as "1.5e3" times ten to the `power`; nullopt if it
-// is no number, below 0 or beyond half of 64 bits. `whole_only`: also if something stands behind
-// the point then.
+// Returns the whole part of a number such as "1.5e3", multiplied by 10^power. Returns nullopt if
+// the text is not a number, or if the result is negative or 2^63 or more. With `whole_only`, it
+// also returns nullopt if the result has a fraction.
 std::optional<std::uint64_t> scaled_number(std::string_view text, int power,
                                            bool whole_only = false);
 
 // Errors: kCorruption.
 Result<JsonValue> parse_json_object(std::string_view line);
 
-// With the names of its members as this program has them, "term" and "entry_term" for "Term",
-// "TERM" and "EntryTerm": Go prints those of a struct so. One that is there in both ways counts as
-// it should be. nullopt: there is no other one.
+// Returns the object with its member names in snake case: "Term" and "TERM" become "term", and
+// "EntryTerm" becomes "entry_term". Go programs print such names. A member keeps its name if the
+// converted name already exists. Returns nullopt if no name changes.
 std::optional<JsonValue> with_plain_names(const JsonValue& object);
 
-// What `read` makes of an object whose names may be in other letters. What cannot be with them is
-// somebody's own, and passed over.
+// Calls `read` on the object with converted names (see with_plain_names). If that fails, tries the
+// original names, because a member such as "Term" may be a custom field with another meaning.
 template <class Read>
 auto read_with_any_names(const JsonValue& object, const Read& read) {
   const auto plain = with_plain_names(object);
@@ -66,22 +70,23 @@ auto read_with_any_names(const JsonValue& object, const Read& read) {
   return as_it_stands ? as_it_stands : out;
 }
 
-// Whoever was killed while it wrote leaves a line that is right as far as it goes.
+// Returns true if the line is the valid beginning of a JSON value. A program leaves such a line
+// when it is killed while it writes.
 bool is_cut_off(std::string_view line);
 
-// A word of ours as its writer meant it: "Leader", "ROLE" and "put." as "leader", "role" and "put".
+// Normalises a keyword: "Leader", "ROLE" and "put." become "leader", "role" and "put".
 std::string meant_word(std::string_view text);
 
-// Hands over each line that is neither empty nor a comment behind `#` or `//`. Errors, also those
-// of `each`, begin with "line N: ".
+// Calls `each` for every line that is not empty and does not begin with `#` or `//`. All errors,
+// including those from `each`, begin with "line N: ".
 Status for_each_line(std::string_view file,
                      const std::function<Status(std::uint64_t, std::string_view)>& each);
 
-// The text as a JSON string with its quotes.
+// Returns the bytes as a JSON string, with its quotes.
 std::string json_text(std::string_view bytes);
 
-// The member of an object, such as "term":7. Beyond 2^53, where many programs round, the same
-// stands as a text behind it: "term_text":"9007199254740993".
+// Returns one member of an object, such as "term":7. Many programs round numbers beyond 2^53, so
+// such a number is repeated as a text: "term_text":"9007199254740993".
 std::string json_number(std::string_view name, std::uint64_t value);
 inline constexpr std::uint64_t kMostExact = 1ull << 53;
 

@@ -14,8 +14,8 @@ constexpr std::size_t kMostNames = 20;
 constexpr std::size_t kDeepest = 50;
 constexpr std::int64_t kMostMemoryBytes = 2 << 20;
 
-// RE2 matches nothing to a byte that is not UTF-8, not even `.`. So each such byte is replaced by a
-// private character, in patterns and texts alike.
+// In RE2, nothing matches an invalid UTF-8 byte, not even `.`. So each such byte is replaced by a
+// private-use character, both in patterns and in texts.
 constexpr char32_t kStrayBytes = 0x10FF00;
 constexpr std::size_t kStrayBytesLength = 4;
 
@@ -31,7 +31,7 @@ bool is_utf8(std::string_view text) {
 
 struct Mended {
   std::string text;
-  std::vector<std::size_t> origins;  // of each byte, and of the end, in the original
+  std::vector<std::size_t> origins;  // the original offset of each byte, and of the end
 };
 
 Mended as_utf8(std::string_view text) {
@@ -51,7 +51,7 @@ Mended as_utf8(std::string_view text) {
   return out;
 }
 
-// Rewrites the groups for RE2: named ones become the only ones that capture, and lose their names.
+// Rewrites the groups for RE2. Named groups lose their names, and all other groups stop capturing.
 class Translator {
  public:
   explicit Translator(std::string_view text) : text_(text) {}
@@ -73,7 +73,7 @@ class Translator {
   }
 
   const std::string& pattern() const { return out_; }
-  const std::vector<std::string>& groups() const { return groups_; }  // their names
+  const std::vector<std::string>& groups() const { return groups_; }  // the names, in order
 
  private:
   bool next_is(std::string_view what) const { return text_.substr(at_).starts_with(what); }
@@ -104,7 +104,7 @@ class Translator {
 
   Status copy_class() {
     copy(next_is("[^") ? 2 : 1);
-    if (next_is("]")) copy(1);  // as the first character it stands for itself
+    if (next_is("]")) copy(1);  // a leading ']' is a literal
     while (!next_is("]")) {
       if (at_ == text_.size()) return wrong("expected ']'");
       if (next_is("\\")) {

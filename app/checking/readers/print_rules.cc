@@ -27,7 +27,7 @@ bool is_kind(std::string_view word) {
   return false;
 }
 
-// "100us": a time of 1 is a hundredth of a tick.
+// Returns the power of ten that converts the unit to ticks. "100us" gives -2.
 std::optional<int> power_of(std::string_view unit) {
   const auto letters = std::min(unit.find_first_not_of("0123456789"), unit.size());
   const std::string_view digits = unit.substr(0, letters), name = unit.substr(letters);
@@ -72,7 +72,7 @@ Status read_head(std::string_view head, PrintRule& rule, PrintRules& rules) {
   return rule.kind.empty() ? Status(bad_rule("expected KIND FIELD=VALUE … : PATTERN")) : ok();
 }
 
-// The one that parts head and pattern has blanks at both sides.
+// Finds the colon between head and pattern, which has a blank on both sides.
 std::size_t colon_in(std::string_view line) {
   const auto is_blank = [](char c) { return c == ' ' || c == '\t'; };
   for (std::size_t at = 1; at + 1 < line.size(); ++at) {
@@ -83,7 +83,7 @@ std::size_t colon_in(std::string_view line) {
 
 Result<PrintRule> read_rule(std::string_view line, PrintRules& rules) {
   const std::size_t colon = colon_in(line);
-  // The pattern may look for anything.
+  // Check only the head for look-alike characters, because a pattern may contain any character.
   const std::string other = characters::first_meant_otherwise(line.substr(0, colon));
   if (!other.empty()) return bad_rule(other + ", where a rule has characters of ASCII");
   if (colon == std::string_view::npos) return bad_rule("expected KIND FIELD=VALUE … : PATTERN");

@@ -1,4 +1,5 @@
-// Printed lines as a trace: rules say which words mean which event (docs/trace-your-own.md).
+// Converts a program's printed log to a trace. Rules say which words mean which event
+// (docs/trace-your-own.md).
 #pragma once
 
 #include <cstdint>
@@ -14,51 +15,52 @@
 
 namespace check {
 
-// One line of rules: KIND FIELD=VALUE … : PATTERN
+// One line of a rules file: KIND FIELD=VALUE … : PATTERN
 struct PrintRule {
-  // Of a trace, or `skip`. What a `line` rule catches belongs to every event of the line, what a
-  // `file` rule catches to every event of the file.
+  // A kind of trace line, or `skip`, `line` or `file`. The captures of a `line` rule apply to every
+  // event of that line, and those of a `file` rule to every event of the file.
   std::string kind;
   std::vector<std::pair<std::string, std::string>> fields;
   Pattern pattern;
-  std::uint64_t line = 0;  // where it stands
-  std::string other;  // "column 9 has a dash – (U+2013)": in the pattern; empty: nothing such
+  std::uint64_t line = 0;  // its line in the rules file
+  // A look-alike character in the pattern, if any: "column 9 has a dash – (U+2013)"
+  std::string other;
 };
 
 struct PrintRules {
   std::vector<PrintRule> rules;
-  int tick_power = 0;  // what is printed as time, times ten to this, are ticks
+  int tick_power = 0;  // ticks = printed time * 10^tick_power
 };
 
-// Ready ones: "dslogs", "etcd"; nullopt: there are none of that name.
+// Returns the built-in rules "dslogs" or "etcd", or nullopt for any other name.
 std::optional<std::string_view> ready_rules(std::string_view name);
 // Errors: kInvalidArgument, "line N: …".
 Result<PrintRules> read_print_rules(std::string_view text);
 
-// A rule has matched, but one of its values is not what the field takes.
+// A rule has matched, but one of its values is not valid for the field.
 struct UnreadValue {
   std::uint64_t rule_line = 0;
   std::uint64_t line = 0;   // the first printed line where it happened
-  std::uint64_t lines = 0;  // in how many it did
+  std::uint64_t lines = 0;  // the number of lines where it happened
   std::string field, value;
   std::string_view expected;
-  bool harmless = false;  // another rule has read the line, or it is no event anyway
+  bool harmless = false;  // another rule has read the line, or the line is not an event
 };
 
 struct PrintedTrace {
-  std::string text;  // as many lines as were printed; those that tell nothing are empty
-  std::uint64_t lines = 0, events = 0, words = 0;  // words: shown, but no rule knows them
-  std::vector<bool> used;                          // for each rule: it has found something
-  std::uint64_t titles = 0;                        // events of kind `run`, which are no server's
-  std::uint64_t without_server = 0;                // events of which no rule names the server
-  std::vector<UnreadValue> unread;                 // one for each rule and `harmless`
+  std::string text;  // one line for each printed line; empty if the line gave no event
+  std::uint64_t lines = 0, events = 0, words = 0;  // words: lines that are shown, but match no rule
+  std::vector<bool> used;                          // for each rule: it has matched
+  std::uint64_t titles = 0;          // events of kind `run`, which belong to no server
+  std::uint64_t without_server = 0;  // events for which no rule names the server
+  std::vector<UnreadValue> unread;   // at most two per rule: one harmless and one not
 };
 
-// Servers whose numbers are too long for a trace, and what they have there instead.
+// Maps server numbers that are too long for a trace to their short replacements.
 using LongNumbers = std::map<std::string, std::uint64_t>;
 
-// `servers`: of the files before, which it adds to. `name`: of the file, for `file` rules. Errors:
-// kInvalidArgument for a file above the limits of a trace.
+// `servers` holds the long numbers of earlier files, and this call adds to it. `name` is the file's
+// name, for `file` rules. Errors: kInvalidArgument if the file exceeds the limits of a trace.
 Result<PrintedTrace> trace_of_print(const PrintRules& rules, std::string_view printed,
                                     LongNumbers& servers, std::string_view name = {});
 

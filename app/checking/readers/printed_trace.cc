@@ -15,11 +15,11 @@ namespace {
 
 using Values = std::map<std::string, std::string, std::less<>>;
 
-// What a person prints to read it ends long before.
+// Only this many bytes of a line are matched. Lines that are meant for people are much shorter.
 constexpr std::size_t kMostLooked = 4000;
 constexpr std::size_t kMostDigitsOfNode = 3;
 
-// The line without what colours it in a terminal.
+// Returns the line without terminal colour codes.
 std::string plain(std::string_view line) {
   std::string out;
   line = line.substr(0, kMostLooked);
@@ -32,17 +32,17 @@ std::string plain(std::string_view line) {
     i += 2;
     while (i < line.size() && (line[i] < '@' || line[i] > '~')) ++i;
   }
-  // No pattern asks for a no-break space, and logs that were copied from a page have them.
+  // Logs that were copied from a web page have no-break spaces, which no pattern expects.
   return characters::with_plain_blanks(out);
 }
 
-// StatePreCandidate and the like as a trace has them.
+// Converts a role such as "PreCandidate" to its spelling in a trace.
 std::string small_letters(std::string text) {
   text = characters::in_small_letters(text);
   return text == "precandidate" ? "pre-candidate" : text;
 }
 
-// JSON has no zeros before a number, and no point at its end.
+// JSON allows no leading zeros and no trailing point in a number.
 std::string plain_number(std::string_view digits) {
   if (digits.ends_with('.')) digits.remove_suffix(1);
   const auto first = digits.find_first_not_of('0');
@@ -50,7 +50,7 @@ std::string plain_number(std::string_view digits) {
   return (digits[first] == '.' ? "0" : "") + std::string(digits.substr(first));
 }
 
-// The longest runs of characters that are `part` of an item.
+// Splits `list` into items. `part` says which characters belong to an item.
 template <class Part>
 std::vector<std::string> items_of(std::string_view list, const Part& part) {
   std::vector<std::string> items;
@@ -63,7 +63,7 @@ std::vector<std::string> items_of(std::string_view list, const Part& part) {
   return items;
 }
 
-// nullopt: the pattern does not match.
+// Returns nullopt if the pattern does not match.
 std::optional<Values> values_of(const PrintRule& rule, std::string_view text) {
   const auto caught = rule.pattern.find(text);
   if (!caught) return std::nullopt;
@@ -78,7 +78,7 @@ bool is_event_rule(const PrintRule& rule) { return rule.kind != "line" && rule.k
 
 class Printer {
  public:
-  // `names`: a word may stand wherever a server does.
+  // If `names` is set, a server may be a word instead of a number.
   Printer(const PrintRules& rules, LongNumbers servers, bool names)
       : rules_(rules), servers_(std::move(servers)), names_(names) {
     out_.used.resize(rules.rules.size());
@@ -97,18 +97,18 @@ class Printer {
     });
   }
 
-  // A word stood for a server, though every server that prints has a number.
+  // Returns true if a word was taken for a server, although every server that prints has a number.
   bool took_stray_word() const { return other_is_named_ && !own_is_named_; }
   PrintedTrace take_trace() { return std::move(out_); }
   LongNumbers take_servers() { return std::move(servers_); }
 
  private:
   struct Server {
-    std::string term;      // the last that it printed in this run; empty: it has printed nothing
+    std::string term;      // its last printed term in this run; empty: it has printed nothing
     std::string voted_in;  // the last term in which it granted a vote to another server
   };
 
-  // What a rule catches. nullopt: it does not match, or a value cannot be read.
+  // Returns the values that a rule captures, or nullopt if it does not match or a value is invalid.
   std::optional<Values> apply(std::size_t place, std::string_view text) {
     const PrintRule& rule = rules_.rules[place];
     auto values = values_of(rule, text);
@@ -127,7 +127,8 @@ class Printer {
     return form_of_field(field, kind).value_or(FieldForm::kText);
   }
 
-  // Each is tried on the file's name, on its path, and on its lines, until it matches.
+  // Tries each `file` rule on the file's name, then on its path, then on its lines, until it
+  // matches.
   Status apply_file_rules(std::string_view printed, std::string_view path) {
     const std::string_view name = path.substr(path.find_last_of('/') + 1);
     for (std::size_t i = 0; i < rules_.rules.size(); ++i) {
@@ -145,7 +146,7 @@ class Printer {
     return ok();
   }
 
-  // Returns true if the values that could not be read in this line cost it nothing.
+  // Converts one line. Returns true if its invalid values, if any, were harmless.
   bool take(const std::string& line) {
     Values common;
     for (std::size_t i = 0; i < rules_.rules.size(); ++i) {
@@ -170,7 +171,7 @@ class Printer {
       return common_is_whole || rule.kind == kRunKind || rule.kind == "note";
     }
     if (is_event) ++out_.without_server;
-    // Its words are shown where they were printed.
+    // A line that matches no rule becomes a note, so that it is still shown.
     if (tell("note", std::move(common), line)) ++out_.words;
     return !is_event && unread_.size() == of_line_rules;
   }
@@ -190,7 +191,7 @@ class Printer {
     }
   }
 
-  // False if nobody says whose line it is.
+  // Writes one trace line. Returns false if no rule has named the server.
   bool tell(std::string kind, Values values, const std::string& line) {
     if (kind == kRunKind) values.insert_or_assign("node", "0");
     const auto node = values.find("node");
@@ -201,8 +202,8 @@ class Printer {
     Server& server = known_[{group == values.end() ? "" : group->second, node->second}];
     const auto told = values.find("term");
     const bool has_term = told != values.end();
-    // Who prints that it starts does so whenever it comes back. Where lines tell the runs apart,
-    // only the first time begins one.
+    // A server prints its start message again after every crash. If `run` lines separate the runs,
+    // only its first start in a run is a real start.
     if (kind == "start" && out_.titles > 0 && !server.term.empty() && !has_term) kind = "restart";
     if (server.term.empty() || kind == "start") server = {"0", ""};
     if (has_term) server.term = json(FieldForm::kTerm, told->second);
@@ -230,15 +231,15 @@ class Printer {
     return true;
   }
 
-  // Many print "starts an election" before they raise the term. If the server has voted for
-  // another one in the printed term, that is far more likely than a second vote.
+  // Many programs print "starts an election" before they raise the term. If the server has voted
+  // for another server in the printed term, an outdated term is far more likely than a second vote.
   static bool is_sure_of_term(const Server& server, const Values& values) {
     const auto role = values.find("role");
     const bool candidate = role != values.end() && small_letters(role->second) == "candidate";
     return values.contains("term") && !(candidate && server.voted_in == server.term);
   }
 
-  // A file has one clock. A time in another form leaves the line at the time of the one before.
+  // A file has one clock. A line whose time has another format keeps the time of the previous line.
   void set_tick(const std::string& time) {
     const auto clock = is_counted_time(time) ? std::nullopt : read_clock_time(time);
     const auto form = clock ? std::optional(clock->period) : std::nullopt;
@@ -294,7 +295,8 @@ class Printer {
     return json_text(value);
   }
 
-  // Members of a real cluster have 64 random bits for a number: they are counted as they appear.
+  // Members of a real cluster have random 64-bit ids. They get small numbers in order of
+  // appearance.
   std::string server(const std::string& name) {
     if (!is_digits(name)) {
       other_is_named_ = true;
@@ -305,7 +307,7 @@ class Printer {
     return std::to_string(servers_.try_emplace(number, servers_.size() + 1).first->second);
   }
 
-  // Where servers have numbers, whatever stands between the digits separates them.
+  // If servers have numbers, every character that is not a digit separates them.
   std::string list_of(const std::string& value) {
     constexpr std::string_view kSeparators = " \t,;[](){}\"'";
     const auto is_part = [&](char c) {
@@ -323,10 +325,10 @@ class Printer {
   bool names_;
   PrintedTrace out_;
   Values of_file_;
-  std::vector<UnreadValue> unread_;  // in the line at hand
-  std::string tick_ = "0";           // of the line before
+  std::vector<UnreadValue> unread_;  // the invalid values of the current line
+  std::string tick_ = "0";           // the most recent time
   bool has_tick_ = false;
-  std::optional<ClockPeriod> tick_form_;                         // nullopt: a number
+  std::optional<ClockPeriod> tick_form_;  // nullopt: the times are plain numbers
   std::map<std::pair<std::string, std::string>, Server> known_;  // by group and name
   bool own_is_named_ = false;
   bool other_is_named_ = false;
@@ -336,7 +338,8 @@ class Printer {
 
 Result<PrintedTrace> trace_of_print(const PrintRules& rules, std::string_view printed,
                                     LongNumbers& servers, std::string_view name) {
-  // Whether servers have names shows only at the end of the file.
+  // Only the end of the file shows whether servers have names. Assume so first, and read again if
+  // not.
   for (bool names = true;; names = false) {
     Printer printer(rules, servers, names);
     RAFT_TRY(printer.read(printed, name));

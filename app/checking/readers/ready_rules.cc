@@ -1,5 +1,5 @@
-// Rules for what many print already. raftarium view --rules NAME prints them, to begin one's own
-// with.
+// Built-in rules for common log formats. `raftarium view --rules NAME` prints them, as a starting
+// point for your own.
 #include "app/checking/readers/print_rules.h"
 
 namespace check {

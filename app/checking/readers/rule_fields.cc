@@ -16,7 +16,7 @@ struct Field {
   std::string_view name;
   Form form;
 };
-// Those of a trace, and an entry's: `entry` is its index, `content` what it holds.
+// The fields of a trace, plus two for a log entry: `entry` is its index and `content` is its data.
 constexpr Field kFields[] = {
     {"tick", Form::kTime},       {"node", Form::kNode},           {"term", Form::kTerm},
     {"role", Form::kText},       {"vote", Form::kChoice},         {"commit", Form::kIndex},

@@ -1,4 +1,4 @@
-// The fields that a rule for printed lines can set or catch, and which values each of them takes.
+// The fields that a print rule can set or capture, and the values that each field accepts.
 #pragma once
 
 #include <cstdint>
@@ -20,17 +20,18 @@ enum class FieldForm : std::uint8_t {
   kText,
 };
 
-// nullopt: there is no such field. `kind`: of the rule, since `from` is an index in a truncate.
+// Returns nullopt if there is no such field. It needs the rule's `kind`, because `from` is an index
+// in a truncate and a node elsewhere.
 std::optional<FieldForm> form_of_field(std::string_view name, std::string_view kind);
 
 bool is_digits(std::string_view value);
 bool is_negative(std::string_view value);
-// "12", "12.5"; not a clock time.
+// Returns true for a number such as "12" or "12.5", and false for a clock time.
 bool is_counted_time(std::string_view value);
 std::optional<bool> truth_of(std::string_view value);
 
-// Empty if the field takes the value; else what it has to be: "a whole number". `names`: servers
-// have names in this log, not numbers.
+// Returns an empty text if the field accepts the value. Otherwise it describes a valid value, such
+// as "a whole number". Set `names` if the servers in this log have names instead of numbers.
 std::string_view expected_instead(FieldForm form, std::string_view value, bool names);
 
 }  // namespace check

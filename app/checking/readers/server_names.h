@@ -1,5 +1,6 @@
-// Servers of a trace that have a word for a name, such as "s2" or "5cda505f2ab9e012". While lines
-// are read each name has a provisional id. When all are known they get their numbers.
+// Handles the servers of a trace that have a name, such as "s2" or "5cda505f2ab9e012". While lines
+// are read, each name has a provisional id. The final numbers are assigned when all names are
+// known.
 #pragma once
 
 #include <cstdint>
@@ -16,12 +17,12 @@
 namespace check {
 
 inline constexpr std::uint64_t kMaxTraceNode = 1000;
-// A vote for -1: for nobody, also where a node has the number 0.
+// Stands for a vote for nobody, such as -1. It cannot be 0, because a trace may have a node 0.
 inline constexpr raft::NodeId kNobody{UINT64_MAX};
 
-// One word of at most 200 bytes.
+// A name is one word of at most 200 bytes.
 bool is_server_name(std::string_view text);
-// "none", "null" and the like, where a vote is printed.
+// Returns true for "none", "null" and similar words that programs print for no vote.
 bool means_nobody(std::string_view text);
 
 class ServerNames {
@@ -33,9 +34,9 @@ class ServerNames {
   // REQUIRES: is_provisional(id).
   const std::string& name_of(raft::NodeId id) const;
 
-  // Numbers for the provisional ids that are `used`. Names that differ only by a number at their
-  // end, as "s0" and "s1" do, get that number. Others get the lowest numbers that are not used, in
-  // the order of the alphabet.
+  // Assigns numbers to the provisional ids in `used`. Names that differ only in a trailing number,
+  // like "s0" and "s1", get that number. Other names get the lowest free numbers in alphabetical
+  // order.
   std::map<raft::NodeId, raft::NodeId> numbers_for(const std::set<raft::NodeId>& used) const;
 
  private:

@@ -3,11 +3,11 @@
 namespace check {
 namespace {
 
-// Unix time is known by its size, that of the years from 2008 to 2103. What counts from the start
-// of a program stays below.
+// A Unix time is recognised by its size: it lies in the years 2008 to 2103. A time that counts from
+// the start of a program is smaller.
 struct UnixUnit {
   std::uint64_t from, below;
-  int power;  // a tick has 10 ms, and an instant thousandths of ticks
+  int power;  // the power of ten that converts it to thousandths of ticks; a tick is 10 ms
   std::string_view name;
 };
 constexpr UnixUnit kUnixUnits[] = {

@@ -1,4 +1,4 @@
-// The `tick` of the lines of one file: ticks as they stand, Unix time, or clock times.
+// Reads the `tick` field of one file's lines, which holds ticks, Unix times or clock times.
 #pragma once
 
 #include <cstdint>
@@ -9,17 +9,18 @@
 
 namespace check {
 
-// The first time that is not 0 decides for the whole file.
+// The first time that is not 0 sets the format for the whole file.
 class TraceClock {
  public:
   // Errors: kCorruption.
   Result<sim::Instant> read(const JsonValue& tick);
 
-  // "seconds since 1970", "clock times"; empty: the file counts ticks from its own beginning.
+  // Returns a description such as "seconds since 1970" or "clock times". It is empty if the file
+  // counts ticks from its own beginning.
   std::string_view wall_clock() const { return wall_clock_; }
-  // Lines of two files can be put in order by their times.
+  // Returns true if the lines of the two files can be merged by their times.
   bool compares_with(const TraceClock& other) const;
-  // After so long the clock shows the same again, as at midnight; 0: never.
+  // Returns the time after which the clock wraps around, as it does at midnight. 0 means never.
   sim::Duration period() const { return length_of(period_); }
 
  private:
@@ -27,15 +28,14 @@ class TraceClock {
   Result<sim::Instant> read_text(const JsonValue& tick);
 
   bool known_ = false;
-  bool printed_ = false;  // as clock times
-  int power_ = 3;         // of ten, from the number to thousandths of ticks
+  bool printed_ = false;  // the times are clock times
+  int power_ = 3;         // thousandths of ticks = number * 10^power_
   std::string_view wall_clock_;
   ClockPeriod period_ = ClockPeriod::kNone;
   sim::Instant last_;
 };
 
-// The first instant from `at` on, in steps of `period`, that is at most half a period before
-// `near`.
+// Adds whole periods to `at` until it is at most half a period before `near`.
 sim::Instant unwrapped(sim::Instant at, sim::Instant near, sim::Duration period);
 
 }  // namespace check

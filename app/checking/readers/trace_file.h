@@ -1,4 +1,4 @@
-// A trace as a file with one JSON object a line (docs/trace-your-own.md).
+// Writes and reads a trace as a file with one JSON object per line (docs/trace-your-own.md).
 #pragma once
 
 #include <string>

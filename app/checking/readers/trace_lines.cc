@@ -26,7 +26,8 @@ constexpr std::array<std::string_view, 6> kRoles = {"follower", "pre-candidate",
 constexpr std::array<std::string_view, 7> kTypes = {
     "vote", "vote-reply", "append", "append-reply", "heartbeat", "heartbeat-reply", "snapshot"};
 
-// Many programs print "Leader". What is none of `words` stays as it is.
+// Returns the word in `words` that `text` means, such as "leader" for "Leader". Returns any other
+// text unchanged.
 template <std::size_t kCount>
 std::string one_of(const std::array<std::string_view, kCount>& words, std::string text) {
   const std::string meant = meant_word(text);
@@ -45,14 +46,14 @@ bool is_below_0(const JsonValue& value) {
   return value.is(Kind::kNumber) && value.text.starts_with('-');
 }
 
-// "c7": 7. nullopt: it is no such word.
+// Returns 7 for "c7", and nullopt for a value of any other form.
 std::optional<std::uint64_t> client_number(const JsonValue& value) {
   const bool fits = value.is(Kind::kText) && value.text.starts_with('c') &&
                     value.text.find_first_not_of("0123456789", 1) == std::string::npos;
   return fits ? scaled_number(std::string_view(value.text).substr(1), 0) : std::nullopt;
 }
 
-// A number, or a name.
+// Reads a server's number or name.
 Result<raft::NodeId> read_server(const JsonValue& value, std::string_view key, ServerNames& names) {
   if (!value.is(Kind::kText)) {
     RAFT_TRY_ASSIGN(const std::uint64_t number, value.number(key));
@@ -72,7 +73,7 @@ bool is_too_high(raft::NodeId id) {
   return id.value > kMaxTraceNode && !ServerNames::is_provisional(id);
 }
 
-// Many logs begin with an entry 0 that is none, so that they are never empty. It may hold anything.
+// Many logs begin with a dummy entry 0, so that they are never empty. Its fields may hold anything.
 TraceEntry entry_0(const JsonValue& item) {
   TraceEntry entry;
   if (const auto term = item.items[1].number("term")) entry.term.value = *term;
@@ -80,7 +81,7 @@ TraceEntry entry_0(const JsonValue& item) {
   return entry;
 }
 
-// Reads fields of one line; remembers the first that is wrong.
+// Reads the fields of one line and remembers the first error.
 class Fields {
  public:
   Fields(const JsonValue& object, ServerNames& names) : object_(object), names_(names) {}
@@ -94,7 +95,7 @@ class Fields {
     out = T{*read};
   }
 
-  // A place in a log. Before the first entry many say -1.
+  // Reads a log index. Many programs print -1 for the position before the first entry.
   void place(std::string_view key, std::optional<raft::Index>& out) {
     if (is_below_0(object_[key])) {
       out = kBeforeLog;
@@ -103,7 +104,7 @@ class Fields {
     }
   }
 
-  // The term at such a place.
+  // Reads the term of an entry. A negative term becomes 0.
   void term_of_place(std::string_view key, std::optional<raft::Term>& out) {
     if (is_below_0(object_[key])) {
       out = raft::Term{};
@@ -112,7 +113,7 @@ class Fields {
     }
   }
 
-  // A server, or nobody.
+  // Reads a server, or a value that means nobody.
   void choice(std::string_view key, std::optional<raft::NodeId>& out) {
     const JsonValue& value = object_[key];
     if (value.is(Kind::kAbsent) || value.is(Kind::kNull)) return;
@@ -146,7 +147,7 @@ class Fields {
   void endpoint(std::string_view key, std::optional<sim::Endpoint>& out) {
     const JsonValue& value = object_[key];
     if (value.is(Kind::kAbsent) || value.is(Kind::kNull)) return;
-    // "c7" may yet turn out to be the name of a server.
+    // "c7" is read as a client, but may later turn out to be the name of a server.
     const auto client = client_number(value);
     if (client && !names_.find(value.text)) {
       out = sim::Endpoint{{}, *client};
@@ -207,7 +208,7 @@ class Fields {
     out.erase(std::unique(out.begin(), out.end()), out.end());
   }
 
-  // Only who names voters tells a configuration.
+  // A line states a configuration only if it lists voters.
   void config(std::optional<raft::ConfState>& out) {
     raft::ConfState config;
     nodes("voters", config.voters);
@@ -228,7 +229,7 @@ class Fields {
   Status status_ = ok();
 };
 
-// What a line of a known kind tells beyond that.
+// Reads the optional fields of a line whose kind is known.
 Status read_fields(const JsonValue& object, ServerNames& names, TraceRecord& record) {
   Fields fields(object, names);
   fields.number("id", record.id);
@@ -263,7 +264,8 @@ Status read_fields(const JsonValue& object, ServerNames& names, TraceRecord& rec
   return fields.status();
 }
 
-// A kind in other letters counts if its fields are those of that kind; else it is somebody's own.
+// A kind with another spelling, such as "ROLE", is accepted if its fields are valid. Otherwise it
+// counts as a custom kind.
 Status read_known(const JsonValue& object, ServerNames& names, TraceRecord& record) {
   record.known = kind_of(record.kind);
   if (record.known) return read_fields(object, names, record);
@@ -295,8 +297,8 @@ Result<TraceRecord> read_record(const JsonValue& object, TraceClock& clock, Serv
   return record;
 }
 
-// Records are large, and a vector that grows moves them all. None has fewer bytes than its four
-// fields.
+// Estimates the number of records, for reserve(): records are large, and a growing vector moves
+// them all. No line is shorter than its four required fields.
 std::size_t most_records(std::string_view file) {
   constexpr std::size_t kShortest =
       std::string_view(R"({"tick":0,"node":0,"kind":"","term":0})").size();
@@ -306,7 +308,8 @@ std::size_t most_records(std::string_view file) {
   return std::min(lines, file.size() / kShortest);
 }
 
-// Lines before the first one with a time, such as the title of a test, have tick 0.
+// Lines before the first timed line, such as the title of a test, have tick 0. Gives them the time
+// of that line.
 void give_time_to_first_lines(std::vector<TraceRecord>& records) {
   const auto timed = std::find_if(records.begin(), records.end(),
                                   [](const TraceRecord& record) { return record.at.millis > 0; });
@@ -328,7 +331,7 @@ Result<TraceLines> read_trace_lines(std::string_view file, ServerNames& names) {
   RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view text) -> Status {
     const auto object = parse_json_object(text);
     if (!object) {
-      // Whoever was killed while it wrote a line leaves the beginning of it at the end.
+      // A program that is killed while it writes leaves an incomplete last line.
       const bool last = text.data() + text.size() == file.data() + file.size();
       if (!last || text.front() != '{' || out.records.empty() || !is_cut_off(text))
         return object.error();

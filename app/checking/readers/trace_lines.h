@@ -1,5 +1,5 @@
-// The lines of one file of a trace as they stand: times as its clock told them, nodes under their
-// own numbers or provisional ids, indexes as it counts them.
+// Reads the lines of one trace file without renumbering anything. Times, node numbers and indexes
+// stay as the file has them, and named nodes get provisional ids.
 #pragma once
 
 #include <cstdint>
@@ -13,9 +13,9 @@
 
 namespace check {
 
-// An index below 0: the place before the first entry, also where that has the index 0.
+// Stands for a negative index: the position before the first entry, even if that entry has index 0.
 inline constexpr raft::Index kBeforeLog{UINT64_MAX};
-// A line of this kind says that another run begins; its reason is the name of it.
+// A line of this kind begins a new run. Its `reason` is the name of the run.
 inline constexpr std::string_view kRunKind = "run";
 
 struct TraceLines {
@@ -24,11 +24,11 @@ struct TraceLines {
   TraceClock clock;
 };
 
-// For a `from` or `to` that is neither.
+// Returns the error for a `from` or `to` that is neither a node nor a client.
 Error no_endpoint(std::string_view key, const std::string& found);
 
-// `names`: those of the files before, which it adds to. Errors: kCorruption or kInvalidArgument,
-// "line N: …".
+// `names` holds the server names of earlier files, and this call adds to it. Errors: kCorruption or
+// kInvalidArgument, "line N: …".
 Result<TraceLines> read_trace_lines(std::string_view file, ServerNames& names);
 
 }  // namespace check

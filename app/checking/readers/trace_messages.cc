@@ -12,7 +12,7 @@ namespace {
 using sim::Endpoint;
 using sim::FactKind;
 
-// Of lost messages nobody tells the end: only so many of the oldest are compared.
+// Lost messages are never matched and pile up, so only this many of the oldest sends are compared.
 constexpr std::size_t kMostCompared = 64;
 
 bool of_message(const TraceRecord& record) {
@@ -34,7 +34,7 @@ std::pair<std::uint64_t, std::uint64_t> key(const Endpoint& end) {
   return {end.node.value, end.client};
 }
 
-// Or so high that no further number would fit.
+// Also returns true if a number is so high that new numbers could overflow.
 bool servers_count_for_themselves(const std::vector<TraceRecord>& run) {
   std::map<std::uint64_t, Endpoint> senders;
   for (const TraceRecord& record : run) {
@@ -53,7 +53,7 @@ void number_by_sender(std::vector<TraceRecord>& run) {
     if (!of_message(record) || !record.message) continue;
     const auto [node, client] = key(sender(record));
     if (node == 0 && client == 0) {
-      record.message.reset();  // nobody can say whose it is
+      record.message.reset();  // the sender is unknown
     } else {
       record.message =
           numbers.try_emplace({node, client, *record.message}, numbers.size() + 1).first->second;

@@ -1,4 +1,4 @@
-// Which send a receipt belongs to, where the lines do not say it with a number of their own.
+// Matches receive lines with send lines, for traces that have no unique message numbers.
 #pragma once
 
 #include <vector>
@@ -7,9 +7,9 @@
 
 namespace check {
 
-// Gives each message one number in the whole run. Servers that count for themselves use the same
-// numbers: then a message is known by its sender, too. A receipt without a number belongs to the
-// oldest send without one of that type between the two nodes that says nothing else.
+// Gives each message a number that is unique in the run. If each server numbers its own messages, a
+// message is identified by sender and number. A receive line without a number is matched with the
+// oldest unnumbered send that has the same type and nodes and does not contradict it.
 void number_messages(std::vector<TraceRecord>& run);
 
 }  // namespace check

@@ -22,12 +22,13 @@ Error at_line(const TraceFile& file, const TraceRecord& record, const std::strin
   return {Code::kCorruption, file.name + ": line " + std::to_string(record.line) + ": " + what};
 }
 
-// Beyond INT64_MAX a number could not be read again.
+// Stops at INT64_MAX, because a larger number could not be read back.
 std::uint64_t one_higher(std::uint64_t number) { return number < INT64_MAX ? number + 1 : number; }
 
 // ---------------------------------------------------------------- servers
 
-// What only a server does: a client or the network, which have no number, never do.
+// Returns true for the kinds of line that only a server writes. The other kinds may come from a
+// client or the network, as node 0.
 bool deed_of_server(const TraceRecord& record) {
   if (!record.known) return false;
   switch (*record.known) {
@@ -54,7 +55,7 @@ void each_list(TraceRecord& record, const Each& each) {
 
 template <class Each>
 void each_server(TraceRecord& record, const Each& each) {
-  if (record.kind == kRunKind) return;  // nobody's
+  if (record.kind == kRunKind) return;  // it belongs to no server
   each("node", record.node);
   if (record.vote) each("vote", *record.vote);
   if (record.candidate) each("candidate", *record.candidate);
@@ -76,7 +77,7 @@ bool lists_node_0(const TraceRecord& record) {
                                             has(config->learners) || has(config->learners_next)));
 }
 
-// Where every line has a number as its `node`, a word in another field is a slip.
+// If every `node` is a number, a name in another field is an error.
 Status refuse_names(Files& files, const ServerNames& names) {
   for (TraceFile& file : files) {
     for (TraceRecord& record : file.lines.records) {
@@ -94,7 +95,8 @@ Status refuse_names(Files& files, const ServerNames& names) {
   return ok();
 }
 
-// A name such as "c7" was taken for a client's until its server printed a line.
+// A name such as "c7" is read as a client until a server of that name writes a line. Corrects those
+// earlier lines.
 void find_servers_among_clients(TraceRecord& record, const ServerNames& names) {
   for (auto* end : {&record.from, &record.to}) {
     if (!*end || (*end)->client == 0) continue;
@@ -103,7 +105,7 @@ void find_servers_among_clients(TraceRecord& record, const ServerNames& names) {
   }
 }
 
-// Returns the number that each name has got.
+// Returns the number that each name was given.
 Result<Numbers> replace_names(Files& files, const ServerNames& names) {
   const bool named = any_record(files, [](const TraceRecord& record) {
     return record.kind != kRunKind && ServerNames::is_provisional(record.node);
@@ -152,7 +154,7 @@ Status number_servers(Files& files, bool from_0) {
   return ok();
 }
 
-// Empty: each name is what the window shows anyway.
+// Returns an empty text if every name is already the one that the window shows, such as "n1".
 std::string remark_on_names(const Numbers& numbers, const ServerNames& names, bool from_0) {
   std::map<std::uint64_t, std::string_view> in_order;
   for (const auto& [id, number] : numbers) {
@@ -174,8 +176,7 @@ bool has_entry_0(const TraceRecord& record) {
   return !record.entries.empty() && record.entries.front().index.value == 0;
 }
 
-// An entry 0 that only keeps a log from being empty has no term, and is neither committed nor
-// applied.
+// A dummy entry 0 has no term and is never committed or applied.
 bool entry_0_is_real(const Files& files) {
   return any_record(files, has_entry_0) && any_record(files, [](const TraceRecord& record) {
            const bool applies = record.known == FactKind::kApply;

@@ -1,5 +1,5 @@
-// Raft counts servers and entries from 1. Programs count as they like, or name their servers: here
-// the lines of all files of a trace get Raft's numbers.
+// Raft counts servers and entries from 1, but a program may count from 0 or give its servers names.
+// This converts the lines of all files of a trace to Raft's numbering.
 #pragma once
 
 #include <string>
@@ -14,7 +14,7 @@ struct TraceFile {
   TraceLines lines;
 };
 
-// Returns remarks that say what has changed. Errors: kCorruption, "NAME: line N: …".
+// Returns remarks that describe the changes. Errors: kCorruption, "NAME: line N: …".
 Result<std::vector<std::string>> number_from_1(std::vector<TraceFile>& files,
                                                const ServerNames& names);
 

@@ -1,4 +1,4 @@
-// A line written once more, with the numbers and times that it has got in its run.
+// Writes a line again, with the numbers and times that it was given in its run.
 #include <algorithm>
 
 #include "app/checking/readers/json_lines.h"
@@ -9,7 +9,8 @@ namespace {
 
 using Kind = JsonValue::Kind;
 
-// A whole number beyond 2^53 as it stands there, or written out; empty: doubles hold it.
+// Returns the digits of a whole number beyond 2^53. Returns an empty text for any other number,
+// because a double holds that exactly enough.
 std::string large_number(const std::string& text) {
   const std::size_t sign = text.starts_with('-') ? 1 : 0;
   if (text.find_first_not_of("0123456789", sign) == std::string::npos) {
@@ -22,7 +23,8 @@ std::string large_number(const std::string& text) {
   return value && *value > kMostExact ? std::to_string(*value) : "";
 }
 
-// The text beside a number, as json_number() writes it. It is written anew with its number.
+// Returns true for a "…_text" member that json_number() writes beside a number. json_of() drops it
+// and writes it again from the number.
 bool is_text_of_number(const JsonValue& object, const std::string& name) {
   constexpr std::string_view kEnding = "_text";
   if (!name.ends_with(kEnding)) return false;
@@ -86,7 +88,7 @@ class Rewriter {
     if (value) set(name, number(value->value));
   }
 
-  // Clients keep the names that they have.
+  // Clients keep their names.
   void set(std::string_view name, const std::optional<sim::Endpoint>& end) {
     if (end && end->client == 0) set(name, number(end->node.value));
   }
@@ -127,7 +129,7 @@ class Rewriter {
 
 std::string write_record(const TraceRecord& record) {
   auto object = parse_json_object(record.json);
-  if (!object) return record.json;  // it was read before: this cannot be
+  if (!object) return record.json;  // cannot happen, because it was parsed before
   if (record.plain_names) object = with_plain_names(*object).value_or(*object);
   Rewriter line(*std::move(object));
   line.set("tick", {Kind::kNumber, sim::short_text(sim::Duration{record.at.millis}), {}, {}});

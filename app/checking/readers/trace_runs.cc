@@ -19,7 +19,7 @@ namespace {
 using sim::FactKind;
 using Records = std::vector<TraceRecord>;
 
-// The parts of a file between which its clock began again.
+// Splits a file at each start line where its clock jumps back.
 std::vector<Records> parts_by_clock(Records records) {
   std::vector<Records> parts(1);
   sim::Instant last;
@@ -34,7 +34,7 @@ std::vector<Records> parts_by_clock(Records records) {
   return parts;
 }
 
-// By time; the lines of one file keep their order.
+// Merges by time. The lines of one file keep their order.
 Records merged(std::vector<Records> files) {
   struct Place {
     sim::Instant at;
@@ -55,7 +55,8 @@ Records merged(std::vector<Records> files) {
   return out;
 }
 
-// Each process counts its own events: then their numbers say nothing in a trace of several.
+// If two files use the same id, each process numbers its own events. Then ids and causes are
+// meaningless in the merged trace, so they are dropped.
 void forget_ids_told_twice(Records& records) {
   std::map<std::uint64_t, const std::string*> told;
   bool twice = false;
@@ -71,8 +72,8 @@ void forget_ids_told_twice(Records& records) {
   }
 }
 
-// Clock times without a date: a file that begins after midnight is later than one that began
-// before.
+// Handles clock times without a date: a file that begins after midnight is later than one that
+// begins before midnight.
 void bring_to_one_day(std::vector<TraceFile>& files) {
   sim::Instant latest;
   for (const TraceFile& file : files) latest = std::max(latest, file.lines.records.front().at);
@@ -86,7 +87,7 @@ void bring_to_one_day(std::vector<TraceFile>& files) {
 
 Result<Records> one_order(std::vector<TraceFile> files) {
   bring_to_one_day(files);
-  std::vector<std::vector<Records>> parts;  // of each file
+  std::vector<std::vector<Records>> parts;  // by file
   std::size_t most = 0;
   for (TraceFile& file : files) {
     if (!file.lines.clock.compares_with(files.front().lines.clock)) {
@@ -190,7 +191,7 @@ Result<std::vector<ToldRun>> read_traces(const std::vector<TraceText>& texts) {
 
 Result<std::vector<TraceRecord>> read_trace(std::string_view file) {
   auto runs = read_traces({{"", std::string(file)}});
-  // The name that it does not have stands before the message.
+  // The file has no name, so remove the ": " at the start of the message.
   if (!runs) return Error{runs.error().code, runs.error().message.substr(2)};
   return runs->empty() ? std::vector<TraceRecord>() : std::move(runs->back().records);
 }

@@ -1,6 +1,6 @@
-// Traces as people bring them: a file for each server, several runs behind each other, servers that
-// have names or count from 0, logs that do, wall clocks. What comes out is one run after the other,
-// each in one order, with nodes from 1 on and ticks from its beginning.
+// Reads traces in the forms that users have: one file per server, several runs in a row, servers
+// with names or counted from 0, logs counted from 0, and wall clocks. The result is a list of runs.
+// In each run the lines are in one order, nodes count from 1, and ticks count from its beginning.
 #pragma once
 
 #include <string>
@@ -12,22 +12,22 @@
 namespace check {
 
 struct TraceText {
-  std::string name;  // for messages
+  std::string name;  // for error messages
   std::string text;
 };
 
 struct ToldRun {
-  std::string name;  // what its line of kind `run` says, and its group; empty without both
+  std::string name;  // the text of its `run` line, plus its group; may be empty
   std::vector<TraceRecord> records;
-  std::vector<std::string> remarks;  // what was understood, and what was left out
+  std::vector<std::string> remarks;  // how the input was interpreted, and what was left out
 };
 
-// Runs in their order, none without a line. Errors: kCorruption or kInvalidArgument, "NAME: line N:
-// …".
+// Returns the runs in order. Each has at least one line. Errors: kCorruption or kInvalidArgument,
+// "NAME: line N: …".
 Result<std::vector<ToldRun>> read_traces(const std::vector<TraceText>& files);
 
-// The line as it would stand in a trace of one file: numbers and times are the record's, all else
-// is what its own line says.
+// Returns the line for a merged trace. Numbers and times come from the record, and all other fields
+// from its original line.
 std::string write_record(const TraceRecord& record);
 
 }  // namespace check

@@ -14,13 +14,13 @@ namespace {
 using sim::FactKind;
 using Places = std::vector<std::size_t>;
 
-// Lines of killed servers behind the first start of the next cluster.
+// The most lines that killed servers may print after the next cluster has begun to start.
 constexpr std::size_t kMostLate = 20;
-// Beyond so many starts nobody looks for further runs.
+// After this many starts, the search for more runs ends.
 constexpr std::size_t kMostStarts = 100000;
 
 struct Told {
-  Places lines, starts;  // starts: those in term 0
+  Places lines, starts;  // `starts` has only the starts in term 0
 };
 
 std::size_t count_between(const Places& places, std::size_t from, std::size_t to) {
@@ -69,7 +69,7 @@ class Splitter {
     return record.known == FactKind::kStart && record.term.value == 0;
   }
 
-  // Most are, and then nothing is copied.
+  // Returns true if the trace is a single run. Most traces are, and then nothing is copied.
   bool is_one() const {
     const bool again = std::any_of(nodes_.begin(), nodes_.end(),
                                    [](const auto& node) { return node.second.starts.size() > 1; });
@@ -94,7 +94,7 @@ class Splitter {
     return again >= 2 && 2 * again >= there;
   }
 
-  // Until where the lines of each node belong to the run before.
+  // For each node, finds the position up to which its lines still belong to the previous run.
   void find_late(std::size_t at) {
     late_.clear();
     for (const auto& [id, told] : nodes_) {
@@ -112,13 +112,13 @@ class Splitter {
   std::vector<TraceRecord> records_;
   std::map<raft::NodeId, Told> nodes_;
   std::vector<std::vector<TraceRecord>> runs_;
-  std::size_t first_ = 0;   // line of the run
-  std::size_t starts_ = 0;  // that were looked at
-  bool begun_ = false;      // more than starts was told of the run
+  std::size_t first_ = 0;   // the first line of the current run
+  std::size_t starts_ = 0;  // the number of starts examined so far
+  bool begun_ = false;      // the current run has a line with a term above 0
   std::map<raft::NodeId, std::size_t> late_;
 };
 
-// A line of kind `run` without a group holds for all groups: each gets a copy before its next line.
+// A `run` line without a group applies to all groups. Each group gets a copy before its next line.
 std::map<std::string, std::vector<TraceRecord>> by_group(std::vector<TraceRecord> records) {
   std::map<std::string, std::vector<TraceRecord>> groups;
   std::optional<TraceRecord> title;

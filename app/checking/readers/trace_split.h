@@ -1,4 +1,4 @@
-// Where one run ends and the next begins: a test prints several clusters one after the other.
+// Splits a trace into runs, because a test often prints several clusters one after the other.
 #pragma once
 
 #include <vector>
@@ -7,11 +7,11 @@
 
 namespace check {
 
-// Takes the lines apart. A cluster is new where a line of kind `run` says so, or where nodes that
-// were there start again in term 0, at least two of them and at least half, and the others fall
-// silent: who comes back from its disk has a term. A killed server may print a little longer; what
-// it says until it starts belongs to the run before. Each `group` is a cluster of its own. The runs
-// come in the order in which they begin.
+// Returns the runs in the order in which they begin. Each `group` is a separate cluster. A new run
+// begins at a line of kind `run`. It also begins when known nodes start again in term 0: at least
+// two nodes and at least half of them, while the others fall silent. (A node that restarts from its
+// disk has a higher term.) A killed server may print a little longer; its lines belong to the
+// previous run until it starts again.
 std::vector<std::vector<TraceRecord>> split_runs(std::vector<TraceRecord> records);
 
 }  // namespace check

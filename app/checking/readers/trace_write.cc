@@ -14,7 +14,8 @@ namespace {
 
 using sim::FactKind;
 
-// Short contents as words, long ones as a hash: either tells two entries apart.
+// Returns short content as words and long content as a hash. Both are enough to distinguish
+// entries.
 std::string content_text(const raft::Entry& entry) {
   constexpr std::uint64_t kLongest = 120;
   if (entry.type != raft::EntryType::kNormal) {
@@ -116,7 +117,7 @@ void write_entries(const sim::Fact& fact, Line& line) {
   if (!list.empty()) line.raw("entries", list + ']');
 }
 
-// What a request says, in the words of the paper's figure 2: enough to tell what it will do.
+// Writes the fields of a request that show its effect, as in the paper's figure 2.
 void write_request(const raft::Message& message, Line& line) {
   const bool appends = message.type == raft::MessageType::kAppend;
   if (appends || message.type == raft::MessageType::kVote ||
