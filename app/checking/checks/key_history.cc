@@ -5,6 +5,8 @@
 #include <string>
 #include <tuple>
 
+#include "app/checking/checks/operations.h"
+
 namespace check {
 namespace {
 
@@ -20,7 +22,7 @@ class Reader {
     out.done = op.effect == Effect::kDone;
     out.has_output = op.has_output;
     out.truth = op.truth;
-    if (op.op == HistoryOp::kPut || op.op == HistoryOp::kCas || op.op == HistoryOp::kAppend) {
+    if (has_value(op.op)) {
       out.value_bytes = static_cast<std::uint32_t>(op.value.size());
       out.value = op.op == HistoryOp::kAppend ? fingerprint_of(op.value) : state(op.value);
     }
@@ -29,7 +31,7 @@ class Reader {
   }
 
  private:
-  // Of what may stand for nothing, too.
+  // Returns the empty Fingerprint for null and for the history's `absent` text.
   Fingerprint state(const std::optional<std::string>& text) const {
     return !text || text == history_.absent ? Fingerprint{} : fingerprint_of(*text);
   }
@@ -68,8 +70,8 @@ KeyHistory::KeyHistory(const History& history, const std::vector<std::uint64_t>&
   for (const Timed& one : timed) moments_.push_back(one.moment);
 }
 
-// Where only puts and gets are, such a write could stand anywhere, or nowhere. Clients of a broken
-// cluster leave many, and each would stay open to the end.
+// If a key has only puts and gets, an unanswered put that nobody read cannot change the verdict. A
+// broken cluster leaves many such puts, and each would stay open until the end of the search.
 void KeyHistory::leave_out_unread() {
   std::vector<Fingerprint> read;
   bool open = false;

@@ -14,14 +14,15 @@ bool is_leaders_request(const std::string& type) {
   return type == "append" || type == "heartbeat" || type == "snapshot" || type == "snapshot-chunk";
 }
 
-// The term that the line shows its node to lead.
+// If the line shows that its node is a leader, returns the term.
 std::optional<Term> term_led(const TraceRecord& record) {
   if (record.known == FactKind::kRole && record.role == "leader") return record.term;
   if (record.known != FactKind::kSend || !is_leaders_request(record.type)) return std::nullopt;
   return record.message_term.value_or(record.term);
 }
 
-// etcd tells a deposed leader the new term with an append-reply that accepts index 0.
+// etcd sends the new term to a deposed leader in an append-reply that accepts index 0. That is not
+// an acknowledgement.
 bool acknowledges(const TraceRecord& reply) {
   if (reply.type != "append-reply" || reply.reject == true) return false;
   return reply.index ? reply.index->value > 0 : reply.reject.has_value();
@@ -70,7 +71,8 @@ void TraceOldLeaders::see_request(const TraceRecord& record, const sim::Fact& fa
 }
 
 std::optional<Term> TraceOldLeaders::answer(Requests& requests, bool acknowledges) {
-  // In doubt an acknowledgement answers a current request, and any other reply an outdated one.
+  // If in doubt, assume that an acknowledgement answers a current request, and any other reply an
+  // outdated one.
   if (requests.outdated > 0 && (!acknowledges || requests.current == 0)) {
     --requests.outdated;
     return requests.newest_outdated;
@@ -105,19 +107,14 @@ bool TraceOldLeaders::took_later(NodeId follower, Term term, Index index) const 
 void TraceOldLeaders::report(const sim::Fact& fact, NodeId leader, Term old_term) {
   if (!reported_.emplace(fact.node, fact.term).second) return;
   const NodeModel& node = model_.node(fact.node);
-  Violation violation;
-  violation.property = Property::kLeaderCompleteness;
-  violation.event = fact.event;
-  violation.at = fact.at;
-  violation.text = phrase(
-      "{1} is in term {2}, but acknowledges an append of {3}, leader of the older term {4}: it has "
-      "to reject it",
-      fact.node, fact.term, leader, old_term);
-  violation.earlier = note_of(node.term == fact.term ? node.term_source : source_of(fact),
-                              phrase("the term of {1} was {2}", fact.node, fact.term));
-  violation.later = note_of(fact);
-  violation.nodes = {fact.node, leader};
-  checkers_.add(std::move(violation));
+  checkers_.add(violation_at(Property::kLeaderCompleteness, fact,
+                             phrase("{1} is in term {2}, but acknowledges an append of {3}, leader "
+                                    "of the older term {4}: it has "
+                                    "to reject it",
+                                    fact.node, fact.term, leader, old_term),
+                             note_of(node.term == fact.term ? node.term_source : source_of(fact),
+                                     phrase("the term of {1} was {2}", fact.node, fact.term)),
+                             {fact.node, leader}));
 }
 
 }  // namespace check

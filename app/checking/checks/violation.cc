@@ -6,34 +6,12 @@
 #include "app/support/words/narrate.h"
 
 namespace check {
-namespace {
-
-constexpr std::string_view kNames[kProperties] = {
-    "election-safety",      "leader-append-only", "log-matching", "leader-completeness",
-    "state-machine-safety", "monotonic",          "vote-once",    "durable-before-ack",
-    "disk-log-matching",    "applied-equals-log", "one-outcome",  "membership",
-    "linearizability",      "liveness",
-};
-
-}  // namespace
-
-std::string_view property_name(Property property) {
-  return kNames[static_cast<std::uint8_t>(property)];
-}
-
-std::optional<Property> property_of(std::string_view name) {
-  for (std::uint8_t i = 0; i < kProperties; ++i) {
-    if (kNames[i] == name) return static_cast<Property>(i);
-  }
-  return std::nullopt;
-}
-
 FactNote note_of(const sim::Fact& fact) {
   return {fact.id, fact.node, fact.at, words::narrate(fact).what};
 }
 
-void Findings::add(Property property, const sim::Fact& now, words::Phrase text, FactNote earlier,
-                   std::vector<sim::NodeId> nodes) {
+Violation violation_at(Property property, const sim::Fact& now, words::Phrase text,
+                       FactNote earlier, std::vector<sim::NodeId> nodes) {
   Violation violation;
   violation.property = property;
   violation.event = now.event;
@@ -42,7 +20,12 @@ void Findings::add(Property property, const sim::Fact& now, words::Phrase text, 
   violation.earlier = std::move(earlier);
   violation.later = note_of(now);
   violation.nodes = std::move(nodes);
-  add(std::move(violation));
+  return violation;
+}
+
+void Findings::add(Property property, const sim::Fact& now, words::Phrase text, FactNote earlier,
+                   std::vector<sim::NodeId> nodes) {
+  add(violation_at(property, now, std::move(text), std::move(earlier), std::move(nodes)));
 }
 
 void Findings::add(Violation violation) {
