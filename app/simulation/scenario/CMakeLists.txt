@@ -1,10 +1,8 @@
 raftarium_library(scenario
-  PRECOMPILED app/simulation/scenario/handlers.h
+  PRECOMPILED app/simulation/scenario/syntax.h
+  commands.cc
   cursor.cc
   lexer.cc
-  parse_cluster.cc
-  parse_control.cc
-  parse_requests.cc
   parser.cc
   predicate.cc
   predicate_evaluate.cc
@@ -14,5 +12,9 @@ raftarium_library(scenario
   print.cc
   script.cc
   statement.cc
+  syntax_conditions.cc
+  syntax_network.cc
+  syntax_nodes.cc
+  syntax_requests.cc
   text.cc)
 target_link_libraries(scenario PUBLIC characters check sim)

@@ -4,6 +4,7 @@
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
+#include "raft/node_name.h"
 
 namespace scenario {
 namespace {
@@ -11,7 +12,7 @@ namespace {
 constexpr std::uint64_t kMostEntries = 20;
 
 std::string name_or_none(NodeId node) {
-  return node == raft::kNoNode ? "none" : "n" + std::to_string(node.value);
+  return node == raft::kNoNode ? "none" : raft::node_name(node);
 }
 
 std::string node_state(const sim::NodeView& node) {

@@ -1,8 +1,9 @@
 // Text to predicate. Binding: not, then and, then or.
 #include <algorithm>
 
-#include "app/simulation/scenario/handlers.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/syntax.h"
+#include "raft/node_name.h"
 
 namespace scenario {
 namespace {
@@ -262,7 +263,7 @@ class PredicateParser {
       const std::uint64_t column = c_.column();
       const NodeId node = c_.node("a node or a closing brace");
       if (std::find(out.voters.begin(), out.voters.end(), node) != out.voters.end()) {
-        c_.fail_at(column, "n" + std::to_string(node.value) + " stands in the set twice");
+        c_.fail_at(column, raft::node_name(node) + " stands in the set twice");
       }
       out.voters.push_back(node);
     }

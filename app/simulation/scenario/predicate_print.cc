@@ -1,11 +1,10 @@
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
+#include "raft/node_name.h"
 
 namespace scenario {
 namespace {
-
-std::string node_word(NodeId node) { return "n" + std::to_string(node.value); }
 
 std::string compared(Comparison comparison, std::uint64_t value) {
   return " " + std::string(comparison_text(comparison)) + " " + std::to_string(value);
@@ -54,24 +53,24 @@ std::string output_text(const ExpectedOutput& output) {
 
 struct Printer {
   std::string operator()(const LeaderIs& p) const {
-    return p.node == raft::kNoNode ? "leader any" : "leader " + node_word(p.node);
+    return p.node == raft::kNoNode ? "leader any" : "leader " + raft::node_name(p.node);
   }
   std::string operator()(const NoLeader&) const { return "no leader"; }
   std::string operator()(const RoleIs& p) const {
-    return "role " + node_word(p.node) + " = " + std::string(sim::role_name(p.role));
+    return "role " + raft::node_name(p.node) + " = " + std::string(sim::role_name(p.role));
   }
-  std::string operator()(const IsUp& p) const { return "up " + node_word(p.node); }
-  std::string operator()(const IsHalted& p) const { return "halted " + node_word(p.node); }
+  std::string operator()(const IsUp& p) const { return "up " + raft::node_name(p.node); }
+  std::string operator()(const IsHalted& p) const { return "halted " + raft::node_name(p.node); }
   std::string operator()(const NumberIs& p) const {
-    return std::string(number_text(p.number)) + " " + node_word(p.node) +
+    return std::string(number_text(p.number)) + " " + raft::node_name(p.node) +
            compared(p.comparison, p.value);
   }
   std::string operator()(const VoteIs& p) const {
-    return "vote " + node_word(p.node) + " = " +
-           (p.vote == raft::kNoNode ? "none" : node_word(p.vote));
+    return "vote " + raft::node_name(p.node) + " = " +
+           (p.vote == raft::kNoNode ? "none" : raft::node_name(p.vote));
   }
   std::string operator()(const LogIs& p) const {
-    std::string out = "log " + node_word(p.node) + " =";
+    std::string out = "log " + raft::node_name(p.node) + " =";
     if (p.entries.empty()) return out + " empty";
     for (const auto& [index, term] : p.entries) {
       out += " " + std::to_string(index.value) + ":" + std::to_string(term.value);
@@ -79,7 +78,7 @@ struct Printer {
     return out;
   }
   std::string operator()(const ValueIs& p) const {
-    return "value " + node_word(p.node) + " " + printed_value(p.key) + " = " +
+    return "value " + raft::node_name(p.node) + " " + printed_value(p.key) + " = " +
            (p.value ? printed_value(*p.value) : "absent");
   }
   std::string operator()(const ResultIs& p) const {
@@ -94,11 +93,11 @@ struct Printer {
            compared(p.comparison, p.value);
   }
   std::string operator()(const ProgressIs& p) const {
-    return "progress " + node_word(p.leader) + " " + node_word(p.follower) + " = " +
+    return "progress " + raft::node_name(p.leader) + " " + raft::node_name(p.follower) + " = " +
            std::string(progress_text(p.state));
   }
   std::string operator()(const MatchIs& p) const {
-    return "match " + node_word(p.leader) + " " + node_word(p.follower) +
+    return "match " + raft::node_name(p.leader) + " " + raft::node_name(p.follower) +
            compared(p.comparison, p.value);
   }
   std::string operator()(const SnapshotsAre& p) const {
@@ -107,7 +106,7 @@ struct Printer {
   }
   std::string operator()(const VotersAre& p) const {
     std::string out;
-    for (const NodeId node : p.voters) out += (out.empty() ? "" : " ") + node_word(node);
+    for (const NodeId node : p.voters) out += (out.empty() ? "" : " ") + raft::node_name(node);
     return "voters = {" + out + "}";
   }
   std::string operator()(const Converged&) const { return "converged"; }

@@ -1,8 +1,8 @@
-// put, get, delete, scan, cas, append, clients: what clients ask.
-#include <utility>
-
-#include "app/simulation/scenario/handlers.h"
+// Reads and prints the commands of clients: single requests, and the workload.
+#include "app/simulation/scenario/syntax.h"
+#include "app/simulation/scenario/text.h"
 #include "kv/command.h"
+#include "raft/node_name.h"
 
 namespace scenario {
 namespace {
@@ -121,7 +121,7 @@ void parse_workload_option(Cursor& c, sim::WorkloadOptions& options, const Optio
 }
 
 // [via nX] [as cX] [term=T] [conf-ver=V] [store=nX] [read=…], in any order.
-What with_options(Cursor& c, sim::Request request) {
+void parse_request_options(Cursor& c, sim::Request& request) {
   while (!c.at_end()) {
     if (c.take("via")) {
       request.via = c.node("the node to send to");
@@ -137,75 +137,123 @@ What with_options(Cursor& c, sim::Request request) {
       c.fail_here("an option (via nX, as cX, term=T, conf-ver=V, store=nX) or the end");
     }
   }
-  return sim::Command(std::move(request));
+}
+
+std::string_view read_text(sim::ReadMode mode) {
+  switch (mode) {
+    case sim::ReadMode::kDefault:
+      return "";
+    case sim::ReadMode::kIndex:
+      return " read=index";
+    case sim::ReadMode::kLog:
+      return " read=log";
+    case sim::ReadMode::kLease:
+      return " read=lease";
+    case sim::ReadMode::kLocal:
+      return " read=local";
+  }
+  return "";
+}
+
+// The key and the values of a request, or the node of `read-index`.
+std::string operands_text(const sim::Request& r) {
+  std::string key = printed_value(r.key);
+  switch (r.operation) {
+    case sim::Operation::kGet:
+    case sim::Operation::kDelete:
+      return key;
+    case sim::Operation::kPut:
+    case sim::Operation::kAppend:
+    case sim::Operation::kScan:
+      return key + " " + printed_value(r.value);
+    case sim::Operation::kCas:
+      return key + " " + (r.expect ? printed_value(*r.expect) : "absent") + " " +
+             printed_value(r.value);
+    case sim::Operation::kReadIndex:
+      return raft::node_name(r.via);
+  }
+  return "";
+}
+
+std::string_view operation_name(sim::Operation operation) {
+  switch (operation) {
+    case sim::Operation::kPut:
+      return "put";
+    case sim::Operation::kGet:
+      return "get";
+    case sim::Operation::kDelete:
+      return "delete";
+    case sim::Operation::kCas:
+      return "cas";
+    case sim::Operation::kAppend:
+      return "append";
+    case sim::Operation::kScan:
+      return "scan";
+    case sim::Operation::kReadIndex:
+      return "read-index";
+  }
+  return "";
+}
+
+// Prints every option, so that a recording keeps its meaning if a default changes.
+std::string workload_text(const sim::WorkloadOptions& o) {
+  std::string out = " reads=" + ratio_text(o.reads) + " keys=" + std::to_string(o.keys) +
+                    " think=" + sim::short_text(o.think.low) + ".." +
+                    sim::short_text(o.think.high) + " ops=";
+  for (const sim::Operation operation : o.operations) {
+    if (out.back() != '=') out += ",";
+    out += operation_name(operation);
+  }
+  return out + std::string(read_text(o.read));
 }
 
 }  // namespace
 
-// put x 1 via n2
-What parse_put(Cursor& c) {
+// put x 1 via n2, get x read=local, scan k0 k9, cas lock absent me, read-index n2
+sim::Request read_request(Cursor& c, sim::Operation operation) {
   sim::Request request;
-  request.operation = sim::Operation::kPut;
-  request.key = take_key(c);
-  request.value = take_value(c);
-  return with_options(c, std::move(request));
+  request.operation = operation;
+  switch (operation) {
+    case sim::Operation::kGet:
+    case sim::Operation::kDelete:
+      request.key = take_key(c);
+      break;
+    case sim::Operation::kPut:
+    case sim::Operation::kAppend:
+      request.key = take_key(c);
+      request.value = take_value(c);
+      break;
+    case sim::Operation::kScan:
+      request.key = take_key(c, "the first key");
+      request.value = take_key(c, "the last key");
+      break;
+    case sim::Operation::kCas:
+      request.key = take_key(c);
+      if (!c.take("absent")) request.expect = take_value(c, "the old value, or absent,");
+      request.value = take_value(c, "the new value");
+      break;
+    case sim::Operation::kReadIndex:
+      request.via = c.node("the node whose core is asked");
+      return request;  // it takes no options
+  }
+  parse_request_options(c, request);
+  return request;
 }
 
-// get x read=local via n3
-What parse_get(Cursor& c) {
-  sim::Request request;
-  request.operation = sim::Operation::kGet;
-  request.key = take_key(c);
-  return with_options(c, std::move(request));
-}
-
-// scan k0 k9
-What parse_scan(Cursor& c) {
-  sim::Request request;
-  request.operation = sim::Operation::kScan;
-  request.key = take_key(c, "the first key");
-  request.value = take_key(c, "the last key");
-  return with_options(c, std::move(request));
-}
-
-// delete x
-What parse_delete(Cursor& c) {
-  sim::Request request;
-  request.operation = sim::Operation::kDelete;
-  request.key = take_key(c);
-  return with_options(c, std::move(request));
-}
-
-// cas x 1 2, cas lock absent me
-What parse_cas(Cursor& c) {
-  sim::Request request;
-  request.operation = sim::Operation::kCas;
-  request.key = take_key(c);
-  if (!c.take("absent")) request.expect = take_value(c, "the old value, or absent,");
-  request.value = take_value(c, "the new value");
-  return with_options(c, std::move(request));
-}
-
-// append x ", and more"
-What parse_append(Cursor& c) {
-  sim::Request request;
-  request.operation = sim::Operation::kAppend;
-  request.key = take_key(c);
-  request.value = take_value(c);
-  return with_options(c, std::move(request));
-}
-
-// read-index n2
-What parse_read_index(Cursor& c) {
-  sim::Request request;
-  request.operation = sim::Operation::kReadIndex;
-  request.via = c.node("the node whose core is asked");
-  c.finish();
-  return sim::Command(std::move(request));
+std::string print_request(const sim::Request& r) {
+  std::string out = operands_text(r);
+  out += read_text(r.read);
+  if (r.via != raft::kNoNode && r.operation != sim::Operation::kReadIndex)
+    out += " via " + raft::node_name(r.via);
+  if (r.client != 0) out += " as c" + std::to_string(r.client);
+  if (r.term) out += " term=" + std::to_string(*r.term);
+  if (r.conf_version) out += " conf-ver=" + std::to_string(*r.conf_version);
+  if (r.store) out += " store=" + raft::node_name(*r.store);
+  return out;
 }
 
 // clients 3 reads=1/4 keys=2 think=1..5 ops=put,get read=local, clients 0
-What parse_clients(Cursor& c) {
+sim::Workload read_clients(Cursor& c) {
   sim::Workload workload;
   workload.clients = c.number("a number of clients, 0 to end the workload,", 0, UINT64_MAX);
   while (workload.clients != 0 && !c.at_end()) {
@@ -218,8 +266,12 @@ What parse_clients(Cursor& c) {
           "read=index|log|lease|local or the end");
     }
   }
-  c.finish();
-  return sim::Command(std::move(workload));
+  return workload;
+}
+
+std::string print_clients(const sim::Workload& command) {
+  return std::to_string(command.clients) +
+         (command.clients == 0 ? "" : workload_text(command.options));
 }
 
 }  // namespace scenario
