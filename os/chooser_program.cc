@@ -2,7 +2,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <cerrno>
 #include <csignal>
 
 #include "os/choosers.h"
@@ -79,8 +78,7 @@ class ProgramChooser final : public Chooser {
   ~ProgramChooser() override {
     if (child_ > 0) {
       ::kill(-child_, SIGKILL);
-      while (::waitpid(child_, nullptr, 0) < 0 && errno == EINTR) {
-      }
+      wait_for(child_);
     }
     if (out_ >= 0) ::close(out_);
     if (errors_ >= 0) ::close(errors_);

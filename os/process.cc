@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <spawn.h>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -98,6 +99,26 @@ Result<pid_t> spawn(const std::vector<std::string>& words, const Streams& stream
   ::posix_spawnattr_destroy(&how);
   if (failed == 0) return child;
   return Error{failed == ENOENT ? Code::kNotFound : Code::kIo, std::strerror(failed)};
+}
+
+Result<Forked> fork_with_pipe(const std::function<void(int write)>& work) {
+  RAFT_TRY_ASSIGN(const Pipe ends, make_pipe());
+  const pid_t child = ::fork();
+  if (child == 0) {
+    ::close(ends.read);
+    work(ends.write);
+    ::_exit(0);
+  }
+  const int failed = errno;
+  ::close(ends.write);
+  if (child > 0) return Forked{child, ends.read};
+  ::close(ends.read);
+  return Error{Code::kIo, std::string("a process cannot be started: ") + std::strerror(failed)};
+}
+
+void wait_for(pid_t child) {
+  while (::waitpid(child, nullptr, 0) < 0 && errno == EINTR) {
+  }
 }
 
 bool has_program(std::string_view name) {

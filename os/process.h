@@ -4,6 +4,7 @@
 
 #include <sys/types.h>
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,6 +34,28 @@ struct Streams {
 // Starts words[0], which is looked for in PATH. It gets a process group of its own, so Ctrl+C in
 // the terminal reaches us alone. Errors: kNotFound or kIo, with the system's words for it.
 Result<pid_t> spawn(const std::vector<std::string>& words, const Streams& streams);
+
+struct Forked {
+  pid_t child = -1;
+  int read = -1;  // the caller reads the child's output here, and closes it
+};
+// Runs `work` in a copy of this process and passes it the write end of a pipe. When `work` returns,
+// the copy exits without running destructors. Errors: kIo.
+Result<Forked> fork_with_pipe(const std::function<void(int write)>& work);
+
+// Waits until the child has ended, and removes it from the process table.
+void wait_for(pid_t child);
+
+// Moves the complete lines of a child's output from `buffer` to `lines`, without their '\n'. It is
+// inline because the browser build has no process.cc.
+inline void take_lines(std::string& buffer, std::vector<std::string>& lines) {
+  std::size_t begin = 0;
+  for (std::size_t at = buffer.find('\n'); at != std::string::npos; at = buffer.find('\n', begin)) {
+    lines.push_back(buffer.substr(begin, at - begin));
+    begin = at + 1;
+  }
+  buffer.erase(0, begin);
+}
 
 // Whether PATH has a program of this name.
 bool has_program(std::string_view name);

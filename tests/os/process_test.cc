@@ -39,5 +39,21 @@ TEST(Process, AProgramWritesWhereItIsTold) {
   EXPECT_EQ(spawn({"raftarium-no-such-program"}, {}).error().code, Code::kNotFound);
 }
 
+TEST(Process, AForkedChildWritesLinesToItsPipeAndEnds) {
+  const Result<Forked> forked = fork_with_pipe([](int to) {
+    if (::write(to, "one\n\ntw", 7) != 7) ::_exit(1);
+  });
+  ASSERT_TRUE(forked);
+  wait_for(forked->child);
+  EXPECT_EQ(::waitpid(forked->child, nullptr, WNOHANG), -1);
+  std::string buffer(16, '\0');
+  buffer.resize(static_cast<std::size_t>(::read(forked->read, buffer.data(), buffer.size())));
+  ::close(forked->read);
+  std::vector<std::string> lines;
+  take_lines(buffer, lines);
+  EXPECT_EQ(lines, (std::vector<std::string>{"one", ""}));
+  EXPECT_EQ(buffer, "tw");
+}
+
 }  // namespace
 }  // namespace os

@@ -44,15 +44,6 @@ std::string ending_of(int status) {
   return {};
 }
 
-void take_lines(std::string& from, std::vector<std::string>& to) {
-  std::size_t begin = 0;
-  for (std::size_t at = from.find('\n'); at != std::string::npos; at = from.find('\n', begin)) {
-    to.push_back(from.substr(begin, at - begin));
-    begin = at + 1;
-  }
-  from.erase(0, begin);
-}
-
 }  // namespace
 
 Process::Process(Process&& other) noexcept
@@ -86,8 +77,7 @@ std::string Process::end() {
     if (gone) how = ending_of(status);
     // Its group: what it has started goes, too.
     ::kill(-process_, SIGKILL);
-    while (!gone && ::waitpid(process_, &status, 0) < 0 && errno == EINTR) {
-    }
+    if (!gone) os::wait_for(process_);
   }
   process_ = -1;
   return how;
@@ -129,7 +119,7 @@ void Process::read_printed(std::vector<std::string>& printed) {
     printed_bytes_ += static_cast<std::size_t>(count);
     if (had_room) printing_.append(buffer.data(), static_cast<std::size_t>(count));
   }
-  take_lines(printing_, printed);
+  os::take_lines(printing_, printed);
 }
 
 Process::Reply Process::ask(const std::string& line, const Patience& patience) {

@@ -1,12 +1,10 @@
 #include "app/simulation/session/child.h"
 
 #include <fcntl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <csignal>
-#include <cstring>
 #include <utility>
 
 #include "os/process.h"
@@ -27,14 +25,12 @@ void say(int to, const std::string& line) {
   }
 }
 
-// Ends the process without a look at what belongs to the parent.
-[[noreturn]] void work_as_child(const std::function<void(const Child::Parent&)>& work, int to) {
+void work_as_child(const std::function<void(const Child::Parent&)>& work, int to) {
   struct sigaction end {};
   end.sa_handler = [](int) { asked_to_end = 1; };
   ::sigaction(SIGTERM, &end, nullptr);
   ::signal(SIGPIPE, SIG_IGN);
   work({[to](const std::string& line) { say(to, line); }, [] { return asked_to_end == 0; }});
-  ::_exit(0);
 }
 
 }  // namespace
@@ -57,28 +53,18 @@ Child::~Child() {
 }
 
 void Child::end() {
-  int status = 0;
-  while (process_ > 0 && ::waitpid(process_, &status, 0) < 0 && errno == EINTR) {
-  }
+  if (process_ > 0) os::wait_for(process_);
   process_ = -1;
   if (told_ >= 0) ::close(told_);
   told_ = -1;
 }
 
 Result<Child> Child::start(const std::function<void(const Parent&)>& work) {
+  const auto in_child = [&work](int to) { work_as_child(work, to); };
+  RAFT_TRY_ASSIGN(const os::Forked forked, os::fork_with_pipe(in_child));
   Child child;
-  RAFT_TRY_ASSIGN(const os::Pipe ends, os::make_pipe());
-  child.process_ = ::fork();
-  if (child.process_ == 0) {
-    ::close(ends.read);
-    work_as_child(work, ends.write);
-  }
-  const int failed = errno;
-  ::close(ends.write);
-  child.told_ = ends.read;
-  if (child.process_ < 0) {
-    return Error{Code::kIo, std::string("a process cannot be started: ") + std::strerror(failed)};
-  }
+  child.process_ = forked.child;
+  child.told_ = forked.read;
   ::fcntl(child.told_, F_SETFL, O_NONBLOCK);
   return child;
 }
@@ -97,12 +83,7 @@ std::vector<std::string> Child::poll(bool& runs) {
     break;
   }
   std::vector<std::string> lines;
-  std::size_t begin = 0;
-  for (std::size_t at = heard_.find('\n'); at != std::string::npos; at = heard_.find('\n', begin)) {
-    lines.push_back(heard_.substr(begin, at - begin));
-    begin = at + 1;
-  }
-  heard_.erase(0, begin);
+  os::take_lines(heard_, lines);
   if (!runs) end();
   return lines;
 }

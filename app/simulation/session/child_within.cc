@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "app/simulation/session/child.h"
+#include "os/process.h"
 
 namespace session {
 
@@ -19,12 +20,7 @@ Result<Child> Child::start(const std::function<void(const Parent&)>& work) {
 std::vector<std::string> Child::poll(bool& runs) {
   runs = false;
   std::vector<std::string> lines;
-  std::size_t begin = 0;
-  for (std::size_t at = heard_.find('\n'); at != std::string::npos; at = heard_.find('\n', begin)) {
-    lines.push_back(heard_.substr(begin, at - begin));
-    begin = at + 1;
-  }
-  heard_.clear();
+  os::take_lines(heard_, lines);
   return lines;
 }
 
