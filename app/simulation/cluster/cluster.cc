@@ -4,6 +4,7 @@
 
 #include "app/simulation/cluster/cluster_state.h"
 #include "raft/assert.h"
+#include "raft/node_name.h"
 #include "storage/plain_database.h"
 
 namespace sim {
@@ -49,7 +50,7 @@ Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::strin
 
 Result<std::string> Cluster::database(NodeId node) const {
   if (!state_->has_node(node)) {
-    return Error{Code::kNotFound, "there is no node n" + std::to_string(node.value)};
+    return Error{Code::kNotFound, "there is no node " + raft::node_name(node)};
   }
   const std::string& file = state_->node(node).file;
   if (!file.empty()) return storage::NodeStore::file_bytes(file);

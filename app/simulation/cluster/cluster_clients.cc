@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "raft/node_name.h"
 
 namespace sim {
 namespace {
@@ -83,7 +84,7 @@ Status Cluster::State::check_read_mode(ReadMode mode) const {
 // Opens a request. Errors: no such client free, or what the request says cannot be.
 Result<std::uint64_t> Cluster::State::call(const Request& request) {
   if (request.via != raft::kNoNode && !has_node(request.via)) {
-    return Error{Code::kNotFound, "there is no node n" + std::to_string(request.via.value)};
+    return Error{Code::kNotFound, "there is no node " + raft::node_name(request.via)};
   }
   RAFT_TRY(
       kv::check_limits({op_of(request.operation), request.key, request.value, request.expect}));

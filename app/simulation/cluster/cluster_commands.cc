@@ -4,11 +4,10 @@
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "raft/node_name.h"
 
 namespace sim {
 namespace {
-
-std::string name(NodeId id) { return "n" + std::to_string(id.value); }
 
 Error impossible(std::string message) { return {Code::kNotFound, std::move(message)}; }
 
@@ -87,7 +86,7 @@ class Executor {
     for (const raft::ConfChangeSingle& single : command.change.changes) {
       if (single.node.value == 0 || single.node.value > kMaxNodes) {
         return Error{Code::kInvalidArgument,
-                     "a cluster has the nodes n1 to n9, not " + name(single.node)};
+                     "a cluster has the nodes n1 to n9, not " + raft::node_name(single.node)};
       }
       if (single.type == raft::ConfChangeType::kRemoveNode) RAFT_TRY(check_exists(single.node));
     }
@@ -113,7 +112,7 @@ class Executor {
   Status operator()(const Crash& command) {
     RAFT_TRY(check_exists(command.node));
     NodeSlot& slot = state_.node(command.node);
-    if (is_down(slot)) return impossible(name(command.node) + " is down already");
+    if (is_down(slot)) return impossible(raft::node_name(command.node) + " is down already");
     if (command.at != CrashPoint::kNow) return state_.arm_trap(slot, command);
     state_.crash(slot, command.lose);
     return ok();
@@ -122,7 +121,8 @@ class Executor {
   Status operator()(const Sync& command) {
     RAFT_TRY(check_runs(command.node));
     if (state_.end_oldest_write(state_.node(command.node))) return ok();
-    return impossible("the disk of " + name(command.node) + " has stored all that was written");
+    return impossible("the disk of " + raft::node_name(command.node) +
+                      " has stored all that was written");
   }
 
   Status operator()(const Restart& command) {
@@ -130,7 +130,7 @@ class Executor {
     NodeSlot& slot = state_.node(command.node);
     // A halted process has to be ended first: it loses what was not durable.
     if (!slot.halted.empty()) state_.crash(slot, Lose::kUnsynced);
-    if (!is_down(slot)) return impossible(name(command.node) + " is up; crash it first");
+    if (!is_down(slot)) return impossible(raft::node_name(command.node) + " is up; crash it first");
     return state_.start(slot, false);
   }
 
@@ -146,7 +146,8 @@ class Executor {
   Status operator()(const Resume& command) {
     RAFT_TRY(check_exists(command.node));
     NodeSlot& slot = state_.node(command.node);
-    if (!slot.server || !slot.paused) return impossible(name(command.node) + " is not paused");
+    if (!slot.server || !slot.paused)
+      return impossible(raft::node_name(command.node) + " is not paused");
     slot.paused = false;
     state_.tell_node(FactKind::kResume, slot);
     state_.schedule_tick(slot);
@@ -195,7 +196,7 @@ class Executor {
         RAFT_TRY(check_exists(id));
         const auto found = std::find(rest.begin(), rest.end(), id);
         if (found == rest.end()) {
-          return Error{Code::kInvalidArgument, name(id) + " stands in two groups"};
+          return Error{Code::kInvalidArgument, raft::node_name(id) + " stands in two groups"};
         }
         rest.erase(found);
       }
@@ -437,16 +438,17 @@ class Executor {
   Status check_exists(NodeId id) const {
     if (state_.has_node(id)) return ok();
     std::string there;
-    for (const auto& slot : state_.nodes) there += (there.empty() ? "" : " ") + name(slot->id);
-    return impossible("there is no node " + name(id) + "; the nodes are " + there);
+    for (const auto& slot : state_.nodes)
+      there += (there.empty() ? "" : " ") + raft::node_name(slot->id);
+    return impossible("there is no node " + raft::node_name(id) + "; the nodes are " + there);
   }
 
   Status check_runs(NodeId id) const {
     RAFT_TRY(check_exists(id));
     const NodeSlot& slot = state_.node(id);
-    if (is_down(slot)) return impossible(name(id) + " is down");
-    if (!slot.halted.empty()) return impossible(name(id) + " is halted: " + slot.halted);
-    if (slot.paused) return impossible(name(id) + " is paused");
+    if (is_down(slot)) return impossible(raft::node_name(id) + " is down");
+    if (!slot.halted.empty()) return impossible(raft::node_name(id) + " is halted: " + slot.halted);
+    if (slot.paused) return impossible(raft::node_name(id) + " is paused");
     return ok();
   }
 
@@ -469,7 +471,7 @@ class Executor {
   static Status check_under_way(const InFlight& message) {
     if (!message.waiting) return ok();
     return impossible("message m" + std::to_string(message.id) + " has arrived at " +
-                      name(message.to.node) + ", which is paused");
+                      raft::node_name(message.to.node) + ", which is paused");
   }
 
   // Every directed link that the two ends name; `*` stands for any node.
@@ -524,10 +526,12 @@ class Executor {
     const std::string which = "message m" + std::to_string(id);
     const NodeSlot& sender = std::as_const(state_).node(found.from.node);
     if (sender.paused) {
-      return impossible(which + " waits for the disk of " + name(sender.id) + ", which is paused");
+      return impossible(which + " waits for the disk of " + raft::node_name(sender.id) +
+                        ", which is paused");
     }
     if (sender.server->disk_is_full()) {
-      return impossible(which + " waits for the disk of " + name(sender.id) + ", which is full");
+      return impossible(which + " waits for the disk of " + raft::node_name(sender.id) +
+                        ", which is full");
     }
     if (state_.link_or_default(found.from, found.to).cut) {
       return impossible(which + " has not left, and its link is cut");

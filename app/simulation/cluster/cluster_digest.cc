@@ -11,6 +11,7 @@
 #include <cstring>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "raft/node_name.h"
 
 namespace sim {
 namespace {
@@ -445,7 +446,7 @@ std::string fingerprint_difference(std::string_view a, std::string_view b) {
       return std::string(kClusterParts[part].name);
     } else {
       const std::size_t of_nodes = part - kClusterParts.size();
-      return "n" + std::to_string(of_nodes / kNodeParts.size() + 1) + " " +
+      return raft::node_name({of_nodes / kNodeParts.size() + 1}) + " " +
              std::string(kNodeParts[of_nodes % kNodeParts.size()].name);
     }
   }

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "raft/node_name.h"
 
 namespace sim {
 
@@ -39,7 +40,7 @@ void Cluster::State::learn_sequences(const kv::Server& server) {
 }
 
 Error Cluster::State::on_plain_file(const NodeSlot& slot) {
-  return {Code::kInvalidArgument, "the database of n" + std::to_string(slot.id.value) +
+  return {Code::kInvalidArgument, "the database of " + raft::node_name(slot.id) +
                                       " is the plain file " + slot.file +
                                       "; faults need a simulated disk"};
 }
@@ -51,8 +52,7 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
   std::string told;  // of faults that nobody may rely on: Raft's assumptions end there
   const auto rot = [&](storage::Rot what, const std::string& row) -> Status {
     if (!slot.disk.rot(what)) {
-      return Error{Code::kNotFound,
-                   "the disk of n" + std::to_string(slot.id.value) + " holds no " + row};
+      return Error{Code::kNotFound, "the disk of " + raft::node_name(slot.id) + " holds no " + row};
     }
     told = "rot " + row;
     return ok();

@@ -4,6 +4,7 @@
 
 #include "app/simulation/cluster/cluster_state.h"
 #include "raft/assert.h"
+#include "raft/node_name.h"
 #include "raft/wire.h"
 
 namespace sim {
@@ -143,9 +144,9 @@ void Cluster::State::send_synced(NodeSlot& slot) {
     RAFT_ASSERT(write != slot.round_causes.end());
     if (!has_node(synced.message.to)) {
       // Only a program of the user's own names one that is not there.
-      return halt(
-          slot, "its program sends a message to n" + std::to_string(synced.message.to.value) +
-                    ", which does not exist, in its answer to " + slot.server->raft().last_call());
+      return halt(slot, "its program sends a message to " + raft::node_name(synced.message.to) +
+                            ", which does not exist, in its answer to " +
+                            slot.server->raft().last_call());
     }
     InFlight flight = flight_of(slot.id, std::move(synced.message), write->second);
     const auto shown = std::find_if(messages.begin(), messages.end(), [&](const auto& entry) {
@@ -282,8 +283,8 @@ void Cluster::State::receive(NodeSlot& slot, const InFlight& message) {
   if (!message.wire) return (void)slot.server->raft().step(*message.message);
   const Result<raft::Message> read = raft::decode_message(*message.wire);
   if (read) return (void)slot.server->raft().step(*read);
-  halt(slot, "it cannot read m" + std::to_string(message.id) + " of n" +
-                 std::to_string(message.from.node.value) + ": " + read.error().message);
+  halt(slot, "it cannot read m" + std::to_string(message.id) + " of " +
+                 raft::node_name(message.from.node) + ": " + read.error().message);
 }
 
 void Cluster::State::lose(const InFlight& message, Loss why) {

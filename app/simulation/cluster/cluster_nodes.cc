@@ -5,6 +5,7 @@
 #include "app/simulation/cluster/cluster_state.h"
 #include "app/simulation/own_core/core.h"
 #include "raft/assert.h"
+#include "raft/node_name.h"
 
 namespace sim {
 namespace {
@@ -173,8 +174,8 @@ Status Cluster::State::check_members(const NodeSlot& slot) const {
       if (has_node(node)) continue;
       const std::string id = std::to_string(node.value);
       const std::string hint = slot.file.empty() ? "" : "; begin the scenario with: nodes " + id;
-      return Error{Code::kCorruption, "the database of n" + std::to_string(slot.id.value) +
-                                          " names a member n" + id +
+      return Error{Code::kCorruption, "the database of " + raft::node_name(slot.id) +
+                                          " names a member " + raft::node_name(node) +
                                           ", which the cluster does not have" + hint};
     }
   }

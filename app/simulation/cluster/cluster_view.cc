@@ -353,7 +353,6 @@ ClusterView Cluster::view() const {
     view.snapshots.push_back({ends.first, ends.second, count});
   }
   view.requests = state_->requests;
-  for (const auto& [id, client] : state_->clients) view.workload_clients += client.rng ? 1 : 0;
   return view;
 }
 

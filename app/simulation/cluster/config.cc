@@ -4,6 +4,8 @@
 #include <array>
 #include <optional>
 
+#include "raft/node_name.h"
+
 namespace sim {
 namespace {
 
@@ -172,7 +174,7 @@ Error bad_value(std::string_view key, std::string_view value, std::string_view e
 Status set_option(ClusterConfig& config, raft::NodeId node, std::string_view key,
                   std::string_view value, std::uint64_t last_node) {
   if (node.value > std::max(config.nodes, last_node)) {
-    return Error{Code::kNotFound, "there is no node n" + std::to_string(node.value)};
+    return Error{Code::kNotFound, "there is no node " + raft::node_name(node)};
   }
   for (const ClusterOption& option : kClusterOptions) {
     if (option.key != key) continue;

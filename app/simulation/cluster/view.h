@@ -232,7 +232,6 @@ struct ClusterView {
   };
   std::vector<SnapshotsBegun> snapshots;  // transfers begun since the start; only those above 0
   Requests requests;                      // r1, r2, …
-  std::uint64_t workload_clients = 0;     // that are at work
   NodeId leader;                          // of the highest term among up or paused nodes; 0: none
   raft::Term term;                        // highest among nodes
   raft::Index commit;                     // highest among up nodes

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/simulation/own_core/core.h"
+#include "raft/node_name.h"
 #include "raft/quorum.h"
 
 namespace own {
@@ -68,7 +69,7 @@ std::string OwnCore::fault_in(const OwnReady& ready) const {
   }
   for (const raft::Message& message : ready.messages) {
     if (message.from != id_ && message.from != raft::kNoNode) {
-      return "sends a message in the name of n" + std::to_string(message.from.value);
+      return "sends a message in the name of " + raft::node_name(message.from);
     }
     if (message.to == id_ || message.to == raft::kNoNode) {
       return message.to == id_ ? "sends a message to itself" : "sends a message to nobody";

@@ -7,6 +7,7 @@
 #include "app/simulation/cluster/config.h"
 #include "app/support/files/whole_file.h"
 #include "kv/command.h"
+#include "raft/node_name.h"
 #include "storage/database_check.h"
 #include "storage/folder_lock.h"
 #include "storage/plain_database.h"
@@ -15,7 +16,7 @@ namespace session {
 namespace {
 
 std::string file_of(const std::string& folder, std::size_t node) {
-  return (std::filesystem::path(folder) / ("n" + std::to_string(node) + ".sqlite")).string();
+  return (std::filesystem::path(folder) / (raft::node_name({node}) + ".sqlite")).string();
 }
 
 // Writes whose outcome nobody knows are each of a client of its own, as for any history.
@@ -104,8 +105,8 @@ Result<DiskImages> read_disk_images(const std::string& folder) {
       continue;
     }
     if (missing != 0) {
-      return Error{Code::kNotFound, file_of(folder, missing) + ": is missing, though n" +
-                                        std::to_string(node) + ".sqlite is there"};
+      return Error{Code::kNotFound, file_of(folder, missing) + ": is missing, though " +
+                                        raft::node_name({node}) + ".sqlite is there"};
     }
     if (status.type() == std::filesystem::file_type::symlink) {
       return Error{Code::kIo, file + ": is a link to another file; put the database itself there"};
@@ -132,7 +133,7 @@ Status check_disk_images(const DiskImages& images) {
     const Status usable = storage::usable_database(images[i]);
     if (usable) continue;
     return Error{Code::kCorruption,
-                 "the database of n" + std::to_string(i + 1) + ": " + usable.error().message};
+                 "the database of " + raft::node_name({i + 1}) + ": " + usable.error().message};
   }
   return ok();
 }

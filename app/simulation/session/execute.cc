@@ -3,6 +3,7 @@
 
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/session_state.h"
+#include "raft/node_name.h"
 
 namespace session {
 
@@ -164,7 +165,7 @@ struct Executor {
     if (!trap) return ok();
     session.run_until({trap->deadline.millis + 1});
     std::string crash = scenario::print(sim::Command(trap->crash));
-    const std::string node = "n" + std::to_string(trap->crash.node.value);
+    const std::string node = raft::node_name(trap->crash.node);
     crash.erase(crash.find(' '), node.size() + 1);
     return failure("the trap of " + node + " (" + crash + ") was not sprung within " +
                    sim::short_text(sim::kTrapPatience) + " ticks");
