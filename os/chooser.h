@@ -13,9 +13,9 @@ struct FileQuestion {
   bool saving = false;  // the dialog then asks before it names a file that exists
   std::string title;
   std::string folder;                // absolute
-  std::string name;                  // what is proposed when saving
+  std::string name;                  // the name suggested when saving
   std::string kind;                  // what the files are called, such as "Recordings"
-  std::vector<std::string> endings;  // theirs, without the dot
+  std::vector<std::string> endings;  // their extensions, without the dot
   std::string all;                   // what the filter for all files is called
   std::uint64_t x_window = 0;        // the X11 window that the dialog belongs to; 0: none
 };
@@ -23,7 +23,7 @@ struct FileQuestion {
 struct FileAnswer {
   enum class Kind : std::uint8_t { kNotYet, kChosen, kCancelled, kFailed };
   Kind kind = Kind::kNotYet;
-  std::string path{};  // of kChosen
+  std::string path{};  // set for kChosen
 };
 
 // An open dialog. Destroying the object closes it.

@@ -42,7 +42,7 @@ Words kdialog_words(const FileQuestion& question) {
           question.kind + " (" + patterns_of(question) + ")\n" + question.all + " (*)"};
 }
 
-// Names are arguments of the script and no part of it, so that they cannot be read as code.
+// Passes names as arguments and not in the script, so that they cannot run as code.
 Words osascript_words(const FileQuestion& question) {
   const std::string choose =
       question.saving ? "choose file name default name (item 3 of argv)" : "choose file";
@@ -101,7 +101,7 @@ class ProgramChooser final : public Chooser {
   }
 
  private:
-  // Status 1 is also that of a script that fails, and of GTK without a display.
+  // A failing script, and GTK without a display, also exit with status 1.
   bool was_cancelled() const {
     const std::string said = contents_of(errors_);
     if (apple_) return said.find("(-128)") != std::string::npos;

@@ -1,5 +1,5 @@
-// The single ways to the desktop's file dialog, which chooser.cc tries in turn. Null: the dialog
-// cannot be asked for.
+// The ways to open the desktop's file dialog, which chooser.cc tries in turn. Each returns null if
+// it is not available.
 #pragma once
 
 #include <memory>

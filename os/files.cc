@@ -9,8 +9,11 @@ namespace os {
 
 #ifdef __APPLE__
 
-// Here fsync() leaves the data in the drive's cache. Some file systems can do no more than that.
-int sync_data(int file) { return ::fcntl(file, F_FULLFSYNC) == 0 || ::fsync(file) == 0 ? 0 : errno; }
+// On macOS, fsync() leaves the data in the drive's cache. It is the fallback for file systems
+// without F_FULLFSYNC.
+int sync_data(int file) {
+  return ::fcntl(file, F_FULLFSYNC) == 0 || ::fsync(file) == 0 ? 0 : errno;
+}
 
 int reserve_room(int file, off_t size) {
   struct stat now {};

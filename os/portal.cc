@@ -26,7 +26,7 @@ void* libdbus() {
 // DBUS(free) is dbus_free in that library.
 #define DBUS(name) reinterpret_cast<decltype(&dbus_##name)>(::dlsym(libdbus(), "dbus_" #name))
 
-// Empty: there is none. Left to itself libdbus would start a bus.
+// Returns the session bus's address, or "" if there is none. By default libdbus would start a bus.
 std::string bus_address() {
   if (libdbus() == nullptr) return "";
   const char* const named = std::getenv("DBUS_SESSION_BUS_ADDRESS");
@@ -48,7 +48,7 @@ class Arguments {
 
   explicit Arguments(DBusMessage* message) { DBUS(message_iter_init_append)(message, &at_); }
 
-  // libdbus ends the program at a text that is not UTF-8, as a file's name may be.
+  // libdbus aborts on invalid UTF-8, which a file name may contain.
   void text(const std::string& value) {
     const char* const chars = DBUS(validate_utf8)(value.c_str(), nullptr) != 0 ? value.c_str() : "";
     DBUS(message_iter_append_basic)(&at_, DBUS_TYPE_STRING, &chars);
@@ -59,8 +59,8 @@ class Arguments {
   void path_as_bytes(const std::string& value) {
     within(DBUS_TYPE_ARRAY, "y", [&](Arguments& bytes) {
       const char* const chars = value.c_str();
-      DBUS(message_iter_append_fixed_array)(&bytes.at_, DBUS_TYPE_BYTE, &chars,
-                                           static_cast<int>(value.size() + 1));
+      DBUS(message_iter_append_fixed_array)
+      (&bytes.at_, DBUS_TYPE_BYTE, &chars, static_cast<int>(value.size() + 1));
     });
   }
   void within(int type, const char* signature, const Fill& fill) {
@@ -119,7 +119,7 @@ std::string parent_of(const FileQuestion& question) {
   return "x11:" + std::string(digits, end);
 }
 
-// Nullopt: it names no file of this computer.
+// Returns nullopt unless the URI names a local file.
 std::optional<std::string> path_of_uri(std::string_view uri) {
   constexpr std::string_view kScheme = "file://";
   if (!uri.starts_with(kScheme) || uri.substr(kScheme.size(), 1) != "/") return std::nullopt;
@@ -159,7 +159,7 @@ std::string_view first_uri(DBusMessageIter& results) {
   return "";
 }
 
-// `at_once`: nobody can have seen a dialog.
+// `at_once` means that the response came too quickly for the user to have seen a dialog.
 FileAnswer read_response(DBusMessage* signal, bool at_once) {
   if (DBUS(message_has_signature)(signal, "ua{sv}") == 0) return {FileAnswer::Kind::kFailed};
   DBusMessageIter at;
@@ -179,7 +179,7 @@ class PortalChooser final : public Chooser {
  public:
   // Takes a private connection that has not said Hello yet.
   PortalChooser(DBusConnection* bus, const FileQuestion& question) : bus_(bus) {
-    // Nothing waits for the bus's answers: it takes messages in their order.
+    // There is no need to wait for replies, because the bus handles messages in order.
     send(to_bus("Hello"));
     watch("interface='org.freedesktop.portal.Request',member='Response'");
     watch("member='NameOwnerChanged',arg0='org.freedesktop.portal.Desktop',arg2=''");
@@ -220,7 +220,7 @@ class PortalChooser final : public Chooser {
  private:
   static DBusMessage* to_bus(const char* method) {
     return DBUS(message_new_method_call)(DBUS_SERVICE_DBUS, DBUS_PATH_DBUS, DBUS_INTERFACE_DBUS,
-                                        method);
+                                         method);
   }
   void watch(const std::string& signals) {
     DBusMessage* const call = to_bus("AddMatch");
@@ -243,7 +243,7 @@ class PortalChooser final : public Chooser {
     if (DBUS(message_get_reply_serial)(message) == call_) {
       const char* path = nullptr;
       if (DBUS(message_get_args)(message, nullptr, DBUS_TYPE_OBJECT_PATH, &path,
-                                DBUS_TYPE_INVALID) == 0)
+                                 DBUS_TYPE_INVALID) == 0)
         return {FileAnswer::Kind::kFailed};
       request_ = path;
       opened_ = std::chrono::steady_clock::now();
@@ -251,8 +251,9 @@ class PortalChooser final : public Chooser {
     } else if (DBUS(message_is_signal)(message, DBUS_INTERFACE_DBUS, "NameOwnerChanged") != 0) {
       return {FileAnswer::Kind::kFailed};  // the portal has ended
     } else if (DBUS(message_is_signal)(message, kRequest, "Response") != 0) {
-      // The portal sends it to the one who asked, and this connection has asked once.
-      if (DBUS(message_get_destination)(message) != nullptr) return read_response(message, just_opened());
+      // The portal sends the response only to the caller, and this connection has made one call.
+      if (DBUS(message_get_destination)(message) != nullptr)
+        return read_response(message, just_opened());
     }
     return {};
   }
@@ -260,8 +261,8 @@ class PortalChooser final : public Chooser {
   DBusConnection* bus_;
   dbus_uint32_t call_ = 0;
   std::chrono::steady_clock::time_point opened_;
-  std::uint64_t polls_ = 0;  // since then
-  std::string request_;  // its path, while the dialog is open
+  std::uint64_t polls_ = 0;  // since `opened_`
+  std::string request_;      // the request's path, while the dialog is open
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
-// Starting other programs, and the pipes that lead to them. No program inherits a descriptor that
-// is made here, unless it is named in Streams.
+// Starts child processes and makes pipes to them. A spawned program inherits a descriptor from here
+// only if Streams names it.
 #pragma once
 
 #include <sys/types.h>
@@ -24,15 +24,15 @@ Result<Pipe> make_quiet_pipe();
 // Writes what fits without waiting. Returns as write() does.
 ssize_t send_some(int quiet_pipe, std::string_view bytes);
 
-// An empty file without a name, which goes when it is closed. -1: there is no place for it.
+// Opens an empty, unnamed file that disappears when it is closed. Returns -1 on failure.
 int scratch_file();
 
 // The descriptors that a program gets. -1: /dev/null.
 struct Streams {
   int in = -1, out = -1, errors = -1;
 };
-// Starts words[0], which is looked for in PATH. It gets a process group of its own, so Ctrl+C in
-// the terminal reaches us alone. Errors: kNotFound or kIo, with the system's words for it.
+// Starts words[0], searching PATH. It gets its own process group, so Ctrl+C in the terminal reaches
+// only us. Errors: kNotFound or kIo, with the system's message.
 Result<pid_t> spawn(const std::vector<std::string>& words, const Streams& streams);
 
 struct Forked {

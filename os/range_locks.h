@@ -6,8 +6,8 @@
 
 namespace os {
 
-// Where the system can, a lock belongs to the open file: other locks of this process stay as they
-// are. Otherwise it belongs to the process, which keeps other programs out just as well.
+// If the system supports it, a lock belongs to the open file and does not affect this process's
+// other locks. Otherwise it belongs to the process, which still keeps other programs out.
 #ifdef F_OFD_SETLK
 inline constexpr int kSetLock = F_OFD_SETLK, kGetLock = F_OFD_GETLK;
 #else

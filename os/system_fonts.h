@@ -8,7 +8,7 @@ namespace os {
 
 struct FontFile {
   std::string path;
-  int index = 0;  // of the face in a collection
+  int index = 0;  // the face's index in a font collection
 };
 
 // Scalable fonts that have the character `must_have`, the most similar one first. `pattern` is in

@@ -1,4 +1,4 @@
-// A page in a browser has no fonts but those that it brings.
+// A web page has only the fonts that it ships.
 #include "os/system_fonts.h"
 
 namespace os {

@@ -1,6 +1,6 @@
-// Sequences and tables that are cheap to copy: parts are shared between copies until one of them
-// writes. A checkpoint copies the cluster and its checkers, and their memory of a long run must not
-// make that slow. Not for threads: use_count() decides who may write.
+// Copy-on-write sequences and tables: copies share their parts until one copy writes. This keeps
+// checkpoints fast, although they copy the history of a long run. Not thread-safe, because
+// use_count() decides whether a part is shared.
 #pragma once
 
 #include <algorithm>
@@ -14,7 +14,7 @@
 
 namespace sim {
 
-// The part itself if nobody shares it, else a copy of one's own.
+// Returns the part for writing. Copies it first if it is shared.
 template <class Part>
 Part& own_part(std::shared_ptr<Part>& part) {
   if (!part) {
@@ -82,7 +82,8 @@ class Chunked {
   }
   const T& back() const { return (*this)[size_ - 1]; }
 
-  // The element to write to; its part becomes this list's own. REQUIRES: position < size().
+  // Returns the element for writing, and copies its part if that is shared. REQUIRES: position <
+  // size().
   T& edit(std::uint64_t position) {
     return own_part(
         own_part(groups_[position / kGroup])[position % kGroup / kChunk])[position % kChunk];
@@ -109,7 +110,8 @@ class Chunked {
   void clear() { truncate(0); }
 
  private:
-  // The first write behind a copy copies a chunk and a group: small ones keep checkpoints small.
+  // The first write after a copy duplicates one chunk and one group. Small sizes keep checkpoints
+  // small.
   static constexpr std::uint64_t kChunk = 16;
   static constexpr std::uint64_t kGroup = kChunk * 64;
   using Chunk = std::vector<T>;
@@ -119,7 +121,7 @@ class Chunked {
   std::uint64_t size_ = 0;
 };
 
-// From numbers to values, with gaps; memory goes with what is in it, not with the largest number.
+// Maps numbers to values. Memory grows with the number of values, not with the largest key.
 template <class T>
 class SparseTable {
  public:
@@ -133,7 +135,7 @@ class SparseTable {
     return found == chunk.end() || found->first != key ? nullptr : &found->second;
   }
 
-  // The value of `key`, made if there is none. Valid until the table's next change.
+  // Returns the value of `key`, and creates it if it is missing. Valid until the table changes.
   T& at(std::uint64_t key) {
     Group& group = own_part(groups_[key / kGroup]);
     const std::uint64_t number = key % kGroup / kChunk;
@@ -148,7 +150,7 @@ class SparseTable {
   static constexpr std::uint64_t kChunk = 16;
   static constexpr std::uint64_t kGroup = kChunk * 128;
   using Chunk = std::vector<std::pair<std::uint64_t, T>>;  // ascending
-  using Group = std::vector<std::shared_ptr<Chunk>>;       // as long as need be; null: empty
+  using Group = std::vector<std::shared_ptr<Chunk>>;  // grows on demand; null is an empty chunk
 
   template <class AnyChunk>
   static auto place(AnyChunk& chunk, std::uint64_t key) {

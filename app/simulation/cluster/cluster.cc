@@ -178,7 +178,7 @@ bool Cluster::State::is_void(const QueueItem& item) const {
   return true;
 }
 
-// The head of the queue is always something that will happen.
+// Keeps void items away from the head of the queue.
 void Cluster::State::drop_void_items() {
   while (!queue.empty() && is_void(*queue.begin())) queue.erase(queue.begin());
 }
@@ -203,15 +203,15 @@ void Cluster::State::handle(const QueueItem& item) {
 // ---------------------------------------------------------------- copies
 
 std::uint64_t Cluster::bytes_beyond(const Cluster& before) const {
-  // Tables of nodes, links and messages, and the parts of logs and histories in which one end is
-  // being written: measured, see docs/performance.md.
+  // A measured size (docs/performance.md). It covers the tables of nodes, links and messages, and
+  // the unshared tails of logs and histories.
   constexpr std::uint64_t kTables = 130'000;
   constexpr std::uint64_t kPerRow = 120;      // without its text
-  constexpr std::uint64_t kEntriesAByte = 6;  // the lists of shared parts, for each node
+  constexpr std::uint64_t kEntriesAByte = 6;  // for each node's lists of shared parts
   std::uint64_t bytes = kTables;
   for (std::size_t i = 0; i < state_->nodes.size(); ++i) {
     const NodeSlot& slot = *state_->nodes[i];
-    // A change of members may have created it since.
+    // The node may have been added after `before`.
     static const storage::SimDisk kNone;
     const bool old = i < before.state_->nodes.size();
     bytes += slot.disk.bytes_beyond(old ? before.state_->nodes[i]->disk : kNone);
@@ -231,7 +231,7 @@ std::unique_ptr<Cluster::State> Cluster::State::clone() const {
     auto slot = std::make_unique<NodeSlot>();
     static_cast<NodeData&>(*slot) = *from;
     if (!from->file.empty()) {
-      // A copy must not write to the original's file: it goes on with a simulated disk.
+      // A copy must not write to the original's file, so it continues on a simulated disk.
       slot->file.clear();
       if (auto bytes = storage::NodeStore::file_bytes(from->file)) {
         slot->disk.put_file(storage::NodeStore::kFileName, *bytes);

@@ -1,5 +1,4 @@
-// Clients: they ask, follow hints, retry, and remember what came of it (design: scenario language,
-// clients and requests).
+// Clients send requests, follow leader hints, retry, and record the outcomes.
 #include <algorithm>
 #include <utility>
 
@@ -81,7 +80,7 @@ Status Cluster::State::check_read_mode(ReadMode mode) const {
   return ok();
 }
 
-// Opens a request. Errors: no such client free, or what the request says cannot be.
+// Opens a request. Errors: the client is busy, or the request is invalid.
 Result<std::uint64_t> Cluster::State::call(const Request& request) {
   if (request.via != raft::kNoNode && !has_node(request.via)) {
     return Error{Code::kNotFound, "there is no node " + raft::node_name(request.via)};
@@ -170,7 +169,7 @@ void Cluster::State::start_client_timer(Client& client, Duration wait) {
   push(now + wait, Phase::kClient, client.id, client.timer_stamp);
 }
 
-// The next node in turn, past the one that did not answer.
+// Moves on to the next node, and skips the node that timed out.
 void Cluster::State::advance_turn(Client& client) {
   if (client.silent_until <= now) client.silent = raft::kNoNode;
   do {
@@ -200,15 +199,15 @@ void Cluster::State::client_timer(Client& client) {
 
 // A request reached a node.
 void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
-  // A copy of a try that was refused here came too late: its client may have heard the refusal, and
-  // what is refused must never take effect.
+  // Drop a late copy of an attempt that this node refused. The client may have seen the refusal,
+  // and a refused request must never take effect.
   const std::pair<std::uint64_t, std::uint64_t> attempt{message.traffic->request,
                                                         message.traffic->attempt};
   if (slot.over.count(attempt) != 0) {
     return lose(message, Loss::kCopyOfEnded);
   }
-  // A second entry of the same try could take effect after the first was refused, too. (Rules 5
-  // proposed it.)
+  // Drop a copy of an open attempt, too: its entry could take effect after the first was refused.
+  // Model 5 proposes the copy.
   if (!slot.open_tries.insert(attempt).second && config.rules >= 6) {
     return lose(message, Loss::kCopyOfOpen);
   }
@@ -247,7 +246,7 @@ void Cluster::State::send_answers(NodeSlot& slot) {
 
 void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
   const ClientTraffic& reply = *message.traffic;
-  if (!client.open || client.open->request != reply.request) return;  // an old request's
+  if (!client.open || client.open->request != reply.request) return;  // the reply to an old request
   OpenRequest& open = *client.open;
   const kv::Answer& answer = reply.answer;
   if (client.silent == message.from.node || client.silent_until <= now) {
@@ -256,7 +255,7 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
   RequestView& record = edit_request(open.request);
   if (answer.error == kv::ErrorKind::kNone) {
     record.answered = message.from.node;
-    // Who answers from its own rows need not lead.
+    // A node that answers from its own rows need not be the leader.
     const bool by_leader = record.request.read != ReadMode::kLocal &&
                            record.request.operation != Operation::kReadIndex;
     if (by_leader) client.known_leader = message.from.node;
@@ -265,12 +264,13 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
     record.rows = answer.output.rows;
     return finish(client, Outcome::kOk);
   }
-  if (reply.attempt != open.attempt) return;  // a late refusal of an earlier try
+  if (reply.attempt != open.attempt) return;  // a late refusal of an earlier attempt
   const bool header_wrong = answer.error == kv::ErrorKind::kEpochNotMatch ||
                             answer.error == kv::ErrorKind::kStoreNotMatch ||
                             (answer.error == kv::ErrorKind::kStaleCommand && record.request.term);
   if (record.request.via != raft::kNoNode || header_wrong) record.answered = message.from.node;
-  // What an earlier try has done nobody has said. (Rules 5 called the request refused.)
+  // An earlier attempt that timed out may have taken effect. Model 5 reports the request as
+  // refused.
   if (header_wrong && open.timeouts > 0 && config.rules >= 6) {
     return finish(client, Outcome::kUnknown);
   }

@@ -11,7 +11,7 @@ namespace {
 
 Error impossible(std::string message) { return {Code::kNotFound, std::move(message)}; }
 
-// Switches that the protocol of the user's own program does not know.
+// Options that the protocol for the user's program does not support.
 bool is_of_built_in_core(std::string_view key) {
   constexpr std::array<std::string_view, 13> kKeys{"pre-vote",
                                                    "check-quorum",
@@ -29,7 +29,7 @@ bool is_of_built_in_core(std::string_view key) {
   return std::find(kKeys.begin(), kKeys.end(), key) != kKeys.end();
 }
 
-// Carries out one kind of command each.
+// Has one handler for each type of command.
 class Executor {
  public:
   explicit Executor(Cluster::State& state) : state_(state) {}
@@ -46,8 +46,8 @@ class Executor {
     RAFT_TRY(check_runs(command.node));
     NodeSlot& slot = state_.node(command.node);
     slot.last_fact = 0;
-    // What Raft refuses is a fact, which the core tells. By the rules of model 5 it was an error
-    // here: a run ended with what every cluster meets, and a recording could not hold it.
+    // If Raft refuses to campaign, the core reports that as a fact. Only model 5 treats it as an
+    // error, which ends the run and cannot be recorded.
     const Status done = slot.server->raft().campaign();
     if (!done && state_.config.rules < 6) return done;
     state_.drain(slot);
@@ -59,7 +59,8 @@ class Executor {
     RAFT_TRY_ASSIGN(const NodeId leader, leader_that_runs());
     NodeSlot& slot = state_.node(leader);
     slot.last_fact = 0;
-    // One that is under way already, or to the leader itself, changes nothing: that is told, too.
+    // A transfer to the leader itself, or one that is already running, changes nothing. Report it
+    // in a note.
     const NodeId before = slot.server->raft().status().transferee;
     RAFT_TRY(slot.server->raft().transfer_leader(command.node));
     if (command.node == leader) {
@@ -128,7 +129,7 @@ class Executor {
   Status operator()(const Restart& command) {
     RAFT_TRY(check_exists(command.node));
     NodeSlot& slot = state_.node(command.node);
-    // A halted process has to be ended first: it loses what was not durable.
+    // Crash a halted node first, so that it loses its unsynced writes.
     if (!slot.halted.empty()) state_.crash(slot, Lose::kUnsynced);
     if (!is_down(slot)) return impossible(raft::node_name(command.node) + " is up; crash it first");
     return state_.start(slot, false);
@@ -306,7 +307,7 @@ class Executor {
 
   Status operator()(const Deliver& command) {
     RAFT_TRY_ASSIGN(const std::uint64_t id, find(command.message));
-    if (!state_.leave_now(id)) return ok();  // its sender crashed over it
+    if (!state_.leave_now(id)) return ok();  // the sender crashed instead
     InFlight& chosen = state_.messages.at(id);
     RAFT_TRY(check_under_way(chosen));
     chosen.fate = Fate::kArrives;
@@ -324,14 +325,14 @@ class Executor {
 
   Status operator()(const Drop& command) {
     RAFT_TRY_ASSIGN(const std::uint64_t id, find(command.message));
-    if (!state_.leave_now(id)) return ok();  // its sender crashed over it
+    if (!state_.leave_now(id)) return ok();  // the sender crashed instead
     state_.lose(take(id), Loss::kByHand);
     return ok();
   }
 
   Status operator()(const Duplicate& command) {
     RAFT_TRY_ASSIGN(const std::uint64_t id, find(command.message));
-    if (!state_.leave_now(id)) return ok();  // its sender crashed over it
+    if (!state_.leave_now(id)) return ok();  // the sender crashed instead
     InFlight copy = state_.messages.at(id);
     copy.id = ++state_.sent_messages;
     copy.duplicate = true;
@@ -344,7 +345,7 @@ class Executor {
 
   Status operator()(const DelayBy& command) {
     RAFT_TRY_ASSIGN(const std::uint64_t id, find(command.message));
-    if (!state_.leave_now(id)) return ok();  // its sender crashed over it
+    if (!state_.leave_now(id)) return ok();  // the sender crashed instead
     InFlight& message = state_.messages.at(id);
     RAFT_TRY(check_under_way(message));
     message.remaining = {message.remaining.millis + command.by.millis};
@@ -400,7 +401,7 @@ class Executor {
   }
 
  private:
-  // Nodes that run learn of changed options and mistakes at once.
+  // Passes changed options and mistakes to the running nodes.
   void reconfigure() {
     for (auto& slot : state_.nodes) {
       if (slot->server) slot->server->reconfigure(state_.server_options(*slot));
@@ -413,7 +414,7 @@ class Executor {
             command.read == ReadMode::kLease);
   }
 
-  // What the protocol of the user's own program does not know is told, and changes nothing.
+  // Reports that the protocol for the user's program has no call for this command. Nothing changes.
   Status has_no_call(const NodeSlot& slot) {
     note(slot, {.kind = kv::NoteKind::kHasNoCall});
     return ok();
@@ -423,7 +424,7 @@ class Executor {
     state_.tell_node(FactKind::kNote, slot, {}, std::move(told));
   }
 
-  // What a server refuses is a fact, not a failure.
+  // A server's refusal becomes a fact. The command still succeeds.
   Status done_or_refused(NodeSlot& slot, kv::ErrorKind refused, kv::NoteKind does_not) {
     if (refused != kv::ErrorKind::kNone)
       note(slot, {.kind = does_not, .why = std::string(error_name(refused))});
@@ -452,7 +453,7 @@ class Executor {
     return ok();
   }
 
-  // The leader of the highest term: through it what concerns all of them is done.
+  // Returns the leader with the highest term. Commands for the whole cluster go to it.
   Result<NodeId> leader_that_runs() const {
     NodeId leader;
     raft::Term term;
@@ -518,7 +519,7 @@ class Executor {
     }
   }
 
-  // One that waits for its sender's disk can leave at once.
+  // Finds the message. If it waits for its sender's disk, also checks that it can be sent now.
   Result<std::uint64_t> find(const MessageSelector& selector) const {
     RAFT_TRY_ASSIGN(const std::uint64_t id, search(selector));
     const InFlight& found = state_.messages.at(id);

@@ -1,6 +1,5 @@
-// The digest of a cluster: each part of the state by itself, so that a difference has a name, then
-// all of them together. What grows with the run (logs, requests) is summed up as it comes, so that
-// a digest costs what is present, not what has been.
+// The digest of a cluster. Each part of the state is digested separately, so that a difference can
+// be named. Logs and requests are summed incrementally, so the cost does not grow with the run.
 #define XXH_INLINE_ALL
 #include "app/simulation/cluster/digest.h"
 
@@ -93,7 +92,7 @@ void add(DigestBuilder& out, const kv::Rows& rows) {
   }
 }
 
-// An entry by itself. Most fit into the buffer and need no state of a hash.
+// Digests one entry. Most entries fit in the buffer and need no streaming hash.
 DigestSum digest_of(const raft::Entry& entry) {
   std::array<char, 512> buffer;
   const std::array<std::uint64_t, 4> head{entry.term.value, entry.index.value,
@@ -197,7 +196,7 @@ Digest sessions_part(const NodeSlot& slot) {
   return out.finish();
 }
 
-// Snapshots on their way out and in.
+// Digests the outgoing and incoming snapshots.
 Digest snapshots_part(const NodeSlot& slot) {
   DigestBuilder out;
   if (!slot.server) return out.finish();
@@ -262,7 +261,7 @@ Digest network_part(const Cluster::State& state) {
   out.number(state.network_rng.state());
   add(out, state.base_quality);
   for (const auto& [ends, link] : state.links) {
-    // A link that merely carried something is as one that nobody touched.
+    // Skip links with default settings: it must not matter whether they have carried a message.
     if (!link.cut && !link.held && link.quality == state.base_quality) continue;
     add(out, ends.first);
     add(out, ends.second);
@@ -372,9 +371,8 @@ void LogDigest::clear() {
 
 DigestSum LogDigest::sum(const LogView& log, raft::Index first, raft::Index last) {
   if (last < first) return {};
-  const auto end = [this] { return base_.value + sums_.size(); };  // behind the last known
-  // A log that no longer has what is remembered as its last entry was replaced.
-  // One whose known entries were all compacted begins anew.
+  const auto end = [this] { return base_.value + sums_.size(); };  // one past the cache
+  // Start over if the last cached entry was replaced, or if all cached entries were compacted.
   const bool known = !sums_.empty() && first >= base_ && first.value < end();
   if (known && last.value + 1 < end()) truncate_from({last.value + 1});
   const bool same = known && (!last_known_ || log.entry({end() - 1}) == last_known_);
@@ -391,7 +389,7 @@ DigestSum LogDigest::sum(const LogView& log, raft::Index first, raft::Index last
   return first == base_ ? whole : whole - sums_[first.value - base_.value - 1];
 }
 
-// Once, when it has its outcome.
+// Called once for each request, when it gets its outcome.
 void Cluster::State::count_finished(const RequestView& record) {
   DigestBuilder out;
   out.number(record.id);
@@ -435,7 +433,7 @@ std::uint64_t Cluster::digest_items() const {
 }
 
 std::string fingerprint_difference(std::string_view a, std::string_view b) {
-  // Time differs wherever anything does; what else differs says more.
+  // The time differs in almost every case, so name it only if no other part differs.
   std::string time;
   for (std::size_t at = 0; at + 1 < std::min(a.size(), b.size()); at += 2) {
     if (a.substr(at, 2) == b.substr(at, 2)) continue;

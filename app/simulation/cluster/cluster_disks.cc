@@ -7,8 +7,8 @@
 
 namespace sim {
 
-// On a new database, or on what the disk holds. A node that lost its disk comes back as an empty
-// one under the same id.
+// Opens the node's database, or creates a new one. A node that lost its disk returns empty, with
+// the same id.
 Result<std::unique_ptr<storage::NodeStore>> Cluster::State::open_store(NodeSlot& slot) {
   using storage::NodeStore;
   const bool on_file = !slot.file.empty();
@@ -49,7 +49,7 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
   if (!slot.file.empty()) return on_plain_file(slot);
   storage::DiskFaults faults = slot.disk.faults();
   const storage::FailCalls calls{command.after, command.always ? storage::FailCalls::kForGood : 1};
-  std::string told;  // of faults that nobody may rely on: Raft's assumptions end there
+  std::string told;  // set for faults that break Raft's assumptions
   const auto rot = [&](storage::Rot what, const std::string& row) -> Status {
     if (!slot.disk.rot(what)) {
       return Error{Code::kNotFound, "the disk of " + raft::node_name(slot.id) + " holds no " + row};
@@ -93,24 +93,24 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
       break;
     case DiskFaultKind::kOk:
       faults = {};
-      faults.power_off_at_call = slot.disk.faults().power_off_at_call;  // a trap is no fault
+      faults.power_off_at_call = slot.disk.faults().power_off_at_call;  // keep an armed crash
       break;
   }
   slot.disk.set_faults(faults);
   if (!told.empty()) tell_node(FactKind::kCommand, slot, std::move(told), command);
   if (slot.content) look_at_disk(slot);
-  // What waited for room on the disk is written at once.
+  // Retry the writes that waited for disk space.
   if (runs(slot)) drain(slot);
   return ok();
 }
 
-// Reads what the disk of a node that is down holds, on a copy: recovery writes to what it opens.
+// Reads the disk of a node that is down. It uses a copy, because recovery writes to the disk.
 void Cluster::State::look_at_disk(NodeSlot& slot) {
   slot.content.emplace();
   DiskContent& content = *slot.content;
   content.config = boot_configuration();
   storage::SimDisk copy = slot.disk;
-  copy.set_faults({});  // one looks at the disk; the node's next start is what they are for
+  copy.set_faults({});  // faults apply to the node's next start, not to this read
   auto store = slot.file.empty() ? storage::NodeStore::open(copy, {})
                                  : storage::NodeStore::open(slot.file, {});
   if (!store && store.error().code == Code::kNotFound) return;  // the disk was lost

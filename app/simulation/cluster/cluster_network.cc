@@ -10,7 +10,7 @@
 namespace sim {
 namespace {
 
-// The core counts only until it has won. The picture goes on counting the votes that arrive.
+// The core stops counting votes once it has won. The view also shows the votes that arrive later.
 void count_vote(const raft::Message& message, NodeData::Votes& votes) {
   if (message.type != raft::MessageType::kVoteReply || message.reject) return;
   if (message.term > votes.term) votes = {message.term, 0};
@@ -29,7 +29,7 @@ Link Cluster::State::link_or_default(Endpoint from, Endpoint to) const {
   return found == links.end() ? Link{base_quality, false, false} : found->second;
 }
 
-// Puts a message on its link. It has its id whatever becomes of it.
+// Puts a message on its link. It gets an id even if it is lost.
 void Cluster::State::send(InFlight message) {
   const Link& on = link(message.from, message.to);
   if (message.id == 0) message.id = ++sent_messages;
@@ -60,7 +60,7 @@ void Cluster::State::send(InFlight message) {
   std::optional<InFlight> twin;
   if (doubled) twin = message;
   if (lost) message.fate = Fate::kLostOnWay;
-  // A lost message breaks half way.
+  // A lost message disappears halfway.
   put(std::move(message), lost ? Duration{delay.millis / 2} : delay);
   if (!twin) return;
   twin->id = ++sent_messages;
@@ -93,7 +93,8 @@ void Cluster::State::put_on_wire(InFlight& message) const {
   message.wire = nullptr;
   if (!config.wire || !message.message) return;
   message.wire = std::make_shared<const std::string>(raft::encode(*message.message));
-  // Bytes that say nothing halt their receiver; until then one sees what was meant.
+  // Bytes that cannot be decoded will halt the receiver. Until then, observers see the original
+  // message.
   if (auto read = raft::decode_message(*message.wire))
     message.message = std::make_shared<const raft::Message>(*std::move(read));
 }
@@ -103,8 +104,8 @@ void Cluster::State::send_raft(const NodeSlot& from, raft::Message message,
   send(flight_of(from.id, std::move(message), caused_by));
 }
 
-// What a candidate asks is seen, and can be spoken of, from the moment of its campaign on, though
-// it leaves only with the write. On a link that is cut there is nothing to see.
+// Makes a candidate's vote requests visible and selectable as soon as it campaigns. They are sent
+// only when the write is durable. Requests on a cut link are not shown.
 void Cluster::State::show_asks(const NodeSlot& from, std::uint64_t round) {
   for (raft::Message& ask : from.server->asks_behind(round)) {
     if (!has_node(ask.to) || link_or_default({from.id, 0}, {ask.to, 0}).cut) continue;
@@ -118,7 +119,7 @@ void Cluster::State::show_asks(const NodeSlot& from, std::uint64_t round) {
   }
 }
 
-// The node will not send what has not left.
+// Removes the node's vote requests that were not sent yet.
 void Cluster::State::forget_asks(NodeId from) {
   std::erase_if(messages, [from](const auto& entry) {
     return entry.second.unwritten_round != 0 && entry.second.from.node == from;
@@ -129,21 +130,21 @@ bool Cluster::State::leave_now(std::uint64_t id) {
   const InFlight& message = messages.at(id);
   if (message.unwritten_round == 0) return true;
   NodeSlot& slot = node(message.from.node);
-  // The ends of these writes that the queue has are void; what comes behind them has its own.
+  // Cancel the queue items of these writes. Later writes get new items.
   ++slot.sync_stamp;
   for (std::size_t writes = slot.syncs.size(); writes > 0 && runs(slot); --writes) sync_done(slot);
   return messages.count(id) != 0;
 }
 
-// Messages that waited for the disk, each with what led to it: the end of its own write, or, where
-// a message wrote nothing and its answer waited for an older write only, that message.
+// Sends the messages that waited for the disk. A message's cause is the end of its own write. If it
+// only waited for an older write, its cause is the message that it answers.
 void Cluster::State::send_synced(NodeSlot& slot) {
   for (kv::SyncedMessage& synced : slot.server->take_synced_messages()) {
-    // What a full disk held up was written with a later round.
+    // A write that a full disk delayed is part of a later round.
     const auto write = slot.round_causes.lower_bound(synced.round);
     RAFT_ASSERT(write != slot.round_causes.end());
     if (!has_node(synced.message.to)) {
-      // Only a program of the user's own names one that is not there.
+      // Only a user's program can address a node that does not exist.
       return halt(slot, "its program sends a message to " + raft::node_name(synced.message.to) +
                             ", which does not exist, in its answer to " +
                             slot.server->raft().last_call());
@@ -201,7 +202,7 @@ void Cluster::State::send_snapshots(NodeSlot& slot) {
   }
 }
 
-// A message's time has come: it is lost, waits at a paused node, or is handed over.
+// Handles a message that is due: it is lost, waits at a paused node, or is delivered.
 void Cluster::State::arrive(std::uint64_t id) {
   const auto found = messages.find(id);
   RAFT_ASSERT(found != messages.end());
@@ -279,7 +280,8 @@ void Cluster::State::hand_over_late(NodeSlot& slot) {
 void Cluster::State::receive(NodeSlot& slot, const InFlight& message) {
   if (raft::is_reply(message.message->type)) slot.last_answers[message.from.node] = now;
   count_vote(*message.message, slot.votes_arrived);
-  // A refusal of the core is a fact that it has told; a contradiction halts it (see drain).
+  // Ignore the result: the core reports a refusal as a fact, and a contradiction halts it (see
+  // drain).
   if (!message.wire) return (void)slot.server->raft().step(*message.message);
   const Result<raft::Message> read = raft::decode_message(*message.wire);
   if (read) return (void)slot.server->raft().step(*read);
@@ -291,7 +293,7 @@ void Cluster::State::lose(const InFlight& message, Loss why) {
   tell_message(FactKind::kDrop, message, why);
 }
 
-// Who hears whom well; kept, since it changes with commands alone.
+// Updates NodeData::hears. It is cached, because only commands change links.
 void Cluster::State::measure_links() {
   for (auto& slot : nodes) {
     slot->hears = 0;
@@ -306,7 +308,7 @@ void Cluster::State::measure_links() {
   }
 }
 
-// Held messages of the link go on for what is left of their way.
+// Lets the link's held messages continue with their remaining delay.
 void Cluster::State::release_held(Endpoint from, Endpoint to) {
   for (auto& [id, message] : messages) {
     if (message.from != from || message.to != to || !message.held) continue;

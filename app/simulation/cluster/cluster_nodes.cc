@@ -10,7 +10,7 @@
 namespace sim {
 namespace {
 
-// How far the log on the disk is what it was until this write is done; nullopt: all of it.
+// Returns the last log index that this write leaves unchanged, or nullopt if it changes no entry.
 std::optional<raft::Index> kept_by(const PendingSync& write) {
   std::optional<raft::Index> kept;
   if (write.first.value > 0) kept = raft::previous_index(write.first);
@@ -30,7 +30,7 @@ raft::ConfState Cluster::State::boot_configuration() const {
   return configuration;
 }
 
-// Mostly it stands where its number says; nodes that were added with a gap stand before that.
+// Node i is usually at position i - 1. It comes earlier if the ids have gaps.
 std::size_t Cluster::State::place(NodeId id) const {
   std::size_t at = std::min<std::size_t>(static_cast<std::size_t>(id.value), nodes.size());
   while (at > 0 && nodes[at - 1]->id >= id) --at;
@@ -53,7 +53,7 @@ NodeSlot& Cluster::State::add_node(NodeId id) {
 
 Status Cluster::State::boot(NodeSlot& slot) {
   RAFT_TRY(start(slot, true));
-  // A program may have written something by now, and has to hear when it is stored.
+  // A user's program may already have written something, and must be notified when that is durable.
   if (config.program) return ok();
   slot.disk.complete_all();
   slot.syncs.clear();
@@ -67,7 +67,7 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   raft::Config core;
   core.id = slot.id;
   core.rules = config.rules;
-  // Model 5 took these from etcd, where the same schedules do harm.
+  // Model 5 follows etcd in these three rules. The same schedules do harm in etcd.
   core.requests_after_sync = config.rules >= 6;
   core.any_term_resets_timer = config.rules < 6;
   core.narrow_on_refusal = config.rules >= 6;
@@ -104,8 +104,7 @@ kv::Server::Options Cluster::State::server_options(const NodeSlot& slot) const {
   return {core_config(slot), server};
 }
 
-// Starts the process: on a new database, or on what the disk holds. A disk that cannot be read
-// leaves the node halted, with the reason.
+// Starts the node on a new or an existing database. If the disk is unreadable, the node halts.
 Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   ++slot.boots;
   slot.content.reset();
@@ -151,8 +150,8 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   for (const raft::Event& event : std::exchange(slot.events_of_start, {})) {
     tell_core(slot.id, event);
   }
-  // Formatting is durable at once, so boot writes are over before tick 0. What a recovery wrote is
-  // not durable before its own epochs are.
+  // Formatting is durable at once, so boot writes finish before tick 0. The writes of a recovery
+  // become durable with their epochs, like any other write.
   schedule_syncs(slot, epochs_before, {});
   start_ticking(slot);
   drain(slot);
@@ -187,7 +186,7 @@ void Cluster::State::start_ticking(NodeSlot& slot) {
                   slot.boots);
   const std::uint64_t draw = phase.below(1000);
   const bool aligned = config.options[slot.id.value - 1].aligned_ticks;
-  // The first tick comes at the phase's next instant; aligned nodes tick on whole ticks.
+  // Each node gets a random tick phase. Aligned nodes tick on whole ticks.
   slot.tick_base = aligned ? Instant{now.millis / 1000 * 1000} : now + Duration{draw};
   slot.tick_count = 0;
   schedule_tick(slot);
@@ -211,7 +210,7 @@ void Cluster::State::tick(NodeSlot& slot) {
   if (slot.server && slot.halted.empty()) schedule_tick(slot);
 }
 
-// A piece of housekeeping, once a tick, so that requests never wait for all of it.
+// Does a little housekeeping on each tick, so that requests never wait for all of it.
 void Cluster::State::maintain(NodeSlot& slot) {
   const std::uint64_t epochs = slot.disk.pending_epochs();
   const Result<bool> wrote = slot.server->maintain();
@@ -252,8 +251,8 @@ void Cluster::State::drain(NodeSlot& slot) {
   if (config.program) hand_over_late(slot);
 }
 
-// Group commit of a plain file: what the loop wrote is synced at once, before anything may be
-// called durable.
+// Group commit for a plain file: syncs all writes of the Ready loop before any is reported as
+// durable.
 void Cluster::State::flush(NodeSlot& slot) {
   if (slot.file.empty() || !slot.server) return;
   auto& store = static_cast<storage::NodeStore&>(slot.server->store());
@@ -263,12 +262,12 @@ void Cluster::State::flush(NodeSlot& slot) {
 }
 
 void Cluster::State::work_off(NodeSlot& slot) {
-  // What found no room on the disk is tried again, once.
+  // Retry once the writes that failed because the disk was full.
   bool again = slot.server && slot.server->disk_is_full();
   while (slot.server && slot.halted.empty()) {
     kv::Server& server = *slot.server;
     if (const char* reason = server.halted()) {
-      // What its program printed to the end belongs to it.
+      // Report the last output of the user's program before the node halts.
       if (config.program) send_snapshots(slot);
       return halt(slot, reason);
     }
@@ -278,7 +277,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
     send_answers(slot);
     send_synced(slot);
     if (!slot.halted.empty()) return;
-    // No round has messages left that would ask for their cause.
+    // No round has unsent messages, so the causes are not needed.
     if (server.rounds_finished()) slot.round_causes.clear();
     send_snapshots(slot);
     if (server.has_chunk()) {
@@ -305,7 +304,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
       if (round->last.value > 0) write.entries = entries_of(slot, round->first, round->last);
       write.hard_state = {server.raft().term(), server.raft().vote(), {}};
       if (config.program) {
-        // What it tells of itself may be more than it asked to have stored.
+        // A user's program may report a newer state than it asked to store.
         if (const auto stored = server.store().initial_state()) {
           write.hard_state = stored->hard_state;
         }
@@ -322,7 +321,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
       }
       schedule_syncs(slot, epochs, write);
     } else if (server.disk_is_full()) {
-      // A write that found no room has synced, too, what it took back.
+      // A write that failed on a full disk has also synced its rollback.
       schedule_syncs(slot, epochs, {});
     }
     send_all(slot, std::move(round->messages));
@@ -352,18 +351,19 @@ void Cluster::State::work_off(NodeSlot& slot) {
   }
 }
 
-// The epochs that a transaction has just closed become durable one after the other, the last of the
-// k after the disk's latency, and never before an older one.
+// Schedules the k epochs that a transaction has just closed. They become durable in order, the last
+// one after the disk's latency, and never before an older epoch.
 void Cluster::State::schedule_syncs(NodeSlot& slot, std::uint64_t epochs_before,
                                     PendingSync write) {
-  // A plain file is synced for good when the drain ends; the simulated wait is kept.
+  // A plain file is really synced when drain() ends, but the node still waits for the simulated
+  // latency.
   const bool on_file = !slot.file.empty() && write.round != 0;
   const std::uint64_t k = on_file ? 1 : slot.disk.pending_epochs() - epochs_before;
   const Duration latency = config.options[slot.id.value - 1].sync_latency;
   const auto kept = kept_by(write);
   if (kept) slot.durable = std::min(slot.durable, *kept);
   if (k == 0) {
-    // The write changed nothing on the disk: durable with whatever is before it.
+    // The write changed nothing on the disk, so it is durable together with the write before it.
     if (write.round != 0 && slot.syncs.empty()) return log_durable(slot, write);
     if (write.round != 0) slot.syncs.back().round = write.round;
     return;
@@ -392,7 +392,7 @@ void Cluster::State::sync_done(NodeSlot& slot) {
   if (done.round == 0) return;
   if (spring(slot, CrashPoint::kAfterSync)) return;
   if (slot.paused) {
-    // The disk goes on while the process stands; it hears of it when it runs again.
+    // The disk keeps working during a pause. The node learns of the write when it resumes.
     slot.waiting.push_back({0, done});
     return;
   }
@@ -405,7 +405,7 @@ bool Cluster::State::end_oldest_write(NodeSlot& slot) {
                                   [](const PendingSync& write) { return write.round != 0; });
   if (waits == slot.syncs.end()) return false;
   for (auto left = std::distance(slot.syncs.begin(), waits) + 1; left > 0 && runs(slot); --left) {
-    // The queue has an end for each, in their order.
+    // The queue has one item for each pending sync, in the same order.
     const auto due = std::find_if(queue.begin(), queue.end(), [&slot](const QueueItem& item) {
       return item.phase == Phase::kSync && item.subject == slot.id.value &&
              item.stamp == slot.sync_stamp;
@@ -445,7 +445,7 @@ void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write) {
   fact.durable_vote = write.hard_state.vote;
   fact.durable_applied = write.applied;
   cause = tell(std::move(fact));
-  // What came later and rides on this write (see schedule_syncs) has its own cause.
+  // Later rounds that share this write (see schedule_syncs) keep their own cause.
   auto& causes = slot.round_causes;
   causes.erase(causes.begin(), causes.lower_bound(write.caused_round));
   causes[write.caused_round] = cause;
@@ -475,7 +475,7 @@ void Cluster::State::disk_failed(NodeSlot& slot, const std::string& reason) {
   halt(slot, reason);
 }
 
-// The process stops for good and says why; what the disk has still to store, it stores.
+// Stops the node and reports the reason. The disk still finishes its pending writes.
 void Cluster::State::halt(NodeSlot& slot, const std::string& reason) {
   slot.halted = reason.empty() ? "it cannot go on" : reason;
   forget_asks(slot.id);
@@ -487,7 +487,7 @@ void Cluster::State::begin_again(NodeSlot& slot, std::string why) {
   tell_node(FactKind::kNote, slot, {},
             kv::Note{.kind = kv::NoteKind::kNotRepeated, .why = std::move(why)});
   crash(slot, Lose::kUnsynced);
-  // Errors are those of a disk that cannot be read, and halt the node.
+  // This fails only if the disk is unreadable, and then the node halts.
   (void)start(slot, false);
 }
 
@@ -506,8 +506,8 @@ void Cluster::State::stop(NodeSlot& slot) {
   slot.kept_by_syncs.clear();
   slot.round_causes.clear();
   slot.last_sync_due = {};
-  // Nobody will say what became of those requests, so that no copy may be refused. (Rules 5 served
-  // copies that came behind a crash.)
+  // The outcome of these attempts is unknown, so late copies must be dropped instead of refused.
+  // Model 5 serves copies that arrive after a crash.
   if (config.rules >= 6) {
     for (const auto& [ticket, open] : slot.tickets) {
       slot.over.emplace(open.request, open.attempt);

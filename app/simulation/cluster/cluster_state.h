@@ -1,6 +1,6 @@
-// What a Cluster holds, and the work on it; only cluster*.cc see this. Split by concern: nodes and
-// their disks (cluster_nodes.cc), the network (cluster_network.cc), clients (cluster_clients.cc),
-// commands (cluster_commands.cc), what one looks at (cluster_view.cc).
+// The private state of a Cluster. Its functions are split by topic: cluster_nodes.cc,
+// cluster_disks.cc, cluster_network.cc, cluster_clients.cc, cluster_commands.cc and
+// cluster_view.cc.
 #pragma once
 
 #include <deque>
@@ -24,25 +24,25 @@
 
 namespace sim {
 
-// "not-leader", as scenarios write it; empty for none.
+// Returns the error's name in scenarios, such as "not-leader". Empty for kNone.
 std::string_view error_name(kv::ErrorKind kind);
 
 // Names of the random streams: each consumer has its own.
 enum class Stream : std::uint64_t { kNetwork = 1, kCore, kTickPhase, kCrash, kWorkload };
 
-// At equal instants: disk syncs, deliveries, client timers, node ticks by id.
+// The order of items that are due at the same instant. Ticks are ordered by node id.
 enum class Phase : std::uint8_t { kSync, kDelivery, kClient, kTick };
 
 struct QueueItem {
   Instant at;
   Phase phase = Phase::kSync;
-  std::uint64_t order = 0;    // running number; of ticks the node
+  std::uint64_t order = 0;    // a running number, or the node's id for a tick
   std::uint64_t subject = 0;  // node, message or client
-  std::uint64_t stamp = 0;    // must equal the subject's, else the item is void
+  std::uint64_t stamp = 0;    // the item is void unless this equals the subject's stamp
   auto operator<=>(const QueueItem&) const = default;
 };
 
-// What clients and servers say to each other.
+// A client's request, or a server's reply.
 struct ClientTraffic {
   std::uint64_t request = 0;
   std::uint64_t attempt = 0;
@@ -59,19 +59,19 @@ struct InFlight {
   std::string_view type;
   Endpoint from, to;
   std::shared_ptr<const raft::Message> message;  // between nodes
-  // It travels as these bytes (`set wire on`), and `message` is what they say to those who look on;
-  // its receiver reads them for itself. Null: it travels as the sender's value.
+  // With `set wire on`, the bytes that travel; otherwise null. The receiver decodes them itself,
+  // and `message` holds a decoded copy for observers.
   std::shared_ptr<const std::string> wire;
   std::shared_ptr<const ClientTraffic> traffic;  // between a client and a node
-  kv::ChunkPtr chunk;                            // of a snapshot
-  kv::ReplyPtr chunk_reply;                      // to one
+  kv::ChunkPtr chunk;                            // a chunk of a snapshot
+  kv::ReplyPtr chunk_reply;                      // the reply to a chunk
   Instant sent;
-  Instant due;         // while held: unused
-  Duration remaining;  // while held: what is left of its way
+  Instant due;         // unused while the message is held
+  Duration remaining;  // the remaining delay of a held message
   bool held = false;
-  bool waiting = false;  // has arrived at a paused node, or at a core that takes no calls yet
-  bool arrived = false;  // likewise, and nothing can befall it on its way any more
-  // It has not left yet: a request for votes that waits for this round of its sender's writes.
+  bool waiting = false;  // it has arrived at a paused node, or at a core that accepts no calls yet
+  bool arrived = false;  // it has arrived, and the network can no longer lose it
+  // If not 0, this is a vote request that waits until this round of its sender's writes is durable.
   std::uint64_t unwritten_round = 0;
   bool duplicate = false;
   Fate fate = Fate::kArrives;
@@ -85,7 +85,7 @@ struct Link {
   bool held = false;
 };
 
-// Reports what one core says as facts.
+// Turns the events of one core into facts.
 class NodeObserver : public raft::Observer {
  public:
   NodeObserver(Cluster::State& state, NodeId node) : state_(&state), node_(node) {}
@@ -96,104 +96,105 @@ class NodeObserver : public raft::Observer {
   NodeId node_;
 };
 
-// An epoch that the disk has closed and not yet stored.
+// A disk epoch that is closed but not yet durable.
 struct PendingSync {
-  std::uint64_t round = 0;  // the log write that ends with it; 0: none
-  raft::Index first;        // of the entries that the write replaced; 0: none
+  std::uint64_t round = 0;  // the log write that ends with this epoch; 0: none
+  raft::Index first;        // the first entry that the write replaced; 0: none
   raft::Index last;
   std::uint64_t cause = 0;
-  std::uint64_t caused_round = 0;       // what `cause` led to; later rounds may ride on the write
-  std::vector<raft::EntryPtr> entries;  // those that it replaced
+  // The round that `cause` led to; later rounds may share the write.
+  std::uint64_t caused_round = 0;
+  std::vector<raft::EntryPtr> entries;  // the entries from `first` to `last`
   raft::HardState hard_state;           // as the disk holds it after this write
-  raft::Index applied;                  // and the applied index
-  raft::SnapshotPtr installed;          // it took the place of log and state; null: none
-  std::uint64_t chunk = 0;              // it staged this chunk of a snapshot; 0: none
-  std::uint64_t chunks = 0;             // of so many
+  raft::Index applied;                  // the applied index after this write
+  raft::SnapshotPtr installed;          // the snapshot that replaced log and state, or null
+  std::uint64_t chunk = 0;              // the snapshot chunk that the write staged; 0: none
+  std::uint64_t chunks = 0;             // the number of chunks in that snapshot
 };
 
-// What a paused node will handle when it runs again: a message, or the end of a write.
+// A message or a finished write that a paused node handles when it resumes.
 struct Waiting {
-  std::uint64_t message = 0;  // 0: `write`
+  std::uint64_t message = 0;  // 0 if this item is `write`
   PendingSync write;
 };
 
-// What is left of a node that is down, as a recovery would read it.
+// The disk of a node that is down, as recovery would read it.
 struct DiskContent {
   raft::HardState hard_state;
   raft::Index applied;
   raft::EntryList log;
-  raft::Term truncated_term;  // of the entry before the log's first
+  raft::Term truncated_term;  // the term of the entry just before the log
   kv::Rows rows;
   std::uint64_t sessions = 0;
   raft::ConfState config;
-  std::string problem;  // why it cannot be read; empty: it can
+  std::string problem;  // why the disk cannot be read; empty if it can
 };
 
-// A crash that waits for its moment.
+// A crash that is armed for a crash point.
 struct Trap {
   CrashPoint at = CrashPoint::kNow;
   Lose lose = Lose::kUnsynced;
   Instant deadline;
-  std::uint64_t nth = 0;  // as commanded
+  std::uint64_t nth = 0;  // Crash::nth of the command
 };
 
-// Of many things that are digested one by one as they come: order does not matter, and what goes
-// is taken off again.
+// A sum of digests. The order of the items does not matter, and an item can be subtracted again.
 struct DigestSum {
   std::uint64_t high = 0;
   std::uint64_t low = 0;
   bool operator==(const DigestSum&) const = default;
 };
 
-// What makes the digest of a log cost as much as has changed since the last one.
+// Digests a log incrementally: the cost depends only on the entries changed since the last call.
 class LogDigest {
  public:
-  // The entries from `first` on are no longer what they were.
+  // Forgets the entries from `first` on, because they were replaced.
   void truncate_from(raft::Index first);
   void clear();
-  // Of the entries [first, last].
+  // Returns the sum of the entries [first, last].
   DigestSum sum(const LogView& log, raft::Index first, raft::Index last);
 
  private:
-  raft::Index base_;           // of the first entry it knows
-  Chunked<DigestSum> sums_;    // of the entries from base_ up to base_ + i
-  raft::EntryPtr last_known_;  // the last of them: a log that was replaced unnoticed shows
+  raft::Index base_;           // the index of the first cached entry
+  Chunked<DigestSum> sums_;    // sums_[i] covers the entries base_ to base_ + i
+  raft::EntryPtr last_known_;  // the last cached entry; detects a replaced log
 };
 
-// All of a node that copies as it stands.
+// The part of a node that can be copied member by member.
 struct NodeData {
   NodeId id;
-  storage::SimDisk disk;               // outlives the process on it
-  std::string file;                    // the database if it is a plain file; then `disk` is unused
-  std::optional<DiskContent> content;  // while down
+  storage::SimDisk disk;  // survives crashes of the node
+  std::string file;       // the path of a plain database file; if set, `disk` is unused
+  std::optional<DiskContent> content;  // set while the node is down
   bool paused = false;
-  std::string halted;       // why; empty: it is not
-  std::uint64_t boots = 0;  // times it started
+  std::string halted;       // why the node is halted; empty if it is not
+  std::uint64_t boots = 0;  // how often the node has started
   std::uint64_t crashes = 0;
   Ratio clock{1, 1};
-  // It ticks at tick_base + k / clock, k = 1, 2, …
+  // The node ticks at tick_base + k / clock, for k = 1, 2, …
   Instant tick_base;
   std::uint64_t tick_count = 0;
   std::uint64_t tick_stamp = 0;
   std::uint64_t sync_stamp = 0;
   std::list<PendingSync> syncs;  // oldest first
   std::uint64_t syncs_done = 0;
-  // How far the log stays as it is when a write that waits is done, and the number of its sync:
-  // lower than all that wait before it. So the first is the lowest.
+  // Pairs of a pending sync's number and the last log index that its write leaves unchanged. The
+  // indexes ascend, so the front is the minimum over all pending writes.
   std::deque<std::pair<std::uint64_t, raft::Index>> kept_by_syncs;
   Instant last_sync_due;
   raft::Index durable;           // entries up to here are on the disk
-  std::vector<Waiting> waiting;  // paused: what arrived meanwhile, in order
+  std::vector<Waiting> waiting;  // what arrived during a pause, in order
   struct ReplyTo {
     Endpoint client;
     std::uint64_t request = 0;
     std::uint64_t attempt = 0;
   };
   std::map<kv::Ticket, ReplyTo> tickets;
-  std::set<std::pair<std::uint64_t, std::uint64_t>> open_tries;  // of `tickets`: (request, attempt)
+  // (request, attempt) of each ticket.
+  std::set<std::pair<std::uint64_t, std::uint64_t>> open_tries;
   kv::Ticket next_ticket = 1;
-  // Tries of requests that were refused here, or waited when the process ended: (request, attempt).
-  // The network's knowledge, as that of a connection, so it outlives the process.
+  // The (request, attempt) pairs that this node refused, or that were open when it stopped. This
+  // models a closed connection, so it survives a crash.
   std::set<std::pair<std::uint64_t, std::uint64_t>> over;
   Instant role_since;
   raft::Role last_role = raft::Role::kFollower;
@@ -201,36 +202,36 @@ struct NodeData {
     raft::Term term;
     std::uint16_t voters = 0;  // bit i - 1 for n(i)
   };
-  Votes votes_arrived;                        // granted by others, in the newest term that had any
-  std::map<NodeId, Instant> last_answers;     // replies, while leading
-  std::uint64_t last_fact = 0;                // newest fact of the core in this event
-  kv::Core::Votes told_votes;                 // of the user's own program, before it last ended
-  std::shared_ptr<const kv::PastState> past;  // likewise of its server
+  Votes votes_arrived;  // votes from other nodes, in the latest term that had any
+  std::map<NodeId, Instant> last_answers;  // when the leader last got a reply from each peer
+  std::uint64_t last_fact = 0;             // newest fact of the core in this event
+  kv::Core::Votes told_votes;  // votes reported by the user's program before it last stopped
+  std::shared_ptr<const kv::PastState> past;  // kv::Server::past(), kept across restarts
   std::string printed;                        // NodeView::printed
   std::uint64_t printed_event = 0;
-  // What its program did wrong while the cluster booted, before anybody could listen.
+  // A mistake that the user's program made during boot, before a fact sink could be set.
   std::optional<kv::Note> difference_at_boot;
-  // What led to each round whose messages wait for the disk, oldest first.
+  // For each round whose messages wait for the disk, the fact that caused it.
   std::map<std::uint64_t, std::uint64_t> round_causes;
   std::optional<Trap> trap;
   raft::MistakeSet mistakes;
-  std::uint16_t hears = 0;  // NodeView::hears; links change with commands alone
+  std::uint16_t hears = 0;  // NodeView::hears; only commands change it
   mutable LogDigest log_digest;
 };
 
 struct NodeSlot : NodeData, LogView {
-  std::optional<kv::Server> server;  // while up or paused; works on `disk`
+  std::optional<kv::Server> server;  // set while the node is up or paused; uses `disk`
   std::unique_ptr<NodeObserver> observer;
-  // What a program of the user's own did in its answer to `start`. It becomes facts once the node
-  // has a server, since each fact carries the node's state.
+  // Events from the answer of the user's program to `start`. They become facts once the node has a
+  // server, because each fact carries the node's state.
   std::vector<raft::Event> events_of_start;
 
   raft::EntryPtr entry(raft::Index index) const override;
 };
 
-// Those that wait to strike, and what has rotted.
+// Returns the faults that are armed on the disk, and the data that has rotted.
 std::vector<DiskFault> disk_faults(const storage::SimDisk& disk);
-// "full-at 4096", "write-error after=2": as in the commands.
+// Prints a fault as the `disk` command does: "full-at 4096", "write-error after=2".
 std::string fault_text(const DiskFault& fault);
 
 struct OpenRequest {
@@ -239,7 +240,7 @@ struct OpenRequest {
   std::uint64_t attempt = 0;
   std::uint64_t timeouts = 0;
   NodeId target;
-  bool backing_off = false;  // the timer ends a wait of one tick, not a time-out
+  bool backing_off = false;  // the timer ends a one-tick back-off, not a timeout
 };
 
 struct Client {
@@ -247,20 +248,20 @@ struct Client {
   std::uint64_t last_sequence = 0;
   NodeId turn{1};
   NodeId known_leader;
-  // The node that let a try time out. Until `silent_until` it is not asked, and hints to it are
-  // ignored; for ever would leave a client without an answer once that node leads.
+  // The node at which an attempt timed out. Until `silent_until`, the client avoids it and ignores
+  // hints to it. The limit is needed because that node may become the leader.
   NodeId silent;
   Instant silent_until;
   std::optional<OpenRequest> open;
   std::uint64_t timer_stamp = 0;
-  // Of workload clients.
-  std::optional<raft::Rng> rng;                            // set while it works
-  std::uint64_t shifts = 0;                                // times it was set to work
-  std::uint64_t values = 0;                                // written so far: each value is new
-  std::map<std::string, std::optional<std::string>> seen;  // what it last read or wrote, for cas
+  // Only workload clients use the remaining fields.
+  std::optional<raft::Rng> rng;  // set while the client is part of the workload
+  std::uint64_t shifts = 0;      // how often it has joined the workload
+  std::uint64_t values = 0;      // counts the values written, to make each one unique
+  std::map<std::string, std::optional<std::string>> seen;  // last known values, for cas
 };
 
-// All of a cluster that copies as it stands.
+// The part of a cluster that can be copied member by member.
 struct ClusterData {
   ClusterConfig config;
   Instant now;
@@ -268,46 +269,47 @@ struct ClusterData {
   std::uint64_t next_order = 1;
   std::set<QueueItem> queue;
   std::map<std::pair<Endpoint, Endpoint>, Link> links;
-  LinkQuality base_quality;  // of links that nobody has touched
+  LinkQuality base_quality;  // the default for links that no command has changed
   std::string preset = "lan";
   std::vector<std::vector<NodeId>> partition;
   std::map<std::uint64_t, InFlight> messages;
   std::uint64_t sent_messages = 0;
   raft::Rng network_rng;
-  std::map<std::pair<NodeId, NodeId>, std::uint64_t> snapshots_begun;  // from, to
+  std::map<std::pair<NodeId, NodeId>, std::uint64_t> snapshots_begun;  // counts by (from, to)
   std::map<std::uint64_t, Client> clients;
-  std::uint64_t free_client = 1;  // all below it wait for an answer
-  // Highest sequence number of each client in the databases that the cluster booted from: a new
-  // client of that number goes on behind it, or its requests would pass as repeated ones.
+  std::uint64_t free_client = 1;  // all clients below this one have an open request
+  // Each client's highest sequence number in the databases at boot. A new client with the same id
+  // continues after it. Otherwise servers would treat its requests as duplicates.
   std::map<std::uint64_t, std::uint64_t> stored_sequences;
   WorkloadOptions workload;
-  raft::MistakeSet mistakes;  // of nodes to come
+  raft::MistakeSet mistakes;  // for nodes that are created later
   CommittedTerms committed;
   Requests requests;
-  DigestSum finished;  // of the requests that have an outcome
-  // Of plain databases that were there at the boot: nodes without one begin as they say.
+  DigestSum finished;  // covers the requests that have an outcome
+  // The members stored in plain databases that existed at boot. Nodes without a database start with
+  // them.
   std::optional<raft::ConfState> stored_members;
   std::uint64_t next_fact = 1;
-  std::uint64_t cause = 0;  // of what happens at this moment
+  std::uint64_t cause = 0;  // the fact that caused the current work
 };
 
 struct Cluster::State : ClusterData {
-  // Of the plain databases; a copy works on simulated disks and has none. Before the nodes, so that
-  // their databases are closed when it goes.
+  // Locks the folder of plain databases. A copy uses simulated disks and has no lock. It is
+  // declared before `nodes`, so their databases are closed before the lock is released.
   std::optional<storage::FolderLock> folder;
   std::vector<std::unique_ptr<NodeSlot>> nodes;  // ascending; a change of members may leave gaps
   FactSink* sink = nullptr;                      // not owned
-  // What nodes_view() made last, and of which nodes it may be old: whoever takes hold of a node to
-  // write to it touches it. Bit i - 1 for n(i).
+  // The cache of nodes_view(). The non-const node() sets the node's bit in `touched`, and
+  // `outdated` marks the nodes whose view needs an update. Bit i - 1 stands for node i.
   static constexpr std::uint16_t kAllNodes = UINT16_MAX;
   std::uint16_t touched = 0;  // in this event
   mutable std::uint16_t outdated = kAllNodes;
   mutable ClusterView nodes_view;
-  mutable Moment moment_asked;  // null: nobody has asked since the last event
+  mutable Moment moment_asked;  // null until moment() is called after an event
 
   std::unique_ptr<State> clone() const;
 
-  // Around each world event.
+  // Called before and after each world event.
   void begin_event();
   void end_event();
 
@@ -318,18 +320,18 @@ struct Cluster::State : ClusterData {
   void handle(const QueueItem& item);
 
   // --- Facts
-  // Counts the fact, and tells it if anybody listens. Returns its id.
+  // Gives the fact an id, passes it to the sink if there is one, and returns the id.
   std::uint64_t tell(Fact fact);
   std::uint64_t tell_node(FactKind kind, const NodeSlot& node, std::string text = {},
                           Detail detail = {});
   std::uint64_t tell_message(FactKind kind, const InFlight& message, Detail detail = {});
-  // Entries of the node's log, if anybody listens.
+  // Returns entries of the node's log, or nothing if there is no sink.
   std::vector<raft::EntryPtr> entries_of(const NodeSlot& node, raft::Index first,
                                          raft::Index last) const;
   void tell_core(NodeId node, const raft::Event& event);
 
   // --- Nodes
-  // REQUIRES of node(): has_node(id).
+  // REQUIRES: has_node(id).
   NodeSlot& node(NodeId id) {
     touched = static_cast<std::uint16_t>(touched | 1u << (id.value - 1));
     return *nodes[place(id)];
@@ -340,16 +342,16 @@ struct Cluster::State : ClusterData {
     return at < nodes.size() && nodes[at]->id == id;
   }
   std::size_t place(NodeId id) const;
-  // A new one, with an empty disk, in its place. REQUIRES: !has_node(id).
+  // Inserts a new node with an empty disk. REQUIRES: !has_node(id).
   NodeSlot& add_node(NodeId id);
-  // Its first start; what it writes is durable at once.
+  // Starts the node for the first time. Its first writes are durable at once.
   Status boot(NodeSlot& node);
   raft::ConfState boot_configuration() const;
   raft::Config core_config(const NodeSlot& node) const;
   kv::Server::Options server_options(const NodeSlot& node) const;
   Status start(NodeSlot& node, bool fresh);
   void remember_commit(const NodeSlot& node);
-  // Of a node that has just booted: everybody whom its configuration names exists.
+  // Checks that all members in the configuration of a newly booted node exist.
   Status check_members(const NodeSlot& node) const;
   Result<std::unique_ptr<storage::NodeStore>> open_store(NodeSlot& node);
   void learn_sequences(const kv::Server& server);
@@ -359,25 +361,25 @@ struct Cluster::State : ClusterData {
   void tick(NodeSlot& node);
   void drain(NodeSlot& node);
   void maintain(NodeSlot& node);
-  // Puts a chunk that has arrived on the disk. False: the node does not go on.
+  // Writes a received snapshot chunk to the disk. Returns false if the node has stopped.
   bool stage_chunk(NodeSlot& node);
   void work_off(NodeSlot& node);
   void flush(NodeSlot& node);
   void schedule_syncs(NodeSlot& node, std::uint64_t epochs_before, PendingSync write);
   void sync_done(NodeSlot& node);
-  // The oldest write for which anything may wait becomes durable now. False: there is none.
+  // Makes the oldest pending write durable now. Returns false if there is none.
   bool end_oldest_write(NodeSlot& node);
   void log_durable(NodeSlot& node, const PendingSync& write);
   void halt(NodeSlot& node, const std::string& reason);
   void stop(NodeSlot& node);
   void crash(NodeSlot& node, Lose lose);
-  // The user's own program has to be started anew from what the disk holds.
+  // Restarts the user's program from the content of the disk.
   void begin_again(NodeSlot& node, std::string why);
   void look_at_disk(NodeSlot& node);
   Status arm_trap(NodeSlot& node, const Crash& command);
-  // Springs the node's trap if it waits for this moment. True: the node has crashed.
+  // Crashes the node if its trap is armed for this crash point. Returns true if the node crashed.
   bool spring(NodeSlot& node, CrashPoint moment);
-  // After a call of the disk failed: the power went off, or the node halts.
+  // Handles a failed disk call: the node crashes if the power went off, and halts otherwise.
   void disk_failed(NodeSlot& node, const std::string& reason);
   Status set_disk_fault(NodeSlot& node, const DiskFault& command);
   bool runs(const NodeSlot& node) const {
@@ -392,31 +394,31 @@ struct Cluster::State : ClusterData {
   void send_synced(NodeSlot& from);
   void show_asks(const NodeSlot& from, std::uint64_t round);
   void forget_asks(NodeId from);
-  // A request that waits for its sender's disk leaves: the writes before it end at once. False: its
-  // sender crashed over it, or halted.
+  // Sends a request that waits for its sender's disk, by finishing the pending writes at once.
+  // Returns false if the sender crashed or halted instead.
   bool leave_now(std::uint64_t message);
   void send_raft(const NodeSlot& from, raft::Message message, std::uint64_t caused_by);
   InFlight flight_of(NodeId from, raft::Message message, std::uint64_t caused_by) const;
-  // Makes bytes of it, or a value again, as the option `wire` has it.
+  // Encodes the message or drops its bytes, depending on the option `wire`.
   void put_on_wire(InFlight& message) const;
-  // A message of the core is handed over.
+  // Passes a Raft message to the node's core.
   void receive(NodeSlot& to, const InFlight& message);
-  // Chunks of snapshots and answers to them; what the server says of snapshots becomes facts.
+  // Sends snapshot chunks and replies to them, and turns the server's notes into facts.
   void send_snapshots(NodeSlot& from);
   void arrive(std::uint64_t id);
   void hand_over(InFlight message);
-  // What has arrived at a core that took no calls arrives now, one event after the other.
+  // Delivers the messages that arrived while the core accepted no calls, one event each.
   void hand_over_late(NodeSlot& node);
   void lose(const InFlight& message, Loss why);
   void release_held(Endpoint from, Endpoint to);
   void measure_links();
 
   // --- Clients
-  // REQUIRES of both: there is such a request.
+  // REQUIRES for both: the request exists.
   const RequestView& request(std::uint64_t id) const { return requests[id - 1]; }
   RequestView& edit_request(std::uint64_t id) { return requests.edit(id - 1); }
   Result<std::uint64_t> call(const Request& request);
-  // Errors: a lease read where nobody keeps a lease.
+  // Errors: the mode is a lease read, but no node keeps a lease.
   Status check_read_mode(ReadMode mode) const;
   void ask(Client& client);
   void client_timer(Client& client);

@@ -1,4 +1,4 @@
-// The cluster as one looks at it.
+// Builds the views of the cluster (view.h).
 #include <algorithm>
 #include <bit>
 
@@ -14,7 +14,7 @@ RoleName role_of(const raft::NodeStatus& status) {
   switch (status.soft_state.role) {
     case raft::Role::kFollower:
       if (status.is_learner) return RoleName::kLearner;
-      // Not in the configuration that it knows: not yet, or no longer.
+      // The node has not yet joined its own configuration, or was removed from it.
       return raft::is_member(status.config, status.id) ? RoleName::kFollower : RoleName::kNone;
     case raft::Role::kPreCandidate:
       return RoleName::kPreCandidate;
@@ -26,7 +26,7 @@ RoleName role_of(const raft::NodeStatus& status) {
   return RoleName::kNone;
 }
 
-// `view` may show an earlier moment; its lists keep their memory.
+// Overwrites `view`, and reuses the memory of its lists.
 void view_running(const NodeSlot& slot, NodeView& view) {
   const kv::Server& server = *slot.server;
   const kv::Core& core = server.raft();
@@ -103,7 +103,7 @@ void view_disk_only(const NodeSlot& slot, NodeView& view) {
   view.config = content.config;
 }
 
-// Why a node that is up cannot do all its work.
+// Fills in the disk trouble of a running node.
 void view_ailment(const NodeSlot& slot, NodeView& view) {
   const auto& store = static_cast<const storage::NodeStore&>(slot.server->store());
   view.disk_is_full = slot.server->disk_is_full();
@@ -128,7 +128,7 @@ NodeState state_of(const NodeSlot& slot) {
 
 // Brings `node`, which may show an earlier moment, up to date.
 void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node) {
-  // What only a running node shows is nothing where none runs.
+  // Clear the fields that only a running node has.
   if (!slot.server) node = NodeView{};
   node.id = slot.id;
   node.state = state_of(slot);

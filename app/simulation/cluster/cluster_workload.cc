@@ -30,7 +30,7 @@ Status Cluster::State::set_workload(const Workload& command) {
   workload = options;
   for (auto& [id, client] : clients) {
     if (!client.rng || id < kFirstWorkloadClient + command.clients) continue;
-    // It finishes what it has asked and asks no more.
+    // The client finishes its open request and sends no more.
     client.rng.reset();
     if (!client.open) ++client.timer_stamp;
   }
@@ -73,7 +73,7 @@ void Cluster::State::work(Client& client) {
       if (request.value < request.key) std::swap(request.key, request.value);
     }
   } else if (request.operation != Operation::kDelete) {
-    // Each value is written once, so that a history tells which write a read has seen.
+    // Each value is unique, so the history shows which write a read has seen.
     request.value = std::to_string(client.id) + "." + std::to_string(++client.values);
     if (request.operation == Operation::kAppend) request.value += ",";
   }
@@ -81,8 +81,7 @@ void Cluster::State::work(Client& client) {
     const auto known = client.seen.find(request.key);
     if (known != client.seen.end()) request.expect = known->second;
   }
-  // Its own client is free and the request is well-formed; but a lease read needs an option that
-  // may have been switched off since.
+  // The call fails only for a lease read whose option was switched off in the meantime.
   if (!call(request)) think(client);
 }
 

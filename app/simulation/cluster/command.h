@@ -1,6 +1,9 @@
-// What can be done to the cluster: the only way in, whoever acts (button, key, lesson, scenario,
-// test). A command happens at once, at the current instant, and is recorded as a line of the
-// scenario language (app/simulation/scenario prints and parses it).
+// The commands of the cluster. Buttons, keys, lessons, scenarios and tests change the cluster only
+// through them. A command runs at the current instant and is recorded as a line of the scenario
+// language.
+//
+// A new command needs a struct and a place in AnyCommand here, a row in scenario/commands.cc and a
+// handler in cluster_commands.cc. The compiler reports a missing row or handler.
 #pragma once
 
 #include <cstdint>
@@ -20,17 +23,17 @@ namespace sim {
 
 using raft::NodeId;
 
-// A node n1..n9 or a client c1..; 0 in both: any node (`*`).
+// A node (n1 to n9) or a client (c1 and up). If both fields are 0, it means any node (`*`).
 struct Endpoint {
   NodeId node;
   std::uint64_t client = 0;
   auto operator<=>(const Endpoint&) const = default;
 };
 
-// Which message: by id, or the nth (from 1, by id) of a type and direction among those in flight or
-// held.
+// Selects a message that is in flight or held: by id, or as the nth of a type and direction. `nth`
+// counts from 1, in the order of ids.
 struct MessageSelector {
-  std::uint64_t id = 0;  // 0: by the fields below
+  std::uint64_t id = 0;  // 0: use the fields below
   std::string type;      // scenario name: "append", "request", …
   Endpoint from;
   Endpoint to;
@@ -38,9 +41,10 @@ struct MessageSelector {
   bool operator==(const MessageSelector&) const = default;
 };
 
-// kReadIndex asks a node for the index from which on a read there would be right; no key.
+// kReadIndex asks a node which index it must have applied before it may serve a read. It has no
+// key.
 enum class Operation : std::uint8_t { kPut, kGet, kDelete, kCas, kAppend, kScan, kReadIndex };
-// How a read is answered; kDefault: by a read index, as `set read-mode` says.
+// How a read is answered. kDefault uses a read index, in the way that `set read-mode` selects.
 enum class ReadMode : std::uint8_t { kDefault, kIndex, kLog, kLease, kLocal };
 
 constexpr bool is_read(Operation operation) {
@@ -51,29 +55,30 @@ constexpr bool is_read(Operation operation) {
 struct Request {
   Operation operation = Operation::kPut;
   std::string key;
-  std::string value;                   // put, cas (new), append; scan: last key, included
-  std::optional<std::string> expect;   // cas: value expected, nullopt: absent
-  ReadMode read = ReadMode::kDefault;  // get, scan
-  NodeId via;                          // 0: the client chooses; else sent there once, no retry
-  std::uint64_t client = 0;            // 0: the lowest client without an open request
-  std::optional<std::uint64_t> term;   // header that the server checks
+  std::string value;                   // the new value, or the last key of a scan (inclusive)
+  std::optional<std::string> expect;   // the old value for cas; nullopt means absent
+  ReadMode read = ReadMode::kDefault;  // for get and scan
+  NodeId via;                // send once to this node, without retries; 0: the client chooses
+  std::uint64_t client = 0;  // 0: the lowest client without an open request
+  // This and the next two form the header that the server checks.
+  std::optional<std::uint64_t> term;
   std::optional<std::uint64_t> conf_version;
   std::optional<NodeId> store;
   bool operator==(const Request&) const = default;
 };
 
-// "+6", "-1", "~5": as a log shows a change of members.
+// Prints a membership change as the log view shows it: "+6", "-1", "~5".
 std::string change_text(const raft::ConfChangeSingle& change);
-// "put x=1", as a person would say it; without options.
+// Describes a request briefly and without its options: "put x=1".
 std::string describe(const Request& request);
 
 enum class Lose : std::uint8_t { kUnsynced, kNothing, kDisk };
 
-// When a crash happens: at once, or as a trap that waits for a moment (at most kTrapPatience).
+// When a crash happens. Any point but kNow arms a trap, which waits for at most kTrapPatience.
 enum class CrashPoint : std::uint8_t {
   kNow,
-  kBeforeSync,     // the next log transaction is written, none of its epochs durable
-  kAfterSync,      // its last epoch is durable, nothing that waited for it has left
+  kBeforeSync,     // the next log transaction is written, but none of it is durable
+  kAfterSync,      // it is durable, but the messages that waited for it are not sent
   kMidApply,       // an apply transaction is written, not durable
   kSnapshotChunk,  // the nth chunk of a snapshot that it receives is staged, not durable
   kIo,             // right before the nth mutating call of the disk from now
@@ -94,9 +99,9 @@ enum class DiskFaultKind : std::uint8_t {
   kOk,
 };
 
-// What a workload client does: think, ask, wait for the outcome, think again.
+// A workload client repeats three steps: think, send a request, wait for the outcome.
 struct WorkloadOptions {
-  Ratio reads{1, 2};  // how many of its requests are gets or scans
+  Ratio reads{1, 2};  // the share of requests that are gets or scans
   std::uint64_t keys = 8;
   DelayRange think{{10000}, {50000}};
   std::vector<Operation> operations{Operation::kPut, Operation::kGet, Operation::kCas,
@@ -110,13 +115,14 @@ struct Campaign    { NodeId node; bool operator==(const Campaign&) const = defau
 // The leader of the highest term hands leadership to the node.
 struct Transfer    { NodeId node; bool operator==(const Transfer&) const = default; };
 struct ForgetLeader { NodeId node; bool operator==(const ForgetLeader&) const = default; };
-// Proposed at the leader of the highest term. A node that it adds and that is not there is created:
-// with an empty log and the boot configuration. `first_version`: one change, without a transition.
+// The leader of the highest term proposes the change. If it adds a node that does not exist, the
+// node is created with an empty log and the boot configuration. `first_version` selects the simple
+// form: one change, without a transition.
 struct Change      { raft::ConfChange change; bool first_version = false; bool operator==(const Change&) const = default; };
-// Proposes CompactLog at its leader; `to` 0: all that is applied but the last entry.
+// The node proposes CompactLog. If `to` is 0, it compacts all applied entries but the last.
 struct Compact     { NodeId node; std::uint64_t to = 0; bool operator==(const Compact&) const = default; };
 struct Crash       { NodeId node; Lose lose = Lose::kUnsynced; CrashPoint at = CrashPoint::kNow; std::uint64_t nth = 0; bool operator==(const Crash&) const = default; };
-// The node's oldest write that is not durable becomes so, and what its disk was given before.
+// Makes the node's oldest pending write durable, along with all disk writes before it.
 struct Sync        { NodeId node; bool operator==(const Sync&) const = default; };
 struct Restart     { NodeId node; bool operator==(const Restart&) const = default; };
 struct Pause       { NodeId node; bool operator==(const Pause&) const = default; };
@@ -136,14 +142,14 @@ struct Deliver     { MessageSelector message; bool operator==(const Deliver&) co
 struct Drop        { MessageSelector message; bool operator==(const Drop&) const = default; };
 struct Duplicate   { MessageSelector message; bool operator==(const Duplicate&) const = default; };
 struct DelayBy     { MessageSelector message; Duration by; bool operator==(const DelayBy&) const = default; };
-// `after`: so many calls still succeed (kWriteError, kSyncError, kMisdirect); `bytes`: kFullAt;
-// `index`: kRotLog; `key`: kRotKv.
+// `after` is the number of calls that still succeed (kWriteError, kSyncError, kMisdirect). `bytes`
+// is for kFullAt, `index` for kRotLog and `key` for kRotKv.
 struct DiskFault   { NodeId node; DiskFaultKind kind = DiskFaultKind::kOk; std::uint64_t after = 0; bool always = false; std::uint64_t bytes = 0; std::uint64_t index = 0; std::string key{}; bool operator==(const DiskFault&) const = default; };
-// `clients N`: clients c101 to c(100 + N) work; 0 ends it.
+// `clients N` starts the clients c101 to c(100 + N). `clients 0` stops them.
 struct Workload    { std::uint64_t clients = 0; WorkloadOptions options{}; bool operator==(const Workload&) const = default; };
-// `mistake NAME on|off [nX]`; node 0: all, those that are created later, too.
+// `mistake NAME on|off [nX]`. Node 0 means all nodes, including those created later.
 struct SetMistake  { raft::Mistake mistake = raft::Mistake::kVoteTwice; bool on = true; NodeId node; bool operator==(const SetMistake&) const = default; };
-// `set KEY VALUE`; node 0: for all. Keys and values are checked by set_option (config.h).
+// `set KEY VALUE`. Node 0 means all nodes. set_option (config.h) checks the key and the value.
 struct SetOption   { NodeId node; std::string key; std::string value; bool operator==(const SetOption&) const = default; };
 // clang-format on
 
@@ -153,7 +159,8 @@ using AnyCommand =
                  SetNetwork, SetLink, Hold, Release, Deliver, Drop, Duplicate, DelayBy, DiskFault,
                  Workload, SetMistake, SetOption>;
 
-// A type of its own, so that its copies and its end are compiled once and not wherever one is held.
+// A struct instead of an alias, so that the variant's copy, move and destructor are compiled only
+// once.
 struct Command : AnyCommand {
   using AnyCommand::AnyCommand;
   Command();

@@ -33,7 +33,7 @@ std::optional<Duration> parse_duration(std::string_view text) {
   return Duration{*whole * 1000 + *parse_number(decimals)};
 }
 
-// One option: how its value is read into the options of a node or of the cluster, and printed.
+// Describes how to parse and print one option of a node or of the cluster.
 template <class Of>
 struct OptionOf {
   std::string_view key;
@@ -154,7 +154,7 @@ constexpr std::array kOptions = {
            print_switch<&O::power_safe_overwrite>},
 };
 
-// Those that hold for the cluster as a whole.
+// Options of the whole cluster.
 constexpr std::array kClusterOptions = {
     ClusterOption{"client-timeout", "a number of ticks above 0 with at most three decimals",
                   set_client_timeout,

@@ -12,7 +12,7 @@ struct DigestBuilder::Hash {
   XXH3_state_t state;
 };
 
-// To clear the buffer would cost more than most digests.
+// Clearing the buffer would cost more than most digests.
 // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init)
 DigestBuilder::DigestBuilder() {}
 DigestBuilder::~DigestBuilder() = default;
@@ -41,7 +41,7 @@ void DigestBuilder::number(std::uint64_t value) {
 
 void DigestBuilder::text(std::string_view bytes) {
   number(bytes.size());
-  if (bytes.empty()) return;  // and may point to nothing, which memcpy() must not be given
+  if (bytes.empty()) return;  // its data() may be null, which memcpy() forbids
   if (bytes.size() <= buffer_.size() - used_) {
     std::memcpy(buffer_.data() + used_, bytes.data(), bytes.size());
     used_ += bytes.size();
@@ -52,7 +52,7 @@ void DigestBuilder::text(std::string_view bytes) {
 }
 
 Digest DigestBuilder::finish() {
-  // What fits into the buffer needs no state of a hash; the digest is the same.
+  // Input that fits in the buffer needs no streaming hash. The digest is the same.
   if (!hash_) {
     const XXH128_hash_t hash = XXH3_128bits(buffer_.data(), used_);
     return {hash.high64, hash.low64};

@@ -25,7 +25,7 @@ class DigestBuilder {
  private:
   void flush();
   struct Hash;
-  std::unique_ptr<Hash> hash_;  // null while all of it is in the buffer
+  std::unique_ptr<Hash> hash_;  // null while all input fits in the buffer
   std::array<unsigned char, 4096> buffer_;
   std::uint64_t used_ = 0;
 };

@@ -1,4 +1,4 @@
-// Facts as they are told: the core's decisions and what happens around them.
+// Creates facts from the core's decisions and from the events around them.
 #include "app/simulation/cluster/fact.h"
 
 #include <utility>
@@ -134,7 +134,7 @@ std::uint64_t Cluster::State::tell_message(FactKind kind, const InFlight& messag
 
 void Cluster::State::tell_core(NodeId id, const raft::Event& event) {
   NodeSlot& slot = node(id);
-  // The end of a write is told by the disk's side, with its own cause (log_durable).
+  // log_durable() reports the end of a write, with the right cause.
   if (event.kind == raft::EventKind::kDurable) return;
   if (!slot.server && config.program) return slot.events_of_start.push_back(event);
   if (event.kind == raft::EventKind::kCommitAdvanced) remember_commit(slot);

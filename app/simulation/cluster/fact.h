@@ -1,5 +1,6 @@
-// What an observer is told. Event list, sequence diagram, narration, checkers and traces read the
-// same facts. Kinds are those of the trace format (docs/trace-your-own.md).
+// Facts are what the cluster reports to observers. The event list, the sequence diagram, the
+// narration, the checkers and traces all read them. Their kinds match the trace format
+// (docs/trace-your-own.md).
 #pragma once
 
 #include <cstdint>
@@ -41,12 +42,12 @@ enum class FactKind : std::uint8_t {
   kDrop,
   kDuplicate,
   kConfig,
-  kCommand,  // somebody acted: `text` is the scenario line
-  kRequest,  // a client called or got an answer: `text`
-  kNote,     // a decision of the core without a kind of its own: `core`; else a kv::Note
+  kCommand,  // a command ran; `text` is its scenario line
+  kRequest,  // a client sent a request or got an answer; see `text`
+  kNote,     // any other decision of the core (`core`), or a kv::Note (`detail`)
 };
 
-// "vote", "send", …: the trace's word.
+// Returns the kind's name in traces, such as "vote" or "send".
 std::string_view fact_kind_name(FactKind kind);
 
 enum class Outcome : std::uint8_t { kPending, kOk, kRefused, kDropped, kUnknown };
@@ -55,13 +56,13 @@ std::string_view outcome_name(Outcome outcome);
 // Why a message was lost.
 enum class Loss : std::uint8_t {
   kCut,              // its link was cut when it was sent
-  kCutMeanwhile,     // while it was under way
+  kCutMeanwhile,     // its link was cut while it was in flight
   kOnTheWay,         // the network lost it
   kReceiverDown,     //
   kReceiverHalted,   //
-  kReceiverCrashed,  // before handling what had arrived
-  kCopyOfEnded,      // of a request that is over at its receiver
-  kCopyOfOpen,       // of one that waits there
+  kReceiverCrashed,  // the receiver crashed before it handled the message
+  kCopyOfEnded,      // it duplicates a request that the receiver has ended
+  kCopyOfOpen,       // it duplicates a request that is still open at the receiver
   kByHand,
 };
 // How a request ended.
@@ -72,13 +73,14 @@ struct Ending {
 };
 // "ok", "refused not-leader".
 std::string ending_text(const Ending& ending);
-// A crash took the disk along.
+// The node lost its disk in the crash.
 struct DiskLost {
   bool operator==(const DiskLost&) const = default;
 };
 
-// What facts tell that no event of the core tells: kDrop a Loss, kRequest an Ending once it has
-// one, kCrash perhaps DiskLost, kCommand of a node what its disk does, kNote without `core` a Note.
+// Data that does not come from the core. kDrop has a Loss, a finished kRequest an Ending, and
+// kCrash may have DiskLost. A kCommand at a node has a DiskFault. A kNote without `core` has a
+// kv::Note.
 using Detail = std::variant<std::monostate, Loss, Ending, DiskLost, DiskFault, kv::Note>;
 
 struct Fact {
@@ -86,42 +88,42 @@ struct Fact {
   std::uint64_t cause = 0;  // id of the fact that led to this one; 0: none
   std::uint64_t event = 0;  // world event in which it happened
   Instant at;
-  NodeId node;               // where; 0: at a client or the network
+  NodeId node;               // where it happened; 0: at a client or in the network
   std::uint64_t client = 0;  // kRequest, and sends and receives of clients
   FactKind kind = FactKind::kNote;
-  raft::Event core;  // what the core said; kind kHalted… see raft/observer.h
+  raft::Event core;  // the core's event (raft/observer.h), if has_core is set
   bool has_core = false;
-  // kAppend: what was appended; kApply: what was applied; kDurable: those of the write; kStart and
-  // kRestart: the whole log as read from the disk.
+  // The entries that were appended (kAppend), applied (kApply) or stored (kDurable). For kStart and
+  // kRestart, the whole log as read from the disk.
   std::vector<raft::EntryPtr> entries;
-  std::uint64_t message = 0;                     // kSend, kReceive, kDrop, kDuplicate: id
-  std::string_view message_type;                 // their scenario name (static storage)
-  std::shared_ptr<const raft::Message> content;  // what it says; null for client traffic
-  Endpoint from, to;                             // of the message
-  std::uint64_t chunk = 0;                       // it is or answers this chunk of a snapshot
-  std::uint64_t chunks = 0;                      // of so many; 0: an answer does not say
+  std::uint64_t message = 0;      // the message's id, for kSend, kReceive, kDrop and kDuplicate
+  std::string_view message_type;  // its type in scenarios (static storage)
+  std::shared_ptr<const raft::Message> content;  // the message; null for client traffic
+  Endpoint from, to;                             // the message's sender and receiver
+  std::uint64_t chunk = 0;                       // the snapshot chunk that it carries or answers
+  std::uint64_t chunks = 0;                      // the snapshot's number of chunks; 0 in a reply
   Detail detail;
-  // As it was typed, or as the run keeps it: kCommand, kRequest, kCrash and kHalt (why).
+  // The line of a kCommand, the description of a kRequest, or the reason for a kCrash or kHalt.
   std::string text;
-  // kDurable: what the node's disk now holds for sure, besides entries up to core.index.
+  // For kDurable: the state that is durable, along with the entries up to core.index.
   raft::Term durable_term;
   raft::NodeId durable_vote;
   raft::Index durable_applied;
-  // kStart, kRestart: the last entry before the log that was read back: 0, or what a compaction or
-  // a snapshot has left.
+  // For kStart and kRestart: the entry just before the log that was read. It is 0 unless the log
+  // was compacted or a snapshot was installed.
   raft::Index base;
   raft::Term base_term;
-  raft::ConfState config;  // kStart, kRestart, kConfig: who its members are now
-  // The node after the fact.
+  raft::ConfState config;  // the node's members, for kStart, kRestart and kConfig
+  // The node's state after the fact.
   raft::Term term;
   raft::Role role = raft::Role::kFollower;
   raft::NodeId vote;
   raft::Index commit, applied, last;
-  // It has been told that something is durable, and its disk does not hold it.
+  // The disk reported data as durable that it has not stored.
   bool disk_lied = false;
 };
 
-// A decision of the node's core as a fact; what surrounds it is left to the caller.
+// Turns an event of the node's core into a fact. The caller fills in the remaining fields.
 Fact core_fact(NodeId node, const raft::Event& event);
 
 }  // namespace sim

@@ -1,4 +1,4 @@
-// The words and figures of the simulator's values.
+// Names and text forms of the simulator's values.
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/cluster/network.h"
 #include "app/simulation/cluster/time.h"

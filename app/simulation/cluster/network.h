@@ -1,4 +1,5 @@
-// Values of links: delays, ratios, presets. Randomness and messages are the cluster's.
+// Value types for links: delays, ratios and presets. The cluster owns the messages and the
+// randomness.
 #pragma once
 
 #include <cstdint>
@@ -30,7 +31,7 @@ struct LinkQuality {
   bool operator==(const LinkQuality&) const = default;
 };
 
-// perfect, lan, wan, lossy, adversarial; nullopt for another name.
+// Returns the preset perfect, lan, wan, lossy or adversarial, or nullopt for any other name.
 std::optional<LinkQuality> network_preset(std::string_view name);
 
 }  // namespace sim

@@ -21,7 +21,7 @@ constexpr Duration ticks(std::uint64_t n) { return {n * 1000}; }
 constexpr Instant operator+(Instant at, Duration d) { return {at.millis + d.millis}; }
 constexpr Duration operator-(Instant end, Instant start) { return {end.millis - start.millis}; }
 
-// World events done so far and the instant: where a playhead stands.
+// A point in a run: the instant, and the number of world events so far.
 struct Position {
   Instant at;
   std::uint64_t events = 0;

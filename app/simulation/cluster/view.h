@@ -1,6 +1,5 @@
-// The cluster as one looks at it: what `--state`, the window, predicates and checkers read. A plain
-// value, except that `log` and `committed` point into the cluster: they are valid until the
-// cluster's next event.
+// A read-only picture of the cluster for `--state`, the window, predicates and checkers. It is a
+// plain value, except that its pointers lead into the cluster. They are valid until the next event.
 #pragma once
 
 #include <cstdint>
@@ -34,8 +33,8 @@ enum class RoleName : std::uint8_t {
 };
 std::string_view role_name(RoleName role);
 
-// The entries a node holds, [first, last]; those of which nobody told are null. Down: what its disk
-// durably holds.
+// The entries [first, last] of a node. An entry is null if a trace did not report it. For a node
+// that is down, these are the durable entries on its disk.
 class LogView {
  public:
   virtual ~LogView() = default;
@@ -46,10 +45,10 @@ class LogView {
 // crash, but a committed entry stays committed.
 class CommittedTerms {
  public:
-  // A node whose log begins at `first` has committed up to `commit`. If that contradicts an earlier
-  // commit, as it can after a violation, the later one counts.
+  // Records that a node whose log begins at `first` has committed up to `commit`. After a safety
+  // violation two commits can conflict; then the later one counts.
   void learn(const LogView& log, raft::Index first, raft::Index commit);
-  // 0: nothing is known to be committed there.
+  // Returns the term of the committed entry, or 0 if none is known at this index.
   raft::Term at(raft::Index index) const;
 
  private:
@@ -73,7 +72,8 @@ struct ProgressView {
   bool operator==(const ProgressView&) const = default;
 };
 
-// Whether something is not to be seen: nobody told it, or a question of a lesson keeps it covered.
+// True if a value must not be shown: a trace did not report it, or a lesson hides it for a
+// question.
 class Untold {
  public:
   constexpr Untold() = default;
@@ -91,8 +91,8 @@ class Untold {
   std::uint8_t why_ = 0;
 };
 
-// What is not known of a node. Of our own only what is covered is missing; the trace of somebody
-// else's program need not tell everything.
+// The values of a node that must not be shown. In our own runs, only lessons hide values. A trace
+// of another program may leave values out.
 struct Unknown {
   Untold term, role, vote, leader, commit, applied, durable, last, disk, store, match,
       majority;  // how many votes or copies it needs
@@ -102,49 +102,49 @@ struct Unknown {
 struct NodeView {
   NodeId id;
   NodeState state = NodeState::kUp;
-  // Why it is halted, why its disk cannot be read while it is down, or what ails it while it runs;
-  // empty: nothing. words::trouble() says it in any language.
+  // Why the node is halted, why its disk is unreadable, or what trouble it has while it runs. Empty
+  // if all is well. words::trouble() translates it.
   std::string reason;
-  struct LogDamage {  // while it runs: its peers refill [first, end]
+  struct LogDamage {  // the peers of a running node refill [first, end]
     raft::Index first, end;
-    std::string text;  // what the disk said
+    std::string text;  // the disk's error message
     bool operator==(const LogDamage&) const = default;
   };
   std::optional<LogDamage> damage;
-  bool disk_is_full = false;     // while it runs: new entries wait
-  bool disk_is_stalled = false;  // it stepped down, and its disk has finished nothing since
+  bool disk_is_full = false;     // the node runs, but new entries have to wait
+  bool disk_is_stalled = false;  // the node stepped down, and its disk has finished no write since
   RoleName role = RoleName::kFollower;
   raft::Term term;
   NodeId vote;
   NodeId leader;
   raft::Index commit, applied, durable;
-  // Of its log; first is last + 1 where it is empty, or where the disk cannot be read.
+  // The range of the log. `first` is last + 1 if the log is empty or the disk is unreadable.
   raft::Index first{1};
   raft::Index last;
   raft::Index snapshot_index;
   raft::Term snapshot_term;
-  std::optional<raft::Timer> timer;  // nullopt: down
+  std::optional<raft::Timer> timer;  // nullopt while the node is down
   raft::VoteTally votes;             // candidates only
-  std::uint64_t votes_arrived = 0;   // leaders only: votes of its term that have reached it
+  std::uint64_t votes_arrived = 0;   // leaders only: the votes received in this term
   NodeId transferee;
   Ratio clock{1, 1};
   const LogView* log = nullptr;
-  const CommittedTerms* committed = nullptr;  // of the whole cluster; null: nobody keeps them
-  bool foretells = true;                      // what will become of its entries may be seen
+  const CommittedTerms* committed = nullptr;  // for the whole cluster; null if not tracked
+  bool foretells = true;                      // the view may show the future fate of its entries
   const kv::Rows* rows = nullptr;             // never null
   std::uint64_t sessions = 0;
-  std::vector<ProgressView> progress;         // a leader's, without itself, ascending
-  std::vector<kv::TransferStatus> transfers;  // of snapshots, under way from here, by receiver
+  std::vector<ProgressView> progress;         // leaders only: one for each peer, ascending
+  std::vector<kv::TransferStatus> transfers;  // outgoing snapshots, ordered by receiver
   bool making_snapshot = false;
-  std::uint64_t staged_chunks = 0;  // of a snapshot that it is receiving, on its disk
-  std::uint64_t staged_of = 0;      // how many there will be; 0: it is receiving none
+  std::uint64_t staged_chunks = 0;  // chunks of an incoming snapshot that are on the disk
+  std::uint64_t staged_of = 0;      // the chunks in that snapshot; 0: no incoming snapshot
   raft::ConfState config;
   Instant role_since;
   // Disk.
   std::uint64_t disk_bytes = 0;      // used
   std::uint64_t pending_epochs = 0;  // closed, not yet durable
   Instant disk_busy_until;           // when the last of them will be durable
-  // Chunks of its files that were being written when it last lost power: what became of them.
+  // What happened to the file chunks that were being written at the last power loss.
   struct Crashed {
     std::uint64_t stored = 0, lost = 0, torn = 0;
     bool operator==(const Crashed&) const = default;
@@ -153,17 +153,17 @@ struct NodeView {
   std::uint64_t transactions = 0;        // since the node started
   std::vector<std::string> disk_faults;  // as in the commands: "full", "write-error after=2"
   DiskFaultKind disk_fault = DiskFaultKind::kOk;  // the first of them
-  // Nodes whose messages reach it, bit i - 1 for n(i): over a whole link without loss, not held,
-  // with a delay of at most kHealthyDelay.
+  // The nodes that this node receives well; bit i - 1 stands for node i. Their link is not cut or
+  // held, loses nothing, and has a delay of at most kHealthyDelay.
   std::uint16_t hears = 0;
   raft::MistakeSet mistakes;  // wrong rules that are switched on
-  bool trap = false;          // a crash waits for its moment
-  bool trap_expired = false;  // it has waited too long: it was not sprung
+  bool trap = false;          // a crash is armed
+  bool trap_expired = false;  // the trap's deadline passed before it was sprung
   NodeOptions options;
-  std::string printed;              // of the user's own program: its last lines
-  std::uint64_t printed_event = 0;  // in which it printed them
+  std::string printed;              // the last lines that the user's program printed
+  std::uint64_t printed_event = 0;  // the event in which it printed them
   Unknown unknown;
-  bool operator==(const NodeView&) const = default;  // of log and rows: where they are
+  bool operator==(const NodeView&) const = default;  // compares `log` and `rows` by address
 };
 
 enum class Fate : std::uint8_t { kArrives, kLostOnWay, kLostAtCut };
@@ -176,18 +176,18 @@ struct MessageView {
   raft::Term term;  // 0 for client traffic
   Instant sent;
   std::optional<Instant> due;  // nullopt: held, or `unwritten`
-  bool unwritten = false;      // it has not left: it waits for its sender's disk
+  bool unwritten = false;      // not sent yet: it waits for its sender's disk
   bool duplicate = false;      // a copy that the network made
-  Fate fate = Fate::kArrives;  // decided at the send; shown so that a loss is seen
+  Fate fate = Fate::kArrives;  // decided when it is sent, so a loss can be drawn
   std::uint64_t bytes = 0;
-  std::uint64_t cause = 0;                 // fact
+  std::uint64_t cause = 0;                 // the id of the fact that caused it
   const raft::Message* message = nullptr;  // between nodes only
-  const std::string* wire = nullptr;       // its bytes, where it travels as such: `set wire on`
+  const std::string* wire = nullptr;       // its bytes with `set wire on`, else null
   std::string text;                        // client traffic: "put x=1", "ok"
-  bool refusal = false;                    // a reply that says no
-  bool answer_unknown = false;             // a reply of which nobody told whether it says no
-  std::uint64_t chunk = 0;                 // it is or answers this chunk of a snapshot; 0: neither
-  std::uint64_t chunks = 0;                // of so many; 0: an answer does not say
+  bool refusal = false;                    // a reply that rejects the request
+  bool answer_unknown = false;             // a reply from a trace that omits whether it rejects
+  std::uint64_t chunk = 0;                 // the snapshot chunk that it carries or answers; 0: none
+  std::uint64_t chunks = 0;                // the snapshot's number of chunks; 0 in a reply
 };
 
 struct RequestView {
@@ -196,18 +196,19 @@ struct RequestView {
   Request request;
   Outcome outcome = Outcome::kPending;
   std::string reason;       // "not-leader", …; empty: none
-  bool has_output = false;  // then `output` holds it; nullopt inside: absent (JSON null)
-  std::vector<std::pair<std::string, std::string>> rows;  // of scan: what it found, by key
-  std::optional<std::string> output;  // of get, append; cas and delete: "true" or "false"
-  NodeId asked;                       // whom its client sent it to last; 0: nobody yet
+  bool has_output = false;  // if set, an empty `output` means absent (JSON null)
+  std::vector<std::pair<std::string, std::string>> rows;  // the result of a scan, ordered by key
+  // The value for get and append; "true" or "false" for cas and delete.
+  std::optional<std::string> output;
+  NodeId asked;  // the node that the client asked last; 0: none yet
   Instant called;
   std::optional<Instant> returned;
   std::uint64_t call_event = 0;
   std::uint64_t return_event = 0;
-  NodeId answered;  // whose answer ended it; 0: nobody's
+  NodeId answered;  // the node whose answer ended the request; 0: none
 };
 
-// All of a run, r1 first; copies share their parts.
+// All requests of a run, r1 first. Copies share memory.
 using Requests = Chunked<RequestView>;
 
 struct LinkView {
@@ -220,27 +221,26 @@ struct LinkView {
 struct ClusterView {
   Position position;
   ClusterConfig config;
-  std::string network_preset;         // "" once a link was changed by hand
-  std::vector<NodeView> nodes;        // ascending
-  std::vector<MessageView> messages;  // in flight and held, by id
-  std::vector<LinkView> links;        // between nodes, both directions, by (from, to)
-  std::vector<std::vector<NodeId>>
-      partition;  // groups of the last `partition` still in force; else empty
+  std::string network_preset;                  // "" once a link was changed by hand
+  std::vector<NodeView> nodes;                 // ascending
+  std::vector<MessageView> messages;           // in flight and held, by id
+  std::vector<LinkView> links;                 // between nodes, both directions, by (from, to)
+  std::vector<std::vector<NodeId>> partition;  // groups of the active `partition`, if any
   struct SnapshotsBegun {
     NodeId from, to;
     std::uint64_t count = 0;
   };
-  std::vector<SnapshotsBegun> snapshots;  // transfers begun since the start; only those above 0
+  std::vector<SnapshotsBegun> snapshots;  // transfers begun, for each pair that had any
   Requests requests;                      // r1, r2, …
-  NodeId leader;                          // of the highest term among up or paused nodes; 0: none
+  NodeId leader;                          // the up or paused leader with the highest term; 0: none
   raft::Term term;                        // highest among nodes
   raft::Index commit;                     // highest among up nodes
   const NodeView* node(NodeId id) const;  // null if there is none
-  // What stands beside the leader: the term that it leads, which somebody who was cut off may have
-  // left behind. Without a leader the highest.
+  // Returns the leader's term, or the highest term if there is no leader. A node that is cut off
+  // may have a higher term than the leader.
   raft::Term led_term() const;
-  // The configuration that counts: of the leader of the highest term, else of the node with the
-  // highest applied index (lowest id first). Null: there is no node.
+  // Returns the configuration of the leader with the highest term. Without a leader, it uses the
+  // node with the highest applied index, then the lowest id. Returns null if there are no nodes.
   const raft::ConfState* members() const;
 };
 

@@ -22,7 +22,7 @@ const json& part(const json& object, const char* name) {
   return found == object.end() ? nothing() : *found;
 }
 
-// Reads on behind what is wrong, and remembers the first of it.
+// Continues after an error, and remembers the first one.
 class Reader {
  public:
   explicit Reader(Numbers numbers) : numbers_(numbers) {}
@@ -121,7 +121,7 @@ class Reader {
     snapshot->index = {number_in(metadata, "index")};
     snapshot->term = {number_in(metadata, "term")};
     snapshot->data = bytes_in(from, "data");
-    // An empty one is Go's way to have none.
+    // Go programs send an empty snapshot when they have none.
     return snapshot->index.value == 0 ? nullptr : snapshot;
   }
 
@@ -240,7 +240,7 @@ json written(const raft::Snapshot& snapshot) {
             {"term", snapshot.term.value}}}};
 }
 
-// `call` stands first, so that people find it.
+// Puts the field `call` first, where readers find it easily.
 std::string call(std::string_view name, const json& fields) {
   const std::string rest = fields.dump();
   std::string out = "{\"call\":\"" + std::string(name) + "\"";

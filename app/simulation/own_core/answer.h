@@ -1,5 +1,5 @@
-// What the user's program answers, read; and the calls that it gets, written. The field names are
-// those of TinyKV's eraftpb.proto.
+// Reads the answers of the user's program and writes the calls to it. The field names follow
+// TinyKV's eraftpb.proto.
 #pragma once
 
 #include <map>
@@ -18,7 +18,7 @@
 
 namespace own {
 
-// Whose numbers the types of messages have.
+// The numbering of message types that the program uses.
 enum class Numbers : std::uint8_t { kTinyKv, kEtcd };
 
 struct OwnReady {
@@ -26,7 +26,7 @@ struct OwnReady {
   std::vector<raft::EntryPtr> entries;
   raft::SnapshotPtr snapshot;
   std::vector<raft::EntryPtr> committed;
-  // By receiver. The context of each is the whole message as it was written, for its receiver.
+  // Ordered by receiver. Each message's context holds its original JSON, which the receiver gets.
   std::vector<raft::Message> messages;
 };
 
@@ -35,7 +35,7 @@ struct Peer {
   raft::Index next;
 };
 
-// What is not told is unknown.
+// A field is empty if the program did not report it.
 struct OwnStatus {
   std::optional<raft::Term> term;
   std::optional<raft::NodeId> vote;
@@ -53,10 +53,10 @@ struct Answer {
   std::optional<Numbers> numbers;
 };
 
-// Errors: kInvalidArgument; the message goes on behind "its answer to call 14 (step) ".
+// Errors: kInvalidArgument. The message continues the sentence "its answer to call 14 (step) …".
 Result<Answer> read_answer(std::string_view line, Numbers numbers);
 
-// What a node's disk durably holds.
+// The arguments of the `start` call: the node's settings and the durable content of its disk.
 struct Start {
   raft::NodeId id;
   std::vector<raft::NodeId> voters;
@@ -71,7 +71,7 @@ struct Start {
 
 std::string call_start(const Start& start);
 std::string call_plain(std::string_view name);  // tick, campaign, advance
-// `message.snapshot` takes the place of what its sender wrote there.
+// Replaces the snapshot that the sender wrote with `message.snapshot`.
 std::string call_step(const raft::Message& message);
 std::string call_propose(std::string_view data);
 std::string call_transfer(raft::NodeId to);

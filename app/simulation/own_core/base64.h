@@ -1,4 +1,4 @@
-// Bytes in letters, digits and two signs.
+// Base64 encoding and decoding.
 #pragma once
 
 #include <optional>
@@ -7,12 +7,13 @@
 
 namespace own {
 
-// With + and /, and = up to a multiple of four.
+// Uses + and /, and pads with = to a multiple of four.
 std::string base64(std::string_view bytes);
 
-// For addresses: with - and _, and nothing at the end.
+// For URLs: uses - and _, and no padding.
 std::string base64url(std::string_view bytes);
-// Takes either alphabet, with or without =. nullopt: another character, or a length that cannot be.
+// Accepts either alphabet, with or without padding. Returns nullopt for an invalid character or
+// length.
 std::optional<std::string> from_base64(std::string_view text);
 
 }  // namespace own

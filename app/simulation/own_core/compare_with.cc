@@ -1,4 +1,4 @@
-// Puts what the user's program did beside what Raft's rules make of it.
+// Compares the behaviour of the user's program with Raft's rules.
 #include <algorithm>
 #include <utility>
 
@@ -26,7 +26,7 @@ Standing OwnCore::standing() const {
 std::optional<Expected> OwnCore::expected_of(const raft::Message* message) const {
   if (message == nullptr) return std::nullopt;
   Standing before = standing();
-  // A vote that was told binds the node also where its program has forgotten the term.
+  // A vote that was sent binds the node, even if its program has forgotten the term.
   const auto told = told_votes_.find(message->term);
   if (told != told_votes_.end() && message->term > before.term) {
     before.term = message->term;
@@ -63,7 +63,7 @@ void OwnCore::compare_with(const std::optional<Expected>& expected, const Standi
   notes_.push_back({.kind = kv::NoteKind::kDiffers, .difference = std::move(found)});
 }
 
-// The messages leave now. Who asks for votes has given itself its own.
+// Records the votes in outgoing messages. A node that requests votes has voted for itself.
 void OwnCore::remember_votes(const OwnReady& ready) {
   for (const raft::Message& sent : ready.messages) {
     if (sent.type == raft::MessageType::kVote) told_votes_.emplace(sent.term, id_);

@@ -33,7 +33,7 @@ std::unique_ptr<kv::Core> OwnCore::start(std::shared_ptr<Program> program, Votes
     return core;
   }
   if (stored->lost_end) {
-    // A program of the user's own knows no log with a hole.
+    // The protocol cannot describe a log with a hole.
     core->halted_ = "its log is damaged, and its program cannot be told of that";
     return core;
   }
@@ -50,7 +50,7 @@ std::unique_ptr<kv::Core> OwnCore::start(std::shared_ptr<Program> program, Votes
   start.election_tick = config.election_tick;
   start.heartbeat_tick = config.heartbeat_tick;
   raft::Rng rng = config.rng;
-  start.seed = rng.next() >> 33U;  // every language has such numbers
+  start.seed = rng.next() >> 33U;  // 31 bits fit an integer in any language
   start.hard_state = stored->hard_state;
   start.applied = config.applied;
   start.entries = *entries;
@@ -141,7 +141,7 @@ void OwnCore::call(Call what) {
   }
 }
 
-// Everything that the open Ready has asked for is done.
+// Called when all work of the open Ready is done.
 void OwnCore::advance() {
   open_.reset();
   stage_ = Stage::kNone;
@@ -161,7 +161,7 @@ Status OwnCore::campaign() {
 Status OwnCore::propose(std::string data) {
   Call what{call_propose(data), nullptr};
   if (!takes_calls()) {
-    // Nobody waits for the outcome of what is proposed meanwhile.
+    // The proposal is queued, so its result is not reported to the caller.
     waiting_.push_back(std::move(what));
     return ok();
   }
@@ -207,15 +207,15 @@ Status OwnCore::step(const raft::Message& message) {
   return ok();
 }
 
-// It learns how a snapshot went by what its receiver answers.
+// The program learns the result of a snapshot from the receiver's reply.
 void OwnCore::report_snapshot(raft::NodeId peer, bool /*delivered*/) {
   snapshots_sent_.erase(peer);
 }
 
-// It decides for itself whether it leads, also on a full disk: then its Ready stays open.
+// The program decides for itself whether it leads. On a full disk its Ready simply stays open.
 void OwnCore::set_may_lead(bool /*may_lead*/, raft::Reason /*reason*/) {}
 
-// It was told at its start.
+// The program gets its options only at its start.
 void OwnCore::reconfigure(const raft::Config& /*config*/) {}
 
 void OwnCore::compacted(raft::Index through, raft::Term term) {
@@ -246,7 +246,7 @@ raft::Ready OwnCore::ready() {
     out.must_sync = out.hard_state || !out.entries.empty();
     for (const raft::Message& message : open_->messages) {
       if (message.type == raft::MessageType::kSnapshot) {
-        // One that is on its way is not sent again.
+        // Do not resend a snapshot that is in flight.
         if (snapshots_sent_.count(message.to) == 0) snapshots_wanted_.push_back(message);
       } else {
         out.messages_after_sync.push_back(message);
@@ -260,7 +260,7 @@ raft::Ready OwnCore::ready() {
   }
   if (soft_state_.role != raft::Role::kLeader) snapshots_wanted_.clear();
   if (snapshots_wanted_.empty()) return out;
-  // Asking for it makes the server make one.
+  // This call makes the server create a snapshot.
   const Result<raft::SnapshotPtr> made = storage_->snapshot();
   if (!made) return out;
   for (raft::Message& message : std::exchange(snapshots_wanted_, {})) {
@@ -282,7 +282,7 @@ void OwnCore::persisted(const raft::ReadyId& id) {
   if (to_apply().empty()) advance();
 }
 
-// Some begin with the first entry again when they start.
+// Skips applied entries, because some programs begin at entry 1 after every start.
 std::vector<raft::EntryPtr> OwnCore::to_apply() const {
   std::vector<raft::EntryPtr> out = open_->committed;
   std::erase_if(out, [this](const raft::EntryPtr& entry) { return entry->index <= applied_; });
@@ -294,7 +294,7 @@ void OwnCore::applied(raft::Index index) {
   if (stage_ == Stage::kApplying && index >= open_->committed.back()->index) advance();
 }
 
-// ---------------------------------------------------------------- what one sees of it
+// ---------------------------------------------------------------- status
 
 Result<raft::Term> OwnCore::term_at(raft::Index index) const {
   return raft::stored_term(log_, base_term_, index);

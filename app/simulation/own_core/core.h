@@ -1,9 +1,9 @@
-// A consensus core that is the user's own program, as a server sees it. Each of its answers is
-// checked before anything is done by it; the clock, the disk and the network are the caller's.
+// Presents the user's program to the server as a consensus core. Every answer is checked before it
+// takes effect. The caller provides the clock, the disk and the network.
 //
-// The program has at most one Ready open. The server gets it in two parts: what is to be written,
-// with the messages that wait for it, and, once that is durable, the entries to apply. Behind both
-// the program is told to advance. Calls that come meanwhile wait here, messages at the node
+// The program has at most one open Ready, which the server gets in two parts. First come the writes
+// and the messages that wait for them. Once those are durable, the entries to apply follow. Then
+// the program gets `advance`. In the meantime, calls wait here and messages wait at the node
 // (takes_calls()).
 #pragma once
 
@@ -23,10 +23,10 @@
 
 namespace own {
 
-// All of a core that copies as it stands.
+// The part of the core that can be copied member by member.
 class OwnState {
  protected:
-  // Of the Ready that is open: what the server has still to do.
+  // The server's next step for the open Ready.
   enum class Stage : std::uint8_t { kNone, kWrite, kWriting, kApply, kApplying };
 
   std::shared_ptr<Program> program_;
@@ -38,31 +38,31 @@ class OwnState {
   raft::Index commit_;
   raft::Index applied_;
   raft::EntryList log_;
-  raft::Term base_term_;  // of the entry before the log
+  raft::Term base_term_;  // the term of the entry just before the log
   raft::ConfState config_;
   std::map<raft::NodeId, Peer> progress_;
   std::optional<raft::Timer> timer_;
   bool tells_role_ = false;
   bool tells_leader_ = false;
   raft::VoteTally votes_;
-  std::map<raft::NodeId, raft::Index> acknowledged_;  // to this leader, in its term
+  std::map<raft::NodeId, raft::Index> acknowledged_;  // acknowledgements to this leader in its term
   kv::Core::Votes told_votes_;
   std::shared_ptr<const OwnReady> open_;
   Stage stage_ = Stage::kNone;
   std::uint64_t next_ready_ = 1;
-  std::uint64_t writing_ = 0;  // the server's Ready with what is to be written
+  std::uint64_t writing_ = 0;  // the number of the Ready that the server is writing
   struct Call {
     std::string text;
-    std::shared_ptr<const raft::Message> message;  // of a step
+    std::shared_ptr<const raft::Message> message;  // set for a `step` call
   };
   std::deque<Call> waiting_;
-  // Snapshots that the program sends, until the server has made one of its state; and to whom one
-  // is on its way.
+  // Snapshot messages that wait until the server has made a snapshot, and the peers to which a
+  // snapshot is in flight.
   std::vector<raft::Message> snapshots_wanted_;
   std::set<raft::NodeId> snapshots_sent_;
-  raft::SnapshotPtr offered_;  // the snapshot that it was handed with the last message
+  raft::SnapshotPtr offered_;  // the snapshot that came with the last message
   std::vector<kv::Note> notes_;
-  std::set<std::string> refusals_;  // the errors that this process has answered, up to a limit
+  std::set<std::string> refusals_;  // errors that this process has returned, up to a limit
   std::string halted_;
   std::string restart_due_;
   raft::MistakeSet mistakes_;
@@ -71,7 +71,7 @@ class OwnState {
 
 class OwnCore final : public kv::Core, private OwnState {
  public:
-  // Starts the program on what the store durably holds.
+  // Starts the program with the durable content of the store.
   static std::unique_ptr<kv::Core> start(std::shared_ptr<Program> program, Votes told_votes,
                                          const raft::Config& config, const kv::Store& store,
                                          raft::Observer* observer);
@@ -131,30 +131,30 @@ class OwnCore final : public kv::Core, private OwnState {
   }
 
  private:
-  // Now, or behind what waits.
+  // Makes the call now, or queues it if a Ready is open or other calls wait.
   void call(Call what);
-  // Asks, and takes over what is answered. Null: nothing was, and the node does not go on.
+  // Calls the program and adopts its answer. Returns null if that failed and the node must stop.
   std::shared_ptr<const OwnReady> ask(const Call& what);
   void halt(std::string why);
   void note_refusal(const std::string& error);
   void advance();
-  std::vector<raft::EntryPtr> to_apply() const;  // of the open Ready
+  std::vector<raft::EntryPtr> to_apply() const;  // the open Ready's entries to apply
 
   // --- take_over.cc
-  // What is wrong with an answer, to go on behind "its answer to … "; empty: nothing.
+  // Describes what is wrong with an answer, to follow "its answer to … ". Empty if nothing is.
   std::string fault_in(const OwnReady& ready) const;
   void take_over(const Answer& answer, const raft::Message* message);
-  // What it does not say of its role shows in what it sends.
+  // Infers the role from the messages sent, if the program does not report it.
   void infer_role(const OwnReady& ready);
   void count(const raft::Message& message, bool campaigns);
-  // Its log is as the Ready has it; false: it has lost what was applied.
+  // Updates the log from the Ready. Returns false if the program has lost applied entries.
   bool take_over_log(const OwnReady& ready, const raft::Message* message);
   void tell_role(raft::Role before, const raft::Message* message) const;
   void tell_commit(raft::Index before, const Answer& answer, const raft::Message* message) const;
   void tell_votes(const OwnReady& ready) const;
   void tell(const raft::Event& event) const;
 
-  // --- What the rules have it (reference.h)
+  // --- Comparison with Raft's rules (reference.h)
   Standing standing() const;
   std::optional<Expected> expected_of(const raft::Message* message) const;
   void compare_with(const std::optional<Expected>& expected, const Standing& before,

@@ -13,7 +13,7 @@ struct Named {
   MessageType type;
 };
 
-// As TinyKV calls them and as etcd does, where that differs.
+// TinyKV's names, and etcd's where they differ.
 constexpr std::array kNames{
     Named{"MsgPropose", MessageType::kPropose},
     Named{"MsgProp", MessageType::kPropose},
@@ -42,7 +42,7 @@ constexpr std::array kNames{
 
 std::optional<MessageType> message_type(std::uint64_t number, Numbers numbers) {
   if (numbers == Numbers::kTinyKv) {
-    // Up to the answer to a heartbeat both count alike.
+    // TinyKV and etcd use the same numbers up to the heartbeat reply.
     if (number == 11) return MessageType::kTransferLeader;
     if (number == 12) return MessageType::kTimeoutNow;
     if (number > 9) return std::nullopt;

@@ -1,4 +1,4 @@
-// Types of messages as the protocol numbers and names them.
+// The numbers and names of message types in the protocol.
 #pragma once
 
 #include <optional>
@@ -8,7 +8,7 @@
 
 namespace own {
 
-// nullopt: there is none, or no node sends it to another.
+// Returns nullopt if the type is unknown or is never sent between nodes.
 std::optional<raft::MessageType> message_type(std::uint64_t number, Numbers numbers);
 std::optional<raft::MessageType> message_type(std::string_view name);
 

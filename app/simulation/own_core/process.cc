@@ -18,7 +18,7 @@ namespace own {
 namespace {
 
 constexpr std::chrono::seconds kAnswerWithin{10};
-// How often somebody who waits is asked whether he goes on waiting.
+// How often the Patience function is called.
 constexpr int kAskEveryMillis = 50;
 constexpr std::size_t kLineBytesMax = 64 << 20;
 constexpr std::size_t kPrintedBytesMax = 1 << 20;  // in one call
@@ -28,14 +28,14 @@ void close_end(int& end) {
   end = -1;
 }
 
-// We close our copies of them, whether the child starts or not.
+// Closes our copies of the child's descriptors, whether the child starts or not.
 struct ChildsEnds : os::Streams {
   ~ChildsEnds() {
     for (int* const end : {&in, &out, &errors}) close_end(*end);
   }
 };
 
-// How it ended, as one clause; empty: it runs.
+// Describes how the process ended, as one clause. Empty if it still runs.
 std::string ending_of(int status) {
   if (WIFEXITED(status)) return "it ended with exit status " + std::to_string(WEXITSTATUS(status));
   if (WIFSIGNALED(status)) {
@@ -75,7 +75,7 @@ std::string Process::end() {
     int status = 0;
     const bool gone = ::waitpid(process_, &status, WNOHANG) == process_;
     if (gone) how = ending_of(status);
-    // Its group: what it has started goes, too.
+    // Kill the whole group, which includes the processes that it started.
     ::kill(-process_, SIGKILL);
     if (!gone) os::wait_for(process_);
   }
@@ -106,8 +106,8 @@ Result<Process> Process::start(const std::vector<std::string>& words) {
   return out;
 }
 
-// Takes what it has printed so far. One that never stops is read on at the next look, so that
-// somebody sees to the time; what is beyond the limit is read and let go.
+// Reads the program's standard error. The number of reads is limited, so that endless output cannot
+// prevent the timeout. Output beyond the size limit is discarded.
 void Process::read_printed(std::vector<std::string>& printed) {
   std::array<char, 4096> buffer{};
   constexpr int kReadsAtATime = 64;
@@ -127,7 +127,7 @@ Process::Reply Process::ask(const std::string& line, const Patience& patience) {
   const auto fail = [&](std::string why) {
     read_printed(reply.printed);
     if (!printing_.empty()) reply.printed.push_back(std::exchange(printing_, {}));
-    // An end that one sees at its pipe may take a moment to be one.
+    // The process may exit a moment after its pipe closes.
     for (int tries = 0; tries < 20 && why.empty(); ++tries) {
       int status = 0;
       if (::waitpid(process_, &status, WNOHANG) == process_) {
@@ -156,7 +156,7 @@ Process::Reply Process::ask(const std::string& line, const Patience& patience) {
   std::array<char, 16384> buffer{};
   bool writes = true;
   while (true) {
-    // Mostly all of it goes at once.
+    // The whole line usually fits in one write.
     if (writes) {
       const ssize_t count = os::send_some(in_, rest);
       if (count > 0) rest.remove_prefix(static_cast<std::size_t>(count));
@@ -167,7 +167,7 @@ Process::Reply Process::ask(const std::string& line, const Patience& patience) {
     if (rest.empty()) ends[2].fd = -1;
     const int ready = ::poll(ends.data(), ends.size(), kAskEveryMillis);
     if (ready < 0 && errno != EINTR) return fail(std::strerror(errno));
-    // Who prints without end is ready all the time, and answers no sooner.
+    // Check the time on every pass: with endless output, poll() never times out.
     const auto now = std::chrono::steady_clock::now();
     if (now > until) {
       return fail("it did not answer within " + std::to_string(kAnswerWithin.count()) + " seconds");
@@ -179,7 +179,7 @@ Process::Reply Process::ask(const std::string& line, const Patience& patience) {
     if (ready <= 0) continue;
     if ((ends[1].revents & (POLLIN | POLLHUP)) != 0) {
       read_printed(reply.printed);
-      // A program that has closed it would wake the poll for ever.
+      // A closed standard error would wake poll() forever.
       if ((ends[1].revents & POLLIN) == 0) close_end(errors_);
     }
     writes = (ends[2].revents & (POLLOUT | POLLERR | POLLHUP)) != 0;

@@ -1,4 +1,4 @@
-// A program of the user's that reads a line and answers it with a line, as long as it runs.
+// A running process of the user's program. It answers each line with one line.
 #pragma once
 
 #include <functional>
@@ -9,11 +9,11 @@
 
 namespace own {
 
-// The words of a command as a shell would split them; quotes and backslashes join. No shell ever
-// sees it. Errors: kInvalidArgument for an open quote, and where there is no word.
+// Splits a command into words with a shell's rules for quotes and backslashes, but runs no shell.
+// Errors: kInvalidArgument for an open quote or an empty command.
 Result<std::vector<std::string>> split_command(std::string_view command);
 
-// Asked again and again while an answer is waited for; false gives up.
+// Called regularly while an answer is pending. It returns false to give up.
 using Patience = std::function<bool()>;
 
 class Process {
@@ -21,18 +21,18 @@ class Process {
   struct Reply {
     std::string line;
     std::vector<std::string> printed;  // on standard error, since the last call
-    std::string failure;               // why there is no line; empty: there is
+    std::string failure;               // why there is no answer; empty on success
   };
 
   // REQUIRES: words is not empty. Errors: kNotFound, kIo.
   static Result<Process> start(const std::vector<std::string>& words);
   Process(Process&& other) noexcept;
   Process& operator=(Process&& other) noexcept;
-  // Ends it with all that it has started.
+  // Kills the process and all processes that it started.
   ~Process();
 
-  // Hands it a line, and waits for its own: ten seconds at most, or as long as `patience` has it.
-  // Behind a failure it does not run any more.
+  // Sends a line and waits for the answer, for at most ten seconds or until `patience` returns
+  // false. After a failure the process is gone.
   Reply ask(const std::string& line, const Patience& patience);
 
  private:
@@ -40,13 +40,13 @@ class Process {
   void read_printed(std::vector<std::string>& printed);
   std::string end();
 
-  // Not where no process can be started (process_none.cc).
+  // Unused in the browser build (process_none.cc).
   [[maybe_unused]] int process_ = -1;
   [[maybe_unused]] int in_ = -1;
   [[maybe_unused]] int out_ = -1;
   [[maybe_unused]] int errors_ = -1;
-  std::string heard_;              // behind the last line of its answers
-  std::string printing_;           // likewise, of what it prints
+  std::string heard_;              // the unfinished line of standard output
+  std::string printing_;           // the unfinished line of standard error
   std::size_t printed_bytes_ = 0;  // in this call
 };
 

@@ -1,4 +1,4 @@
-// Where no process can be started.
+// The browser build, which cannot start processes.
 #include "app/simulation/own_core/process.h"
 
 namespace own {

@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::size_t kShownBytes = 200;
 
-// FNV-1a, since it has to be the same everywhere, and small texts come in pieces.
+// Uses FNV-1a, which is the same on every platform and takes small texts piece by piece.
 std::uint64_t digest_with(std::uint64_t digest, std::string_view text) {
   for (const char c : text) {
     digest ^= static_cast<unsigned char>(c);
@@ -17,7 +17,7 @@ std::uint64_t digest_with(std::uint64_t digest, std::string_view text) {
   return (digest ^ text.size()) * 0x100000001b3;
 }
 
-// Its first line and the last ones: where a program names the place of its mistake.
+// Returns the first line and the last few lines, which usually say where the error happened.
 std::string printed_text(const std::vector<std::string>& printed) {
   constexpr std::size_t kLast = 3;
   if (printed.empty()) return {};
@@ -49,7 +49,7 @@ Step no_program() {
 std::string shortened(const std::string& text) {
   if (text.size() <= kShownBytes) return text;
   std::size_t end = kShownBytes;
-  // Not within a character.
+  // Do not cut within a character.
   while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
   return text.substr(0, end) + "…";
 }

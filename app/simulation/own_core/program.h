@@ -1,9 +1,9 @@
-// The user's program, as all copies of a run share it: what it was asked so far and what it
-// answered, and the processes in which it runs.
+// The user's program: all calls and answers so far, and its processes. All copies of a run share
+// it.
 //
-// A call stands behind the one before it in the same life of a node, so that the calls form trees.
-// What a copy of the run asks again is answered from there, and no process is needed for it: moving
-// through a recorded run starts none. The first new call does, and hands it the calls before.
+// Each call points to the previous call of the same process, so the calls form trees. A repeated
+// call is answered from the tree, so moving through a recorded run starts no process. The first new
+// call starts one and replays the earlier calls to it.
 #pragma once
 
 #include <cstdint>
@@ -22,52 +22,52 @@
 namespace own {
 
 struct Step {
-  const Step* before = nullptr;  // null: a process begins with it
-  std::size_t place = 0;         // in Program::steps()
-  std::uint64_t number = 1;      // of the calls of its process
-  std::uint64_t digest = 0;      // of all calls and answers up to it
+  const Step* before = nullptr;  // null for the first call of a process
+  std::size_t place = 0;         // its index in Program::steps()
+  std::uint64_t number = 1;      // counts the calls of its process
+  std::uint64_t digest = 0;      // covers all calls and answers up to this one
   raft::NodeId node;
   std::string call;                  // a line of JSON
-  std::string answer;                // likewise; empty: `failure`
-  std::vector<std::string> printed;  // on standard error meanwhile
-  // Why there is no answer, and the process ended. One clause.
+  std::string answer;                // a line of JSON; empty after a failure
+  std::vector<std::string> printed;  // standard error during the call
+  // Why the process ended without an answer, as one clause.
   std::string failure;
-  // The process was started anew for this call, and answered an earlier one in another way than
-  // before: `failure` says which. The node can begin again from its disk.
+  // A new process was started for this call and answered an earlier call differently. `failure`
+  // names that call. The node can restart from its disk.
   bool not_repeated = false;
   std::vector<const Step*> next;
 };
 
 // "call 14 (step)".
 std::string call_name(const Step& step);
-// Its first 200 bytes.
+// Cuts the text to 200 bytes.
 std::string shortened(const std::string& text);
 
 class Program {
  public:
   // `command` as it was typed. Errors: those of split_command().
   static Result<std::shared_ptr<Program>> of_command(std::string command);
-  // What a recording tells of one: nothing new can be asked.
+  // Creates a program from a recording. It can only repeat recorded answers.
   static std::shared_ptr<Program> of_recording(std::string command);
 
   const std::string& command() const { return command_; }
   bool may_run() const { return !words_.empty(); }
-  // Only a person's own word makes it so: from now on new calls are asked of this command. Errors:
-  // those of split_command().
+  // Lets new calls run this command. Call it only on the user's explicit request. Errors: the same
+  // as for split_command().
   Status allow(std::string command);
 
-  // Asks behind `before`; null: of a new process of the node. Never null. What cannot be asked,
-  // since nothing may run, is not kept.
+  // Makes the call that follows `before`, or the first call of a new process if `before` is null.
+  // Never returns null. If the program may not run, the failed step is not stored.
   const Step* ask(raft::NodeId node, const Step* before, std::string call);
-  // The node has ended behind this call: so does its process, if it is there.
+  // The node stopped after this call. Ends its process, if one is running.
   void end(const Step* at);
 
   // In the order in which they were asked.
   const std::deque<Step>& steps() const { return steps_; }
-  // The next one of a recording. REQUIRES: `before` is one of steps(), or null.
+  // Adds the next step of a recording. REQUIRES: step.before is null or one of steps().
   void add_known(Step step) { add(std::move(step)); }
 
-  // Asked while an answer takes long; empty: nobody is.
+  // Sets the function that is called during slow answers. It may be empty.
   void set_patience(Patience patience) { patience_ = std::move(patience); }
 
  private:
@@ -77,13 +77,13 @@ class Program {
   };
   const Step* find(raft::NodeId node, const Step* before, std::string_view call) const;
   const Step* add(Step step);
-  // A process of the node that stands behind `before`. Errors: why not.
+  // Returns a process of the node whose last call was `before`, and starts one if necessary.
   Result<Live*> live_at(raft::NodeId node, const Step* before, Step& asked);
 
   std::string command_;
-  std::vector<std::string> words_;  // empty: it may not run
+  std::vector<std::string> words_;  // empty if the program may not run
   std::deque<Step> steps_;
-  std::map<std::string, const Step*, std::less<>> first_;  // by their calls
+  std::map<std::string, const Step*, std::less<>> first_;  // the first steps of processes, by call
   std::map<raft::NodeId, Live> live_;
   Patience patience_;
 };

@@ -19,8 +19,8 @@ raft::Term term_at(const Standing& node, raft::Index index) {
   return term ? *term : raft::Term{};
 }
 
-// The program's log, as if the reference core had written it, and compacted what is committed: a
-// core reads the whole log when it starts, and none of that matters here.
+// Presents the program's log as the reference core's storage. Committed entries count as compacted,
+// because a core reads its whole log at the start and they do not matter here.
 class TakenOver : public raft::Storage {
  public:
   explicit TakenOver(const Standing& node)
@@ -71,11 +71,12 @@ DifferencePtr difference(Difference found) {
 
 DifferencePtr compare_vote(const Expected& expected, const raft::Message& message,
                            const Standing& after, const raft::Message& reply) {
-  // Who says nothing may count on a leader's lease; a reply of another term answers nothing.
+  // The reference core may stay silent because of a leader's lease. Replies of another term do not
+  // count.
   if (!expected.reply || reply.term != message.term || reply.reject == expected.reply->reject) {
     return nullptr;
   }
-  // It may have given its vote without telling anybody, or know who has won.
+  // The program may have voted without sending a reply yet, or may know the winner.
   const bool has_reason = (after.own_vote != raft::kNoNode && after.own_vote != message.from) ||
                           after.leader != raft::kNoNode;
   if (reply.reject && has_reason) return nullptr;
@@ -127,7 +128,8 @@ DifferencePtr compare_append_reply(const Expected& expected, const raft::Message
     found.kind = reply.reject ? DifferenceKind::kRefusesAppend : DifferenceKind::kAcceptsAppend;
     return difference(std::move(found));
   }
-  // An entry of the leader's own term is the leader's, also behind those of this message.
+  // An entry of the leader's own term came from that leader, even if it lies after this message's
+  // entries.
   const bool compared = reply.reject || reply.index <= expected.reply->index ||
                         reply.index <= after.commit || term_at(after, reply.index) == message.term;
   if (compared) return nullptr;
@@ -142,7 +144,7 @@ DifferencePtr compare_append_reply(const Expected& expected, const raft::Message
 std::optional<Expected> expect(const Standing& before, const raft::Message& message) {
   const bool of_leader =
       message.type == MessageType::kAppend || message.type == MessageType::kHeartbeat;
-  // What a leader makes of a message of its own term from another one is for the checks to tell.
+  // If a leader gets a message of its own term from another leader, the safety checks report that.
   const bool leads = before.role == raft::Role::kLeader && message.term <= before.term;
   if (leads || (!of_leader && message.type != MessageType::kVote)) return std::nullopt;
   if (message.from == before.id || before.commit > before.log->last_index()) return std::nullopt;
@@ -163,8 +165,8 @@ std::optional<Expected> expect(const Standing& before, const raft::Message& mess
     std::erase_if(plain.entries,
                   [&before](const raft::EntryPtr& entry) { return entry->index <= before.commit; });
   }
-  // A heartbeat that commits what its receiver lacks would halt the reference core, since no leader
-  // may send one. The most that can follow from it is the whole log.
+  // No leader may commit entries that the receiver lacks, and such a heartbeat would halt the
+  // reference core. So commit at most the whole log.
   if (message.type == MessageType::kHeartbeat) {
     plain.commit = std::min(plain.commit, before.log->last_index());
   }
@@ -191,7 +193,7 @@ DifferencePtr compare(const Expected& expected, const raft::Message& message, co
         sent.type == MessageType::kVoteReply || sent.type == MessageType::kAppendReply;
     if (answers && sent.to == message.from) reply = &sent;
   }
-  // The numbers of those who leave it out mean nothing.
+  // Some programs leave the term out of replies. Compare it only if it is there.
   const bool tells_term = reply != nullptr && reply->term.value > 0 && expected.reply;
   if (tells_term && reply->term < expected.reply->term) {
     Difference found;
@@ -213,7 +215,7 @@ DifferencePtr compare(const Expected& expected, const raft::Message& message, co
       }
     }
   }
-  // To commit later is no fault.
+  // A program may commit later than the reference core.
   if (after.commit <= expected.commit) return nullptr;
   Difference found;
   found.kind = DifferenceKind::kCommits;

@@ -1,6 +1,6 @@
-// What Raft's rules make of a call that the user's program gets. The built-in core takes over the
-// program's term, log and commit index, and the vote that its node has told others; then it handles
-// the same message. Only what the rules fix is compared, never timing.
+// Works out how Raft's rules answer a call to the user's program. The built-in core takes the
+// program's term, log, commit index and announced vote, and handles the same message. Only results
+// that the rules determine are compared, never timing.
 #pragma once
 
 #include <map>
@@ -15,12 +15,12 @@
 
 namespace own {
 
-// A node as it stands before a call, and behind it. Pointers hold during the comparison.
+// A node's state before or after a call. The pointers are valid during the comparison.
 struct Standing {
   raft::NodeId id;
   raft::Term term;
-  raft::NodeId vote;      // in this term, that others know of
-  raft::NodeId own_vote;  // as the program says, perhaps not told yet
+  raft::NodeId vote;      // the vote in this term that other nodes know of
+  raft::NodeId own_vote;  // the vote that the program reports; may be unsent
   raft::Role role = raft::Role::kFollower;
   raft::NodeId leader;
   raft::Index commit;
@@ -29,35 +29,35 @@ struct Standing {
   const raft::ConfState* config = nullptr;
 };
 
-// What the reference core comes to.
+// The result of the reference core.
 struct Expected {
-  raft::Index last;  // of its log before
+  raft::Index last;  // the last index before the call
   raft::Index commit;
-  // The append begins before what is committed. etcd's core answers with its commit index then, and
-  // the paper's takes what is new: both are right.
+  // The append starts before the commit index. etcd answers with its commit index, while the paper
+  // accepts the new entries. Both are correct.
   bool may_ignore = false;
-  std::vector<raft::EntryPtr> entries;  // that it writes
+  std::vector<raft::EntryPtr> entries;  // the entries that it writes
   std::optional<raft::Message> reply;
   std::vector<raft::Event> events;
 };
 
-// nullopt: the rules leave open what follows from such a message, or the state is none that the
-// reference core can take over.
+// Returns nullopt if the rules allow several results, or the reference core cannot adopt this
+// state.
 std::optional<Expected> expect(const Standing& before, const raft::Message& message);
 
 using DifferencePtr = std::shared_ptr<const kv::Difference>;
 
-// `replies`: what the program sends now. Null: no difference.
+// Compares the program's `replies` and new state with the expectation. Returns null if they agree.
 DifferencePtr compare(const Expected& expected, const raft::Message& message, const Standing& after,
                       const std::vector<raft::Message>& replies);
 
-// What a leader knows for sure, since it has heard it: votes and acknowledgements of its term.
+// The votes and acknowledgements that a leader has received in its term.
 struct Heard {
   std::vector<raft::NodeId> votes;
   std::map<raft::NodeId, raft::Index> acknowledged;
 };
 
-// Whether it may lead, and commit what it commits. Null: it may.
+// Checks that the node may lead and may commit its entries. Returns null if it may.
 DifferencePtr check_leader(const Standing& before, const Standing& after, const Heard& heard);
 
 }  // namespace own

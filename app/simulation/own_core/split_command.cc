@@ -7,7 +7,7 @@
 namespace own {
 namespace {
 
-// Outside of quotes: what a word processor made of a quote, or of the -- of an option.
+// Rejects the typographic quotes and dashes that word processors put in place of " and --.
 Status check_plain(std::string_view rest, bool begins_word) {
   const characters::Meant meant = characters::meant_by(characters::character_at(rest, 0).code);
   const bool quote = meant.ascii == "\"" || meant.ascii == "'";

@@ -1,5 +1,4 @@
-// From an answer of the user's program to the state that others see, and to the events that tell
-// it.
+// Turns an answer of the user's program into the node's visible state and into events.
 #include <algorithm>
 #include <utility>
 
@@ -12,7 +11,7 @@ namespace {
 
 std::string number(raft::Index index) { return std::to_string(index.value); }
 
-// Entries that do not follow each other; empty: they do.
+// Describes the first gap between the entries. Empty if there is none.
 std::string gap_in(const std::vector<raft::EntryPtr>& entries, std::string_view where) {
   for (std::size_t i = 1; i < entries.size(); ++i) {
     if (entries[i]->index == raft::next_index(entries[i - 1]->index)) continue;
@@ -93,13 +92,13 @@ void OwnCore::infer_role(const OwnReady& ready) {
   }
 }
 
-// Votes and acknowledgements as they come in, since no answer tells them.
+// Counts incoming votes and acknowledgements, because the program does not report them.
 void OwnCore::count(const raft::Message& message, bool campaigns) {
-  // Some leave the term out of their answers.
+  // Some programs leave the term out of their replies.
   if (message.term != hard_state_.term && message.term.value != 0) return;
   if (message.type == raft::MessageType::kAppendReply ||
       message.type == raft::MessageType::kHeartbeatReply) {
-    // Some acknowledge without a number.
+    // Some programs acknowledge without an index.
     const raft::Index index =
         message.type == raft::MessageType::kAppendReply && message.index.value == 0
             ? log_.last_index()
@@ -179,7 +178,7 @@ void OwnCore::take_over(const Answer& answer, const raft::Message* message) {
   stage_ = Stage::kWrite;
 }
 
-// Why it did so is not told. What can be seen from outside is said.
+// The program does not say why its role changed, so report only what is visible from outside.
 void OwnCore::tell_role(raft::Role before, const raft::Message* message) const {
   raft::Event event{.kind = raft::EventKind::kRoleChanged};
   if (message != nullptr) event.peer = message->from;
@@ -209,7 +208,7 @@ bool OwnCore::take_over_log(const OwnReady& ready, const raft::Message* message)
           .index = offered_->index});
   }
   if (ready.entries.empty()) return true;
-  // What it hands out once more as it was is no news.
+  // Skip the entries that the program repeats unchanged.
   auto changed = ready.entries.begin();
   while (changed != ready.entries.end() && log_.contains((*changed)->index) &&
          *log_.at((*changed)->index) == **changed) {
@@ -240,8 +239,8 @@ bool OwnCore::take_over_log(const OwnReady& ready, const raft::Message* message)
   return from > last || from > applied_;
 }
 
-// Who holds it is as the leader has it. An entry that is still to be written does not count for the
-// leader itself, so that nobody is named then.
+// The holders of the entry come from the leader's progress. If the leader has not yet written the
+// entry, it does not count itself, and no holders are named.
 void OwnCore::tell_commit(raft::Index before, const Answer& answer,
                           const raft::Message* message) const {
   raft::Event event{.kind = raft::EventKind::kCommitAdvanced};

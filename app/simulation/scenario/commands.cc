@@ -368,7 +368,7 @@ constexpr std::array kCommandTable = {
 template <class T>
 constexpr bool require_row() {
   constexpr bool kHasRow = [] {
-    std::uint64_t types = kTypeBit<sim::Command>;  // its alternatives have the rows
+    std::uint64_t types = kTypeBit<sim::Command>;  // a sim::Command needs no row itself
     for (const CommandRow& row : kCommandTable) types |= row.syntax.types;
     return (types & kTypeBit<T>) != 0;
   }();

@@ -193,7 +193,7 @@ std::optional<Option> Cursor::option() {
   const std::size_t equals = token.text.find('=');
   if (equals == std::string::npos || equals == 0) return std::nullopt;
   ++at_;
-  // Names of options are ASCII, so that their characters are their bytes.
+  // Option names are ASCII, so byte offsets equal columns.
   return Option{token.text.substr(0, equals), token.text.substr(equals + 1), token.column,
                 token.column + equals + 1};
 }
@@ -286,7 +286,7 @@ std::string_view nearest_word(std::string_view word, const std::vector<std::stri
   constexpr std::size_t kLongest = 32;
   if (word.size() > kLongest) return {};
   std::string_view best;
-  std::size_t best_distance = 3;  // more than two changes: another word was meant
+  std::size_t best_distance = 3;  // more than two edits is not a typo
   for (const std::string_view candidate : words) {
     // Levenshtein's distance, one row at a time.
     std::vector<std::size_t> row(candidate.size() + 1);

@@ -1,6 +1,5 @@
-// Reads the tokens of one line from left to right for the parsers. The first error sticks: every
-// later take returns a default and does nothing, so that parsers read straight on and look once at
-// the end.
+// Reads the tokens of one line from left to right. After the first error, every call returns a
+// default and does nothing. So a parser can read straight on and check once at the end.
 #pragma once
 
 #include <cstdint>
@@ -35,13 +34,13 @@ class Cursor {
   bool at_end() const { return failed() || at_ >= line_.tokens.size(); }
   bool failed() const { return error_.has_value(); }
   const std::optional<SyntaxError>& error() const { return error_; }
-  // Column of the next token, or right behind the last.
+  // The column of the next token, or the column just after the last one.
   std::uint64_t column() const;
 
-  // The next token is the bare word `word`; next_is() leaves it there, take() takes it if so.
+  // Whether the next token is the bare word `word`. take() also consumes it if so.
   bool next_is(std::string_view word) const;
   bool take(std::string_view word);
-  // Two bare words in a row, both or none.
+  // Consumes two bare words in a row, or nothing.
   bool take(std::string_view first, std::string_view second);
   bool next_is(TokenKind kind) const;
   bool take(TokenKind kind);
@@ -58,14 +57,14 @@ class Cursor {
   void expect(TokenKind kind, std::string_view what);
   void expect(std::string_view keyword, std::string_view what);
 
-  // The next token if it is a bare name=value; nullopt: it is something else.
+  // Consumes the next token if it is a bare name=value. Otherwise returns nullopt.
   std::optional<Option> option();
 
   // The next token as it is, without taking it; null at the end.
   const Token* peek() const;
   const Token* take_any();
 
-  // Fails at the next token, resp. at a column. The first failure stays.
+  // Reports an error at the next token, or at a column. Only the first error is kept.
   void fail_here(std::string_view what);  // "expected WHAT here, found …"
   void fail_at(std::uint64_t column, std::string message);
   void finish();  // fails if tokens are left
@@ -76,7 +75,7 @@ class Cursor {
   std::optional<SyntaxError> error_;
 };
 
-// Texts of single tokens; nullopt if they are something else.
+// Each function parses one token's text, and returns nullopt if the text has another form.
 std::optional<std::uint64_t> to_number(std::string_view text);
 std::optional<sim::Duration> to_duration(std::string_view text);
 std::optional<raft::NodeId> to_node(std::string_view text);  // n1 to n9
@@ -90,7 +89,7 @@ std::optional<std::uint64_t> to_numbered(char letter, std::string_view text);  /
 bool is_message_type(std::string_view word);
 std::string message_type_list();
 
-// The word of `words` nearest to `word` if it is near enough to be meant, else empty.
+// Returns the closest of `words` if `word` looks like a typo for it. Otherwise returns "".
 std::string_view nearest_word(std::string_view word, const std::vector<std::string_view>& words);
 
 }  // namespace scenario

@@ -9,7 +9,8 @@
 namespace scenario {
 namespace {
 
-// The longest are predicates that spell out a log; each word takes forty times its byte.
+// The longest lines are predicates that list a log. The limit saves memory: a token takes forty
+// bytes.
 constexpr std::size_t kMostWords = 100'000;
 
 // The kind of a character that is a token of its own.
@@ -61,8 +62,8 @@ class Lexer {
            characters::meant_by(characters::character_at(line_, at_).code).ascii == " ";
   }
 
-  // Steps over one character. Errors are set once: what is not UTF-8, and control characters, may
-  // not stand anywhere in a line, since no reader could see them.
+  // Steps over one character. Invalid UTF-8 and control characters are errors anywhere in a line,
+  // because a reader could not see them.
   void advance() {
     const std::size_t length = characters::character_at(line_, at_).bytes;
     const auto byte = static_cast<unsigned char>(here());
@@ -119,7 +120,7 @@ class Lexer {
     out_.tokens.push_back(std::move(token));
   }
 
-  // No such character gets into a key or a value unless somebody says so by quotes.
+  // Rejects invisible and look-alike characters outside quotes.
   void refuse_other_than_meant() {
     if (written_ == Written::kByUs || static_cast<unsigned char>(here()) < 0x7F) return;
     const characters::Character character = characters::character_at(line_, at_);
@@ -154,13 +155,13 @@ class Lexer {
     if (!done() && !at_blank() && !bracket_kind(here())) {
       const std::uint64_t column = column_;
       refuse_other_than_meant();
-      advance();  // names what does not show
+      advance();  // reports a control character first
       return fail(column, "expected a blank behind the closing quote");
     }
     out_.tokens.push_back(std::move(token));
   }
 
-  // Editors that bend quotes often leave the first one straight.
+  // Looks for a curly closing quote. Editors often curl only the second quote.
   static std::string other_end(const Token& token) {
     for (std::size_t at = token.text.size(); at > 0;) {
       const characters::Character character = characters::character_at(token.text, --at);

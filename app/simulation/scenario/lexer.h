@@ -25,7 +25,7 @@ struct Token {
   bool operator==(const Token&) const = default;
 };
 
-// What is wrong in a line, and where.
+// An error in a line, and its column.
 struct SyntaxError {
   std::uint64_t column = 1;
   std::string message;  // lower case, no period
@@ -33,12 +33,13 @@ struct SyntaxError {
 
 struct LexedLine {
   std::vector<Token> tokens;     // empty for a blank line or a comment
-  std::uint64_t end_column = 1;  // right behind the last token: where a missing one is missed
+  std::uint64_t end_column = 1;  // just after the last token; missing tokens are reported here
   std::optional<SyntaxError> error;
 };
 
-// People's blanks of all kinds part words, and what only looks like a quote or a dash is an error.
-// Recorded lines read as they did when they were written.
+// In lines that people wrote, any Unicode blank separates words, and look-alikes of quotes and
+// dashes are errors. Recorded lines (kByUs) skip these rules, so that old recordings keep their
+// meaning.
 enum class Written : std::uint8_t { kByPeople, kByUs };
 
 // `line` without its line end; a trailing CR is part of the line end.

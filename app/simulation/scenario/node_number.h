@@ -1,4 +1,4 @@
-// The numbers of a node that the language knows, as numbers.
+// Looks up a number that predicates can compare, such as a node's term or commit index.
 #pragma once
 
 #include "app/simulation/scenario/predicate.h"

@@ -45,7 +45,7 @@ What parse_what(Cursor& cursor) {
   return Tick{};
 }
 
-// "; did you mean n1?" where the word at the error, written as the language writes, is right there.
+// Returns "; did you mean n1?" if the error goes away when its word is written in plain form.
 std::string did_you_mean(std::string_view line, const LexedLine& lexed, const SyntaxError& error) {
   constexpr std::string_view kWords = "; did you mean ";
   const auto token =
@@ -61,7 +61,8 @@ std::string did_you_mean(std::string_view line, const LexedLine& lexed, const Sy
   }
   const std::string other =
       std::string(line.substr(0, at)) + meant + std::string(line.substr(at + token->text.size()));
-  const std::uint64_t end = token->column + meant.size();  // it is ASCII, or the error stays
+  // `meant` is ASCII, or else the error remains.
+  const std::uint64_t end = token->column + meant.size();
   const LexedLine again = lex(other);
   if (again.error && again.error->column < end) return {};
   Cursor cursor(again);
@@ -80,7 +81,7 @@ ParsedLine parse_lexed(const LexedLine& lexed, std::string_view file, std::uint6
   return {std::move(statement), std::nullopt};
 }
 
-// Errors: also for a line without a statement.
+// A line without a statement is an error, too.
 Result<Statement> as_result(ParsedLine parsed, std::string_view file, std::uint64_t line_number) {
   if (!parsed.statement && !parsed.error) parsed.error = SyntaxError{1, "expected a command"};
   if (parsed.error) {

@@ -1,5 +1,5 @@
-// Text to statements. Errors are kInvalidArgument with the message FILE:LINE:COL: what was
-// expected.
+// Parses text into statements. Errors are kInvalidArgument, with a message of the form
+// "FILE:LINE:COL: expected …".
 #pragma once
 
 #include <cstdint>
@@ -14,7 +14,7 @@
 
 namespace scenario {
 
-// A line; nullopt: it is blank or a comment.
+// The result for one line. Both fields are empty for a blank line or a comment.
 struct ParsedLine {
   std::optional<Statement> statement;
   std::optional<SyntaxError> error;  // if set, there is no statement
@@ -22,30 +22,30 @@ struct ParsedLine {
 ParsedLine parse_line(std::string_view line, std::string_view file = "console",
                       std::uint64_t line_number = 1);
 
-// The same as a Result; a line without a statement is an error here.
+// Like parse_line(), but a line without a statement is an error.
 Result<Statement> parse_statement(std::string_view line, std::string_view file = "console",
                                   std::uint64_t line_number = 1);
-// The line of a recorded command.
+// Parses the line of a recorded command.
 Result<sim::Command> parse_command(std::string_view line);
 Result<Predicate> parse_predicate(std::string_view text);
 
 // A whole file: the header lines as a configuration, the rest as statements.
 struct Script {
   sim::ClusterConfig config;
-  bool nodes_given = false;                // by a line `nodes`
+  bool nodes_given = false;                // the header has a `nodes` line
   std::optional<std::string> disk_images;  // the folder, as written
   Place disk_images_place;
   std::vector<Statement> statements;
 };
-// `nodes`: how many the cluster has if no line says so.
+// `nodes` is the size of the cluster if the header does not set it.
 Result<Script> parse_script(std::string_view text, std::string_view file, std::uint64_t nodes = 5);
 
-// One row per command, in the order of the documentation; help, completion and errors read it.
+// The help for one command. command_help() lists the commands in the order of their table.
 struct CommandHelp {
   std::string_view word;   // "crash"
   std::string_view usage;  // "crash nX [lose=unsynced|nothing]"
-  std::string_view what;   // "…", one sentence
-  bool in_files = true;    // false: the console's own
+  std::string_view what;   // one sentence, with its translation in zh.txt
+  bool in_files = true;    // false if only the console accepts it
 };
 std::span<const CommandHelp> command_help();
 

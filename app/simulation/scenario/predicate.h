@@ -1,6 +1,6 @@
-// What `expect`, `until` and goals ask about a cluster. A value; it reads a sim::ClusterView and
-// nothing else. Where the view has nothing to compare (progress at a node that does not lead, an
-// unknown request, a node that is not there) every comparison is false.
+// A predicate is a condition that `expect`, `until` and goals test on a sim::ClusterView. A
+// comparison is false if the view has no value for it, such as a missing node, an unknown request,
+// or progress at a node that is not the leader.
 #pragma once
 
 #include <cstdint>
@@ -25,7 +25,7 @@ std::string_view comparison_text(Comparison comparison);
 enum class Number : std::uint8_t { kTerm, kCommit, kApplied, kFirst, kLast, kDurable, kLength };
 std::string_view number_text(Number number);
 
-// What `result rK = ok` may go on with: nothing, a text, absent, true or false.
+// What may follow `result rK = ok`: nothing, a text, absent, true or false.
 struct AnyOutput {
   bool operator==(const AnyOutput&) const = default;
 };
@@ -64,7 +64,7 @@ using AnyPredicate = std::variant<LeaderIs, NoLeader, RoleIs, IsUp, IsHalted, Nu
                                   SnapshotsAre, VotersAre, Converged, Not, And, Or>;
 
 struct Predicate {
-  // A type of its own for the reason that sim::Command is one.
+  // A struct instead of an alias, to save compile time (see sim::Command).
   struct What : AnyPredicate {
     using AnyPredicate::AnyPredicate;
     What();
@@ -80,18 +80,18 @@ struct Predicate {
 
 bool evaluate(const Predicate& predicate, const sim::ClusterView& view);
 
-// As it is written; parses back to an equal predicate.
+// The text parses back to an equal predicate.
 std::string print(const Predicate& predicate);
 
-// How things stand where `predicate` looks, for the message of a failed `expect`: "commit n1 is 3,
-// n2 leads term 4". Never empty.
+// Describes the values that the predicate tests, for the message of a failed `expect`: "commit n1
+// is 3, n2 leads term 4". Never empty.
 std::string explain(const Predicate& predicate, const sim::ClusterView& view);
 
-// Transfers of snapshots that were begun between the two since the start; node 0: any.
+// Counts the snapshot transfers begun from one node to another. Node 0 means any node.
 std::uint64_t snapshots_begun(const sim::ClusterView& view, NodeId from, NodeId to);
 
-// The configuration that counts: of the leader of the highest term, else of the node with the
-// highest applied index (lowest id first). Null: there is no node.
+// Returns the configuration of the leader with the highest term. Without a leader, it uses the node
+// with the highest applied index, then the lowest id. Returns null if there are no nodes.
 const raft::ConfState* effective_config(const sim::ClusterView& view);
 
 }  // namespace scenario

@@ -1,4 +1,4 @@
-// How things stand where a predicate looks: what a failed `expect` says behind "but".
+// Describes the values that a predicate tests. A failed `expect` prints them after "but".
 #include <algorithm>
 
 #include "app/simulation/scenario/predicate.h"
@@ -72,11 +72,12 @@ std::string convergence_text(const sim::ClusterView& view) {
   return "all nodes agree";
 }
 
-// Names the leaves' state; a chain joins what its operands say, each once.
+// Describes each simple predicate. For `and` and `or`, it joins the descriptions without
+// duplicates.
 struct Explainer {
   const sim::ClusterView& view;
 
-  // Calls `say` with the node, or tells that there is none.
+  // Calls `say` with the node, or reports that the node does not exist.
   template <class Say>
   std::string of(NodeId id, Say say) const {
     const sim::NodeView* node = view.node(id);
@@ -95,7 +96,6 @@ struct Explainer {
   std::string operator()(const IsHalted& p) const { return of(p.node, node_state); }
   std::string operator()(const NumberIs& p) const {
     return of(p.node, [&](const sim::NodeView& node) {
-      // The evaluator knows the fields: the smallest number for which `=` holds is the value.
       std::uint64_t value = 0;
       switch (p.number) {
         case Number::kTerm:
@@ -168,7 +168,7 @@ struct Explainer {
   std::string operator()(const Converged&) const { return convergence_text(view); }
   std::string operator()(const Not& p) const { return explain(*p.operand, view); }
   std::string operator()(const And& p) const {
-    // Only what does not hold is to blame.
+    // Describe only the operands that are false.
     std::vector<PredicatePtr> failing;
     for (const PredicatePtr& operand : p.operands) {
       if (!evaluate(*operand, view)) failing.push_back(operand);

@@ -1,4 +1,4 @@
-// Text to predicate. Binding: not, then and, then or.
+// Parses predicates. `not` binds tightest, then `and`, then `or`.
 #include <algorithm>
 
 #include "app/simulation/scenario/parser.h"

@@ -22,8 +22,8 @@ std::string_view progress_text(raft::ProgressState state) {
   return "probe";
 }
 
-// 0: or, 1: and, 2: not and leaves. An operand of looser binding needs parentheses; one of equal
-// binding too, since `a and (b and c)` is another tree than `a and b and c`.
+// Returns the precedence: 0 for `or`, 1 for `and`, 2 for the rest. An operand needs parentheses
+// even at equal precedence, because `a and (b and c)` is a different tree than `a and b and c`.
 int binding(const Predicate& predicate) {
   if (std::holds_alternative<Or>(predicate.what)) return 0;
   return std::holds_alternative<And>(predicate.what) ? 1 : 2;

@@ -1,4 +1,4 @@
-// Statements to text, as recordings and the window's log of actions show them.
+// Prints statements as recordings and the window's log of actions show them.
 #pragma once
 
 #include <string>
@@ -7,7 +7,7 @@
 
 namespace scenario {
 
-// One line, UTF-8, without line end; parses back to an equal command.
+// Returns one line of UTF-8 without a line end. It parses back to an equal command.
 std::string print(const sim::Command& command);
 std::string print(const Statement& statement);
 

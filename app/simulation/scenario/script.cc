@@ -1,4 +1,4 @@
-// A whole file: header lines make the configuration with which the nodes boot, the rest is played.
+// Parses a whole file. The header lines become the configuration, and the rest become statements.
 #include <algorithm>
 
 #include "app/simulation/cluster/config.h"
@@ -11,12 +11,12 @@ Error error_at(const Place& place, std::string_view message) {
   return {Code::kInvalidArgument, place.text() + ": " + std::string(message)};
 }
 
-// Each command takes some hundred bytes, whatever its line has.
+// Limits memory: each statement takes a few hundred bytes, however short its line is.
 constexpr std::uint64_t kMostLines = 1'000'000;
-// A `cas` of two values of 1 MiB has less, each byte written as \xHH.
+// Enough for a `cas` with two values of 1 MiB, with each byte written as \xHH.
 constexpr std::size_t kMostLineBytes = 16u << 20;
 
-// A header line and where its option or number stands.
+// A `set` line of the header, and its place in the file.
 struct HeaderSet {
   sim::SetOption option;
   Place place;
@@ -116,7 +116,7 @@ class ScriptParser {
     return ok();
   }
 
-  // A wrong key or value is an error of the text, and known before anything runs.
+  // Reports a wrong key or value as a syntax error, before anything runs.
   static Status check_option(sim::ClusterConfig& config, const sim::SetOption& set,
                              const Place& place, std::uint64_t last_node = 0) {
     const Status status = sim::set_option(config, set.node, set.key, set.value, last_node);
@@ -127,8 +127,8 @@ class ScriptParser {
   std::string file_;
   Script script_;
   std::vector<HeaderSet> header_sets_;
-  sim::ClusterConfig options_later_;  // as the `set` commands leave it
-  std::uint64_t last_node_ = 0;       // that a change of members has named
+  sim::ClusterConfig options_later_;  // the options after the `set` commands so far
+  std::uint64_t last_node_ = 0;       // the highest node that a `change` has named
   bool header_closed_ = false;
   bool seed_given_ = false;
   bool rules_given_ = false;

@@ -1,5 +1,5 @@
-// A line of a scenario as a value: a command that the cluster carries out and the recording keeps,
-// or one that only moves time or looks.
+// A parsed line of a scenario. It is either a command, which the cluster runs and the recording
+// keeps, or a statement that sets up the run, moves time, checks or annotates.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@
 namespace scenario {
 
 struct Place {
-  std::string file;  // "console" there
+  std::string file;  // "console" for typed lines
   std::uint64_t line = 1;
   std::uint64_t column = 1;  // in characters, from 1
   bool operator==(const Place&) const = default;
@@ -28,15 +28,15 @@ struct Until              { Predicate predicate; sim::Duration within{500000}; }
 struct Expect             { Predicate predicate; };
 struct ExpectNoViolations {};
 struct ExpectLinearizable {};
-// `first`: the earliest violation of the run is one of the property.
+// With `first`, the earliest violation of the run must be of this property.
 struct ExpectViolation    { check::Property property = check::Property::kElectionSafety; bool first = false; };
 struct Bookmark           { std::string text; };
 struct Say                { std::string text; };
-// Header lines; the console refuses them, a script takes them into its configuration.
+// Header lines. They set a script's configuration, and the console refuses them.
 struct Seed               { std::uint64_t seed = 1; };
 struct Nodes              { std::uint64_t nodes = 5; };
 struct Rules              { std::uint64_t rules = sim::kModelVersion; };
-struct DiskImages         { std::string folder; };  // relative to the scenario's
+struct DiskImages         { std::string folder; };  // relative to the scenario's folder
 // clang-format on
 
 using AnyStatement = std::variant<sim::Command, Tick, Step, Never, Until, Expect,
@@ -44,7 +44,7 @@ using AnyStatement = std::variant<sim::Command, Tick, Step, Never, Until, Expect
                                   Say, Seed, Nodes, Rules, DiskImages>;
 
 struct Statement {
-  // A type of its own for the reason that sim::Command is one.
+  // A struct instead of an alias, to save compile time (see sim::Command).
   struct What : AnyStatement {
     using AnyStatement::AnyStatement;
     What();

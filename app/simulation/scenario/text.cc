@@ -10,7 +10,7 @@
 namespace scenario {
 namespace {
 
-// Words that mean something where a value may stand: after `cas K`, after `=`, or behind a
+// These words have a meaning where a value may stand: after `cas K`, after `=`, or after a
 // predicate.
 bool is_reserved(std::string_view text) {
   static constexpr std::array<std::string_view, 9> kReserved = {
@@ -78,7 +78,7 @@ std::string quoted_but(std::string_view text, bool (*escaped)(char32_t)) {
 
 std::string printable_but(std::string_view text, std::string_view kept) {
   std::string out;
-  std::size_t begin = 0;  // of what is copied as it is
+  std::size_t begin = 0;  // the start of the bytes that are copied unchanged
   for (std::size_t at = 0; at < text.size();) {
     const auto byte = static_cast<unsigned char>(text[at]);
     if (byte >= 0x20 && byte < 0x7F) {

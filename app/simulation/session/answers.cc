@@ -13,15 +13,15 @@
 namespace session {
 namespace {
 
-// What a record holds before it is compressed. A single call may be longer.
+// The size of a record before compression. A single long call may exceed it.
 constexpr std::size_t kRecordOf = 4 << 20;
-// No call or answer is longer, so no record holds more.
+// No call or answer is longer than this, so no valid record is either.
 constexpr std::size_t kMostInRecord = 256 << 20;
 
 Error damaged(std::string what) { return {Code::kCorruption, std::move(what)}; }
 
-// What the calls and lines of a record count with beside their texts. It is known before they are
-// decoded: two bytes of a file may be a call, and take a hundred times as many.
+// Counts the overhead of a record's calls and lines before they are decoded. Two bytes in a file
+// can be a call that takes a hundred times as much memory.
 std::uint64_t bytes_beside_texts(const std::string& calls) {
   using google::protobuf::internal::WireFormatLite;
   google::protobuf::io::CodedInputStream in(reinterpret_cast<const std::uint8_t*>(calls.data()),
@@ -32,7 +32,7 @@ std::uint64_t bytes_beside_texts(const std::string& calls) {
   const std::uint32_t call = text(recording::Calls::kCallsFieldNumber);
   const std::uint32_t line = text(recording::Call::kPrintedFieldNumber);
   std::uint64_t bytes = 0;
-  // A call's own fields are read as if they stood beside it: none of them has its tag.
+  // Read each call's fields as if they were top-level fields. None of them has the tag of a call.
   while (const std::uint32_t tag = in.ReadTag()) {
     std::uint32_t length = 0;
     if (tag == call) bytes += kBytesOfCall;
@@ -47,7 +47,7 @@ std::uint64_t bytes_beside_texts(const std::string& calls) {
 std::string encode_answers(const own::Program& program, std::size_t from) {
   std::string out;
   const std::deque<own::Step>& steps = program.steps();
-  // A program that was not asked yet is one all the same.
+  // Write one record even if there are no calls, so that the recording names the program.
   bool first = from == 0;
   while (first || from < steps.size()) {
     recording::Calls calls;

@@ -1,4 +1,4 @@
-// What the user's own program was asked and answered, as records of a recording.
+// Stores the calls to the user's program and its answers as records of a recording.
 #pragma once
 
 #include <cstddef>
@@ -10,16 +10,16 @@
 
 namespace session {
 
-// All that a recording may hold of them, not compressed. What holds nothing takes memory, too, so
-// that each call and each printed line counts with some bytes more than its text.
+// The limit for all calls and answers in a recording, before compression. Even empty ones take
+// memory, so each call and each printed line counts some extra bytes.
 inline constexpr std::uint64_t kMaxAnswerBytes = 1ull << 30;
 inline constexpr std::uint64_t kBytesOfCall = 128, kBytesOfLine = 32;
 
-// The records for the calls from number `from` on (the first is 0). Nothing where there is none.
+// Returns the records for the calls from index `from` on.
 std::string encode_answers(const own::Program& program, std::size_t from);
 
-// Puts those of one record's body behind what `program` has; null: it is made. `bytes` counts them.
-// Errors: kCorruption; a clause without a subject.
+// Appends the calls of one record to `program`, and creates the program if it is null. Adds their
+// size to `bytes`. Errors: kCorruption, with a message that lacks its subject.
 Status decode_answers(std::string_view body, std::shared_ptr<own::Program>& program,
                       std::uint64_t& bytes);
 

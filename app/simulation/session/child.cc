@@ -20,7 +20,7 @@ void say(int to, const std::string& line) {
   while (!rest.empty()) {
     const ssize_t count = ::write(to, rest.data(), rest.size());
     if (count < 0 && errno == EINTR) continue;
-    if (count < 0) return;  // nobody listens any more
+    if (count < 0) return;  // the parent has closed the pipe
     rest.remove_prefix(static_cast<std::size_t>(count));
   }
 }

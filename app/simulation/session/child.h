@@ -1,5 +1,5 @@
-// Work in a process of its own, so that a window goes on drawing meanwhile. The child begins with
-// all that the program has in memory, and tells what it comes to line by line.
+// Runs work in a child process, so that the window can keep drawing. The child starts with a copy
+// of the program's memory and reports its results line by line.
 #pragma once
 
 #include <sys/types.h>
@@ -14,26 +14,26 @@ namespace session {
 
 class Child {
  public:
-  // What the child is handed: it tells a line (without its end), and asks whether it shall go on.
+  // The child uses this to send a line (without '\n'), and to ask whether it should continue.
   struct Parent {
     std::function<void(const std::string&)> tell;
     std::function<bool()> wants_more;
   };
-  // Begins `work`; the child ends with it. Errors: kIo if no process can be made.
+  // Starts a child that runs `work` and then exits. Errors: kIo.
   static Result<Child> start(const std::function<void(const Parent&)>& work);
   Child(Child&& other) noexcept;
   Child& operator=(Child&& other) noexcept;
-  // Ends it if it still runs, and waits for that.
+  // Asks a running child to stop, and waits until it has exited.
   ~Child();
 
-  // The lines that it has told since. `runs` becomes false once it has ended.
+  // Returns the lines sent since the last call. Sets `runs` to false once the child has exited.
   std::vector<std::string> poll(bool& runs);
 
  private:
   Child() = default;
   void end();
 
-  // Not where the work is done at once (child_within.cc).
+  // Unused in the browser build (child_within.cc).
   [[maybe_unused]] pid_t process_ = -1;
   [[maybe_unused]] int told_ = -1;
   std::string heard_;

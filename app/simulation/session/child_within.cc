@@ -1,4 +1,4 @@
-// Where no process can be started, the work is done at once, before start() returns.
+// The browser build cannot start processes, so start() does all the work before it returns.
 #include <utility>
 
 #include "app/simulation/session/child.h"

@@ -15,7 +15,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-// How many events are played between two comparisons; where one fails they are played one by one.
+// The number of events between two comparisons. After a mismatch, they are replayed one by one.
 constexpr std::uint64_t kStride = 256;
 
 // One of the two runs.
@@ -31,7 +31,7 @@ struct Run {
     return ok();
   }
   void start(std::unique_ptr<World> world) { walk.emplace(log, line, std::move(world)); }
-  // Up to so many events. Errors: it differs from what is recorded.
+  // Runs until this many events are done. Errors: the run differs from the recording.
   Status go_to(std::uint64_t events) {
     while (walk->position().events < events && !walk->at_tip()) {
       if (walk->step()) continue;
@@ -40,7 +40,7 @@ struct Run {
     }
     return ok();
   }
-  // The whole of it there, which only a session has.
+  // Returns the full state after this many events. That needs a session.
   Result<Json> state(std::uint64_t events) const {
     Recording along = recording;
     along.active = branch;
@@ -69,8 +69,8 @@ bool same_rules(sim::ClusterConfig a, const sim::ClusterConfig& b) {
   return a == b;
 }
 
-// The first field that is not the same: of the nodes if there is one, since what differs on the
-// network follows from what somebody did. "digest" if none is printed.
+// Names the first field that differs, or "digest" if no printed field does. It prefers fields of
+// nodes, because a difference in the network is usually only a consequence.
 Result<Difference> name_field(const Run& a, const Run& b) {
   Difference out;
   out.equal = false;

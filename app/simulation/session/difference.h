@@ -1,4 +1,4 @@
-// Where two runs part: two branches of a recording, or two recordings.
+// Finds where two runs first differ. They may be two branches or two recordings.
 #pragma once
 
 #include <cstddef>
@@ -11,16 +11,16 @@ namespace session {
 
 struct Difference {
   bool equal = true;
-  sim::Position at;   // where they first differ, in the first run; equal: its end
+  sim::Position at;   // the first difference in the first run, or its end if equal
   std::string field;  // path into the state as `--state` prints it: "nodes/2/term"; or "end"
-  std::string first, second;  // the field in each, as JSON; of "end" the positions in words
+  std::string first, second;  // the two values as JSON; for "end", the two positions
 };
 
-// The first world event behind which the states of two branches are not the same; plays both.
-// Errors: those of Session::replay(); kUnavailable if cancelled. REQUIRES: there are such branches.
+// Replays both branches and finds the first world event after which their states differ. Errors:
+// those of Session::replay(), and kUnavailable if cancelled. REQUIRES: both branches exist.
 Result<Difference> first_difference(const Recording& a, std::size_t branch_a, const Recording& b,
                                     std::size_t branch_b, const Progress& progress = {});
-// Of the active branches.
+// Compares the active branches.
 Result<Difference> first_difference(const Recording& a, const Recording& b,
                                     const Progress& progress = {});
 

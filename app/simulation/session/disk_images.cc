@@ -19,7 +19,7 @@ std::string file_of(const std::string& folder, std::size_t node) {
   return (std::filesystem::path(folder) / (raft::node_name({node}) + ".sqlite")).string();
 }
 
-// Writes whose outcome nobody knows are each of a client of its own, as for any history.
+// As in any history, each write with an unknown outcome gets a client of its own.
 constexpr std::uint64_t kNextUnknownClient = 1'000'000;
 
 std::optional<check::HistoryOp> write_of(kv::Op op) {
@@ -41,8 +41,8 @@ std::optional<check::HistoryOp> write_of(kv::Op op) {
   return std::nullopt;
 }
 
-// Nobody writes in the folder of `file` while this lives. A folder that cannot be locked is none
-// that a run writes in; what is wrong with it tells whoever opens the file.
+// Locks the folder of `file` against writers. If the folder cannot be locked at all, no run writes
+// there, and opening the file will report the problem.
 Result<std::optional<storage::FolderLock>> look_beside(const std::string& file) {
   const std::string folder = std::filesystem::path(file).parent_path().string();
   auto looking = storage::FolderLock::look(folder.empty() ? "." : folder);
@@ -51,8 +51,8 @@ Result<std::optional<storage::FolderLock>> look_beside(const std::string& file) 
   return std::optional<storage::FolderLock>();
 }
 
-// The file as SQLite would read it: between two transactions, though another tool has it open or a
-// program has died over it.
+// Reads the file as SQLite would see it between two transactions. This works even if another tool
+// has it open, or a program crashed while writing it.
 Result<std::string> read_settled(const std::string& file, std::uint64_t limit) {
   RAFT_TRY_ASSIGN(const auto looking, storage::DatabaseLook::look(file));
   RAFT_TRY_ASSIGN(std::string bytes, files::read_file(file, limit));
@@ -62,7 +62,7 @@ Result<std::string> read_settled(const std::string& file, std::uint64_t limit) {
       std::filesystem::is_regular_file(std::filesystem::symlink_status(journal_file, error));
   if (!has_journal || !looking.nobody_writes()) return bytes;
   RAFT_TRY_ASSIGN(const std::string journal, files::read_file(journal_file, limit));
-  if (journal.empty() || journal.front() == 0) return bytes;  // of a transaction that is over
+  if (journal.empty() || journal.front() == 0) return bytes;  // the transaction has finished
   auto before = storage::rolled_back(bytes, journal);
   if (before) return before;
   return Error{Code::kCorruption, file +
@@ -92,10 +92,10 @@ Result<DiskImages> read_disk_images(const std::string& folder) {
   if (kind != std::filesystem::file_type::directory) {
     return Error{Code::kIo, folder + ": is not a folder, or cannot be read"};
   }
-  // What a run is writing could be read half old and half new.
+  // Lock the folder. A database that a run is writing could be read half old and half new.
   RAFT_TRY_ASSIGN(const auto looking, storage::FolderLock::look(folder));
   DiskImages images;
-  std::size_t missing = 0;  // the first that is not there
+  std::size_t missing = 0;  // the first node without a file
   std::uint64_t bytes = 0;
   for (std::size_t node = 1; node <= sim::kMaxNodes; ++node) {
     const std::string file = file_of(folder, node);
@@ -138,7 +138,7 @@ Status check_disk_images(const DiskImages& images) {
   return ok();
 }
 
-// Entries that nobody has applied may come to be applied, or not.
+// Entries that no node has applied may or may not be applied later.
 std::vector<check::Operation> earlier_writes(const sim::ClusterView& booted) {
   std::vector<check::Operation> out;
   const sim::NodeView* newest = nullptr;

@@ -1,5 +1,5 @@
-// Databases of nodes as files in a folder, n1.sqlite and so on: what `disk extract` writes and
-// `disk-images` and `disk boot` start from.
+// The nodes' databases as files in a folder: n1.sqlite and so on. `disk extract` writes them, and
+// `disk-images` and `disk boot` start from them.
 #pragma once
 
 #include <string>
@@ -13,23 +13,25 @@
 
 namespace session {
 
-// Reads n1.sqlite, n2.sqlite, … as far as they go, at least one; links are not followed. Does not
-// look into them. Errors: kNotFound, kIo, naming the file.
+// Reads n1.sqlite, n2.sqlite and so on; there must be at least one. It follows no links and does
+// not check the content. Errors: kNotFound or kIo, naming the file.
 Result<DiskImages> read_disk_images(const std::string& folder);
 
-// A single database, whole. Errors: those of read_file() and write_file(), and kUnavailable while a
-// run keeps its databases in that folder.
+// Reads or writes one whole database. Errors: those of read_file() and write_file(), and
+// kUnavailable while a run uses that folder.
 Result<std::string> read_database(const std::string& file);
 Status write_database(const std::string& file, std::string_view bytes);
 
-// Whether a node can start on each. Errors: kCorruption, naming the node and what is wrong.
+// Checks that a node can start from each image. Errors: kCorruption, naming the node and the
+// problem.
 Status check_disk_images(const DiskImages& images);
 
-// What the databases of a cluster that has just booted hold, as writes of nobody.
+// Describes the initial content of a newly booted cluster's databases as writes without a client.
 std::vector<check::Operation> earlier_writes(const sim::ClusterView& booted);
 
-// What clients asked and were told so far, behind what the databases held at the boot: as puts of
-// nobody, and as writes without an outcome where nobody had applied them.
+// Returns the clients' requests and answers so far. The history starts with the databases' content
+// at boot: puts without a client, and writes with an unknown outcome for entries that no node had
+// applied.
 check::History history_of(Session& session);
 
 }  // namespace session

@@ -1,4 +1,4 @@
-// Statements of the language on a session: commands, time, expectations.
+// Runs statements on a session: commands, time control and expectations.
 #include <algorithm>
 
 #include "app/simulation/scenario/print.h"
@@ -15,10 +15,10 @@ std::string tick_text(const Session& session) {
 
 std::string printed(const scenario::Predicate& predicate) { return scenario::print(predicate); }
 
-// Carries out one statement; the error is what went wrong, without its place.
+// Runs one statement. Its error messages do not include the statement's place.
 struct Executor {
   Session& session;
-  sim::Instant begin;  // of the statement
+  sim::Instant begin;  // when the statement began
 
   Status operator()(const sim::Command& command) const { return session.act(command); }
 
@@ -75,7 +75,8 @@ struct Executor {
   Status operator()(const scenario::ExpectViolation& expect) const {
     session.check_linearizability();
     const std::vector<check::Violation>& found = session.violations();
-    // What a command ordered is nobody's finding: it is the first only for who names it.
+    // A violation that a command ordered counts as the first only if the expectation names its
+    // property.
     const auto first = std::find_if(found.begin(), found.end(), [&](const check::Violation& v) {
       return v.property == expect.property || (expect.first && !v.ordered);
     });
@@ -96,7 +97,7 @@ struct Executor {
     return ok();
   }
 
-  // What is said is kept: films and pages have it as a caption.
+  // Record the text, because films and pages show it as a caption.
   Status operator()(const scenario::Say& say) const {
     RAFT_TRY(check_text(say.text));
     session.note(say.text);
@@ -129,8 +130,8 @@ struct Executor {
                    " of one");
   }
 
-  // Tests at once, then after each event with an instant before `end`; stops where it holds, else
-  // at `end`.
+  // Tests the predicate now and after each event before `end`. Stops when it holds, or else at
+  // `end`.
   Result<bool> runs_into(const scenario::Predicate& predicate, sim::Instant end) const {
     if (session.holds(predicate)) return true;
     while (const auto next = session.next_instant()) {
@@ -143,14 +144,14 @@ struct Executor {
     return false;
   }
 
-  // As Session::run_until(), up to the first trap that has waited in vain.
+  // Like Session::run_until(), but fails at the first trap that expires.
   Status run_to(sim::Instant end) const {
     if (end.millis > kMaxInstantMillis) {
       return failure("a run has at most " + std::to_string(kMaxInstantMillis / 1000) +
                      " ticks, and this would go beyond them");
     }
     while (const auto trap = next_deadline(end)) {
-      // The last moment at which it may spring is the deadline itself.
+      // A trap can still spring at its deadline.
       session.run_until({trap->deadline.millis + 1});
       RAFT_TRY(check_traps(session.position().at));
     }
@@ -158,8 +159,8 @@ struct Executor {
     return ok();
   }
 
-  // A trap whose time is up before `instant`, if time is moved so far: then time stands right
-  // behind its deadline.
+  // Fails if a trap expires before `instant`. In that case it moves time to just after the
+  // deadline.
   Status check_traps(sim::Instant instant) const {
     const auto trap = next_deadline(instant);
     if (!trap) return ok();
@@ -171,8 +172,8 @@ struct Executor {
                    sim::short_text(sim::kTrapPatience) + " ticks");
   }
 
-  // Of the traps whose deadline lies at or behind the statement's begin and before `instant`, the
-  // one that is up first. Older ones were told by an earlier statement.
+  // Returns the trap with the earliest deadline in [begin, instant). An earlier statement has
+  // already reported older traps.
   std::optional<sim::ArmedTrap> next_deadline(sim::Instant instant) const {
     std::optional<sim::ArmedTrap> first;
     for (const sim::ArmedTrap& trap : session.cluster().traps()) {

@@ -10,7 +10,7 @@ namespace {
 static_assert(sim::kMaxNodes <= UINT8_MAX);
 std::uint8_t small(raft::NodeId node) { return static_cast<std::uint8_t>(node.value); }
 
-// What only starts, changes of members and chunks of snapshots tell.
+// True for the fields that only starts, membership changes and snapshot chunks use.
 bool says_still_more(const sim::Fact& fact) {
   return fact.chunk != 0 || fact.chunks != 0 || fact.base.value != 0 || fact.base_term.value != 0 ||
          fact.config != raft::ConfState{};
@@ -21,7 +21,7 @@ bool says_more(const sim::Fact& fact) {
          fact.kind == sim::FactKind::kDurable;
 }
 
-// Has the memory brought near while others are being worked on.
+// Prefetches memory into the cache.
 void fetch(const void* memory, std::size_t bytes) {
   if (memory == nullptr) return;
   constexpr std::size_t kLine = 64;
@@ -104,8 +104,8 @@ void FactWindow::limit() {
       looked_at_.pop_front();
       continue;
     }
-    // The next to go were written long ago. To wait for each when it goes would take longer than to
-    // keep the new fact, so they are asked for ahead: first they, then what they hold.
+    // The oldest facts have left the cache, and waiting for each one would cost more than adding a
+    // fact. So prefetch them in two stages: first the fact, then the memory that it points to.
     constexpr std::size_t kAhead = 12;
     fetch(&kept_[2 * kAhead], sizeof(Kept));
     const Kept& soon = kept_[kAhead];

@@ -1,5 +1,5 @@
-// The latest facts of a run, oldest first. A sim::Fact has room for all that any kind of fact may
-// say, and mostly nobody looks: until somebody does, each is kept as what it says.
+// The latest facts of a run, oldest first. A sim::Fact is large and most facts are never read, so
+// they are stored compactly until list() is called.
 #pragma once
 
 #include <cstdint>
@@ -15,22 +15,22 @@ namespace session {
 
 class FactWindow {
  public:
-  // The oldest goes where there are more than kFactWindow.
+  // Drops the oldest fact if there are more than kFactWindow.
   void add(const sim::Fact& fact);
-  // `later` go on where these end.
+  // Appends facts that directly follow these.
   void add_all(FactWindow later);
-  // All of them. Valid until the window's next change.
+  // Returns all facts. Valid until the window changes.
   const std::deque<sim::Fact>& list() const;
 
   bool empty() const { return looked_at_.empty() && kept_.empty(); }
-  // World event of the oldest one. REQUIRES: !empty().
+  // The world event of the oldest fact. REQUIRES: !empty().
   std::uint64_t first_event() const;
   void clear();
-  // Forgets what happened behind this world event.
+  // Drops the facts after this world event.
   void cut_behind(std::uint64_t event);
 
  private:
-  // What facts say that tell of more than a message on its way.
+  // The fields that plain facts about messages do not need.
   struct More {
     raft::Event core;
     bool has_core = false;
@@ -47,7 +47,7 @@ class FactWindow {
 
     std::uint64_t id = 0;
     std::uint64_t event = 0;
-    std::unique_ptr<sim::Fact> whole;  // of the few that say still more; then the rest is empty
+    std::unique_ptr<sim::Fact> whole;  // for rare facts that need even more; then the rest is empty
     std::unique_ptr<More> more;
     std::uint64_t cause = 0;
     sim::Instant at;
@@ -64,7 +64,7 @@ class FactWindow {
   };
   void limit();
 
-  // Together they are the window: first those that somebody has looked at.
+  // The window is the expanded facts, followed by the compact ones.
   mutable std::deque<sim::Fact> looked_at_;
   mutable std::deque<Kept> kept_;
 };

@@ -32,16 +32,16 @@ Status GrowingRecording::follow(Session& session) {
   return Error{Code::kIo, problem_};
 }
 
-// Only a second name: until the new file is in its place the old one stays there.
+// Gives the older file a second name, so that it stays at `target` until the new file replaces it.
 Status GrowingRecording::keep_what_was_there(const std::string& target) {
   if (::access(target.c_str(), F_OK) != 0) return ok();
-  // What a killed program left is a part of a run that is made once more now.
+  // Do not keep an unfinished recording from a killed program. This run replaces it.
   if (const auto old = read_recording(target); old && !old->note.empty()) return ok();
   for (int number = 1;; ++number) {
     before_ = files::with_mark(target, ".before" + (number == 1 ? "" : std::to_string(number)));
     if (::link(target.c_str(), before_.c_str()) == 0) return ok();
     if (errno == EEXIST) continue;
-    // A file system without second names.
+    // The file system has no hard links.
     if (::access(before_.c_str(), F_OK) == 0) continue;
     if (::rename(target.c_str(), before_.c_str()) == 0) return ok();
     const Error error{Code::kIo, path_ + ": cannot be kept as " + before_ +
@@ -74,7 +74,7 @@ Status GrowingRecording::replace(const Recording& recording) {
 bool GrowingRecording::put_back(const std::string& target) {
   if (before_.empty()) return true;
   const bool back = ::rename(before_.c_str(), target.c_str()) == 0;
-  // Of two names of one file it leaves both.
+  // rename() does nothing if both names belong to the same file.
   if (back) (void)::unlink(before_.c_str());
   return back;
 }
@@ -106,13 +106,13 @@ Status GrowingRecording::finish(Session& session) {
   const Recording recording = session.recording();
   struct stat before {};
   const bool has_names = !before_.empty() && ::stat(before_.c_str(), &before) == 0 &&
-                         before.st_nlink > 1;  // others than ours, which it keeps
+                         before.st_nlink > 1;  // the file has other hard links, which must stay
   if (has_names && put_back(target_)) {
     file_.close();
     return write_recording(path_, recording);
   }
   Status written = write_recording(path_, recording);
-  // Where there is no room for a second copy, the growing one can be the whole one.
+  // If there is no room for a second copy, complete the growing file instead.
   const bool no_room = !written && written.error().code == Code::kIo;
   if (no_room && whole_ && !target_.empty()) {
     const std::string end = encode_end(recording);

@@ -1,5 +1,5 @@
-// The recording of a run at the place that somebody has named for it, while the run goes on:
-// however the program ends, what it has told by then opens from there.
+// Writes the recording to its file while the run is in progress. Even if the program is killed, the
+// file covers everything that the program has printed.
 #pragma once
 
 #include <functional>
@@ -14,23 +14,23 @@
 
 namespace session {
 
-// What is told of the run meanwhile. It is held back until the recording has what it speaks of.
+// Output about the run. It is held back until the recording contains the events that it describes.
 struct Telling {
-  std::function<bool()> is_due;  // asked behind each event
-  // `problem`: why the recording lacks something; empty: it has all.
+  std::function<bool()> is_due;  // called after each event
+  // `problem` says why the recording is incomplete. It is empty if nothing is missing.
   std::function<void(const std::string& problem)> tell;
 };
 
 class GrowingRecording : public JournalSink {
  public:
-  // Before there is a run. Errors: nothing can be written there.
+  // Call this before the run starts. Errors: the path cannot be written.
   static Result<std::unique_ptr<GrowingRecording>> begin(const std::string& path, Telling telling);
 
-  // The run has begun: from now on its recording lies at the path. What was there is kept beside it
-  // until finish(), so that it outlives a program that is killed. Errors: nothing has changed.
+  // Call this when the run has started. From then on its recording is at the path. An older file is
+  // kept beside it until finish(), so it survives a kill. After an error nothing has changed.
   Status follow(Session& session);
-  // The whole recording takes the place of the growing one. Errors: it could not be written; what
-  // was there before is there again, else as much of the run as could be kept.
+  // Replaces the growing file with the complete recording. If that fails, the older file is
+  // restored. Without an older file, as much of the run as possible is kept.
   Status finish(Session& session);
 
   bool append(std::string_view record, bool urgent) override;
@@ -42,16 +42,16 @@ class GrowingRecording : public JournalSink {
   GrowingRecording(std::string path, files::NewFile file, Telling telling);
   Status replace(const Recording& recording);
   Status keep_what_was_there(const std::string& target);
-  bool put_back(const std::string& target);  // false: it lies where it was kept
+  bool put_back(const std::string& target);  // false if the older file stays at `before_`
 
   std::string path_;
   std::optional<files::NewFile> place_;  // until the run begins
   Telling telling_;
   RecordFile file_;
-  std::string target_;  // empty: the run has not begun
-  std::string before_;  // where that lies which was there; empty: nothing was
+  std::string target_;  // empty until the run begins
+  std::string before_;  // where the older file is kept; empty if there was none
   std::string problem_;
-  bool whole_ = true;  // false: something will always be missing in the file
+  bool whole_ = true;  // false once the file has a permanent gap
 };
 
 }  // namespace session

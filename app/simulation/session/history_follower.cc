@@ -6,7 +6,7 @@
 
 namespace session {
 
-// Another past: of what was found the shared part stays true.
+// Restarts the check for another branch, and keeps the results for the shared past.
 void HistoryFollower::begin_again(std::uint64_t shared) {
   Before now{std::min(watch_.upto(), shared), watch_.unexplained(), watch_.undecided()};
   if (before_.upto > now.upto) now = std::move(before_);
@@ -30,7 +30,7 @@ bool HistoryFollower::follow(const Recording& recording, const Line& line, std::
   if (watch_.upto() < event) {
     const Before was{watch_.upto(), watch_.unexplained(), watch_.undecided()};
     watch_.follow(requests, event, steps);
-    // A refusal may have it look at everything again.
+    // A refused request can make the watch start over.
     if (watch_.upto() < was.upto && was.upto > before_.upto) before_ = was;
   }
   const bool knows_more = watch_.upto() >= std::min(event, before_.upto);

@@ -1,6 +1,6 @@
-// The running check of what clients heard, along the branch that is open: wherever one goes, what
-// is known holds there. Going back costs nothing; another future is checked from the beginning of
-// the run on, and what both have in common stays known meanwhile.
+// Checks the clients' history for linearizability while the active branch plays. Going back costs
+// nothing. Another branch is checked again from the start, and the results for the shared past stay
+// available meanwhile.
 #pragma once
 
 #include <cstdint>
@@ -17,12 +17,12 @@ class HistoryFollower {
  public:
   explicit HistoryFollower(const std::vector<check::Operation>& held) : held_(held), watch_(held) {}
 
-  // Goes on for about so many steps; true: all is known up to `event`, where `line` stands now.
-  // `requests` are those of this position.
+  // Checks for about `steps` steps. Returns true once everything up to `event`, the current
+  // position, is checked. `requests` are the requests at that position.
   bool follow(const Recording& recording, const Line& line, std::uint64_t event,
               const sim::Requests& requests, std::uint64_t steps);
   const HistoryKnown& known() const { return known_; }
-  // The branch is gone; those behind it move up.
+  // Call this when a branch is deleted. Later branches move down by one.
   void forget_branch(std::size_t branch);
 
  private:
@@ -30,8 +30,8 @@ class HistoryFollower {
 
   std::vector<check::Operation> held_;
   check::HistoryWatch watch_;
-  std::optional<std::size_t> branch_;  // that the watch has followed; nullopt: none that is there
-  // What was known before the watch began again, as long as it knows less.
+  std::optional<std::size_t> branch_;  // the branch that the watch follows, if it still exists
+  // The results from before the watch restarted. They are used until it has caught up.
   struct Before {
     std::uint64_t upto = 0;
     std::vector<check::Unexplained> unexplained;

@@ -1,4 +1,4 @@
-// What is known of the answers that clients have heard, at a position of a run.
+// The results of the linearizability check at one position of a run.
 #pragma once
 
 #include <cstdint>
@@ -9,13 +9,13 @@
 namespace session {
 
 struct HistoryKnown {
-  // Of which position it speaks.
+  // The position that the results are for.
   std::size_t branch = 0;
   std::uint64_t event = 0;
-  // All up to this event is checked; less than `event`: it is being checked.
+  // Everything up to this event is checked. If it is below `event`, the check is still running.
   std::uint64_t upto = 0;
-  // Answers that no order of the requests explains, the first to be heard first, and keys that
-  // nobody can say it of.
+  // The answers that no order of the requests explains, earliest first, and the keys that the check
+  // could not decide.
   std::vector<check::Unexplained> unexplained;
   std::vector<check::Undecided> undecided;
 };

@@ -18,7 +18,7 @@ namespace session {
 namespace {
 
 constexpr double kSyncSeconds = 1;
-constexpr double kFullSeconds = 60;  // until it is looked again whether the run has become shorter
+constexpr double kFullSeconds = 60;  // the wait before retrying a run that was too long
 constexpr const char* kEnding = ".raftrec";
 
 Error failed(const std::string& path, const std::string& what) {
@@ -32,8 +32,8 @@ bool is_at(int file, const std::string& path) {
          opened.st_ino == there.st_ino && opened.st_dev == there.st_dev;
 }
 
-// A file that this program holds; `make` opens it and sets `path`. Who looks for sessions that were
-// left behind may hold it for a moment before, and takes it for one. -1: errno says why.
+// Opens and locks a file. `make` opens it and sets `path`. Another program that looks for abandoned
+// sessions may lock and delete it first, so this retries. Returns -1 and sets errno on failure.
 int open_locked(const std::string& path, const std::function<int()>& make) {
   for (int tries = 0; tries < 100; ++tries) {
     const int file = make();
@@ -45,7 +45,7 @@ int open_locked(const std::string& path, const std::function<int()>& make) {
     const int why = errno;
     ::close(file);
     if (locked != 0) {
-      // Where locks do not work a second program would offer what still runs.
+      // Without a lock, a second program would offer to recover this running session.
       ::unlink(path.c_str());
       errno = why;
       return -1;
@@ -55,12 +55,11 @@ int open_locked(const std::string& path, const std::function<int()>& make) {
   return -1;
 }
 
-// A journal that no program holds, for as long as this lives: who makes one waits meanwhile.
+// Locks a journal that no program holds. A program that is just creating it has to wait.
 class Abandoned {
  public:
   explicit Abandoned(const std::string& path) {
-    // One that is written anew lets go of the file that was there before: who has opened that one
-    // looks again.
+    // A rewrite replaces the file and unlocks the old one. If we opened the old one, try again.
     for (int tries = 0; tries < 100; ++tries) {
       const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
       if (file < 0) return;
@@ -96,7 +95,7 @@ void sync_folder(const std::string& path) {
 
 std::string journal_folder() {
   const char* state = std::getenv("XDG_STATE_HOME");
-  // The rules say: a path that is not absolute is ignored.
+  // The XDG specification says to ignore relative paths.
   if (state != nullptr && state[0] == '/') return std::string(state) + "/raftarium/sessions";
   const char* home = std::getenv("HOME");
   if (home == nullptr || home[0] != '/') return "";
@@ -218,7 +217,8 @@ std::vector<LeftBehind> left_behind(const std::string& folder) {
     const Abandoned journal(path);
     if (!journal) continue;
     if (entry.path().extension() != kEnding || entry.file_size(ignored) == 0) {
-      // A rewrite that was cut short; what it should have replaced is still there.
+      // This is left from an interrupted rewrite. The file that it should have replaced still
+      // exists.
       fs::remove(entry.path(), ignored);
       continue;
     }

@@ -1,6 +1,7 @@
-// What survives the program: each running session is written to a file of its own in the user's
-// state folder while it goes on. The file is a recording without its end (docs/formats.md), locked
-// as long as its program lives, removed when the session is closed in order.
+// The journal lets a session survive a crash of the program. Each running session is written to its
+// own file in the user's state folder. The file is a recording without an end record
+// (docs/formats.md). It is locked while the program runs, and removed when the session closes
+// normally.
 #pragma once
 
 #include <cstdint>
@@ -16,13 +17,14 @@
 
 namespace session {
 
-// $XDG_STATE_HOME/raftarium/sessions, else ~/.local/state/raftarium/sessions; empty: no home.
+// Returns $XDG_STATE_HOME/raftarium/sessions, or else ~/.local/state/raftarium/sessions. Empty if
+// there is no home folder.
 std::string journal_folder();
 
 class Journal : public JournalSink {
  public:
-  // Makes the folder if it is not there, and a file of its own in it. `seconds`: a clock that goes
-  // on evenly. Errors: kIo, a sentence that names the folder or file; the program can run without.
+  // Creates a new file in the folder, and the folder if needed. `seconds` is a monotonic clock.
+  // Errors: kIo, naming the folder or file. The program can run without a journal.
   static Result<std::unique_ptr<Journal>> create(const std::string& folder,
                                                  std::function<double()> seconds);
   // Closes the file and keeps it.
@@ -30,19 +32,19 @@ class Journal : public JournalSink {
   Journal(const Journal&) = delete;
   Journal& operator=(const Journal&) = delete;
 
-  // What somebody did is on the disk when this returns; the rest within a second of the next call.
-  // False: the file would be longer than any that can be read.
+  // An urgent record is on the disk when this returns. Other records are synced about once a
+  // second. Returns false if the file would become too long to read.
   bool append(std::string_view record, bool urgent) override;
-  // All or nothing, as any saved file. False also if it would be too long; then it is not tried
-  // again for a while, and what lies there stays as it was and can be read.
+  // Replaces the file atomically. Returns false if that fails or the file would be too long. In the
+  // second case it does not retry for a while, and the old file stays readable.
   bool rewrite(const Recording& recording) override;
-  // Tries again what could not be written, and syncs what is due.
+  // Retries failed writes, and syncs if a sync is due.
   void pulse();
-  // The session was closed in order: nothing is left to recover.
+  // Deletes the file when the session closes normally.
   void remove();
 
   const std::string& path() const { return path_; }
-  // Why something is not on the disk now; empty: all is.
+  // Why some data is not on the disk. Empty if all of it is.
   const std::string& problem() const { return problem_; }
 
  private:
@@ -52,14 +54,14 @@ class Journal : public JournalSink {
   std::string path_;
   RecordFile file_;
   std::function<double()> seconds_;
-  std::optional<double> full_since_;  // the run was too long for a file then
+  std::optional<double> full_since_;  // when the run was found too long for a file
   double synced_at_ = 0;
   bool unsynced_ = false;
   bool stale_ = false;  // the last rewrite failed
   std::string problem_;
 };
 
-// A session that its program left behind.
+// A session whose program ended without closing it.
 struct LeftBehind {
   std::string path;
   std::uint64_t commands = 0;
@@ -67,13 +69,13 @@ struct LeftBehind {
   sim::Position at;
   std::size_t branches = 1;
   std::string title;
-  std::string problem;  // not empty: it cannot be read, and why
+  std::string problem;  // why it cannot be read; empty if it can
 };
 
-// The newest in which somebody has done something; null: none.
+// Returns the newest session in which the user did something, or null.
 const LeftBehind* worth_offering(const std::vector<LeftBehind>& sessions);
 
-// Those of the folder whose program no longer runs, the newest first. Removes what is empty.
+// Lists the sessions whose program is not running, newest first. Deletes empty files.
 std::vector<LeftBehind> left_behind(const std::string& folder);
 
 }  // namespace session

@@ -10,7 +10,7 @@
 namespace session {
 namespace {
 
-// A recording of what one can do by hand is some kilobytes.
+// A run made by hand takes only a few kilobytes.
 constexpr std::size_t kMostRecordingBytes = 64u << 20;
 
 std::string_view behind_hash(std::string_view text) {
@@ -18,7 +18,7 @@ std::string_view behind_hash(std::string_view text) {
   return hash == std::string_view::npos ? text : text.substr(hash + 1);
 }
 
-// The value of NAME=VALUE among those that '&' parts; nullopt: it is not there.
+// Returns the value of NAME=VALUE in a list separated by '&', or nullopt.
 std::optional<std::string_view> field(std::string_view text, std::string_view name) {
   while (!text.empty()) {
     const std::size_t end = std::min(text.find('&'), text.size());
@@ -86,9 +86,9 @@ Result<LinkedRun> read_link(std::string_view text) {
     if (const std::size_t colon = words.find("%3A"); colon != std::string::npos)
       words.replace(colon, 3, ":");
     RAFT_TRY_ASSIGN(linked.target, parse_target(words));
-    // Behind the last event time may have gone on.
+    // Time may have advanced after the last event.
     const auto tick = field(rest, "tick");
-    // A sentence ends behind it, or what encloses the link.
+    // The link may be followed by a full stop or a closing bracket.
     const std::string_view digits =
         tick ? tick->substr(0, tick->find_first_not_of("0123456789.")) : "";
     const auto when = scenario::to_duration(digits.substr(0, digits.find_last_not_of('.') + 1));

@@ -1,5 +1,5 @@
-// A run as an address. All of it stands behind the '#', which no browser sends to anybody; every
-// command that reads a recording reads a link, too.
+// Encodes a run as a URL. The run comes after the '#', which browsers do not send to servers. Every
+// command that reads a recording also reads a link.
 #pragma once
 
 #include <string>
@@ -9,30 +9,30 @@
 
 namespace session {
 
-// Mail and chat programs cut longer addresses; a file serves better then.
+// Mail and chat programs cut longer URLs, so a file is better for those.
 inline constexpr std::size_t kLongestLink = 8000;
-// A page plays a run before it can show anything, and nothing else happens there meanwhile.
+// The web page must replay the run before it shows anything, and it is frozen meanwhile.
 inline constexpr std::uint64_t kMostLinkTicks = 200'000;
-// What is longer is refused before anything is read.
+// Longer links are refused before they are decoded.
 inline constexpr std::size_t kMostLinkBytes = 16u << 20;
 
-// Errors: kInvalidArgument, why the run must be handed on as a file.
+// Errors: kInvalidArgument, saying why the run must be shared as a file.
 Status check_for_link(const Recording& recording);
 
-// "r=…&at=event:N&tick=T": the recording, and where to stand.
+// Returns "r=…&at=event:N&tick=T": the recording and the position to show.
 std::string link_fragment(const Recording& recording, const sim::Position& at);
-// `address` is that of the page, with or without a '#'.
+// `address` is the page's URL, with or without a '#'.
 std::string link_to(std::string_view address, const Recording& recording, const sim::Position& at);
 
-// Whether a run stands in it: somebody's address with "#r=", or what stands behind that '#'.
+// Whether the text holds a run: a URL with "#r=", or only the part after the '#'.
 bool is_link(std::string_view text);
 
 struct LinkedRun {
   Recording recording;
   Target target;
 };
-// Errors, each one sentence: kCorruption (cut, or damaged), kVersion (made by a newer program),
-// kInvalidArgument (check_for_link(), too long, or a moment that cannot be).
+// Errors: kCorruption (cut or damaged), kVersion (made by a newer program), or kInvalidArgument
+// (too long, an impossible position, or refused by check_for_link()).
 Result<LinkedRun> read_link(std::string_view text);
 
 }  // namespace session

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::string_view kShortcut = "URL=";
 
-// Without blanks, line ends and what encloses an address in a mail.
+// Removes blanks, line ends, and the brackets and quotes that mail programs put around a URL.
 std::string joined(std::string_view text) {
   std::string out;
   for (const char c : characters::with_plain_blanks(text)) {
@@ -47,7 +47,7 @@ bool holds_link(const std::string& path) {
   std::error_code failed;
   if (!std::filesystem::is_regular_file(path, failed)) return false;
   std::ifstream in(path, std::ios::binary);
-  std::string head(4096, '\0');  // an address ends long before, and its run begins
+  std::string head(4096, '\0');  // enough to reach the "#r=" of any link
   in.read(head.data(), static_cast<std::streamsize>(head.size()));
   head.resize(static_cast<std::size_t>(in.gcount()));
   return link_in(head).has_value();

@@ -1,5 +1,5 @@
-// A link that somebody has put into a file, since mail programs cut long ones and shells refuse
-// them.
+// Reads a link from a file. People save long links in files, because mail programs cut them and
+// shells refuse them.
 #pragma once
 
 #include <optional>
@@ -8,11 +8,11 @@
 
 namespace session {
 
-// The link that a file's `bytes` are: an address with a run, in one line or cut into several, alone
-// or in a shortcut of Windows. nullopt: they are something else.
+// Returns the link in a file's bytes, or nullopt. The link may be broken into several lines, or be
+// part of a Windows shortcut.
 std::optional<std::string> link_in(std::string_view bytes);
 
-// Whether such a link stands in the file `path`, whatever its name is.
+// Whether the file holds such a link, regardless of its name.
 bool holds_link(const std::string& path);
 
 }  // namespace session

@@ -11,7 +11,7 @@ bool is_moment(MilestoneKind kind) {
 
 namespace {
 
-// What a command does to the picture on the tape; nothing: its facts tell.
+// Returns the milestone for a command, or nullopt if the command has none or its facts provide one.
 std::optional<MilestoneKind> kind_of(const sim::Command& command) {
   if (const auto* request = std::get_if<sim::Request>(&command)) {
     const bool reads =
@@ -117,7 +117,7 @@ void MilestoneFinder::see(const sim::Fact& fact) {
   }
 }
 
-// What follows from the first one is seldom of use.
+// Keeps only the first difference, because later ones mostly follow from it.
 void MilestoneFinder::see_difference(const sim::Fact& fact) {
   const auto* note = std::get_if<kv::Note>(&fact.detail);
   if (differs_ || note == nullptr || note->difference == nullptr) return;
@@ -160,7 +160,7 @@ MilestoneFinder MilestoneFinder::up_to(const sim::Position& at) const {
   out.seen_ = std::min(seen_, at.events);
   out.printed_ = printed_.up_to(at);
   for (const Milestone& milestone : list_) {
-    // What a command did stands at the position before it.
+    // A command's milestone has the position before the command.
     const bool command = milestone.kind == MilestoneKind::kWrite ||
                          milestone.kind == MilestoneKind::kCut ||
                          milestone.kind == MilestoneKind::kHeal;

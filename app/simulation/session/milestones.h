@@ -1,4 +1,4 @@
-// Finds among the facts and commands what the tape keeps of the whole run.
+// Picks the milestones for the tape from the facts and commands of a run.
 #pragma once
 
 #include <algorithm>
@@ -12,20 +12,20 @@
 
 namespace session {
 
-// Along one line of time, from the boot on. What was seen once is not seen again: a replay of a
-// part adds nothing.
+// Follows one line from the boot on. It ignores events that it has already seen, so a replay adds
+// nothing.
 class MilestoneFinder {
  public:
   void see(const sim::Fact& fact);
-  // A command was carried out; `at` is the position before it, `line` how it is written.
+  // Records a command. `at` is the position before it, and `line` is its text.
   void see(const sim::Command& command, const sim::Position& at, const std::string& line);
   void see(const check::Violation& violation);
   void add_bookmark(const sim::Position& at, const std::string& text);
-  // The world events up to here are seen.
+  // Marks all world events up to `events` as seen.
   void done(std::uint64_t events) { seen_ = std::max(seen_, events); }
   std::uint64_t seen() const { return seen_; }
 
-  // Up to a position, for a line that leaves this one there.
+  // Returns a copy that ends at `at`, for a branch that forks there.
   MilestoneFinder up_to(const sim::Position& at) const;
   void without_bookmarks();
 
@@ -33,7 +33,7 @@ class MilestoneFinder {
   const std::vector<Printed>& printed() const { return printed_.list(); }
   // The events in which the highest commit index rose.
   struct Commit {
-    sim::Position at;  // right behind it
+    sim::Position at;  // just after the event
     raft::Index index;
   };
   const std::vector<Commit>& commits() const { return commits_; }
@@ -47,10 +47,10 @@ class MilestoneFinder {
   std::vector<Milestone> list_;  // in the order of time
   std::vector<Commit> commits_;
   PrintedFinder printed_;
-  bool differs_ = false;  // the difference is among them
+  bool differs_ = false;  // the list already has a kDifference
   raft::Term highest_term_;
-  raft::Term committed_term_;       // the newest in which a leader committed something
-  std::set<raft::NodeId> leaders_;  // that did not step down, crash or halt since
+  raft::Term committed_term_;       // the latest term in which a leader committed an entry
+  std::set<raft::NodeId> leaders_;  // leaders that have not stepped down, crashed or halted
   std::uint64_t seen_ = 0;
 };
 

@@ -7,7 +7,7 @@
 namespace session {
 namespace {
 
-// Where the user's own program does what no core should.
+// True for notes that report a fault of the user's program.
 bool is_told_of_program(const sim::Fact& fact) {
   const auto* note = std::get_if<kv::Note>(&fact.detail);
   if (note == nullptr) return false;
@@ -15,7 +15,7 @@ bool is_told_of_program(const sim::Fact& fact) {
          note->kind == kv::NoteKind::kAppliesAgain;
 }
 
-// What one would tell somebody: elections, failures, commits and answers, not each message.
+// The narration covers elections, failures, commits and answers, but not single messages.
 bool is_told(const sim::Fact& fact) {
   switch (fact.kind) {
     case sim::FactKind::kCrash:
@@ -47,7 +47,7 @@ bool is_told(const sim::Fact& fact) {
     case sim::FactKind::kDuplicate:
       return false;
     case sim::FactKind::kCommand:
-      return fact.node.value != 0;  // of a disk
+      return fact.node.value != 0;  // a disk fault
     case sim::FactKind::kNote:
       return (words::is_refusal(fact) && !words::is_repeated(fact)) || is_told_of_program(fact);
   }

@@ -1,4 +1,4 @@
-// Tells a run line by line, for those who have no window.
+// Describes a run line by line, for the terminal.
 #pragma once
 
 #include <functional>

@@ -14,7 +14,7 @@ Result<Session> play_into_new_build(const Session& session, const sim::Position&
   if (made) made(*config.program);
   RAFT_TRY_ASSIGN(Session again, Session::start(std::move(config), recording.disk_images));
   again.set_about(recording.title, recording.author);
-  // In pieces, so that somebody can change his mind.
+  // Run in pieces, so that the user can cancel.
   const auto run_until = [&](sim::Instant goal) {
     while (again.position().at < goal) {
       const std::uint64_t permille =
@@ -34,7 +34,7 @@ Result<Session> play_into_new_build(const Session& session, const sim::Position&
     }
   }
   if (!run_until(at.at)) return cancelled;
-  // Of several events at that instant as many as there were.
+  // Run as many of the events at that instant as the original run did.
   while (again.position().events < at.events && again.next_instant() == at.at) again.step_event();
   return again;
 }

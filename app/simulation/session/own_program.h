@@ -1,19 +1,19 @@
-// Runs whose nodes are a program of the user's own.
+// Runs in which the nodes run the user's own program.
 #pragma once
 
 #include "app/simulation/session/session.h"
 
 namespace session {
 
-// Null: the nodes run the built-in core.
+// Returns null if the nodes run the built-in core.
 inline const std::shared_ptr<own::Program>& program_of(const Session& session) {
   return session.cluster().config().program;
 }
 
-// The same commands at the same instants, up to `at`, with the program as it is by now: what was
-// built again answers anew. A command that cannot be done any more is left out, with a note in the
-// new run. Errors: those of Session::start(), kUnavailable if cancelled. `made` gets the program
-// before it is asked for the first time.
+// Runs the same commands at the same instants, up to `at`, against the current build of the
+// program. A command that has become impossible is skipped, with a note in the new run. `made` gets
+// the program before its first call. Errors: those of Session::start(), and kUnavailable if
+// cancelled.
 Result<Session> play_into_new_build(const Session& session, const sim::Position& at,
                                     const Progress& progress = {},
                                     const std::function<void(own::Program&)>& made = {});

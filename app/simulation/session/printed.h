@@ -1,4 +1,4 @@
-// What programs of the user's own printed, along one line of time.
+// Collects the output of the user's program along one line.
 #pragma once
 
 #include <cstdint>
@@ -10,17 +10,17 @@
 
 namespace session {
 
-// The first fact of an event: what it is about. Of a tick that leads to nothing there is none.
+// The first fact of an event, which shows what the event was about. An idle tick has none.
 struct Occasion {
   sim::FactKind kind = sim::FactKind::kNote;
-  std::string_view message_type;  // static, as in facts
+  std::string_view message_type;  // static storage, as in facts
   sim::Endpoint from;
-  raft::Term term;       // of the message
-  bool refused = false;  // it says no
+  raft::Term term;       // the message's term
+  bool refused = false;  // the message is a rejection
 };
 
 struct Printed {
-  sim::Position at;  // right behind the event in which it came
+  sim::Position at;  // just after the event in which it was printed
   raft::NodeId node;
   std::string lines;
   Occasion during;
@@ -28,16 +28,16 @@ struct Printed {
 
 class PrintedFinder {
  public:
-  // Each fact of the line once, in their order.
+  // Call this once for each fact of the line, in order.
   void see(const sim::Fact& fact);
-  // Up to a position, for a line that leaves this one there.
+  // Returns a copy that ends at `at`, for a branch that forks there.
   PrintedFinder up_to(const sim::Position& at) const;
 
   const std::vector<Printed>& list() const { return list_; }
 
  private:
   std::vector<Printed> list_;
-  std::uint64_t event_ = 0;  // the one that is under way
+  std::uint64_t event_ = 0;  // the current event
   Occasion occasion_;
 };
 

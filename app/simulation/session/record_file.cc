@@ -17,7 +17,7 @@ std::string encode_unfinished(const Recording& recording) {
     const sim::Position end = end_position(branch);
     if (end.events > 0) bytes += encode_reached(end);
   }
-  // The last branch that is named is the open one.
+  // The last branch named in the file is the active one.
   return bytes + encode_branch_begin(recording, recording.active);
 }
 
@@ -63,7 +63,7 @@ int RecordFile::write() {
   if (waiting_.empty()) return 0;
   const int failed = write_at(descriptor_, waiting_, written_);
   if (failed != 0) {
-    // Half a record would be a cut file's tail; behind it nothing could be read.
+    // Remove a partial record, because nothing after it could be read.
     (void)::ftruncate(descriptor_, static_cast<off_t>(written_));
     return failed;
   }

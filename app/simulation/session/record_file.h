@@ -1,5 +1,5 @@
-// A recording as a file that its run is still adding to: whole records behind one another, without
-// an end (docs/formats.md).
+// The file of a recording that is still growing: complete records, but no end record
+// (docs/formats.md).
 #pragma once
 
 #include <cstdint>
@@ -10,13 +10,13 @@
 
 namespace session {
 
-// All that there is up to now.
+// Encodes the recording so far, without an end record.
 std::string encode_unfinished(const Recording& recording);
 
 class RecordFile {
  public:
   RecordFile() = default;
-  // Owns the descriptor. `bytes` and `records`: what the file holds.
+  // Takes ownership of the descriptor. `bytes` and `records` describe the file's current content.
   RecordFile(int descriptor, std::uint64_t bytes, std::uint64_t records);
   ~RecordFile();
   RecordFile(RecordFile&& other) noexcept;
@@ -25,22 +25,23 @@ class RecordFile {
   int descriptor() const { return descriptor_; }
   bool is_open() const { return descriptor_ >= 0; }
   void close();
-  // The record waits for the next write(). False: the file would be longer than any that is read.
+  // Queues the record for the next write(). Returns false if the file would become too long to
+  // read.
   bool add(std::string_view record);
-  // Writes what waits. 0: all is in the file; else errno says why not, it waits on, and no half
-  // record stays.
+  // Writes the queued records and returns 0 or errno. After a failure they stay queued, and the
+  // file has no partial record.
   int write();
   bool waits() const { return !waiting_.empty(); }
   std::uint64_t waiting_bytes() const { return waiting_.size(); }
 
  private:
   int descriptor_ = -1;
-  std::uint64_t written_ = 0;  // bytes of the file that hold
-  std::uint64_t records_ = 0;  // in the file, and waiting
+  std::uint64_t written_ = 0;  // valid bytes in the file
+  std::uint64_t records_ = 0;  // written and queued
   std::string waiting_;
 };
 
-// errno of the first call that failed; 0: all is written.
+// Writes all bytes. Returns 0, or the errno of the first failed call.
 int write_at(int file, std::string_view bytes, std::uint64_t offset);
 
 }  // namespace session

@@ -53,7 +53,7 @@ void RecordLog::add(std::size_t branch, Mark mark) {
   auto place = marks.end();
   while (place != marks.begin() && is_before(mark.at, std::prev(place)->at)) --place;
   marks.insert(place, std::move(mark));
-  rewrite();  // a file has its records in the order of time
+  rewrite();  // the records in a file must be ordered by time
 }
 
 void RecordLog::add_branch(Branch branch) {

@@ -1,4 +1,4 @@
-// The recording of a session while it grows; what is added goes to the journal as well.
+// The growing recording of a session. Everything that is added also goes to the journal.
 #pragma once
 
 #include <cstdint>
@@ -9,18 +9,17 @@
 
 namespace session {
 
-// Where a session leaves what must survive the program (journal.h).
+// Receives the records that must survive a crash of the program (journal.h).
 class JournalSink {
  public:
   virtual ~JournalSink() = default;
-  // One record goes behind what is there. `urgent`: somebody acted. False: there is no room for it;
+  // Appends one record. `urgent` marks an action of the user. Returns false if there is no room;
   // rewrite() may make some.
   virtual bool append(std::string_view record, bool urgent) = 0;
-  // Replaces all. False: it could not; what is there is of an earlier time, and nothing may go
-  // behind it.
+  // Replaces all records. If it returns false, the content is outdated and nothing may be appended.
   virtual bool rewrite(const Recording& recording) = 0;
-  // Asked behind each event: whether something that was told of the run is to leave the program
-  // now. Then the position comes as a record, and behind it tell().
+  // Called after each event. If it returns true, output about the run is due: the session appends
+  // its position as a record and then calls tell().
   virtual bool is_to_tell() { return false; }
   virtual void tell() {}
 };
@@ -28,36 +27,37 @@ class JournalSink {
 class RecordLog {
  public:
   const Recording& get() const { return recording_; }
-  // For changes that the journal does not see: those behind which rewrite() is called, and ends.
+  // The journal does not see these changes. Use this only for branch ends, or call rewrite()
+  // afterwards.
   Recording& edit() { return recording_; }
 
   void add(std::size_t branch, RecordedCommand command);
   void add(std::size_t branch, DigestMark digest);
-  void add(std::size_t branch, Mark mark);  // where it belongs in time
-  // A new branch, which becomes the active one.
+  void add(std::size_t branch, Mark mark);  // inserts it in the order of time
+  // Adds a branch and makes it the active one.
   void add_branch(Branch branch);
-  // How far the active branch has come.
+  // Records how far the active branch has run.
   void reached(const sim::Position& at);
-  // Both as JournalSink has them.
+  // Both forward to the JournalSink.
   bool is_to_tell() const { return journal_ != nullptr && journal_->is_to_tell(); }
   void tell() { journal_->tell(); }
   void rewrite();
 
   void set_journal(JournalSink* journal);
 
-  // Counts what somebody did: commands, marks, names and deletions of branches. Time that passes is
-  // no work of anybody.
+  // Counts the user's changes: commands, marks, and renamed or deleted branches. Passing time does
+  // not count.
   std::uint64_t work() const { return work_; }
   void count_work() { ++work_; }
 
  private:
-  // A record that is in the recording by now.
+  // Sends a record to the journal. The recording must already contain it.
   void write(std::size_t branch, std::string_view record, bool urgent);
 
   Recording recording_;
   JournalSink* journal_ = nullptr;             // not owned
-  std::optional<std::size_t> journal_branch_;  // that the last record belongs to
-  std::size_t journal_answers_ = 0;            // of the nodes' own program, that it has
+  std::optional<std::size_t> journal_branch_;  // the branch of the journal's last record
+  std::size_t journal_answers_ = 0;            // calls to the user's program in the journal
   bool stale_ = false;                         // the journal could not be rewritten
   std::uint64_t work_ = 0;
 };

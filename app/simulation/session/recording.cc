@@ -24,7 +24,7 @@ std::uint32_t get_u32(std::string_view bytes, std::size_t at) {
 struct Record {
   RecordType type = RecordType::kHeader;
   std::string_view body;
-  std::size_t offset = 0;  // of the record in the file
+  std::size_t offset = 0;  // its position in the file
 };
 
 class Reader {
@@ -48,7 +48,7 @@ class Reader {
     }
     if (ended_ && at_ != bytes_.size()) return corrupt(at_, "there is more behind the end record");
     RAFT_TRY(check_forks());
-    // A version says no more than the file needs, so that each byte counts.
+    // Reject a higher version than the content needs, so that a changed version byte is detected.
     if (version_ > kPlainFormatVersion && !out_.recording.config.program) {
       return corrupt(kMagic.size(), "a format version for answers that the file does not have");
     }
@@ -86,8 +86,8 @@ class Reader {
     return ok();
   }
 
-  // nullopt: the file ends, at a boundary or within a record. The checksum of type and length tells
-  // a missing tail from a changed length.
+  // Returns nullopt at the end of the file, even within a record. The checksum of type and length
+  // distinguishes a missing tail from a damaged length.
   Result<std::optional<Record>> next_record() {
     if (bytes_.size() - at_ < kRecordHeaderBytes) return std::optional<Record>();
     const std::uint32_t length = get_u32(bytes_, at_ + 1);
@@ -221,7 +221,7 @@ class Reader {
       }
       places_.push_back({record.offset, {}});
     } else if (const auto known = recording.find_branch(in.name())) {
-      recording.active = *known;  // it goes on
+      recording.active = *known;  // an existing branch continues
       return ok();
     } else {
       if (places_.size() >= kMaxBranches) {
@@ -275,7 +275,7 @@ class Reader {
     const auto command = scenario::parse_command(in.line());
     if (!command) return corrupt(record.offset, command.error().message);
     branch().commands.push_back({at, in.line()});
-    // The command itself is a world event; nothing recorded later can have fewer.
+    // The command is a world event itself, so later records must have a higher event count.
     ++last().events;
     ++branch().reached.events;
     return ok();
@@ -331,8 +331,8 @@ class Reader {
     return ok();
   }
 
-  // A branch leaves its parent somewhere on it. Of a file whose tail is missing, the parent has
-  // come at least so far.
+  // Checks that each fork lies on its parent. If the file's tail is missing, a fork shows that the
+  // parent ran at least that far.
   Status check_forks() {
     Recording& recording = out_.recording;
     for (std::size_t i = 1; i < recording.branches(); ++i) {
@@ -350,7 +350,7 @@ class Reader {
   void note_missing_tail() {
     const std::string tick = sim::short_text({end_position(branch()).at.millis});
     out_.note = std::string(source_);
-    // Between two records, as a program leaves it that is stopped while it records.
+    // The file ends between two records, as it does if the recording program was stopped.
     if (at_ == bytes_.size()) {
       out_.note += ": its run was stopped, or the file was cut short; it goes up to tick " + tick;
       return;
@@ -359,7 +359,7 @@ class Reader {
                  std::to_string(bytes_.size()) + "; what lies before is used, up to tick " + tick;
   }
 
-  // Of each branch where it stands in the file, and the latest position read.
+  // A branch's offset in the file, and the latest position read for it.
   struct Place {
     std::size_t offset = 0;
     sim::Position last;
@@ -394,7 +394,7 @@ sim::Position end_position(const Branch& branch) {
   };
   later(branch.reached);
   if (!branch.commands.empty()) {
-    // A digest follows each command; if it is missing the command is the end all the same.
+    // The last command counts, even if the digest after it is missing.
     later({branch.commands.back().at.at, branch.commands.back().at.events + 1});
   }
   if (!branch.digests.empty()) later(branch.digests.back().at);

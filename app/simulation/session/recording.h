@@ -1,5 +1,5 @@
-// A run as it is kept: configuration, commands with their positions, digests on the way, and marks.
-// A plain value; docs/formats.md describes the file.
+// A stored run: its configuration, its commands with their positions, digests and marks. It is a
+// plain value. docs/formats.md describes the file.
 #pragma once
 
 #include <cstdint>
@@ -17,28 +17,29 @@
 namespace session {
 
 inline constexpr std::uint32_t kFormatVersion = 3;
-// What earlier versions read, too: written unless the nodes run a program of the user's own.
+// Earlier versions of the program can read this format. It is used unless the nodes run a user's
+// program.
 inline constexpr std::uint32_t kPlainFormatVersion = 2;
 inline constexpr std::uint64_t kMaxFileBytes = 256ull << 20;
 // A command may carry two values of 1 MiB (cas), each byte written as \xHH, and a key.
 inline constexpr std::uint64_t kMaxRecordBytes = 10ull << 20;
 inline constexpr std::uint64_t kDigestIntervalTicks = 1000;
 inline constexpr std::size_t kMaxBranches = 1000;
-inline constexpr std::size_t kMaxNameBytes = 100;    // of a branch
-inline constexpr std::size_t kMaxTitleBytes = 1000;  // of title and author
-// Of a bookmark or a note: the record has its position, too.
+inline constexpr std::size_t kMaxNameBytes = 100;    // for the name of a branch
+inline constexpr std::size_t kMaxTitleBytes = 1000;  // for the title and the author
+// The limit for a bookmark or a note. It leaves room in the record for the position.
 inline constexpr std::size_t kMaxMarkBytes = kMaxRecordBytes - 64;
-// Replaying takes time in proportion; what lies beyond is refused as impossible.
+// Replay time grows with the length of a run, so later instants are refused.
 inline constexpr std::uint64_t kMaxInstantMillis = 1'000'000'000'000;
 
 struct RecordedCommand {
   sim::Position at;  // before the command
-  std::string line;  // of the scenario language
+  std::string line;  // in the scenario language
   bool operator==(const RecordedCommand&) const = default;
 };
 
 struct DigestMark {
-  sim::Position at;  // behind a command, or at a multiple of kDigestIntervalTicks
+  sim::Position at;  // after a command, or at a multiple of kDigestIntervalTicks
   sim::Digest digest;
   std::string parts;  // sim::Fingerprint::parts; empty in files of format 1
   bool operator==(const DigestMark&) const = default;
@@ -57,34 +58,33 @@ struct Mark {
   bool operator==(const Mark&) const = default;
 };
 
-// Where a branch left another one.
+// The point where a branch leaves its parent.
 struct Fork {
   std::size_t parent = 0;  // Recording::branch()
   sim::Position at;
   bool operator==(const Fork&) const = default;
 };
 
-// One line of time, from its fork on. `commands`, `digests` and `marks` are each in the order of
-// time.
+// The part of a run after a fork. `commands`, `digests` and `marks` are each ordered by time.
 struct Branch {
   std::string name = "main";
   std::optional<Fork> fork;  // nullopt: main, which begins with the boot
   std::vector<RecordedCommand> commands;
   std::vector<DigestMark> digests;
   std::vector<Mark> marks;
-  std::optional<DigestMark> end;  // nullopt: the tail is missing
-  sim::Position reached;          // without an end: as far as is known
+  std::optional<DigestMark> end;  // nullopt if the file's tail is missing
+  sim::Position reached;          // the last known position, if there is no `end`
   bool operator==(const Branch&) const = default;
 };
 
-// Databases from which the nodes booted, as bytes of a file; [i] is of n(i+1). Empty: from new
-// ones.
+// The bytes of the databases from which the nodes booted; [i] belongs to node i + 1. Empty if they
+// booted from new databases.
 using DiskImages = std::vector<std::string>;
-// So that a recording with them stays well below kMaxFileBytes.
+// Keeps a recording with disk images well below kMaxFileBytes.
 inline constexpr std::uint64_t kMaxImagesBytes = 128ull << 20;
 
 struct Recording {
-  sim::ClusterConfig config;  // `rules`: the model version that made it, also one that is no more
+  sim::ClusterConfig config;  // `rules` is the model that made it, even an unsupported one
   DiskImages disk_images;
   std::string title;
   std::string author;
@@ -108,39 +108,39 @@ bool is_before(const sim::Position& a, const sim::Position& b);
 // The text of a kExpectation mark; nullopt: it is something else.
 std::optional<scenario::ExpectViolation> parse_expectation(std::string_view line);
 
-// Where the recording ends: its END, or the last position that a cut file still has.
+// Returns the branch's end, or its last known position if the file was cut short.
 sim::Position end_position(const Branch& branch);
 
 struct LoadedRecording {
   Recording recording;
-  std::string note;  // not empty: the tail was missing, and what that means
+  std::string note;  // a warning if the file's tail was missing
 };
 
-// Errors name the source and the byte: kCorruption (not ours, wrong checksum, impossible value),
-// kVersion (made by a newer version). REQUIRES of both: `source` names the bytes for people.
+// `source` names the bytes in error messages, which also give the byte offset. Errors: kCorruption
+// (not a recording, wrong checksum, impossible value) or kVersion (made by a newer version).
 Result<LoadedRecording> decode_recording(std::string_view bytes, std::string_view source);
-// Takes any value, also one that no reader would take: who writes a file asks encode_storable().
+// Encodes any value, even one that cannot be read back. To write a file, use encode_storable().
 std::string encode_recording(const Recording& recording);
-// The same, once it is sure that a reader takes it: every limit of decode_recording() is one here.
-// Errors: kInvalidArgument, which says of the run what is too much, and what one can do.
+// Like encode_recording(), but checks every limit of decode_recording(). Errors: kInvalidArgument,
+// saying which limit the run exceeds and what the user can do.
 Result<std::string> encode_storable(const Recording& recording);
 
-// The same piece by piece, for a journal: what comes first, and single records.
+// These encode a recording piece by piece, for a journal: its beginning, then single records.
 std::string encode_beginning(const Recording& recording);
 std::string encode_branch_begin(const Recording& recording, std::size_t branch);
 std::string encode(const RecordedCommand& command);
 std::string encode(const DigestMark& digest);
 std::string encode(const Mark& mark);
 std::string encode_reached(const sim::Position& at);
-// How many records there are behind the header of a file's `bytes`. Errors: kInvalidArgument if a
-// reader takes no file with so many, with one so long, or of this length; what is too much.
+// Counts the records after the header of an encoded file. Errors: kInvalidArgument if there are too
+// many records, or if a record or the file is too long.
 Result<std::uint64_t> count_records(std::string_view bytes);
-// A branch with all it has, without END.
+// Encodes a whole branch, without the end record.
 std::string encode_branch(const Recording& recording, std::size_t branch);
 
-// The same from and to a file; a link (link.h) is read, too. Errors: also kNotFound and kIo, and
-// those of encode_storable().
-// Writing is all or nothing: a temporary file beside `path`, synced, then renamed.
+// Reads or writes a file. read_recording() also accepts a link (link.h). Writing is atomic: it
+// syncs a temporary file and renames it. Errors: kNotFound, kIo, and those of decode_recording()
+// and encode_storable().
 Result<LoadedRecording> read_recording(const std::string& path);
 Status write_recording(const std::string& path, const Recording& recording);
 

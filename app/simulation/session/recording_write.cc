@@ -59,7 +59,7 @@ recording::Header make_header(const Recording& recording) {
   for (const sim::OptionValue& option : sim::option_values(recording.config, raft::kNoNode)) {
     const bool of_nodes = std::any_of(
         first.begin(), first.end(), [&](const sim::OptionValue& o) { return o.key == option.key; });
-    // Earlier versions do not know `wire`, and read what does not use it.
+    // Leave out `wire` when it is off, so that earlier versions can read the file.
     const bool plain = option.key == "wire" && !recording.config.wire;
     if (!of_nodes && !plain) add(0, option);
   }
@@ -68,7 +68,7 @@ recording::Header make_header(const Recording& recording) {
       add(node, option);
     }
   }
-  // Of nodes that a change of members may create: what is not as it is without a word.
+  // For nodes that may be added later, store only the options that differ from the default.
   const std::vector<sim::OptionValue> usual = sim::option_values(sim::ClusterConfig{}, {1});
   for (std::uint64_t node = recording.config.nodes + 1; node <= sim::kMaxNodes; ++node) {
     const std::vector<sim::OptionValue> values = sim::option_values(recording.config, {node});
@@ -90,8 +90,8 @@ void put_disk_images(std::string& out, const DiskImages& images) {
   }
 }
 
-// The three lists of a branch merged by time. At one position a mark that was set before a command
-// has the smaller count of events; digests follow their command.
+// Merges a branch's three lists by time. A mark that was set before a command has a smaller event
+// count, and a digest follows its command.
 void put_items(std::string& out, const Branch& branch) {
   auto command = branch.commands.begin();
   auto digest = branch.digests.begin();
@@ -128,7 +128,7 @@ Error beyond(const std::string& what, const std::string& most, const std::string
           "the run has " + what + ", and a recording holds at most " + most + "; " + remedy};
 }
 
-// Of the run itself, in its own words.
+// Checks the limits of a recording, with messages that speak of the run and not of bytes.
 Status check_limits(const Recording& recording) {
   if (recording.branches() > kMaxBranches) {
     return beyond(number_of(recording.branches(), "branches"), std::to_string(kMaxBranches),
@@ -252,7 +252,7 @@ std::string encode_branch(const Recording& recording, std::size_t number) {
   std::string out = encode_branch_begin(recording, number);
   const Branch& branch = recording.branch(number);
   put_items(out, branch);
-  // Only a branch without an end says how far it has come.
+  // Only a branch without an end stores how far it has run.
   if (branch.reached.events > 0 || branch.reached.at.millis > 0) {
     out += encode_reached(branch.reached);
   }
@@ -277,7 +277,7 @@ std::string encode_beginning(const Recording& recording) {
 std::string encode_recording(const Recording& recording) {
   std::string out = encode_beginning(recording);
   for (std::size_t i = 0; i < recording.branches(); ++i) out += encode_branch(recording, i);
-  // A file that was cut short stays one.
+  // A recording that was cut short gets no end record.
   if (recording.branch(recording.active).end) out += encode_end(recording);
   return out;
 }
@@ -301,7 +301,7 @@ Result<std::string> encode_storable(const Recording& recording) {
   RAFT_TRY(check_limits(recording));
   std::string bytes = encode_recording(recording);
   if (const auto counted = count_records(bytes); !counted) return counted.error();
-  // Whatever else the reader may come to mind: what it does not take replaces no file.
+  // Read the new bytes back before they replace the old file.
   const auto read = decode_recording(bytes, "what would be written");
   if (read) return bytes;
   return Error{Code::kInvalidArgument, read.error().message + "; please report this"};

@@ -1,4 +1,4 @@
-// The frame of a recording's records, for those who read and those who write them.
+// The framing of a recording's records, shared by the reader and the writer.
 #pragma once
 
 #include <zlib.h>
@@ -9,8 +9,8 @@
 
 namespace session {
 
-// The first byte is no text, so that no text file is mistaken for a recording, nor one mangled by a
-// transfer as text (as PNG does).
+// As in PNG, the first byte is not text. That rules out text files, and recordings that were
+// damaged by a transfer as text.
 inline constexpr std::string_view kMagic = "\x89RAFTREC";
 inline constexpr std::size_t kPreambleBytes = 12;      // magic, format version
 inline constexpr std::size_t kRecordHeaderBytes = 9;   // type, length, checksum of both
@@ -32,13 +32,13 @@ enum class RecordType : std::uint8_t {
 };
 
 struct Recording;
-// The last record of a whole file.
+// Encodes the end record, the last one of a complete file.
 std::string encode_end(const Recording& recording);
 
-// A whole record around its body.
+// Adds the header and the checksum to a body.
 std::string encode_record(RecordType type, std::string_view body);
 
-// Of sim::Fingerprint::parts; far more than a cluster of nine has.
+// The limit for sim::Fingerprint::parts. Nine nodes need far less.
 inline constexpr std::size_t kMaxPartsBytes = 1024;
 
 inline std::uint32_t checksum(std::string_view bytes) {

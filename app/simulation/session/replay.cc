@@ -1,4 +1,4 @@
-// Plays a recording again, compares digests on the way, and stops where it is told.
+// Replays a recording up to a target, and compares digests on the way.
 #include "app/simulation/session/position_text.h"
 #include "app/simulation/session/session_state.h"
 
@@ -26,7 +26,8 @@ Recording cut_off(const Recording& recording, const sim::Position& at) {
   return out;
 }
 
-// The active branch if it has the bookmark, else the first that has; the active one if none has.
+// Returns the first branch that has the bookmark. It prefers the active branch, which is also the
+// fallback.
 std::size_t branch_with(const Recording& recording, const std::string& text) {
   const auto has = [&](std::size_t branch) {
     for (const Mark& mark : Line(recording, branch).marks()) {
@@ -53,7 +54,7 @@ Result<Session> Session::replay(const Recording& recording, const Target& target
                                 const Progress& progress) {
   if (recording.config.rules > sim::kModelVersion) return newer(recording);
   auto booted = start(recording.config, recording.disk_images);
-  // What cannot boot is a bad file, and no difference.
+  // If the cluster cannot boot, report a bad file and not a difference.
   if (!booted) return Error{Code::kIo, booted.error().message};
   Session session = *std::move(booted);
   State& state = *session.state_;
@@ -84,7 +85,7 @@ Result<Opened> Session::replay_what_agrees(const Recording& recording, const Tar
   const Error error = whole.error();
   const bool differs = error.code == Code::kCorruption;
   if (!differs || recording.config.rules > sim::kModelVersion) return error;
-  // Once more, this time as a run of its own beside the recording, up to where they part.
+  // Replay once more on a copy, to find the last position that matches.
   RAFT_TRY_ASSIGN(Session probe, start(recording.config, recording.disk_images));
   RecordLog copy;
   copy.edit() = recording;

@@ -39,8 +39,8 @@ Result<DiskImages> disk_images_of(const scenario::Script& script, std::string_vi
   return images;
 }
 
-// As many nodes as the databases there have, or name as members: one may have lost its disk. 0:
-// there are none.
+// Returns the number of nodes that have a database there or are named as members in one, since a
+// node may have lost its disk. Returns 0 if there are no databases.
 Result<std::uint64_t> nodes_on_files(const std::string& directory) {
   RAFT_TRY_ASSIGN(const auto looking, storage::FolderLock::look(directory));
   const auto file = [&](std::uint64_t id) {
@@ -83,7 +83,7 @@ Verdict conclude(Session& session, std::string_view file) {
 
 namespace {
 
-// Statement by statement, to the end or to the first that fails.
+// Runs the statements until one fails.
 RunOutcome carry_out(Session session, const std::vector<scenario::Statement>& statements,
                      std::string_view file, const RunOptions& options) {
   if (options.begun) {
@@ -122,7 +122,7 @@ RunOutcome run_scenario_text(std::string_view text, std::string_view file,
             "", std::nullopt};
   }
   DiskImages images;
-  std::uint64_t stored = 0;  // nodes whose databases are there
+  std::uint64_t stored = 0;  // the number of nodes in existing databases
   if (script->disk_images) {
     auto read = disk_images_of(*script, file);
     if (!read) return {exit_of(read.error()), read.error().message, "", std::nullopt};

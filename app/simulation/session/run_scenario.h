@@ -1,4 +1,4 @@
-// A scenario file from its first line to its last, or to the first that fails.
+// Runs a scenario file to its end, or to the first statement that fails.
 #pragma once
 
 #include <cstdint>
@@ -13,29 +13,29 @@ namespace session {
 // Exit codes of the command line (docs/formats.md); also how a run ends.
 enum class Exit : int {
   kOk = 0,
-  kUsage = 1,            // usage, or the text of a scenario
+  kUsage = 1,            // wrong usage, or a syntax error in a scenario
   kFile = 2,             // a file cannot be read or written, or is damaged; no display
   kReplay = 3,           // a replay differs
   kViolated = 4,         // a property was violated
   kNotLinearizable = 5,  //
   kNoProgress = 6,       // liveness
-  kFailed = 7,           // an expectation failed, or a command cannot be done
+  kFailed = 7,           // an expectation or a command failed
   kIncomplete = 8,       // a search ended before it had tried everything
 };
 
 struct Verdict {
   Exit exit = Exit::kOk;
-  std::string text;  // why, or what stays unknown; empty: nothing to say
+  std::string text;  // the reason, or what is undecided; may be empty
 };
 
-// What is checked at the end: the first violation in time that nobody expected says how the run
-// ended. A failure that stopped the run was later than all of them. `file` names the run.
+// Decides how the run ended: by the earliest violation that was not expected. Any failure that
+// stopped the run came after all violations. `file` names the run in messages.
 Verdict conclude(Session& session, std::string_view file);
 
 struct RunOptions {
-  std::optional<std::uint64_t> seed;  // instead of the header's
+  std::optional<std::uint64_t> seed;  // overrides the header's seed
   Listener* listener = nullptr;
-  std::string disk_directory = {};  // see sim::ClusterConfig; it is made if it is not there
+  std::string disk_directory = {};  // see sim::ClusterConfig; created if missing
   std::string core = {};            // the command of the user's own core; empty: the built-in one
   // Called once there is a session, before its first statement. An error ends the run there.
   std::function<Status(Session&)> begun = {};
@@ -43,17 +43,17 @@ struct RunOptions {
 
 struct RunOutcome {
   Exit exit = Exit::kOk;
-  std::string message;             // why not kOk, one sentence that begins with the place
-  std::string note;                // not empty: what else is to be said
+  std::string message;             // the reason for a failure, beginning with its place
+  std::string note;                // an additional remark; may be empty
   std::optional<Session> session;  // where the run stopped; none for kUsage and kFile
 };
 
-// The statements of a scenario without header lines, from the target on in a recording: its active
-// branch, or a new one that begins there.
+// Continues a recording at the target with the statements of a scenario that has no header. They
+// extend the active branch, or start a new branch if the target is in its past.
 RunOutcome run_scenario_onto(const std::string& path, const std::string& recording,
                              const Target& target, const RunOptions& options);
 RunOutcome run_scenario(const std::string& path, const RunOptions& options);
-// The same on text; `file` names it in messages.
+// Like run_scenario(), but takes the text. `file` names it in messages.
 RunOutcome run_scenario_text(std::string_view text, std::string_view file,
                              const RunOptions& options);
 

@@ -14,8 +14,8 @@ namespace {
 
 std::string line_of(scenario::Statement statement) { return scenario::print(statement) + "\n"; }
 
-// Only what is not the default: what holds for nodes that are still to come holds for all, then
-// where one node differs.
+// Prints the options that differ from the default. It first sets all nodes to the options of future
+// nodes, and then prints the exceptions of single nodes.
 std::string settings(const sim::ClusterConfig& config) {
   const raft::NodeId last{sim::kMaxNodes};
   const auto defaults = sim::option_values(sim::ClusterConfig{}, raft::kNoNode);
@@ -23,7 +23,7 @@ std::string settings(const sim::ClusterConfig& config) {
   const auto of_last = sim::option_values(config, last);
   std::string out;
   for (std::size_t i = 0; i < defaults.size(); ++i) {
-    // Those that hold for the cluster as a whole stand behind those of nodes.
+    // Cluster-wide options come after the options of nodes.
     const bool of_nodes = i < of_last.size();
     const std::string& value = of_nodes ? of_last[i].value : of_all[i].value;
     if (value == defaults[i].value) continue;
@@ -39,7 +39,7 @@ std::string settings(const sim::ClusterConfig& config) {
   return out;
 }
 
-// Plays along, to know how many events lie between an instant and a position.
+// Replays the run while it writes, to count the events between an instant and a position.
 class Writer {
  public:
   explicit Writer(Session session) : session_(std::move(session)) {}
@@ -83,7 +83,7 @@ class Writer {
  private:
   Session session_;
   std::string text_;
-  // What is expected may lie behind the mark, so that it is said at the end.
+  // Expectations go at the end, because the expected violation may come after the mark.
   std::string expectations_;
 };
 
@@ -92,7 +92,7 @@ class Writer {
 Result<std::string> scenario_text(const Recording& recording, const std::string& images_folder,
                                   const Progress& progress) {
   std::string head;
-  // A title of several lines would go on as commands.
+  // Escape the title, or its further lines would be read as commands.
   if (!recording.title.empty()) head += "# " + scenario::printable(recording.title) + "\n";
   head += line_of({scenario::Seed{recording.config.seed}, {}});
   head += line_of({scenario::Nodes{recording.config.nodes}, {}});
@@ -104,7 +104,7 @@ Result<std::string> scenario_text(const Recording& recording, const std::string&
   Writer writer(std::move(booted));
   const Line line(recording, recording.active);
   const std::vector<Mark> marks = line.marks();
-  // A `set` that comes first would be one of the header, and no event.
+  // A `set` at the very start would become part of the header instead of an event.
   const auto first = line.commands() > 0 ? scenario::parse_command(line.command(0).line)
                                          : Result<sim::Command>(Error{});
   if (first && std::holds_alternative<sim::SetOption>(*first)) {

@@ -1,4 +1,4 @@
-// A recording as a scenario: one that does the same at the same moments.
+// Turns a recording into a scenario that runs the same commands at the same moments.
 #pragma once
 
 #include <string>
@@ -8,10 +8,10 @@
 
 namespace session {
 
-// The active branch from the boot to its end: header, commands with `tick` and `step` between them,
-// bookmarks, notes as `say`, and what violations were expected. Played, it ends with the same
-// digest. `images_folder` is what `disk-images` names if the run booted from databases; writing
-// them there is the caller's. Errors: those of Session::replay().
+// Prints the active branch from boot to end: the header, the commands with `tick` and `step`
+// between them, bookmarks, notes (as `say`) and expected violations. The scenario ends with the
+// same digest. If the run booted from databases, `disk-images` names `images_folder`, and the
+// caller must write them there. Errors: those of Session::replay().
 Result<std::string> scenario_text(const Recording& recording, const std::string& images_folder,
                                   const Progress& progress = {});
 

@@ -10,7 +10,7 @@
 
 namespace session {
 
-// ---------------------------------------------------------------- the work
+// ---------------------------------------------------------------- the state
 
 Session::State::State(DiskImages images, sim::Cluster booted) {
   if (!images.empty() || !booted.config().disk_directory.empty()) {
@@ -45,7 +45,7 @@ void Session::State::after_event() {
     log.tell();
   }
   if (!can_go_back()) return;
-  // To look costs less than an event, but not nothing.
+  // The check is cheap but not free, so run it only every few events.
   constexpr std::uint64_t kEvery = 64;
   if (at.events < asked_for_checkpoint + kEvery && at.events >= asked_for_checkpoint) return;
   asked_for_checkpoint = at.events;
@@ -56,7 +56,7 @@ void Session::State::after_event() {
 
 bool Session::State::step() {
   view.reset();
-  // Time may go on behind the last event that is recorded; the next one is new all the same.
+  // Time may have advanced after the last recorded event, but the next event is new in any case.
   if (walk->position().events >= walk->line().end().events && !may_go_on()) return false;
   if (walk->at_tip()) {
     log.edit().branch(log.get().active).end.reset();
@@ -189,7 +189,7 @@ check::LinearizabilityReport Session::check_linearizability() {
 
 void Session::State::tell_unexplained(const check::Operation& operation) {
   check::CheckerSet& checkers = walk->world().checkers();
-  // The first return that nothing explains stays the first, so that it is told once.
+  // The first unexplained answer never changes, so report it only once.
   for (const check::Violation& told : checkers.violations()) {
     if (told.property == check::Property::kLinearizability) return;
   }
@@ -244,7 +244,7 @@ const HistoryKnown& Session::history_known() const {
 void Session::expect_violation(const scenario::ExpectViolation& expectation) {
   state_->walk->world().checkers().expect(expectation.first ? std::nullopt
                                                             : std::optional(expectation.property));
-  // At the fork it is what the branch expects, not what the parent does.
+  // At the fork itself, the expectation belongs to the branch and not to its parent.
   const Line& line = state_->walk->line();
   const Branch& active = state_->log.get().branch(line.branch());
   const bool own = !active.fork || !is_before(position(), active.fork->at);

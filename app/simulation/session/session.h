@@ -1,5 +1,5 @@
-// A run that a person or a script is making: it owns the cluster and the recording of everything
-// done to it. Window, console, scenario runner and replay all act through it.
+// A Session is a run in progress. It owns the cluster and records everything that is done to it.
+// The window, the console, the scenario runner and replays all act through it.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,7 @@ enum class MilestoneKind : std::uint8_t {
   kTerm,      // the highest term so far rose: `term`
   kElection,  // `node` became a candidate in `term`
   kLeader,    // `node` became leader of `term`
-  kStepDown,  // `node` led and follows, in `term`
+  kStepDown,  // `node` stepped down to follower in `term`
   kCrash,
   kRestart,
   kPause,
@@ -38,15 +38,15 @@ enum class MilestoneKind : std::uint8_t {
   kWrite,  // put, delete, cas, append: `text` is the line
   kBookmark,
   kViolation,    // `text` is the property
-  kDifference,   // the first of `node`'s own program from Raft's rules: `difference`
+  kDifference,   // the user's program first broke Raft's rules, at `node`
   kOverwrite,    // `node` replaced its entries from `text` on
-  kFirstCommit,  // of a leader in `term`
+  kFirstCommit,  // a leader's first commit in `term`
 };
 
-// Whether it changes the story, so that one walks from the one to the next.
+// Whether this kind is a turning point of the run, at which Landmark::kMoment stops.
 bool is_moment(MilestoneKind kind);
 
-// What the tape shows of the whole run.
+// An event that the tape shows.
 struct Milestone {
   MilestoneKind kind = MilestoneKind::kTerm;
   sim::Position at;
@@ -56,16 +56,17 @@ struct Milestone {
   std::shared_ptr<const kv::Difference> difference{};
 };
 
-// Told as things happen; for narration and progress. Never calls back into the session.
+// Is notified as things happen, for narration and progress. It must not call back into the session.
 class Listener {
  public:
   virtual ~Listener() = default;
   virtual void on_fact(const sim::Fact& fact) = 0;
-  // A statement begins, and ends: its facts come between. `done`: it was carried out, it holds.
+  // Called before and after a statement, with its facts in between. `done` is true if it succeeded.
   virtual void on_begin(const scenario::Statement& statement, const sim::Position& at) = 0;
   virtual void on_done(const scenario::Statement& statement, const sim::Position& at,
                        bool done) = 0;
-  // A property was found violated. Linearizability is decided late, so that it may lie in the past.
+  // Called when a violation is found. Linearizability is decided late, so its violation may be in
+  // the past.
   virtual void on_violation(const check::Violation& violation);
 };
 
@@ -74,11 +75,11 @@ std::string violation_text(const check::Violation& violation);
 
 // Where to stop a replay.
 struct AtTick {
-  sim::Instant at;
-};  // every event before, no command at it
+  sim::Instant at;  // after all earlier events, and before any command at this instant
+};
 struct AtEvent {
-  std::uint64_t event = 0;
-};  // right behind that world event
+  std::uint64_t event = 0;  // just after that world event
+};
 struct AtBookmark {
   std::string text;
 };
@@ -90,10 +91,10 @@ using Target = std::variant<AtEnd, AtTick, AtEvent, AtBookmark, AtPosition>;
 // "tick:12.5", "event:311", "bookmark:TEXT", "end".
 Result<Target> parse_target(std::string_view text);
 
-// Share done, in thousandths; false cancels.
+// Gets the progress in thousandths. It returns false to cancel.
 using Progress = std::function<bool(std::uint64_t permille)>;
 
-// What one goes to, along the active branch.
+// The kinds of places that previous() and next() find on the active branch.
 enum class Landmark : std::uint8_t {
   kEvent,
   kTick,  // a whole tick
@@ -103,12 +104,12 @@ enum class Landmark : std::uint8_t {
   kViolation,
   kBookmark,
   kCommand,
-  kMoment,  // whatever changes the story: leaders, cuts, crashes, what is replaced, bookmarks
+  kMoment,  // turning points: leaders, cuts, crashes, overwritten entries, bookmarks
 };
 
 class JournalSink;
 
-// What could be played of a recording.
+// The part of a recording that could be replayed.
 struct Opened;
 
 struct HistoryKnown;
@@ -116,21 +117,22 @@ struct Printed;
 
 class Session {
  public:
-  // Boots a cluster at tick 0, on new databases or on `images`. Errors: kInvalidArgument for a
-  // configuration that cannot be, kCorruption for an image on which no node can start.
+  // Boots a cluster at tick 0, on new databases or on `images`. Errors: kInvalidArgument for an
+  // invalid configuration, kCorruption for an unusable image.
   static Result<Session> start(sim::ClusterConfig config, DiskImages images = {});
-  // Reads and replays a file, comparing digests, and stands at the target. Errors: those of
+  // Reads a file and replays it up to the target, comparing digests. Errors: those of
   // read_recording() and replay().
   static Result<Session> open(const std::string& path, const Target& target = AtEnd{},
                               const Progress& progress = {});
-  // Plays a recording again, along its active branch. Errors: kCorruption if it differs from what
-  // was recorded (the message names the first position and what differs there; made by an older
-  // model it may), kVersion if a newer model made it, kNotFound if the target is not in it,
-  // kUnavailable if cancelled.
+  // Replays the active branch of a recording. Errors:
+  // - kCorruption: the replay differs, as it may for an older model. The message says where.
+  // - kVersion: a newer model made the recording.
+  // - kNotFound: the recording does not contain the target.
+  // - kUnavailable: it was cancelled.
   static Result<Session> replay(const Recording& recording, const Target& target = AtEnd{},
                                 const Progress& progress = {});
-  // The same, but what differs is no error: the session stands at the last position that was as
-  // recorded, and what lay behind is cut off. The note says so.
+  // Like replay(), but a difference is not an error. The session stops at the last position that
+  // matched, drops the rest, and explains that in the note.
   static Result<Opened> replay_what_agrees(const Recording& recording,
                                            const Target& target = AtEnd{},
                                            const Progress& progress = {});
@@ -138,89 +140,89 @@ class Session {
   Session& operator=(Session&&) noexcept;
   ~Session();
 
-  // Carries out a command now and records it. In the past of the branch that makes a new branch,
-  // and what was its future stays. Errors: it cannot be done; nothing has changed.
+  // Runs a command now and records it. In the past, this starts a new branch and keeps the old
+  // future. After an error nothing has changed.
   Status act(const sim::Command& command);
 
-  // The next event: in the past the one that is recorded, else the next queue item. False: nothing
-  // will ever happen (all nodes down, no client).
+  // Runs the next event: the recorded one in the past, otherwise the next queue item. Returns false
+  // if nothing can happen, because all nodes are down and no client waits.
   bool step_event();
-  // When that is; nullopt: never.
+  // The instant of the next event, or nullopt if there is none.
   std::optional<sim::Instant> next_instant() const;
-  // Every item before `at`, then now = `at`. Nothing if `at` is not later than now.
+  // Runs all events before `at`, then moves time to `at`. Does nothing unless `at` is in the
+  // future.
   void run_until(sim::Instant at);
   // run_until(now + by).
   void tick(sim::Duration by);
 
-  // Carries out any statement of the language, time control and expectations included. Errors: a
-  // failed expectation or a command that cannot be done, as one sentence that begins with the
-  // place.
+  // Runs any statement of the language. Errors: an expectation or a command failed. The message
+  // begins with the statement's place.
   Status execute(const scenario::Statement& statement);
   // Whether `predicate` holds now.
   bool holds(const scenario::Predicate& predicate);
 
-  // --- Going through time. Recorded is nothing of it.
-  sim::Position tip() const;  // of the active branch
-  bool in_past() const;       // what happens next is recorded already
-  // Of the active branch: up to where its milestones are known. nullopt: to the tip.
+  // --- Moving through time. None of this is recorded.
+  sim::Position tip() const;  // the end of the active branch
+  bool in_past() const;       // the next event is already recorded
+  // The instant up to which the active branch's milestones are known, or nullopt if all are.
   std::optional<sim::Instant> known() const;
-  // To a position of the active branch. Errors: kNotFound if it has none such, kUnavailable if
-  // cancelled, kCorruption if the way there differs from what was recorded; then nothing has
+  // Moves to a position of the active branch. Errors: kNotFound if there is no such position,
+  // kUnavailable if cancelled, kCorruption if the replay differs. After an error nothing has
   // changed.
   Status seek(const Target& target, const Progress& progress = {});
-  // The same in pieces: while it lasts the session stands where it stood. Whatever else moves time
-  // or acts ends it.
+  // Starts a seek that runs in pieces. The session stays at its position until the seek arrives.
+  // Any other action or move in time cancels it.
   Status begin_seek(const Target& target);
   bool seeking() const;
   std::uint64_t seek_permille() const;
-  // Goes on as long as `more` holds; true: arrived. Errors: as seek().
+  // Continues while `more` returns true. Returns true on arrival. Errors: the same as for seek().
   Result<bool> continue_seek(const std::function<bool()>& more);
   void cancel_seek();
-  // The next one of the kind before or behind the playhead, as far as the branch is known.
+  // Finds the nearest landmark before or after the playhead, in the known part of the branch.
   std::optional<sim::Position> previous(Landmark kind) const;
   std::optional<sim::Position> next(Landmark kind) const;
-  // Back by events, not before the boot.
+  // Goes back by this many events, at most to the boot.
   Status back(std::uint64_t events = 1);
-  // From the beginning of the active branch to the first event behind which the predicate holds.
-  // kNotFound: it never does; then the session stands at the end.
+  // Moves to the first event of the active branch after which the predicate holds. If there is
+  // none, it returns kNotFound and stays at the end.
   Status find(const scenario::Predicate& predicate, const Progress& progress = {});
-  // Runs until `at`, or up to the first event behind which a breakpoint holds that did not hold
-  // before; returns which. Stops also when `more` says so (it is asked every few events).
+  // Runs until `at`, or until a breakpoint becomes true, and then returns that breakpoint's index.
+  // It also stops when `more`, which it calls every few events, returns false.
   std::optional<std::size_t> run(sim::Instant at, const std::function<bool()>& more = {});
   std::vector<scenario::Predicate>& breakpoints();
-  // How playing through the past differed from what is recorded; empty: not so far.
+  // How replaying the past has differed from the recording. Empty if it has not.
   const std::string& difference() const;
 
   // --- Branches; 0 is main.
   std::size_t branches() const;
   const Branch& branch(std::size_t number) const;
   std::size_t active_branch() const;
-  // Up to where the branch and the active one are the same run.
+  // Returns the last position that this branch shares with the active one.
   sim::Position shared_with(std::size_t number) const;
-  // Commands and marks, inherited ones included, cannot be told from own ones.
+  // Makes the branch active. Inherited commands and marks then count as its own.
   Status open_branch(std::size_t number, const Target& target = AtEnd{},
                      const Progress& progress = {});
   Status begin_open_branch(std::size_t number, const Target& target = AtEnd{});
-  // A new branch that begins here; it is the active one then. An empty name: the next free one.
+  // Starts a new branch here and makes it active. An empty name selects the next free one.
   Result<std::size_t> fork(std::string name = {});
-  // Errors of both: kInvalidArgument, a sentence that says why not.
+  // Errors of both: kInvalidArgument, with the reason.
   Status rename_branch(std::size_t number, std::string name);
   Status delete_branch(std::size_t number);
-  // The branch without its last command before the playhead: a new one that begins there.
+  // Undoes the last command before the playhead, by starting a new branch just before it.
   Status undo(const Progress& progress = {});
-  // Back to where undo() began.
+  // Returns to the position before the last undo().
   Status redo(const Progress& progress = {});
   bool can_undo() const;
   bool can_redo() const;
 
   void set_about(std::string title, std::string author);
-  // Another number whenever somebody did something that a recording keeps; the same since it was
-  // saved: there is nothing to lose. Time that passes does not count.
+  // Changes whenever the user does something that a recording keeps. If it has not changed since
+  // the last save, there is no unsaved work. Passing time does not count.
   std::uint64_t work() const;
 
-  // Keeps what must survive the program. Not owned; null: nowhere.
+  // Sets the journal, or null for none. The session does not own it.
   void set_journal(JournalSink* journal);
-  // Tells the journal how far the run has come.
+  // Writes the current position to the journal.
   void pulse();
 
   // Checkpoints kept, and the memory that they take (an estimate).
@@ -229,23 +231,22 @@ class Session {
   // Sets the budget; for measurements and tests.
   void set_checkpoint_budget(std::uint64_t bytes);
 
-  // What the checkers found up to now, the first in time first. Linearizability is among it only
-  // once check_linearizability() was called.
+  // The violations found so far, earliest first. Linearizability is included only after
+  // check_linearizability() or follow_history().
   const std::vector<check::Violation>& violations() const;
-  // Decides whether there is an order that explains what the clients saw so far; if there is none,
-  // that is a violation. Takes long (seconds) in bad cases.
+  // Checks whether some order of the requests explains all answers so far, and records a violation
+  // if none does. This can take seconds.
   check::LinearizabilityReport check_linearizability();
-  // The same answer by answer, up to the playhead, for as long as one watches: goes on for about so
-  // many steps of that check. True: all is known. The first answer that nothing explains is a
-  // violation, too.
+  // Runs the same check incrementally up to the playhead, for about `steps` steps. Returns true
+  // when it is finished. The first unexplained answer is recorded as a violation.
   bool follow_history(std::uint64_t steps);
-  // What that has found.
+  // The results of follow_history().
   const HistoryKnown& history_known() const;
-  // All violations of the property (`first`: of every one), before and after, count as expected. A
-  // mark of the recording.
+  // Marks all past and future violations of the property as expected. With `first`, this covers
+  // every property. The recording keeps it as a mark.
   void expect_violation(const scenario::ExpectViolation& expectation);
 
-  // What the databases held at the boot, as writes: the history begins with them.
+  // The content of the databases at boot, as the writes that start the history.
   const std::vector<check::Operation>& held_at_boot() const;
 
   void bookmark(std::string text);
@@ -256,11 +257,11 @@ class Session {
   // Valid until the next non-const call; made once per event.
   const sim::ClusterView& view();
   const std::deque<sim::Fact>& facts() const;  // the latest kFactWindow, oldest first
-  // Of the active branch, the future behind the playhead included.
+  // The milestones of the active branch, including those after the playhead.
   const std::vector<Milestone>& milestones() const;
-  // What the user's own program printed, likewise.
+  // The output of the user's program, for the same range.
   const std::vector<Printed>& printed() const;
-  // What is being recorded, all branches; the end of the active one is its tip.
+  // Returns the recording with all branches. The active branch ends at its tip.
   Recording recording() const;
   // Scenario lines of all commands up to the playhead, oldest first, with their positions.
   std::vector<RecordedCommand> commands() const;
@@ -278,13 +279,13 @@ class Session {
   std::unique_ptr<State> state_;
 };
 
-// By which model's rules it is played: today's are sim::kModelVersion. What was recorded before the
-// oldest that are kept is played by those.
+// Returns the model version whose rules the session follows. A recording that is older than all
+// supported models uses the oldest one.
 std::uint64_t rules_of(const Session& session);
 
 struct Opened {
   Session session;
-  std::string note;  // not empty: what could not be played, and why
+  std::string note;  // what could not be replayed and why; may be empty
 };
 
 }  // namespace session

@@ -8,7 +8,7 @@ namespace session {
 MilestoneFinder& Session::State::finder_of(const Line& to) {
   const auto [place, fresh] = finders.try_emplace(to.branch());
   MilestoneFinder& own = place->second;
-  // What others know of the past that they share need not be found again.
+  // Reuse the milestones that another branch has found in the shared past.
   const MilestoneFinder* best = nullptr;
   sim::Position best_shared;
   std::uint64_t known = own.seen();
@@ -54,7 +54,7 @@ void Session::State::fork_here(std::string name) {
   walk->change_line(to);
 }
 
-// Takes back a fork_here() that led to nothing.
+// Reverts a fork_here() whose branch was not used.
 void Session::State::unfork(std::size_t before) {
   finders.erase(log.get().branches() - 1);
   log.edit().forks.pop_back();
@@ -62,7 +62,7 @@ void Session::State::unfork(std::size_t before) {
   walk->change_line(line(before));
 }
 
-// What undo() left behind without use.
+// Forgets the undo history.
 void Session::State::prune_undone() {
   undone.clear();
   undo_branch.clear();
@@ -138,7 +138,7 @@ Status Session::delete_branch(std::size_t number) {
                                              branch(number).name + "'; delete that one first"};
   }
   cancel_seek();
-  // Without anything on it, it was nobody's work.
+  // Deleting an empty branch does not count as work.
   const Branch& gone = branch(number);
   if (!gone.commands.empty() || !gone.marks.empty()) state_->log.count_work();
   Recording& recording = state_->log.edit();
@@ -177,7 +177,7 @@ Status Session::undo(const Progress& progress) {
   state_->fork_here({});
   state_->undo_branch = branch(active_branch()).name;
   state_->undone.push_back(from);
-  // A branch that an earlier undo made, and that nobody used, is of no use any more.
+  // Delete the branch of an earlier undo if it is still empty.
   const auto left = state_->log.get().find_branch(unused);
   if (!unused.empty() && left && branch(*left).commands.empty() && branch(*left).marks.empty()) {
     std::erase_if(state_->undone, [&](const State::Place& place) {

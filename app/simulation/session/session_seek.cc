@@ -1,4 +1,4 @@
-// Going through time: from the nearest checkpoint to a position, in pieces if need be.
+// Seeking: replays from the nearest checkpoint to a position, in pieces if needed.
 #include <algorithm>
 
 #include "app/simulation/scenario/text.h"
@@ -8,14 +8,14 @@
 namespace session {
 namespace {
 
-// So many events before the goal are played again, so that their facts can be shown.
+// Replay this many events before the goal, so that their facts can be shown.
 constexpr std::uint64_t kFactsBefore = 400;
 
 Error past_end(const std::string& what, const sim::Position& end) {
   return {Code::kNotFound, what + " lies past the end, " + position_text(end)};
 }
 
-// Names the bookmarks of the line, and those of other branches with the branch.
+// The error lists the bookmarks of this line, and those of other branches with their branch names.
 Error no_bookmark(const Recording& recording, const Line& on, const std::string& text) {
   std::string known, elsewhere;
   const auto add = [](std::string& list, const std::string& item) {
@@ -44,7 +44,7 @@ Error no_bookmark(const Recording& recording, const Line& on, const std::string&
 
 }  // namespace
 
-// ---------------------------------------------------------------- on the way
+// ---------------------------------------------------------------- a running seek
 
 Seek::Seek(Walk on_the_way, Goal to, MilestoneFinder& found)
     : walk(std::move(on_the_way)),
@@ -57,7 +57,8 @@ Seek::Seek(Walk on_the_way, Goal to, MilestoneFinder& found)
 
 void Seek::on_fact(const sim::Fact& fact) {
   finder->see(fact);
-  // Nearly every event tells a fact or more: those from further back would fall out again.
+  // Nearly every event has at least one fact, so facts this far from the goal would be dropped
+  // anyway.
   if (goal.kind != Goal::Kind::kTick && fact.event + kFactWindow < goal.at.events) {
     facts_join = false;
     return;
@@ -69,7 +70,7 @@ bool Seek::arrived() const {
   const sim::Position at = walk.position();
   switch (goal.kind) {
     case Goal::Kind::kPosition:
-      // A link may name a time that lies before its event: the event counts.
+      // If a link names a time before its event, the event decides.
       return !is_before(at, goal.at);
     case Goal::Kind::kEvent:
       return at.events >= goal.at.events;
@@ -102,7 +103,7 @@ bool Seek::go_on() {
   return true;
 }
 
-// ---------------------------------------------------------------- where to
+// ---------------------------------------------------------------- choosing the goal
 
 Result<Goal> Session::State::goal_of(const Line& on, const Target& target) const {
   const sim::Position end = on.end();
@@ -148,10 +149,10 @@ Status Session::State::begin_seek(const Line& to, const Target& target) {
                                  : goal.at;
   const auto usable = [&](const sim::Position& at) {
     if (goal.kind == Goal::Kind::kTick && at.at >= goal.at.at && at.events > 0) return false;
-    // Time may have gone on behind the event.
+    // The checkpoint's time may be later than its last event.
     const bool boot = at == sim::Position{};
     if (goal.kind == Goal::Kind::kEvent && at.events == goal.at.events && !boot) return false;
-    // Nothing between what is known of the line and the checkpoint may stay unseen.
+    // Do not skip events whose milestones have not been found yet.
     return at.events <= found.seen();
   };
   const sim::Position shared = to.shared_with(walk->line());
@@ -183,11 +184,11 @@ Status Session::State::begin_seek(const Line& to, const Target& target) {
 
 void Session::State::finish_seek() {
   view.reset();
-  // Where one was one may soon be again.
+  // Leave a checkpoint here, because the user may soon come back.
   const bool was_tip = walk->at_tip();
   if (walk->difference().empty()) {
     const Line left = walk->line();
-    // A copy opens its databases when it runs; those of this one are open, with all their caches.
+    // Store a copy: it opens its databases only when it runs, so it holds no caches.
     timeline.add(left, walk->world().clone(), !was_tip);
   }
   const std::unique_ptr<Seek> done = std::move(seek);
@@ -245,7 +246,7 @@ Result<bool> Session::continue_seek(const std::function<bool()>& more) {
     }
     const sim::Position at = seek.walk.position();
     if (seek.back && at.events <= seek.goal.at.events) {
-      // The last steps one by one, further away ever more widely spaced.
+      // Keep a checkpoint for each of the last steps, and fewer with growing distance.
       const std::uint64_t left = seek.goal.at.events - at.events;
       const bool dense =
           left <= 8 || (left <= 64 && left % 8 == 0) || (left <= 1024 && left % 128 == 0);

@@ -1,4 +1,4 @@
-// What a Session holds, and the work on it; only session*.cc and replay.cc see this.
+// The private state of a Session. Only session*.cc and replay.cc include this.
 #pragma once
 
 #include <map>
@@ -16,59 +16,59 @@
 
 namespace session {
 
-// A position to go to: the first that `arrived` is true of.
+// The destination of a seek. The seek stops as soon as Seek::arrived() is true.
 struct Goal {
   enum class Kind : std::uint8_t { kPosition, kEvent, kTick };
   Kind kind = Kind::kPosition;
-  sim::Position at;  // kEvent: its events; kTick: its instant
+  sim::Position at;  // kEvent uses only the events, and kTick only the instant
 };
 
-// On the way from a checkpoint to a goal, beside the session, which stands still meanwhile.
+// Replays from a checkpoint to a goal in a world of its own. The session does not move meanwhile.
 struct Seek : sim::FactSink {
   Seek(Walk on_the_way, Goal to, MilestoneFinder& found);
   void on_fact(const sim::Fact& fact) override;
   bool arrived() const;
-  // One event further, or time alone; false: the run differs from what is recorded.
+  // Advances by one event, or only in time. Returns false if the run differs from the recording.
   bool go_on();
 
   Walk walk;
   Goal goal;
-  MilestoneFinder* finder;  // of the line
-  FactWindow facts;         // told on the way
-  bool facts_join = false;  // the session's facts reach up to the start: these go on from there
+  MilestoneFinder* finder;  // the finder for the walk's line
+  FactWindow facts;         // the facts since the checkpoint
+  bool facts_join = false;  // these facts continue the session's facts without a gap
   std::uint64_t begun = 0;  // events at the start
-  std::size_t told = 0;     // violations
-  bool back = false;        // stepping back: the way leaves dense checkpoints
+  std::size_t told = 0;     // the number of violations already reported
+  bool back = false;        // stepping back, so leave dense checkpoints
 };
 
 struct Session::State : sim::FactSink {
   State(DiskImages images, sim::Cluster booted);
 
   void on_fact(const sim::Fact& fact) override;
-  // What follows from the event that was just done, and where checkpoints are due.
+  // Handles the results of the last event, and takes a checkpoint if one is due.
   void after_event();
   bool step();
   void run_until(sim::Instant at);
   Status act(const sim::Command& command);
   Status fail(const scenario::Statement& statement, std::string_view what) const;
 
-  // Nodes that run the user's own program have nothing to go on with where nobody has started it.
+  // False if the nodes run a user's program that the user has not allowed to start.
   bool may_go_on() const;
 
-  // A copy of a world is nothing where its databases are plain files.
+  // Checkpoints do not work if the databases are plain files.
   bool can_go_back() const { return log.get().config.disk_directory.empty(); }
   // --- Seeking (session_seek.cc)
   Result<Goal> goal_of(const Line& line, const Target& target) const;
   Status begin_seek(const Line& line, const Target& target);
   void finish_seek();
-  // The tip is left: its position and digest are kept.
+  // Stores the position and digest of the tip before the session leaves it.
   void leave_tip();
 
   // --- Branches (session_branches.cc)
-  // Whether one more can be saved.
+  // Checks that a recording can hold one more branch.
   Status check_room_for_branch() const;
   void fork_here(std::string name);
-  void unfork(std::size_t before);  // the branch that was open
+  void unfork(std::size_t before);  // `before` is the branch that was active
   std::string free_name() const;
   void prune_undone();
   Line line(std::size_t branch) const { return {log.get(), branch}; }
@@ -76,19 +76,19 @@ struct Session::State : sim::FactSink {
   MilestoneFinder& finder() { return finders.at(log.get().active); }
   const MilestoneFinder& finder() const { return finders.at(log.get().active); }
 
-  // An answer that nothing explains becomes a violation, unless there is one already.
+  // Records a linearizability violation for this answer, unless there already is one.
   void tell_unexplained(const check::Operation& operation);
 
   std::vector<check::Operation> held_at_boot;
-  std::optional<HistoryFollower> history;  // once somebody watches
+  std::optional<HistoryFollower> history;  // set by the first follow_history()
   RecordLog log;
   Timeline timeline;
-  std::map<std::size_t, MilestoneFinder> finders;  // by branch, of those that were open
+  std::map<std::size_t, MilestoneFinder> finders;  // for each branch that has been active
   std::optional<Walk> walk;                        // always set
   std::unique_ptr<Seek> seek;
-  std::uint64_t asked_for_checkpoint = 0;  // events when it was last looked whether one is due
+  std::uint64_t asked_for_checkpoint = 0;  // the event count at the last check for a checkpoint
   std::size_t violations_told = 0;
-  std::optional<sim::ClusterView> view;  // of the present state, once somebody asked
+  std::optional<sim::ClusterView> view;  // the cached view of the current state
   FactWindow facts;
   Listener* listener = nullptr;
   std::vector<scenario::Predicate> breakpoints;
@@ -97,7 +97,7 @@ struct Session::State : sim::FactSink {
     sim::Position at;
   };
   std::vector<Place> undone;  // where each undo() began
-  std::string undo_branch;    // that the last one made; empty: none
+  std::string undo_branch;    // the branch that the last undo() made, if any
 };
 
 }  // namespace session

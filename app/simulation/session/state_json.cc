@@ -28,7 +28,7 @@ std::string hex(std::string_view bytes) {
   return out;
 }
 
-// JSON strings are text: what is not stands escaped, and so the escape sign itself.
+// JSON strings must be valid text, so escape invalid bytes, and the backslash too.
 std::string text(std::string_view bytes) {
   std::string out;
   for (std::size_t at = 0; at < bytes.size();) {
@@ -46,8 +46,7 @@ std::string text(std::string_view bytes) {
   return out;
 }
 
-// A tick with three decimals is exact as the shortest decimal of a double; whole ones stand
-// without.
+// A double prints a tick's three decimals exactly. Whole ticks are printed as integers.
 OrderedJson tick(sim::Instant at) {
   if (at.millis % 1000 == 0) return at.millis / 1000;
   return static_cast<double>(at.millis) / 1000;
@@ -124,7 +123,7 @@ void add_command(OrderedJson& out, const kv::Command& command) {
   }
 }
 
-// ["+6","~5"]; none: it leaves a joint configuration.
+// Returns a list such as ["+6","~5"]. It is empty for an entry that leaves a joint configuration.
 OrderedJson changes(const raft::Entry& e) {
   OrderedJson out = OrderedJson::array();
   const auto change = raft::decode_conf_change(e.type, e.data);
@@ -160,7 +159,7 @@ OrderedJson log(const sim::NodeView& node, std::uint64_t tail) {
   return out;
 }
 
-// Without a look for each key among those before it: they are not the same.
+// Appends the members directly. The keys are unique, so no search for duplicates is needed.
 template <class Rows, class ValueOf>
 OrderedJson object_of(const Rows& rows, const ValueOf& value_of) {
   OrderedJson out = OrderedJson::object();
@@ -198,7 +197,7 @@ OrderedJson progress(const sim::NodeView& node) {
   return out;
 }
 
-// Beyond the contract's keys, while a snapshot is made or under way.
+// An extra key, which appears only while a snapshot is being made or sent.
 OrderedJson transfers(const sim::NodeView& node) {
   OrderedJson out = OrderedJson::array();
   for (const kv::TransferStatus& t : node.transfers) {
@@ -300,7 +299,7 @@ std::string_view operation(sim::Operation op) {
   return "put";
 }
 
-// As histories have it: a text, null for absent, and of cas and delete true or false.
+// Uses the format of histories: a text, null for absent, or true or false for cas and delete.
 OrderedJson output(const sim::RequestView& request) {
   if (!request.output) return nullptr;
   const bool boolean = request.request.operation == sim::Operation::kCas ||
@@ -337,8 +336,8 @@ OrderedJson request_json(const sim::RequestView& request) {
   return out;
 }
 
-// JavaScript and jq read numbers as doubles. Beside one that those do not hold stands its text: a
-// program of somebody's own may begin any term, and a client have any number.
+// JavaScript and jq read numbers as doubles, so add a text field beside each number that is too
+// large. A user's program may use any term, and a client may have any id.
 void add_texts(OrderedJson& json) {
   if (json.is_array()) {
     for (OrderedJson& item : json) add_texts(item);
@@ -365,10 +364,10 @@ void add_texts(OrderedJson& json) {
 
 std::string without_unseen(std::string_view json) {
   std::string out;
-  std::size_t begin = 0;  // of what is taken over as it is
+  std::size_t begin = 0;  // the start of the bytes that are copied unchanged
   for (std::size_t at = 0; at < json.size();) {
     const auto byte = static_cast<unsigned char>(json[at]);
-    if (byte < 0x7F) {  // lower control characters stand escaped, or between two members
+    if (byte < 0x7F) {  // lower control characters are already escaped, or are white space
       ++at;
       continue;
     }
@@ -395,8 +394,8 @@ std::string json_seed(std::uint64_t seed) {
 
 namespace {
 
-// Marks the answers that no order of the requests explains. It adds nothing to the violations: they
-// are what somebody asked for.
+// Marks the answers that no order of the requests explains. It does not add to the violations,
+// which list only the checks that the user requested.
 void mark_unexplained(const Session& session, const sim::ClusterView& view, OrderedJson& requests) {
   constexpr std::uint64_t kSteps = 50'000'000;  // about a second
   check::HistoryWatch watch(session.held_at_boot());

@@ -1,4 +1,4 @@
-// The state of a session as one JSON object (docs/formats.md): what `--state` prints.
+// The state of a session as one JSON object, as `--state` prints it (docs/formats.md).
 #pragma once
 
 #include <cstdint>
@@ -11,19 +11,19 @@
 namespace session {
 
 struct StateOptions {
-  std::uint64_t log_tail = 1000;  // entries of each log, the newest
+  std::uint64_t log_tail = 1000;  // print this many of each log's newest entries
 };
 
 std::string state_json(Session& session, const StateOptions& options);
 
-// A JSON string with its quotes: bytes outside UTF-8 stand as \xHH, a backslash as \\. What nobody
-// sees is escaped.
+// Returns a quoted JSON string. Invalid UTF-8 becomes \xHH, a backslash becomes \\, and invisible
+// characters are escaped.
 std::string json_string(std::string_view bytes);
-// A JSON text that says the same, with control characters and marks of direction as \uHHHH.
+// Escapes control characters and direction marks in a JSON text as \uHHHH.
 std::string without_unseen(std::string_view json);
 
 using check::json_number;
-// "seed":7,"seed_text":"7": a seed may be any number of 64 bits, so its text is always there.
+// Returns "seed":7,"seed_text":"7". The text is always there, because a seed can have 64 bits.
 std::string json_seed(std::uint64_t seed);
 
 }  // namespace session

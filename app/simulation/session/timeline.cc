@@ -51,8 +51,7 @@ void Timeline::add(const Line& line, std::unique_ptr<World> world, bool dense) {
 void Timeline::weigh(Checkpoints& of, Checkpoints::iterator which) {
   Checkpoint& checkpoint = which->second;
   sum_of(checkpoint) -= checkpoint.bytes;
-  // The first of a branch is compared with nothing that it shares; what it has of its parent counts
-  // twice then.
+  // The first checkpoint of a branch has no predecessor here, so it is compared with itself.
   const World& before = which == of.begin() ? *checkpoint.world : *std::prev(which)->second.world;
   checkpoint.bytes = checkpoint.world->bytes_beyond(before);
   sum_of(checkpoint) += checkpoint.bytes;
@@ -87,7 +86,7 @@ void Timeline::thin_out() {
       std::uint64_t kept = of.begin()->first.first;
       for (auto place = std::next(of.begin()); place != of.end();) {
         const auto here = place++;
-        // The last one is where somebody left, or where the run goes on.
+        // Keep the last one: the user left the branch there, or the run continues there.
         if (place == of.end()) break;
         if (here->second.dense != 0) continue;
         if (here->first.first - kept >= spacing_) {

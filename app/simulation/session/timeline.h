@@ -1,6 +1,6 @@
-// Checkpoints along all branches: few while a run goes on, dense around a place that somebody steps
-// back to. When those along the run take more memory than they may, every second one goes: seeking
-// gets slower, memory does not grow. The dense ones are few at any time, and the oldest go.
+// The checkpoints of all branches. They are sparse along a run, and dense around a place that the
+// user steps back to. If the sparse ones exceed the memory budget, every second one is dropped, and
+// seeking gets slower. Only the latest few dense ones are kept.
 #pragma once
 
 #include <cstdint>
@@ -19,15 +19,14 @@ class Timeline {
  public:
   explicit Timeline(std::uint64_t budget = kCheckpointBudget) : budget_(budget) {}
 
-  // The latest checkpoint of the line that lies at or before its position `last` and for which
-  // `fits` holds; null: none.
+  // Returns the line's latest checkpoint that is not after `last` and that `fits` accepts, or null.
   const World* latest(const Line& line, const sim::Position& last,
                       const std::function<bool(const sim::Position&)>& fits) const;
-  // Keeps it. `dense`: for stepping back, the first to go.
+  // Adds a checkpoint. `dense` marks one for stepping back, which is dropped first.
   void add(const Line& line, std::unique_ptr<World> world, bool dense);
-  // True if a run that stands at `at` should leave a checkpoint.
+  // Whether a run at `at` should take a checkpoint.
   bool is_due(const Line& line, const sim::Position& at) const;
-  // The branch is gone; those behind it move up.
+  // Call this when a branch is deleted. Later branches move down by one.
   void forget_branch(std::size_t branch);
 
   void set_budget(std::uint64_t bytes) {
@@ -36,18 +35,18 @@ class Timeline {
   }
   std::uint64_t bytes() const { return bytes_ + dense_bytes_; }  // an estimate
   std::size_t size() const;
-  std::uint64_t spacing() const { return spacing_; }  // world events between two
+  std::uint64_t spacing() const { return spacing_; }  // world events between checkpoints
 
  private:
   struct Checkpoint {
     std::unique_ptr<World> world;
-    std::uint64_t bytes = 0;  // beyond the one before it
-    std::uint64_t dense = 0;  // running number of dense ones; 0: it is none
+    std::uint64_t bytes = 0;  // memory not shared with the previous checkpoint
+    std::uint64_t dense = 0;  // a running number if it is dense, else 0
   };
   using Key = std::pair<std::uint64_t, std::uint64_t>;  // events, thousandths of a tick
   using Checkpoints = std::map<Key, Checkpoint>;
 
-  // The one that it counts to.
+  // Returns the total that this checkpoint counts towards.
   std::uint64_t& sum_of(const Checkpoint& checkpoint) {
     return checkpoint.dense != 0 ? dense_bytes_ : bytes_;
   }
@@ -57,10 +56,10 @@ class Timeline {
   void limit_dense();
 
   std::uint64_t budget_;
-  std::uint64_t bytes_ = 0;        // of those along the run
-  std::uint64_t dense_bytes_ = 0;  // of the dense ones
-  // To play so much again takes some tens of milliseconds. Closer ones would cost a run that nobody
-  // goes back in: each takes memory, and what it shares is copied when the run goes on behind it.
+  std::uint64_t bytes_ = 0;        // all sparse checkpoints
+  std::uint64_t dense_bytes_ = 0;  // all dense checkpoints
+  // Replaying this many events takes tens of milliseconds. Closer checkpoints would slow down every
+  // run: each takes memory, and the run must copy the shared parts that it then changes.
   std::uint64_t spacing_ = 12000;
   std::uint64_t next_dense_ = 1;
   std::map<std::size_t, Checkpoints> branches_;

@@ -14,7 +14,7 @@ Walk::Walk(RecordLog& log, Line line, std::unique_ptr<World> world)
 void Walk::find_place() {
   command_ = line_.commands_before(position().events);
   digest_ = line_.digests_up_to(position());
-  // A digest instant comes before the items that are due at it, however time is moved.
+  // A periodic digest always comes before the items that are due at its instant.
   constexpr std::uint64_t kInterval = kDigestIntervalTicks * 1000;
   digest_due_ = {(position().at.millis / kInterval + 1) * kInterval};
 }
@@ -104,8 +104,7 @@ void Walk::run_until(sim::Instant at) {
 
 void Walk::move_clock(sim::Instant at) {
   if (at <= position().at) return;
-  // The end of what is recorded may lie between two events.
-  // A forged recording may ask for it.
+  // A damaged recording may ask to skip an event. A valid one may end between two events.
   if (at < position().at || (cluster().has_next() && cluster().next_instant() < at)) {
     return differs("recorded was nothing up to tick " + sim::short_text({at.millis}));
   }
@@ -131,7 +130,7 @@ void Walk::pass_digest_instants(sim::Instant at) {
 void Walk::note_digest() {
   const sim::Fingerprint now = cluster().fingerprint();
   if (digest_ >= line_.digests()) {
-    // New: at the tip, or where a file lacks it.
+    // Record a new digest: we are at the tip, or the file lacks this one.
     log_->add(line_.branch(), DigestMark{position(), now.digest, now.parts});
     digest_ = line_.digests();
     return;
@@ -147,15 +146,15 @@ void Walk::note_digest() {
           (part.empty() ? "" : "; the first difference is in " + part));
 }
 
-// A digest looks at all that is there. Behind each command of a large state it would make the time
-// of a run grow with the square of its length, so that there are fewer: of so many items one behind
-// each command. Line and state alone decide it, so that a replay finds the same places.
+// A digest reads the whole state, so one after every command would make a large run quadratic. Each
+// command therefore pays for kItemsOfCommand items, and a digest is taken once it is paid for. This
+// depends only on the line and the state, so a replay picks the same places.
 void Walk::note_command() {
   constexpr std::uint64_t kItemsOfCommand = 1000;
   const std::size_t last =
       digest_ == 0 ? 0 : line_.commands_before(line_.digest(digest_ - 1).at.events);
   const bool due = (command_ - last) * kItemsOfCommand >= cluster().digest_items();
-  // Older files have one behind each command.
+  // Older files have a digest after every command.
   const bool recorded = digest_ < line_.digests() && line_.digest(digest_).at == position();
   if (due || recorded) note_digest();
 }

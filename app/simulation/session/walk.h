@@ -1,5 +1,5 @@
-// A world on its way along a line of time. Where something is recorded it repeats it and compares
-// digests; behind the end of the line it goes on by itself and records digests.
+// Moves a world along a line. It repeats the recorded commands and compares digests. After the end
+// of the line it runs on and records new digests.
 #pragma once
 
 #include <memory>
@@ -22,27 +22,27 @@ class Walk {
   const sim::Cluster& cluster() const { return world_->cluster(); }
   const Line& line() const { return line_; }
   sim::Position position() const { return world_->position(); }
-  // Behind everything that is recorded: what happens now is new.
+  // True at the end of the recorded part, where the next event is new.
   bool at_tip() const;
 
-  // When the next event happens, be it recorded or to come; nullopt: never.
+  // The instant of the next event, recorded or new. Nullopt if there is none.
   std::optional<sim::Instant> next_instant() const;
-  // The next event. False: there is none, or the run differs from what is recorded.
+  // Runs the next event. Returns false if there is none, or if the run differs from the recording.
   bool step();
-  // Every event before `at` and no command at it, then now = `at`.
+  // Runs all events before `at`, then moves time to `at`. It runs no command at `at`.
   void run_until(sim::Instant at);
   // Moves time. REQUIRES: next_instant() is not before `at`.
   void move_clock(sim::Instant at);
-  // A command at the tip, recorded. Errors: it cannot be done; nothing has changed.
+  // Runs and records a command at the tip. After an error nothing has changed.
   Status act(const sim::Command& command, const std::string& line);
-  // The world is at the beginning of another line that has the same past.
+  // Switches to another line that has the same past up to this position.
   void change_line(Line line);
 
-  // How the run differs from what is recorded; empty: not so far.
+  // How the run differs from the recording. Empty if it does not.
   const std::string& difference() const { return difference_; }
-  // The last position whose digest was as recorded.
+  // The last position whose digest matched the recording.
   const std::optional<sim::Position>& agreed() const { return agreed_; }
-  // The command that step() has carried out; nullopt: it was an item of the queue.
+  // The command that the last step() ran, or nullopt if it ran a queue item.
   const std::optional<std::pair<sim::Command, RecordedCommand>>& repeated() const {
     return repeated_;
   }
@@ -60,8 +60,8 @@ class Walk {
   RecordLog* log_;
   Line line_;
   std::unique_ptr<World> world_;
-  std::size_t command_ = 0;  // the next one of the line
-  std::size_t digest_ = 0;   // likewise
+  std::size_t command_ = 0;  // the line's next command
+  std::size_t digest_ = 0;   // the line's next digest
   sim::Instant digest_due_;
   std::string difference_;
   std::optional<sim::Position> agreed_;

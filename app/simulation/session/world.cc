@@ -11,7 +11,7 @@ std::vector<sim::Fact> start_facts(const sim::Cluster& booted) {
     fact.id = facts.size();
     fact.node = node.id;
     if (node.state == sim::NodeState::kHalted) {
-      // A program of the user's own that did not start.
+      // The user's program failed to start.
       fact.kind = sim::FactKind::kHalt;
       fact.text = node.reason;
       continue;

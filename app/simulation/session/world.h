@@ -1,5 +1,5 @@
-// A cluster with the checkers that have followed it from the boot on, copied as one: a checkpoint.
-// What the clients saw (the history) is part of the cluster.
+// A World is a cluster together with the checkers that have followed it since the boot. A copy of
+// it is a checkpoint. The clients' history is part of the cluster.
 #pragma once
 
 #include <memory>
@@ -10,8 +10,8 @@
 
 namespace session {
 
-// What a cluster that has just booted would have told of its nodes: that they start, with which log
-// and members. It boots before anybody can listen.
+// Returns the start facts of a newly booted cluster, with each node's log and members. The cluster
+// cannot report them itself, because it boots before a sink is set.
 std::vector<sim::Fact> start_facts(const sim::Cluster& booted);
 
 class World : private sim::FactSink {
@@ -19,13 +19,13 @@ class World : private sim::FactSink {
   explicit World(sim::Cluster booted);
   World(const World&) = delete;
   World& operator=(const World&) = delete;
-  // Goes on in the same way; tells nobody.
+  // The copy continues in the same way, but has no observer.
   std::unique_ptr<World> clone() const;
 
-  // Told each fact behind the checkers. Not owned; null: nobody.
+  // Sets the observer, which gets each fact after the checkers. It may be null and is not owned.
   void tell(sim::FactSink* observer) { observer_ = observer; }
 
-  // One world event each, with its checks. Errors: it cannot be done; nothing has changed.
+  // Each of these runs one world event and its checks. After an error nothing has changed.
   Status execute(const sim::Command& command);
   void step();  // REQUIRES: cluster().has_next()
   void advance_clock(sim::Instant at) { cluster_.advance_clock(at); }
@@ -34,8 +34,7 @@ class World : private sim::FactSink {
   sim::Position position() const { return cluster_.position(); }
   check::CheckerSet& checkers() { return checkers_; }
   const check::CheckerSet& checkers() const { return checkers_; }
-  // Memory that this one takes and `before`, an earlier state of the same run, does not: an
-  // estimate.
+  // Estimates the memory that this world does not share with `before`, an earlier state of the run.
   std::uint64_t bytes_beyond(const World& before) const;
 
  private:

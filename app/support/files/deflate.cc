@@ -14,7 +14,7 @@ std::string deflated(std::string_view bytes) {
   const int code = compress2(reinterpret_cast<Bytef*>(out.data()), &size,
                              reinterpret_cast<const Bytef*>(bytes.data()),
                              static_cast<uLong>(bytes.size()), Z_BEST_COMPRESSION);
-  RAFT_ASSERT(code == Z_OK);  // the room is what it asks for
+  RAFT_ASSERT(code == Z_OK);  // the buffer has the size that zlib asked for
   out.resize(size);
   return out;
 }

@@ -1,4 +1,4 @@
-// Bytes made smaller, in the format of zlib.
+// Compression in the zlib format.
 #pragma once
 
 #include <cstddef>
@@ -9,7 +9,7 @@
 namespace files {
 
 std::string deflated(std::string_view bytes);
-// nullopt: cut, damaged, or more than `most` bytes.
+// Returns nullopt if the input is cut or damaged, or the result exceeds `most` bytes.
 std::optional<std::string> inflated(std::string_view bytes, std::size_t most);
 
 }  // namespace files

@@ -13,7 +13,7 @@
 namespace files {
 namespace {
 
-constexpr std::size_t kMostNameBytes = 255;  // of the file systems that people have
+constexpr std::size_t kMostNameBytes = 255;  // the limit of common file systems
 constexpr int kMostLinks = 40;               // as in the kernel
 constexpr auto kAsItIs = static_cast<uid_t>(-1);
 
@@ -23,7 +23,7 @@ std::string folder_of(const std::string& path) {
   return slash == 0 ? "/" : path.substr(0, slash);
 }
 
-// As much of `stem` as there is room for before `tail`, and no half character at its end.
+// Joins `stem` and `tail`. If the name is too long, it cuts the stem between two characters.
 std::string named(std::string_view stem, std::string_view tail) {
   std::size_t room = kMostNameBytes - tail.size();
   if (stem.size() <= room) return std::string(stem) + std::string(tail);
@@ -31,7 +31,7 @@ std::string named(std::string_view stem, std::string_view tail) {
   return std::string(stem.substr(0, room)) + std::string(tail);
 }
 
-// errno of the first call that failed; 0: all is written.
+// Writes all bytes. Returns 0, or the errno of the first failed call.
 int write_all(int descriptor, std::string_view bytes) {
   while (!bytes.empty()) {
     const ssize_t written = ::write(descriptor, bytes.data(), bytes.size());
@@ -42,14 +42,14 @@ int write_all(int descriptor, std::string_view bytes) {
   return 0;
 }
 
-// The new file gets owner and permissions of the old one, as far as one may give them.
+// Gives the new file the owner and permissions of the old one, as far as we are allowed to.
 void take_over_rights(int descriptor, const struct stat& old) {
   struct stat now {};
   if (::fstat(descriptor, &now) != 0) return;
   mode_t mode = old.st_mode & 07777;
   const bool owned = now.st_uid == old.st_uid || ::fchown(descriptor, old.st_uid, kAsItIs) == 0;
   const bool grouped = now.st_gid == old.st_gid || ::fchown(descriptor, kAsItIs, old.st_gid) == 0;
-  // What another group might do this one may not, unless all may.
+  // If the group changed, give it only the permissions that everyone has.
   if (!grouped) mode = static_cast<mode_t>((mode & ~02070u) | (mode & 07u) << 3);
   if (!owned) mode &= ~static_cast<mode_t>(04000);
   (void)::fchmod(descriptor, mode);
@@ -70,7 +70,7 @@ std::string behind_links(const std::string& path) {
     if (none) return at;
     at = to.is_absolute() ? to.string() : (std::filesystem::path(at).parent_path() / to).string();
   }
-  return path;  // a ring: whoever opens it says so
+  return path;  // a loop of links; opening it will report that
 }
 
 std::string with_tail(const std::string& path, std::string_view tail) {
@@ -99,7 +99,7 @@ Result<NewFile> NewFile::begin(const std::string& path) {
   if (replaces && ::access(path.c_str(), W_OK) != 0) {
     return Error{Code::kIo, path + ": is protected against writing; nothing was written"};
   }
-  // Two programs that save to one place, and two threads of one, do not write into one file.
+  // Pick a unique name, so that two programs or threads never write to the same temporary file.
   for (unsigned number = 0; file.descriptor_ < 0; ++number) {
     file.place_ = with_tail(file.target_, ".tmp" + std::to_string(::getpid()) +
                                               (number == 0 ? "" : "-" + std::to_string(number)));
@@ -145,7 +145,8 @@ Status NewFile::write(std::string_view bytes) {
   return failure == 0 ? ok() : Status(failed(failure));
 }
 
-// A crash in the middle leaves the new file whole, beside the one that is half written.
+// Overwrites the target in place. After a crash in the middle, the complete new file is still
+// beside it.
 Status NewFile::write_over() {
   struct stat whole {};
   struct stat old {};
@@ -161,7 +162,7 @@ Status NewFile::write_over() {
     ::close(target);
     return failed(failure);
   }
-  failure = 0;  // a file system that cannot say it beforehand
+  failure = 0;  // the file system cannot reserve room
   char buffer[65536];
   off_t at = 0;
   while (failure == 0 && at < whole.st_size) {
@@ -189,8 +190,8 @@ Status NewFile::finish() {
   if (failure == 0 && ::rename(place_.c_str(), target_.c_str()) != 0) failure = errno;
   if (failure != 0) return failed(failure);
   place_.clear();
-  // The new name is safe once its folder is; a file system that cannot do this has no promise to
-  // keep.
+  // Sync the folder to make the new name durable. Ignore errors, since some file systems cannot do
+  // this.
   const int folder = ::open(folder_of(target_).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (folder >= 0) {
     (void)::fsync(folder);

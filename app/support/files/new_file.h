@@ -1,4 +1,4 @@
-// A file that takes the place of an older one only once it is whole. Until then it lies beside it.
+// Writes a new file beside its target, and replaces the target only when the file is complete.
 #pragma once
 
 #include <string>
@@ -9,40 +9,43 @@
 
 namespace files {
 
-// "PATH: cannot be opened: No such file or directory"; `number` is errno's. Code: kNotFound, kIo.
+// Builds an error such as "PATH: cannot be opened: No such file or directory" from the errno
+// `number`. Its code is kNotFound or kIo.
 Error io_error(const std::string& path, std::string_view what, int number);
 
-// Where a symbolic link leads, also to a file that is not there yet; any other path as it is.
+// Follows symbolic links, even to a file that does not exist yet. Other paths are returned
+// unchanged.
 std::string behind_links(const std::string& path);
 
-// Names for files that lie beside `path`; a long one loses as much as a file system would refuse.
-// "a.raftrec" and ".tmp" make "a.raftrec.tmp", which nothing takes for a recording ...
+// Appends `tail` to the name: "a.raftrec" and ".tmp" give "a.raftrec.tmp". A name that would be too
+// long for the file system is shortened.
 std::string with_tail(const std::string& path, std::string_view tail);
-// ... and with ".before" "a.before.raftrec", which opens as one.
+// Like with_tail(), but keeps the extension: "a.raftrec" and ".before" give "a.before.raftrec".
 std::string with_mark(const std::string& path, std::string_view mark);
 
 class NewFile {
  public:
-  // What can be known before there is anything to write: the folder is there and takes a file, and
-  // the place is a file that one may write, or free. Errors: kNotFound, kIo, naming `path`.
+  // Creates the temporary file. The folder must be writable, and `path` must be free or a writable
+  // file. Errors: kNotFound or kIo, naming `path`.
   static Result<NewFile> begin(const std::string& path);
-  // Without finish() nothing stays of it.
+  // Deletes the temporary file unless it was finished.
   ~NewFile();
   NewFile(NewFile&& other) noexcept;
   NewFile& operator=(NewFile&& other) noexcept;
 
   int descriptor() const { return descriptor_; }
-  // Where it lies until it is finished, for a program that is told to write there.
+  // The path of the temporary file, for another program to write to.
   const std::string& place() const { return place_; }
-  // The file that it will be: `path`, or what that links to.
+  // The final path: `path`, or the file that it links to.
   const std::string& target() const { return target_; }
 
   Status write(std::string_view bytes);
-  // Syncs it and puts it in its place, with the permissions of the file that was there. One that
-  // has other names (hard links) keeps them: it is written over, once there is room for all.
-  // Errors: nothing was changed.
+  // Syncs the file and moves it to the target, with the old file's permissions. If the old file has
+  // hard links, it is overwritten in place once there is enough room. After an error nothing has
+  // changed.
   Status finish();
-  // The same without a sync, for a file that goes on to grow; the caller closes what is returned.
+  // Like finish(), but without a sync, for a file that keeps growing. The caller closes the
+  // descriptor.
   Result<int> place_and_keep_open();
 
  private:
@@ -51,17 +54,17 @@ class NewFile {
   Error failed(int number) const;
   Status write_over();
 
-  std::string path_;  // as it was named, for messages
+  std::string path_;  // as the user gave it, for messages
   std::string target_;
-  std::string place_;  // empty: it is in its place, or was given up
+  std::string place_;  // empty once the file is finished or abandoned
   int descriptor_ = -1;
-  bool has_names_ = false;  // the target, other ones
+  bool has_names_ = false;  // the target has other hard links
 };
 
-// Whether a file can be written there, tried without leaving anything. For what takes long to make.
+// Checks that the file can be written, and leaves nothing behind. Call it before slow work.
 Status check_can_write(const std::string& path);
 
-// The folder with those around it that are not there yet, for nobody but the user. Errors: kIo.
+// Creates the folder and its missing parents, accessible only to the user. Errors: kIo.
 Status make_private_folder(const std::string& path);
 
 }  // namespace files

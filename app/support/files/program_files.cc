@@ -13,7 +13,8 @@ std::string program_file(const std::string& in_tree, const std::string& installe
   const fs::path program = fs::path(os::program_path()).parent_path();
   std::vector<fs::path> places;
   if (!program.empty()) {
-    // build/PRESET/raftarium of a source tree, known by what else lies there.
+    // The program may be build/PRESET/raftarium in a source tree. CMakePresets.json marks the
+    // tree's root.
     for (fs::path up = program; up != up.root_path(); up = up.parent_path()) {
       if (fs::exists(up / "CMakePresets.json", error) && fs::exists(up / in_tree, error))
         places.push_back(up / in_tree);

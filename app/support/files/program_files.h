@@ -5,8 +5,8 @@
 
 namespace files {
 
-// Where `in_tree` lies in the source tree that this program was built from, else where `installed`
-// lies below share/raftarium. Empty: nowhere.
+// Looks for `in_tree` in the source tree of this build, then for `installed` below share/raftarium.
+// Returns an empty string if neither exists.
 std::string program_file(const std::string& in_tree, const std::string& installed);
 
 }  // namespace files

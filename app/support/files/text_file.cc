@@ -20,7 +20,7 @@ namespace {
 constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 constexpr std::string_view kStandardInput = "/dev/stdin";
 
-// What people take for a text, since a program showed it as one.
+// Recognises files that people mistake for plain text, and returns a description for the error.
 std::optional<std::string_view> other_kind(std::string_view bytes) {
   struct Kind {
     std::string_view begin, what;
@@ -48,8 +48,7 @@ std::optional<std::string_view> other_kind(std::string_view bytes) {
 
 enum class Encoding : std::uint8_t { kBytes, kLittleEndian, kBigEndian };
 
-// A text of ours begins with two characters of ASCII or more, so that zeros show UTF-16 without its
-// mark.
+// Our formats begin with at least two ASCII characters, so zero bytes reveal UTF-16 without a mark.
 Encoding encoding_of(std::string_view bytes) {
   if (bytes.starts_with("\xFF\xFE")) return Encoding::kLittleEndian;
   if (bytes.starts_with("\xFE\xFF")) return Encoding::kBigEndian;
@@ -95,14 +94,14 @@ Result<std::string> from_utf16(std::string_view bytes, Encoding encoding) {
   return out;
 }
 
-// Also behind the first line: files that were put together have a mark at the head of each.
+// Removes byte order marks at the start of any line, because concatenated files have several.
 void drop_marks(std::string& text) {
   std::size_t mark = text.find(kByteOrderMark);
   if (mark == std::string::npos) return;
   std::string out;
   out.reserve(text.size());
   std::size_t from = 0;
-  bool at_head = true;  // of a line, if `mark` lies at `from`
+  bool at_head = true;  // `from` is at the start of a line
   for (; mark != std::string::npos; mark = text.find(kByteOrderMark, mark)) {
     const std::size_t end = mark + kByteOrderMark.size();
     const bool head = mark == from ? at_head : text[mark - 1] == '\n' || text[mark - 1] == '\r';
@@ -114,7 +113,7 @@ void drop_marks(std::string& text) {
   text = std::move(out);
 }
 
-// "\r\n" of Windows, "\r" of old Macs, "\r\r\n" of what was converted twice.
+// Converts "\r\n" (Windows), "\r" (old Macs) and "\r\r\n" (converted twice) to "\n".
 void unify_line_ends(std::string& text) {
   std::size_t to = text.find('\r');
   if (to == std::string::npos) return;
@@ -131,7 +130,7 @@ void unify_line_ends(std::string& text) {
   text.resize(to);
 }
 
-// What colours a terminal, of a text that was copied from one or redirected.
+// Removes terminal colour codes, which copied or redirected output may contain.
 void drop_colours(std::string& text) {
   constexpr std::string_view kBegin = "\x1b[";
   std::size_t from = text.find(kBegin);
@@ -149,7 +148,8 @@ void drop_colours(std::string& text) {
   text = std::move(out);
 }
 
-// A chat and a README put a text between fences. Its lines keep their numbers.
+// Empties the ``` lines around a text that was copied from a chat or a README. Line numbers stay
+// the same.
 void empty_fences(std::string& text) {
   constexpr std::string_view kFence = "```";
   const std::size_t first = text.find_first_not_of(" \t\n");
@@ -172,7 +172,7 @@ class Stream {
     if (fd_ >= 0) ::close(fd_);
   }
 
-  // Of what cannot be told how long it is.
+  // Reads a stream whose length is unknown.
   Result<std::string> read(std::uint64_t limit, std::uint64_t told) const {
     if (fd_ < 0) return failed("cannot be opened");
     std::string bytes;
@@ -206,7 +206,7 @@ Result<std::string> plain_text(std::string bytes) {
   if (const Encoding encoding = encoding_of(bytes); encoding != Encoding::kBytes) {
     RAFT_TRY_ASSIGN(bytes, from_utf16(bytes, encoding));
   }
-  // DOS ended a text so, and Windows still does where it joins files with `copy a+b c`.
+  // DOS ended text files with this byte, and `copy a+b c` on Windows still does.
   if (bytes.ends_with('\x1A')) bytes.pop_back();
   drop_marks(bytes);
   unify_line_ends(bytes);
@@ -244,7 +244,7 @@ std::string ending_of(std::string_view path) {
   };
   const std::filesystem::path name(path);
   if (ending(name) != ".txt") return ending(name);
-  // Windows hides endings, and Notepad puts its own behind them.
+  // Notepad appends ".txt", and Windows hides that from the user.
   constexpr std::array<std::string_view, 7> kOurs = {
       ".scenario", ".jsonl", ".playlist", ".raftrec", ".raftlesson", ".md", ".json"};
   const std::string before = ending(name.stem());

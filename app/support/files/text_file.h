@@ -1,6 +1,5 @@
-// Texts as people save them. Whatever an editor, Windows or a spreadsheet made of a file, its
-// reader gets UTF-8 with '\n' behind each line and no byte order mark. Every text format is read
-// through here.
+// Reads text files as editors, Windows and spreadsheets save them. The result is UTF-8 with '\n'
+// line ends and no byte order mark. Every text format is read through these functions.
 #pragma once
 
 #include <cstdint>
@@ -11,24 +10,24 @@
 
 namespace files {
 
-// What `bytes` say: UTF-8, or UTF-16 with or without its mark, with line ends of any system. Bytes
-// that are no UTF-8 stay, since only the format knows what they may be. Errors: kInvalidArgument,
-// "is …", what else it is (a Word document, a web page), and what to do.
+// Decodes UTF-8 or UTF-16, with or without a byte order mark, and with any line ends. Invalid UTF-8
+// is left for the format's reader. Errors: kInvalidArgument for other kinds of file, such as a Word
+// document. The message begins with "is …" and says what to do.
 Result<std::string> plain_text(std::string bytes);
 
-// The text of a file of at most `limit` bytes. Of a pipe and of /dev/stdin as well, which takes
-// until whoever writes into it has ended. Errors: those of read_file() and plain_text(), behind
-// `path`, and `told` as there.
+// Reads a text file of at most `limit` bytes. For a pipe or /dev/stdin, it waits until the writer
+// closes it. For `told`, see read_file(). Errors: those of read_file() and plain_text(), naming
+// `path`.
 Result<std::string> read_text_file(const std::string& path, std::uint64_t limit,
                                    std::uint64_t told = 0);
 
-// A pipe or /dev/stdin: a second reading would find nothing.
+// True for a pipe or /dev/stdin, which can be read only once.
 bool is_stream(const std::string& path);
 
-// ".scenario" of RUN.SCENARIO and of run.scenario.txt: what a file's name says it is, in small
-// letters; empty if it has no dot.
+// Returns the extension in lower case: ".scenario" for both RUN.SCENARIO and run.scenario.txt.
+// Empty if the name has no dot.
 std::string ending_of(std::string_view path);
-// `.raftlesson` belongs to lessons, so that a file manager opens them here; `.md` to all Markdown.
+// True for `.raftlesson`, which file managers open with this program, and for `.md`.
 bool names_lesson(std::string_view path);
 
 }  // namespace files

@@ -12,7 +12,7 @@
 namespace files {
 namespace {
 
-// Closes on every way out.
+// Closes the descriptor when it goes out of scope.
 class Descriptor {
  public:
   explicit Descriptor(int fd) : fd_(fd) {}
