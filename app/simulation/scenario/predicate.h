@@ -90,8 +90,4 @@ std::string explain(const Predicate& predicate, const sim::ClusterView& view);
 // Counts the snapshot transfers begun from one node to another. Node 0 means any node.
 std::uint64_t snapshots_begun(const sim::ClusterView& view, NodeId from, NodeId to);
 
-// Returns the configuration of the leader with the highest term. Without a leader, it uses the node
-// with the highest applied index, then the lowest id. Returns null if there are no nodes.
-const raft::ConfState* effective_config(const sim::ClusterView& view);
-
 }  // namespace scenario

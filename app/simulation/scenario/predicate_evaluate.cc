@@ -143,7 +143,7 @@ struct Evaluator {
     return compare(snapshots_begun(view, p.from, p.to), p.comparison, p.value);
   }
   bool operator()(const VotersAre& p) const {
-    const raft::ConfState* config = effective_config(view);
+    const raft::ConfState* config = view.members();
     return config && config->voters == p.voters;
   }
   bool operator()(const Converged&) const { return has_converged(view); }
@@ -211,7 +211,5 @@ std::uint64_t snapshots_begun(const sim::ClusterView& view, NodeId from, NodeId 
   }
   return count;
 }
-
-const raft::ConfState* effective_config(const sim::ClusterView& view) { return view.members(); }
 
 }  // namespace scenario

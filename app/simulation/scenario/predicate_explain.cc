@@ -1,6 +1,7 @@
 // Describes the values that a predicate tests. A failed `expect` prints them after "but".
 #include <algorithm>
 
+#include "app/simulation/scenario/node_number.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
@@ -96,30 +97,7 @@ struct Explainer {
   std::string operator()(const IsHalted& p) const { return of(p.node, node_state); }
   std::string operator()(const NumberIs& p) const {
     return of(p.node, [&](const sim::NodeView& node) {
-      std::uint64_t value = 0;
-      switch (p.number) {
-        case Number::kTerm:
-          value = node.term.value;
-          break;
-        case Number::kCommit:
-          value = node.commit.value;
-          break;
-        case Number::kApplied:
-          value = node.applied.value;
-          break;
-        case Number::kFirst:
-          value = node.first.value;
-          break;
-        case Number::kLast:
-          value = node.last.value;
-          break;
-        case Number::kDurable:
-          value = node.durable.value;
-          break;
-        case Number::kLength:
-          value = node.last < node.first ? 0 : node.last.value - node.first.value + 1;
-          break;
-      }
+      const std::uint64_t value = number_of(node, p.number);
       return std::string(number_text(p.number)) + " of " + name_or_none(node.id) + " is " +
              std::to_string(value);
     });
@@ -161,7 +139,7 @@ struct Explainer {
            " begun there";
   }
   std::string operator()(const VotersAre&) const {
-    const raft::ConfState* config = effective_config(view);
+    const raft::ConfState* config = view.members();
     return config ? "they are " + print(Predicate{VotersAre{config->voters}}).substr(9)
                   : "there is no node";
   }

@@ -420,7 +420,7 @@ std::string state_json(Session& session, const StateOptions& options) {
   out["event"] = view.position.events;
   out["branch"] = session.branch(session.active_branch()).name;
   out["digest"] = session.cluster().digest().text();
-  out["config"] = config(scenario::effective_config(view));
+  out["config"] = config(view.members());
   out["nodes"] = OrderedJson::array();
   for (const sim::NodeView& node : view.nodes) out["nodes"].push_back(node_json(node, options));
   out["network"] = network(view);
