@@ -2,7 +2,6 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include <cerrno>
 #include <csignal>
 
 #include "os/choosers.h"
@@ -43,7 +42,7 @@ Words kdialog_words(const FileQuestion& question) {
           question.kind + " (" + patterns_of(question) + ")\n" + question.all + " (*)"};
 }
 
-// Names are arguments of the script and no part of it, so that they cannot be read as code.
+// Passes names as arguments and not in the script, so that they cannot run as code.
 Words osascript_words(const FileQuestion& question) {
   const std::string choose =
       question.saving ? "choose file name default name (item 3 of argv)" : "choose file";
@@ -79,8 +78,7 @@ class ProgramChooser final : public Chooser {
   ~ProgramChooser() override {
     if (child_ > 0) {
       ::kill(-child_, SIGKILL);
-      while (::waitpid(child_, nullptr, 0) < 0 && errno == EINTR) {
-      }
+      wait_for(child_);
     }
     if (out_ >= 0) ::close(out_);
     if (errors_ >= 0) ::close(errors_);
@@ -103,7 +101,7 @@ class ProgramChooser final : public Chooser {
   }
 
  private:
-  // Status 1 is also that of a script that fails, and of GTK without a display.
+  // A failing script, and GTK without a display, also exit with status 1.
   bool was_cancelled() const {
     const std::string said = contents_of(errors_);
     if (apple_) return said.find("(-128)") != std::string::npos;

@@ -4,15 +4,14 @@
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "raft/node_name.h"
 
 namespace sim {
 namespace {
 
-std::string name(NodeId id) { return "n" + std::to_string(id.value); }
-
 Error impossible(std::string message) { return {Code::kNotFound, std::move(message)}; }
 
-// Switches that the protocol of the user's own program does not know.
+// Options that the protocol for the user's program does not support.
 bool is_of_built_in_core(std::string_view key) {
   constexpr std::array<std::string_view, 13> kKeys{"pre-vote",
                                                    "check-quorum",
@@ -30,7 +29,7 @@ bool is_of_built_in_core(std::string_view key) {
   return std::find(kKeys.begin(), kKeys.end(), key) != kKeys.end();
 }
 
-// Carries out one kind of command each.
+// Has one handler for each type of command.
 class Executor {
  public:
   explicit Executor(Cluster::State& state) : state_(state) {}
@@ -47,8 +46,8 @@ class Executor {
     RAFT_TRY(check_runs(command.node));
     NodeSlot& slot = state_.node(command.node);
     slot.last_fact = 0;
-    // What Raft refuses is a fact, which the core tells. By the rules of model 5 it was an error
-    // here: a run ended with what every cluster meets, and a recording could not hold it.
+    // If Raft refuses to campaign, the core reports that as a fact. Only model 5 treats it as an
+    // error, which ends the run and cannot be recorded.
     const Status done = slot.server->raft().campaign();
     if (!done && state_.config.rules < 6) return done;
     state_.drain(slot);
@@ -60,7 +59,8 @@ class Executor {
     RAFT_TRY_ASSIGN(const NodeId leader, leader_that_runs());
     NodeSlot& slot = state_.node(leader);
     slot.last_fact = 0;
-    // One that is under way already, or to the leader itself, changes nothing: that is told, too.
+    // A transfer to the leader itself, or one that is already running, changes nothing. Report it
+    // in a note.
     const NodeId before = slot.server->raft().status().transferee;
     RAFT_TRY(slot.server->raft().transfer_leader(command.node));
     if (command.node == leader) {
@@ -87,7 +87,7 @@ class Executor {
     for (const raft::ConfChangeSingle& single : command.change.changes) {
       if (single.node.value == 0 || single.node.value > kMaxNodes) {
         return Error{Code::kInvalidArgument,
-                     "a cluster has the nodes n1 to n9, not " + name(single.node)};
+                     "a cluster has the nodes n1 to n9, not " + raft::node_name(single.node)};
       }
       if (single.type == raft::ConfChangeType::kRemoveNode) RAFT_TRY(check_exists(single.node));
     }
@@ -113,7 +113,7 @@ class Executor {
   Status operator()(const Crash& command) {
     RAFT_TRY(check_exists(command.node));
     NodeSlot& slot = state_.node(command.node);
-    if (is_down(slot)) return impossible(name(command.node) + " is down already");
+    if (is_down(slot)) return impossible(raft::node_name(command.node) + " is down already");
     if (command.at != CrashPoint::kNow) return state_.arm_trap(slot, command);
     state_.crash(slot, command.lose);
     return ok();
@@ -122,15 +122,16 @@ class Executor {
   Status operator()(const Sync& command) {
     RAFT_TRY(check_runs(command.node));
     if (state_.end_oldest_write(state_.node(command.node))) return ok();
-    return impossible("the disk of " + name(command.node) + " has stored all that was written");
+    return impossible("the disk of " + raft::node_name(command.node) +
+                      " has stored all that was written");
   }
 
   Status operator()(const Restart& command) {
     RAFT_TRY(check_exists(command.node));
     NodeSlot& slot = state_.node(command.node);
-    // A halted process has to be ended first: it loses what was not durable.
+    // Crash a halted node first, so that it loses its unsynced writes.
     if (!slot.halted.empty()) state_.crash(slot, Lose::kUnsynced);
-    if (!is_down(slot)) return impossible(name(command.node) + " is up; crash it first");
+    if (!is_down(slot)) return impossible(raft::node_name(command.node) + " is up; crash it first");
     return state_.start(slot, false);
   }
 
@@ -146,7 +147,8 @@ class Executor {
   Status operator()(const Resume& command) {
     RAFT_TRY(check_exists(command.node));
     NodeSlot& slot = state_.node(command.node);
-    if (!slot.server || !slot.paused) return impossible(name(command.node) + " is not paused");
+    if (!slot.server || !slot.paused)
+      return impossible(raft::node_name(command.node) + " is not paused");
     slot.paused = false;
     state_.tell_node(FactKind::kResume, slot);
     state_.schedule_tick(slot);
@@ -195,7 +197,7 @@ class Executor {
         RAFT_TRY(check_exists(id));
         const auto found = std::find(rest.begin(), rest.end(), id);
         if (found == rest.end()) {
-          return Error{Code::kInvalidArgument, name(id) + " stands in two groups"};
+          return Error{Code::kInvalidArgument, raft::node_name(id) + " stands in two groups"};
         }
         rest.erase(found);
       }
@@ -305,7 +307,7 @@ class Executor {
 
   Status operator()(const Deliver& command) {
     RAFT_TRY_ASSIGN(const std::uint64_t id, find(command.message));
-    if (!state_.leave_now(id)) return ok();  // its sender crashed over it
+    if (!state_.leave_now(id)) return ok();  // the sender crashed instead
     InFlight& chosen = state_.messages.at(id);
     RAFT_TRY(check_under_way(chosen));
     chosen.fate = Fate::kArrives;
@@ -323,14 +325,14 @@ class Executor {
 
   Status operator()(const Drop& command) {
     RAFT_TRY_ASSIGN(const std::uint64_t id, find(command.message));
-    if (!state_.leave_now(id)) return ok();  // its sender crashed over it
+    if (!state_.leave_now(id)) return ok();  // the sender crashed instead
     state_.lose(take(id), Loss::kByHand);
     return ok();
   }
 
   Status operator()(const Duplicate& command) {
     RAFT_TRY_ASSIGN(const std::uint64_t id, find(command.message));
-    if (!state_.leave_now(id)) return ok();  // its sender crashed over it
+    if (!state_.leave_now(id)) return ok();  // the sender crashed instead
     InFlight copy = state_.messages.at(id);
     copy.id = ++state_.sent_messages;
     copy.duplicate = true;
@@ -343,7 +345,7 @@ class Executor {
 
   Status operator()(const DelayBy& command) {
     RAFT_TRY_ASSIGN(const std::uint64_t id, find(command.message));
-    if (!state_.leave_now(id)) return ok();  // its sender crashed over it
+    if (!state_.leave_now(id)) return ok();  // the sender crashed instead
     InFlight& message = state_.messages.at(id);
     RAFT_TRY(check_under_way(message));
     message.remaining = {message.remaining.millis + command.by.millis};
@@ -399,7 +401,7 @@ class Executor {
   }
 
  private:
-  // Nodes that run learn of changed options and mistakes at once.
+  // Passes changed options and mistakes to the running nodes.
   void reconfigure() {
     for (auto& slot : state_.nodes) {
       if (slot->server) slot->server->reconfigure(state_.server_options(*slot));
@@ -412,7 +414,7 @@ class Executor {
             command.read == ReadMode::kLease);
   }
 
-  // What the protocol of the user's own program does not know is told, and changes nothing.
+  // Reports that the protocol for the user's program has no call for this command. Nothing changes.
   Status has_no_call(const NodeSlot& slot) {
     note(slot, {.kind = kv::NoteKind::kHasNoCall});
     return ok();
@@ -422,7 +424,7 @@ class Executor {
     state_.tell_node(FactKind::kNote, slot, {}, std::move(told));
   }
 
-  // What a server refuses is a fact, not a failure.
+  // A server's refusal becomes a fact. The command still succeeds.
   Status done_or_refused(NodeSlot& slot, kv::ErrorKind refused, kv::NoteKind does_not) {
     if (refused != kv::ErrorKind::kNone)
       note(slot, {.kind = does_not, .why = std::string(error_name(refused))});
@@ -437,20 +439,21 @@ class Executor {
   Status check_exists(NodeId id) const {
     if (state_.has_node(id)) return ok();
     std::string there;
-    for (const auto& slot : state_.nodes) there += (there.empty() ? "" : " ") + name(slot->id);
-    return impossible("there is no node " + name(id) + "; the nodes are " + there);
+    for (const auto& slot : state_.nodes)
+      there += (there.empty() ? "" : " ") + raft::node_name(slot->id);
+    return impossible("there is no node " + raft::node_name(id) + "; the nodes are " + there);
   }
 
   Status check_runs(NodeId id) const {
     RAFT_TRY(check_exists(id));
     const NodeSlot& slot = state_.node(id);
-    if (is_down(slot)) return impossible(name(id) + " is down");
-    if (!slot.halted.empty()) return impossible(name(id) + " is halted: " + slot.halted);
-    if (slot.paused) return impossible(name(id) + " is paused");
+    if (is_down(slot)) return impossible(raft::node_name(id) + " is down");
+    if (!slot.halted.empty()) return impossible(raft::node_name(id) + " is halted: " + slot.halted);
+    if (slot.paused) return impossible(raft::node_name(id) + " is paused");
     return ok();
   }
 
-  // The leader of the highest term: through it what concerns all of them is done.
+  // Returns the leader with the highest term. Commands for the whole cluster go to it.
   Result<NodeId> leader_that_runs() const {
     NodeId leader;
     raft::Term term;
@@ -469,7 +472,7 @@ class Executor {
   static Status check_under_way(const InFlight& message) {
     if (!message.waiting) return ok();
     return impossible("message m" + std::to_string(message.id) + " has arrived at " +
-                      name(message.to.node) + ", which is paused");
+                      raft::node_name(message.to.node) + ", which is paused");
   }
 
   // Every directed link that the two ends name; `*` stands for any node.
@@ -516,7 +519,7 @@ class Executor {
     }
   }
 
-  // One that waits for its sender's disk can leave at once.
+  // Finds the message. If it waits for its sender's disk, also checks that it can be sent now.
   Result<std::uint64_t> find(const MessageSelector& selector) const {
     RAFT_TRY_ASSIGN(const std::uint64_t id, search(selector));
     const InFlight& found = state_.messages.at(id);
@@ -524,10 +527,12 @@ class Executor {
     const std::string which = "message m" + std::to_string(id);
     const NodeSlot& sender = std::as_const(state_).node(found.from.node);
     if (sender.paused) {
-      return impossible(which + " waits for the disk of " + name(sender.id) + ", which is paused");
+      return impossible(which + " waits for the disk of " + raft::node_name(sender.id) +
+                        ", which is paused");
     }
     if (sender.server->disk_is_full()) {
-      return impossible(which + " waits for the disk of " + name(sender.id) + ", which is full");
+      return impossible(which + " waits for the disk of " + raft::node_name(sender.id) +
+                        ", which is full");
     }
     if (state_.link_or_default(found.from, found.to).cut) {
       return impossible(which + " has not left, and its link is cut");

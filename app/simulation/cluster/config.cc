@@ -4,6 +4,8 @@
 #include <array>
 #include <optional>
 
+#include "raft/node_name.h"
+
 namespace sim {
 namespace {
 
@@ -31,7 +33,7 @@ std::optional<Duration> parse_duration(std::string_view text) {
   return Duration{*whole * 1000 + *parse_number(decimals)};
 }
 
-// One option: how its value is read into the options of a node or of the cluster, and printed.
+// Describes how to parse and print one option of a node or of the cluster.
 template <class Of>
 struct OptionOf {
   std::string_view key;
@@ -152,7 +154,7 @@ constexpr std::array kOptions = {
            print_switch<&O::power_safe_overwrite>},
 };
 
-// Those that hold for the cluster as a whole.
+// Options of the whole cluster.
 constexpr std::array kClusterOptions = {
     ClusterOption{"client-timeout", "a number of ticks above 0 with at most three decimals",
                   set_client_timeout,
@@ -172,7 +174,7 @@ Error bad_value(std::string_view key, std::string_view value, std::string_view e
 Status set_option(ClusterConfig& config, raft::NodeId node, std::string_view key,
                   std::string_view value, std::uint64_t last_node) {
   if (node.value > std::max(config.nodes, last_node)) {
-    return Error{Code::kNotFound, "there is no node n" + std::to_string(node.value)};
+    return Error{Code::kNotFound, "there is no node " + raft::node_name(node)};
   }
   for (const ClusterOption& option : kClusterOptions) {
     if (option.key != key) continue;

@@ -1,9 +1,11 @@
-// How things stand where a predicate looks: what a failed `expect` says behind "but".
+// Describes the values that a predicate tests. A failed `expect` prints them after "but".
 #include <algorithm>
 
+#include "app/simulation/scenario/node_number.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
+#include "raft/node_name.h"
 
 namespace scenario {
 namespace {
@@ -11,7 +13,7 @@ namespace {
 constexpr std::uint64_t kMostEntries = 20;
 
 std::string name_or_none(NodeId node) {
-  return node == raft::kNoNode ? "none" : "n" + std::to_string(node.value);
+  return node == raft::kNoNode ? "none" : raft::node_name(node);
 }
 
 std::string node_state(const sim::NodeView& node) {
@@ -71,11 +73,12 @@ std::string convergence_text(const sim::ClusterView& view) {
   return "all nodes agree";
 }
 
-// Names the leaves' state; a chain joins what its operands say, each once.
+// Describes each simple predicate. For `and` and `or`, it joins the descriptions without
+// duplicates.
 struct Explainer {
   const sim::ClusterView& view;
 
-  // Calls `say` with the node, or tells that there is none.
+  // Calls `say` with the node, or reports that the node does not exist.
   template <class Say>
   std::string of(NodeId id, Say say) const {
     const sim::NodeView* node = view.node(id);
@@ -94,31 +97,7 @@ struct Explainer {
   std::string operator()(const IsHalted& p) const { return of(p.node, node_state); }
   std::string operator()(const NumberIs& p) const {
     return of(p.node, [&](const sim::NodeView& node) {
-      // The evaluator knows the fields: the smallest number for which `=` holds is the value.
-      std::uint64_t value = 0;
-      switch (p.number) {
-        case Number::kTerm:
-          value = node.term.value;
-          break;
-        case Number::kCommit:
-          value = node.commit.value;
-          break;
-        case Number::kApplied:
-          value = node.applied.value;
-          break;
-        case Number::kFirst:
-          value = node.first.value;
-          break;
-        case Number::kLast:
-          value = node.last.value;
-          break;
-        case Number::kDurable:
-          value = node.durable.value;
-          break;
-        case Number::kLength:
-          value = node.last < node.first ? 0 : node.last.value - node.first.value + 1;
-          break;
-      }
+      const std::uint64_t value = number_of(node, p.number);
       return std::string(number_text(p.number)) + " of " + name_or_none(node.id) + " is " +
              std::to_string(value);
     });
@@ -160,14 +139,14 @@ struct Explainer {
            " begun there";
   }
   std::string operator()(const VotersAre&) const {
-    const raft::ConfState* config = effective_config(view);
+    const raft::ConfState* config = view.members();
     return config ? "they are " + print(Predicate{VotersAre{config->voters}}).substr(9)
                   : "there is no node";
   }
   std::string operator()(const Converged&) const { return convergence_text(view); }
   std::string operator()(const Not& p) const { return explain(*p.operand, view); }
   std::string operator()(const And& p) const {
-    // Only what does not hold is to blame.
+    // Describe only the operands that are false.
     std::vector<PredicatePtr> failing;
     for (const PredicatePtr& operand : p.operands) {
       if (!evaluate(*operand, view)) failing.push_back(operand);
