@@ -116,9 +116,11 @@ Result<Forked> fork_with_pipe(const std::function<void(int write)>& work) {
   return Error{Code::kIo, std::string("a process cannot be started: ") + std::strerror(failed)};
 }
 
-void wait_for(pid_t child) {
-  while (::waitpid(child, nullptr, 0) < 0 && errno == EINTR) {
+int wait_for(pid_t child) {
+  int status = -1;
+  while (::waitpid(child, &status, 0) < 0 && errno == EINTR) {
   }
+  return status;
 }
 
 bool has_program(std::string_view name) {

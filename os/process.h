@@ -43,8 +43,9 @@ struct Forked {
 // the copy exits without running destructors. Errors: kIo.
 Result<Forked> fork_with_pipe(const std::function<void(int write)>& work);
 
-// Waits until the child has ended, and removes it from the process table.
-void wait_for(pid_t child);
+// Waits until the child has ended, and removes it from the process table. Returns the status
+// of waitpid().
+int wait_for(pid_t child);
 
 // Moves the complete lines of a child's output from `buffer` to `lines`, without their '\n'. It is
 // inline because the browser build has no process.cc.

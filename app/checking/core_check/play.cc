@@ -10,14 +10,6 @@
 namespace core_check {
 namespace {
 
-std::string sentence(const sim::Fact& fact) {
-  const words::Narration told = words::narrate(fact);
-  std::string out = told.what.english();
-  if (!told.reason.empty()) out += ": " + told.reason.english();
-  if (!told.rule.empty()) out += " (" + told.rule + ")";
-  return out;
-}
-
 struct Trouble {
   std::string why;
   std::uint64_t event = 0;
@@ -30,9 +22,9 @@ class Watcher : public session::Listener {
     const auto* note = std::get_if<kv::Note>(&fact.detail);
     const bool differs = note != nullptr && note->kind == kv::NoteKind::kDiffers;
     if (!first && (differs || fact.kind == sim::FactKind::kHalt)) {
-      first = Trouble{sentence(fact), fact.event};
+      first = Trouble{words::english_sentence(fact), fact.event};
     }
-    if (note != nullptr && note->kind == kv::NoteKind::kRefuses) refusal = sentence(fact);
+    if (note != nullptr && note->kind == kv::NoteKind::kRefuses) refusal = words::english_sentence(fact);
   }
   // A refusal explains the failures after it, until the next command.
   void on_begin(const scenario::Statement& statement, const sim::Position& /*at*/) override {

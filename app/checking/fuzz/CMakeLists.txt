@@ -8,4 +8,4 @@ raftarium_library(fuzz COLD
   shrink.cc
   shrink_run.cc
 )
-target_link_libraries(fuzz PUBLIC session)
+target_link_libraries(fuzz PUBLIC session PRIVATE os)

@@ -1,15 +1,15 @@
 #include "app/checking/fuzz/pool.h"
 
-#include <fcntl.h>
 #include <poll.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <csignal>
-#include <cstring>
 #include <map>
 #include <vector>
+
+#include "os/process.h"
 
 namespace fuzz {
 namespace {
@@ -73,25 +73,11 @@ class Pool {
 
  private:
   Status begin(std::uint64_t piece) {
-    int ends[2];
-    if (::pipe(ends) != 0) {
-      return Error{Code::kIo, "no pipe can be made: " + std::string(std::strerror(errno))};
-    }
-    const pid_t process = ::fork();
-    if (process < 0) {
-      const int failed = errno;
-      ::close(ends[0]);
-      ::close(ends[1]);
-      return Error{Code::kIo, "no process can be started: " + std::string(std::strerror(failed))};
-    }
-    if (process == 0) {
-      ::close(ends[0]);
-      for (const Child& other : children_) ::close(other.pipe);
-      be_child(pool_, piece, ends[1]);
-    }
-    ::close(ends[1]);
-    ::fcntl(ends[0], F_SETFD, FD_CLOEXEC);
-    children_.push_back({piece, process, ends[0], {}});
+    RAFT_TRY_ASSIGN(const os::Forked forked, os::fork_with_pipe([&](int pipe) {
+                      for (const Child& other : children_) ::close(other.pipe);
+                      be_child(pool_, piece, pipe);
+                    }));
+    children_.push_back({piece, forked.child, forked.read, {}});
     return ok();
   }
 
@@ -118,9 +104,7 @@ class Pool {
 
   static void finish(Child& child) {
     ::close(child.pipe);
-    int status = 0;
-    while (::waitpid(child.process, &status, 0) < 0 && errno == EINTR) {
-    }
+    const int status = os::wait_for(child.process);
     if (WIFSIGNALED(status)) child.result.signal = WTERMSIG(status);
   }
 

@@ -81,9 +81,7 @@ void Encoder::stop() {
   pipe_ = -1;
   if (child_ > 0) {
     ::kill(child_, SIGKILL);
-    int status = 0;
-    while (::waitpid(child_, &status, 0) < 0 && errno == EINTR) {
-    }
+    os::wait_for(child_);
   }
   child_ = -1;
   if (messages_ >= 0) ::close(messages_);
@@ -122,8 +120,7 @@ Status Encoder::write(const unsigned char* pixels, std::size_t size) {
     const ssize_t count = ::write(pipe_, pixels, size);
     if (count < 0 && errno == EINTR) continue;
     if (count < 0) {
-      int status = 0;  // what it has to say is complete once it is gone
-      if (::waitpid(child_, &status, 0) == child_) child_ = -1;
+      os::wait_for(std::exchange(child_, -1));  // its error message is complete once it has ended
       return failed();
     }
     pixels += count;
@@ -135,12 +132,8 @@ Status Encoder::write(const unsigned char* pixels, std::size_t size) {
 Status Encoder::finish() {
   ::close(pipe_);
   pipe_ = -1;
-  int status = 0;
-  pid_t ended = 0;
-  while ((ended = ::waitpid(child_, &status, 0)) < 0 && errno == EINTR) {
-  }
-  child_ = -1;
-  if (ended < 0 || !WIFEXITED(status) || WEXITSTATUS(status) != 0) return failed();
+  const int status = os::wait_for(std::exchange(child_, -1));
+  if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) return failed();
   return ok();
 }
 

@@ -20,15 +20,6 @@ std::string position_json(const sim::Position& at) {
   return "\"tick\":" + sim::short_text({at.at.millis}) + ",\"event\":" + std::to_string(at.events);
 }
 
-// "what: why (rule)".
-std::string sentence(const sim::Fact& fact) {
-  const words::Narration told = words::narrate(fact);
-  std::string text = told.what.english();
-  if (!told.reason.empty()) text += ": " + told.reason.english();
-  if (!told.rule.empty()) text += " (" + told.rule + ")";
-  return text;
-}
-
 // The line of a trace with more fields behind its own.
 std::string with_fields(const sim::Fact& fact, std::string_view more) {
   std::string line = check::write_trace(fact);
@@ -136,7 +127,7 @@ Result<std::string> run_json(session::Session& session, const Range& range,
     const bool tell = !first || range.from.events == 0;
     first = false;
     new_facts(session, last, [&](const sim::Fact& fact) {
-      if (tell) facts.add(with_fields(fact, ",\"text\":" + json_string(sentence(fact))));
+      if (tell) facts.add(with_fields(fact, ",\"text\":" + json_string(words::english_sentence(fact))));
     });
   }));
   for (const session::Milestone& milestone : session.milestones()) {
@@ -167,7 +158,7 @@ Result<std::string> run_trace(session::Session& session, const Range& range,
       // In this order: the expression for ShiViz relies on it (docs/formats.md).
       if (!clock.empty())
         more = ",\"host\":\"" + VectorClocks::host(fact) + "\",\"clock\":" + clock;
-      out += with_fields(fact, more + ",\"text\":" + json_string(sentence(fact))) + "\n";
+      out += with_fields(fact, more + ",\"text\":" + json_string(words::english_sentence(fact))) + "\n";
     };
     if (std::exchange(first, false) && tell) {
       for (const sim::Fact& fact : session::start_facts(session.cluster())) write(fact);

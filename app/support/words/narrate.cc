@@ -299,4 +299,12 @@ Phrase trouble(const sim::NodeView& node) {
   return Phrase::of_key(node.reason);
 }
 
+std::string english_sentence(const sim::Fact& fact) {
+  const Narration narration = narrate(fact);
+  std::string text = narration.what.english();
+  if (!narration.reason.empty()) text += ": " + narration.reason.english();
+  if (!narration.rule.empty()) text += " (" + narration.rule + ")";
+  return text;
+}
+
 }  // namespace words

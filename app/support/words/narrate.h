@@ -18,6 +18,8 @@ struct Narration {
   Phrase did;
 };
 Narration narrate(const sim::Fact& fact);
+// The narration in one line, for files: "what: why (rule)".
+std::string english_sentence(const sim::Fact& fact);
 
 // Builds the sentence "`who` `did`".
 Narration subject_and_deed(const Phrase& who, Phrase did);
