@@ -133,7 +133,6 @@ class Atlas {
   LetterNumber number_of(const raft::Message& message);
   std::uint64_t members() const { return members_.size(); }
   std::uint64_t letters() const { return letters_.size(); }
-  std::uint64_t deeds() const { return deeds_.size(); }
   std::uint64_t bytes() const;
 
  private:

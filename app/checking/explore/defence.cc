@@ -12,8 +12,6 @@ constexpr std::array<std::string_view, 6> kNames = {"older-log",       "second-v
 
 }  // namespace
 
-std::string_view defence_name(Defence defence) { return kNames[static_cast<std::size_t>(defence)]; }
-
 std::optional<Defence> defence_of(std::string_view name) {
   const auto found = std::find(kNames.begin(), kNames.end(), name);
   if (found == kNames.end()) return std::nullopt;

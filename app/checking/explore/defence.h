@@ -21,7 +21,6 @@ enum class Defence : std::uint8_t {
 };
 
 // "older-log", …
-std::string_view defence_name(Defence defence);
 std::optional<Defence> defence_of(std::string_view name);
 std::span<const std::string_view> defence_names();
 
