@@ -3,6 +3,7 @@ raftarium_test(explore_tests
   interaction_trace_test.cc
   mistakes_test.cc
   search_test.cc
+  verdicts_test.cc
   world_test.cc
   LIBS explore
 )
