@@ -18,13 +18,7 @@ struct Slow {
       : storage(MemoryStorage::with_voters(ids(voters))),
         node(make_node(1, storage, nullptr, config)) {}
 
-  void sync() {
-    while (node.has_ready()) {
-      const Ready ready = node.ready();
-      write(storage, ready);
-      node.persisted(ready.id);
-    }
-  }
+  void sync() { drain(node, storage); }
   void lead() {
     EXPECT_TRUE(node.campaign());
     sync();

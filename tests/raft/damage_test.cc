@@ -56,19 +56,10 @@ class Damage : public testing::Test {
     return drain();
   }
   std::vector<Message> drain() {
-    std::vector<Message> sent;
-    while (node_->has_ready()) {
-      const Ready ready = node_->ready();
-      write(storage_, ready);
-      node_->persisted(ready.id);
-      EXPECT_TRUE(ready.committed_entries.empty() ||
-                  ready.committed_entries.front()->index > Index{4})
-          << "applied twice";
-      if (!ready.committed_entries.empty()) node_->applied(ready.committed_entries.back()->index);
-      sent.insert(sent.end(), ready.messages.begin(), ready.messages.end());
-      sent.insert(sent.end(), ready.messages_after_sync.begin(), ready.messages_after_sync.end());
-    }
-    return sent;
+    const Output out = test::drain(*node_, storage_);
+    for (const EntryPtr& entry : out.committed)
+      EXPECT_GT(entry->index, Index{4}) << "applied twice";
+    return out.sent;
   }
   Message append(std::uint64_t previous, std::uint64_t previous_term, std::vector<EntryPtr> entries,
                  std::uint64_t commit) {
@@ -185,17 +176,7 @@ TEST_F(Damage, ASnapshotBringsWhatIsCommittedAndLost) {
 TEST(DamageLeader, SendsAgainWhatWasAcknowledgedAndLost) {
   MemoryStorage storage = MemoryStorage::with_voters(ids(2));
   RawNode leader = make_node(1, storage);
-  const auto drain = [&] {
-    std::vector<Message> sent;
-    while (leader.has_ready()) {
-      const Ready ready = leader.ready();
-      write(storage, ready);
-      leader.persisted(ready.id);
-      if (!ready.committed_entries.empty()) leader.applied(ready.committed_entries.back()->index);
-      sent.insert(sent.end(), ready.messages.begin(), ready.messages.end());
-    }
-    return sent;
-  };
+  const auto drain = [&] { return test::drain(leader, storage).sent; };
   EXPECT_TRUE(leader.campaign());
   drain();
   EXPECT_TRUE(leader.step({.type = M::kVoteReply, .to = {1}, .from = {2}, .term = leader.term()}));
@@ -228,11 +209,7 @@ TEST(MayLead, AMemberThatMayNotLeadStepsDownAndStaysFollower) {
   MemoryStorage storage = MemoryStorage::with_voters(ids(1));
   RawNode node = make_node(1, storage);
   EXPECT_TRUE(node.campaign());
-  while (node.has_ready()) {
-    const Ready ready = node.ready();
-    write(storage, ready);
-    node.persisted(ready.id);
-  }
+  drain(node, storage);
   ASSERT_EQ(node.role(), Role::kLeader);
   const Term term = node.term();
   node.set_may_lead(false, Reason::kDiskFull);

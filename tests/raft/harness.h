@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/driver.h"
 #include "raft/memory_storage.h"
 #include "raft/raft.h"
 #include "raft/raw_node.h"
@@ -56,6 +57,52 @@ inline void write(MemoryStorage& storage, const Ready& ready) {
   }
   EXPECT_TRUE(storage.append(ready.entries));
   if (ready.hard_state) storage.set_hard_state(*ready.hard_state);
+}
+
+// All that a core has handed out in its Readies.
+struct Output {
+  std::vector<Message> sent;
+  std::vector<EntryPtr> written;
+  std::vector<EntryPtr> committed;
+  std::vector<ReadState> reads;
+};
+
+// A host whose writes are durable at once. It applies membership changes, and records the rest.
+template <class Node>
+struct InstantHost {
+  Status write(const Ready& ready) {
+    test::write(storage, ready);
+    out.written.insert(out.written.end(), ready.entries.begin(), ready.entries.end());
+    out.reads.insert(out.reads.end(), ready.read_states.begin(), ready.read_states.end());
+    return ok();
+  }
+  Status send(const std::vector<Message>& messages) {
+    out.sent.insert(out.sent.end(), messages.begin(), messages.end());
+    return ok();
+  }
+  Status apply(const std::vector<EntryPtr>& entries) {
+    for (const EntryPtr& entry : entries) {
+      out.committed.push_back(entry);
+      if (entry->type == EntryType::kNormal) continue;
+      RAFT_TRY_ASSIGN(const ConfChange change, decode_conf_change(entry->type, entry->data));
+      if (const Result<ConfState> config = node.apply_conf_change(change)) {
+        storage.set_config(*config);
+      }
+    }
+    return ok();
+  }
+
+  Node& node;
+  MemoryStorage& storage;
+  Output& out;
+};
+
+// Handles Readies until the core has no more. Adds what they hand out to `out`, and returns that.
+template <class Node>
+Output drain(Node& node, MemoryStorage& storage, Output out = {}) {
+  InstantHost<Node> host{node, storage, out};
+  EXPECT_TRUE(Driver<>().drain(node, host));
+  return out;
 }
 
 class Recorder : public Observer {
@@ -152,22 +199,22 @@ class Core {
   // What it has sent since the last call, answers behind requests.
   std::vector<Message> take_messages() {
     settle();
-    return std::exchange(outbox_, {});
+    return std::exchange(output_.sent, {});
   }
   // Entries handed out as committed since the last call.
   std::vector<EntryPtr> take_committed() {
     settle();
-    return std::exchange(committed_, {});
+    return std::exchange(output_.committed, {});
   }
   // Answers to read_index() since the last call.
   std::vector<ReadState> take_reads() {
     settle();
-    return std::exchange(reads_, {});
+    return std::exchange(output_.reads, {});
   }
   // Entries that were handed out to be written since the last call.
   std::vector<EntryPtr> take_written() {
     settle();
-    return std::exchange(written_, {});
+    return std::exchange(output_.written, {});
   }
 
   std::vector<std::uint64_t> log_terms() const {
@@ -188,36 +235,9 @@ class Core {
   std::uint64_t last_index() const { return raft_->log().last_index().value; }
 
   // Writes, reports and collects until nothing is left to do.
-  void settle() {
-    while (raft_->has_ready()) {
-      Ready ready = raft_->ready();
-      if (ready.snapshot != nullptr) {
-        EXPECT_TRUE(storage_->apply_snapshot(ready.snapshot));
-      }
-      EXPECT_TRUE(storage_->append(ready.entries));
-      if (ready.hard_state) storage_->set_hard_state(*ready.hard_state);
-      written_.insert(written_.end(), ready.entries.begin(), ready.entries.end());
-      for (Message& message : ready.messages) outbox_.push_back(std::move(message));
-      for (Message& message : ready.messages_after_sync) outbox_.push_back(std::move(message));
-      committed_.insert(committed_.end(), ready.committed_entries.begin(),
-                        ready.committed_entries.end());
-      reads_.insert(reads_.end(), ready.read_states.begin(), ready.read_states.end());
-      raft_->persisted(ready.id);
-      for (const EntryPtr& entry : ready.committed_entries) apply(*entry);
-      if (!ready.committed_entries.empty()) raft_->applied(ready.committed_entries.back()->index);
-    }
-  }
+  void settle() { output_ = drain(*raft_, *storage_, std::move(output_)); }
 
  private:
-  // Membership changes take effect; storage learns the configuration with them.
-  void apply(const Entry& entry) {
-    if (entry.type == EntryType::kNormal) return;
-    const Result<ConfChange> change = decode_conf_change(entry.type, entry.data);
-    ASSERT_TRUE(change);
-    const Result<ConfState> config = raft_->apply_conf_change(*change);
-    if (config) storage_->set_config(*config);
-  }
-
   void open(std::uint64_t id, const CoreOptions& options) {
     Config config;
     config.id = {id};
@@ -239,10 +259,7 @@ class Core {
   std::unique_ptr<MemoryStorage> storage_;
   std::unique_ptr<Recorder> recorder_;
   std::unique_ptr<Raft> raft_;
-  std::vector<Message> outbox_;
-  std::vector<EntryPtr> committed_;
-  std::vector<EntryPtr> written_;
-  std::vector<ReadState> reads_;
+  Output output_;
 };
 
 // Cores 1..n that hear each other at once. A null core is a dead node: it swallows all.

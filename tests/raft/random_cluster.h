@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -14,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/driver.h"
 #include "raft/memory_storage.h"
 #include "raft/raw_node.h"
 
@@ -122,12 +122,12 @@ class RandomCluster {
                                               std::to_string(node->digest));
         }
         work(*node);
-        while (!node->writes.empty()) sync(*node);
+        while (!node->driver.pending().empty()) sync(*node);
       }
       for (std::size_t budget = 500; budget > 0 && !messages_.empty(); --budget) {
         deliver(0);
         for (const auto& node : nodes_) {
-          while (!node->writes.empty()) sync(*node);
+          while (!node->driver.pending().empty()) sync(*node);
         }
       }
       check();
@@ -186,8 +186,8 @@ class RandomCluster {
     std::uint64_t digest = 0;     // of all that it has applied
     ConfState config;             // as of `applied`
     std::optional<RawNode> core;  // none: down
-    std::deque<Ready> writes;     // not durable yet, oldest first
-    Term term;                    // as last seen, in this life
+    Driver<Ready> driver;
+    Term term;  // as last seen, in this life
     Index commit;
   };
   struct Committed {
@@ -196,6 +196,29 @@ class RandomCluster {
     std::uint64_t digest = 0;  // of this and all before
   };
   struct CloneTag {};
+  // Does the driver's work for one node. Every Ready waits for sync(), even one that writes
+  // nothing.
+  struct Host {
+    Status write(const Ready& ready) {
+      node.driver.start_write(ready);
+      return ok();
+    }
+    Status store(const Driver<Ready>::Pending& done) {
+      cluster.store(node, done.write);
+      return ok();
+    }
+    Status send(std::vector<Message>& messages) {
+      cluster.send(messages);
+      return ok();
+    }
+    Status apply(const std::vector<EntryPtr>& entries) {
+      for (const EntryPtr& entry : entries) cluster.apply(node, *entry);
+      return ok();
+    }
+
+    RandomCluster& cluster;
+    Node& node;
+  };
 
   RandomCluster(const RandomCluster& other, CloneTag)
       : options_(other.options_),
@@ -211,7 +234,7 @@ class RandomCluster {
       node->applied = from->applied;
       node->digest = from->digest;
       node->config = from->config;
-      node->writes = from->writes;
+      node->driver = from->driver;
       node->term = from->term;
       node->commit = from->commit;
       if (from->core) node->core.emplace(from->core->clone(node->storage, nullptr));
@@ -258,7 +281,7 @@ class RandomCluster {
 
   void crash(Node& node) {
     node.core.reset();
-    node.writes.clear();
+    node.driver.crash();
   }
 
   void deliver(std::uint32_t which) {
@@ -280,22 +303,19 @@ class RandomCluster {
     messages_.erase(messages_.begin() + static_cast<std::ptrdiff_t>(which % messages_.size()));
   }
 
-  // Takes what there is to do; the write waits for sync().
   void work(Node& node) {
-    while (node.core && node.core->has_ready()) {
-      Ready ready = node.core->ready();
-      send(ready.messages);
-      for (const EntryPtr& entry : ready.committed_entries) apply(node, *entry);
-      if (!ready.committed_entries.empty()) node.core->applied(node.applied);
-      ready.committed_entries.clear();
-      node.writes.push_back(std::move(ready));
-    }
+    Host host{*this, node};
+    if (node.core) (void)node.driver.drain(*node.core, host);  // this host never fails
   }
 
   void sync(Node& node) {
-    if (node.writes.empty()) return;
-    Ready ready = std::move(node.writes.front());
-    node.writes.pop_front();
+    if (node.driver.pending().empty()) return;
+    Host host{*this, node};
+    (void)node.driver.finish_write(*node.core, host);
+    work(node);
+  }
+
+  void store(Node& node, const Ready& ready) {
     if (ready.snapshot != nullptr) {
       if (!node.storage.apply_snapshot(ready.snapshot)) violated("a snapshot cannot be installed");
       node.applied = ready.snapshot->index;
@@ -308,9 +328,6 @@ class RandomCluster {
     }
     if (!node.storage.append(ready.entries)) violated("a write leaves a gap in the log");
     if (ready.hard_state) node.storage.set_hard_state(*ready.hard_state);
-    send(ready.messages_after_sync);
-    node.core->persisted(ready.id);
-    work(node);
   }
 
   void send(std::vector<Message>& messages) {

@@ -17,21 +17,6 @@ Config config_of(std::uint64_t id) {
   return config;
 }
 
-// Does all that is asked for; returns what was committed.
-std::vector<EntryPtr> drain(RawNode& node, MemoryStorage& storage) {
-  std::vector<EntryPtr> committed;
-  while (node.has_ready()) {
-    const Ready ready = node.ready();
-    write(storage, ready);
-    node.persisted(ready.id);
-    for (const EntryPtr& entry : ready.committed_entries) {
-      committed.push_back(entry);
-      node.applied(entry->index);
-    }
-  }
-  return committed;
-}
-
 // The lab has the proposal and its commit in one Ready. Here an entry is committed only when the
 // disk has it, and handed out then, so both are summed over the Readies.
 TEST(RawNodeTest, TestRawNodeStart2AC) {
@@ -43,20 +28,10 @@ TEST(RawNodeTest, TestRawNodeStart2AC) {
   EXPECT_EQ(node.role(), Role::kLeader);
 
   EXPECT_TRUE(node.propose("foo"));
-  std::vector<EntryPtr> entries;
-  std::vector<EntryPtr> committed;
-  while (node.has_ready()) {
-    const Ready ready = node.ready();
-    write(storage, ready);
-    node.persisted(ready.id);
-    entries.insert(entries.end(), ready.entries.begin(), ready.entries.end());
-    committed.insert(committed.end(), ready.committed_entries.begin(),
-                     ready.committed_entries.end());
-    if (!ready.committed_entries.empty()) node.applied(ready.committed_entries.back()->index);
-  }
-  ASSERT_EQ(entries.size(), 1u);
-  EXPECT_EQ(entries[0]->data, "foo");
-  EXPECT_EQ(committed, entries);
+  const Output out = drain(node, storage);
+  ASSERT_EQ(out.written.size(), 1u);
+  EXPECT_EQ(out.written[0]->data, "foo");
+  EXPECT_EQ(out.committed, out.written);
   EXPECT_FALSE(node.has_ready());
 }
 
@@ -186,15 +161,9 @@ TEST(RawNodeTest, ACloneGoesTheSameWay) {
       } else if (action == 4 && rng.chance(1, 20)) {
         (void)one.step({.type = M::kVote, .from = {3}, .term = {one.term().value + 1}});
       }
-      while (one.has_ready()) {
-        Ready ready = one.ready();
-        write(disk, ready);
-        one.persisted(ready.id);
-        if (!ready.committed_entries.empty()) one.applied(ready.committed_entries.back()->index);
-        for (Message& message : ready.messages) {
-          message.entries.clear();  // compared below, as stored
-          sent.push_back(std::move(message));
-        }
+      for (Message& message : drain(one, disk).sent) {
+        message.entries.clear();  // compared below, as stored
+        sent.push_back(std::move(message));
       }
     }
     return sent;

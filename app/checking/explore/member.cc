@@ -42,6 +42,34 @@ void append_voters(const raft::ConfState& members, const raft::NodeNames& names,
 
 }  // namespace
 
+// Does the driver's work for one call of a member.
+struct Member::Host {
+  Status write(raft::Ready& ready) {
+    member.start_write(ready);
+    return ok();
+  }
+  Status store(const Driver::Pending& done) {
+    member.put_on_disk(done.write);
+    member.voted(member.disk_.state.term, member.disk_.state.vote, out);
+    if (done.write.staged) (void)member.core_.step(*done.write.staged);
+    return ok();
+  }
+  Status send(std::vector<Message>& messages) {
+    for (Message& message : messages) {
+      member.look_at(message, out);
+      out.sent.push_back(std::move(message));
+    }
+    return ok();
+  }
+  Status apply(const std::vector<raft::EntryPtr>& entries) {
+    member.apply(entries, out);
+    return ok();
+  }
+
+  Member& member;
+  Effects& out;
+};
+
 Member::Member(NodeId id, const Bounds& bounds, const raft::MemoryStorage& nowhere)
     : bounds_(&bounds), nowhere_(&nowhere), id_(id), disk_(new_disk(bounds)), core_(start()) {}
 
@@ -76,7 +104,7 @@ Member::Member(const Member& other, std::unique_ptr<Offer> offer, raft::Observer
       nowhere_(other.nowhere_),
       id_(other.id_),
       disk_(other.disk_),
-      writes_(other.writes_),
+      driver_(other.driver_),
       applied_(other.applied_),
       history_(other.history_),
       goal_(other.goal_),
@@ -203,19 +231,14 @@ void Member::step(const Message& message, Effects& out) {
 
 void Member::sync(Effects& out) {
   const Before before = this->before();
-  Write write = std::move(writes_.front());
-  writes_.pop_front();
-  put_on_disk(write);
-  voted(disk_.state.term, disk_.state.vote, out);
-  if (write.staged) (void)core_.step(*write.staged);
-  say(write.waiting, out);
-  if (write.id.number > 0) core_.persisted(write.id);
+  Host host{*this, out};
+  (void)driver_.finish_write(core_, host);  // this host never fails
   drain(out);
   compare(before, out);
 }
 
 void Member::crash(Effects& out) {
-  writes_.clear();
+  driver_.crash();
   if (bounds_->lost_disks) disk_ = new_disk(*bounds_);
   applied_ = disk_.applied;
   history_.resize(applied_.value);
@@ -231,42 +254,37 @@ void Member::crash(Effects& out) {
   drain(out);
 }
 
-// As the simulation does it: write, send, apply, until the core has no more to do. What is applied
-// goes to the disk with the next write.
+// Handles Readies until the core has no more. After each, compacts the log or makes a snapshot if
+// one is due.
 void Member::drain(Effects& out) {
+  Host host{*this, out};
+  raft::Ready ready;
   while (core_.has_ready()) {
-    raft::Ready ready = core_.ready();
-    if (ready.snapshot != nullptr) install(*ready.snapshot);
-    if (ready.must_sync || ready.snapshot != nullptr) {
-      Write write;
-      write.snapshot = ready.snapshot;
-      if (offer_ != nullptr) write.compacted = raft::previous_index(offer_->first);
-      write.state = ready.hard_state;
-      write.entries = std::move(ready.entries);
-      write.applied = applied_;
-      write.members = core_.status().config;
-      write.id = ready.id;
-      write.waiting = std::move(ready.messages_after_sync);
-      writes_.push_back(std::move(write));
-    } else if (writes_.empty()) {
-      say(ready.messages_after_sync, out);
-      core_.persisted(ready.id);
-    } else {
-      // It may speak of entries that are still being written.
-      Write& last = writes_.back();
-      last.id = ready.id;
-      for (Message& message : ready.messages_after_sync) {
-        last.waiting.push_back(std::move(message));
-      }
-    }
-    say(ready.messages, out);
+    (void)driver_.handle_ready(core_, host, ready);  // this host never fails
     out.reads.insert(out.reads.end(), ready.read_states.begin(), ready.read_states.end());
-    if (!ready.committed_entries.empty()) apply(ready.committed_entries, out);
+    if (!ready.committed_entries.empty() && goal_ >= core_.first_index()) {
+      compact_through(std::min(goal_, applied_));
+    }
     if (offer_ != nullptr && std::exchange(offer_->wanted, false)) {
       offer_->made = std::make_shared<const raft::Snapshot>(
           raft::Snapshot{applied_, term_at(applied_), core_.status().config, history_});
     }
   }
+}
+
+// As in the server, a new commit index alone starts no write, and the applied index goes to the
+// disk with the next write.
+void Member::start_write(raft::Ready& ready) {
+  if (!ready.must_sync && ready.snapshot == nullptr) return;
+  if (ready.snapshot != nullptr) install(*ready.snapshot);
+  Write write;
+  write.snapshot = ready.snapshot;
+  if (offer_ != nullptr) write.compacted = raft::previous_index(offer_->first);
+  write.state = ready.hard_state;
+  write.entries = std::move(ready.entries);
+  write.applied = applied_;
+  write.members = core_.status().config;
+  driver_.start_write(std::move(write));
 }
 
 void Member::apply(const std::vector<raft::EntryPtr>& entries, Effects& out) {
@@ -284,15 +302,6 @@ void Member::apply(const std::vector<raft::EntryPtr>& entries, Effects& out) {
     if (change) (void)core_.apply_conf_change(*change);
   }
   applied_ = entries.back()->index;
-  core_.applied(applied_);
-  if (goal_ >= core_.first_index()) compact_through(std::min(goal_, applied_));
-}
-
-void Member::say(std::vector<Message>& messages, Effects& out) {
-  for (Message& message : messages) {
-    look_at(message, out);
-    out.sent.push_back(std::move(message));
-  }
 }
 
 // durable-before-ack, as app/checking/checks/durability.cc has it.
@@ -409,8 +418,8 @@ void Member::append_conduct(const raft::NodeNames& names, bool settled, std::str
   for (Index i = disk_.log.first_index(); i < disk_.log.end_index(); i = raft::next_index(i)) {
     raft::append_bytes(*disk_.log.at(i), names, out);
   }
-  append_number(writes_.size(), out);
-  for (const Write& write : writes_) {
+  append_number(writes(), out);
+  for (const auto& [write, id, waiting] : driver_.pending()) {
     out.push_back(write.state ? 1 : 0);
     if (write.state) append_state(*write.state);
     append_number(write.applied.value, out);
@@ -423,8 +432,8 @@ void Member::append_conduct(const raft::NodeNames& names, bool settled, std::str
       append_number(entry->index.value, out);
       raft::append_bytes(*entry, names, out);
     }
-    append_number(write.waiting.size(), out);
-    for (const Message& message : write.waiting) raft::append_bytes(message, names, out);
+    append_number(waiting.size(), out);
+    for (const Message& message : waiting) raft::append_bytes(message, names, out);
   }
 }
 

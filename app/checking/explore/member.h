@@ -3,7 +3,6 @@
 // simulation does.
 #pragma once
 
-#include <deque>
 #include <memory>
 #include <optional>
 #include <string>
@@ -12,6 +11,7 @@
 #include "app/checking/checks/violation.h"
 #include "app/checking/explore/bounds.h"
 #include "app/checking/explore/offer.h"
+#include "raft/driver.h"
 #include "raft/memory_storage.h"
 #include "raft/raw_node.h"
 
@@ -56,7 +56,7 @@ class Member {
   // What is not durable is gone, and the core starts again from the rest.
   void crash(Effects& out);
 
-  std::size_t writes() const { return writes_.size(); }
+  std::size_t writes() const { return driver_.pending().size(); }
   // A snapshot is on its way to the disk or into the log.
   bool receives_state() const;
   const raft::RawNode& core() const { return core_; }
@@ -85,9 +85,9 @@ class Member {
     raft::Index compacted;                // up to here
     raft::SnapshotPtr snapshot;           // in the place of all before
     std::optional<raft::Message> staged;  // a snapshot that the core hears of once it is here
-    raft::ReadyId id;
-    std::vector<raft::Message> waiting;
   };
+  using Driver = raft::Driver<Write>;
+  struct Host;
   // The vote that it has spoken of, or had on its disk, last.
   struct Ballot {
     raft::Term term;
@@ -99,6 +99,7 @@ class Member {
   raft::Config config() const;
   raft::RawNode start() const;
   void drain(Effects& out);
+  void start_write(raft::Ready& ready);
   void apply(const std::vector<raft::EntryPtr>& entries, Effects& out);
   static raft::Index compaction_in(const raft::Entry& entry);
   void compact_through(raft::Index index);
@@ -107,7 +108,6 @@ class Member {
   void put_on_disk(const Write& write);
   const raft::Storage& storage() const;
   void compare_changes(raft::Index last_before, Effects& out) const;
-  void say(std::vector<raft::Message>& messages, Effects& out);
   void look_at(const raft::Message& message, Effects& out);
   void voted(raft::Term term, raft::NodeId candidate, Effects& out);
   bool holds(raft::Index index, raft::Term term) const;
@@ -130,7 +130,7 @@ class Member {
   const raft::MemoryStorage* nowhere_;
   raft::NodeId id_;
   Disk disk_;
-  std::deque<Write> writes_;
+  Driver driver_;
   raft::Index applied_;
   std::string history_;           // the term of each entry that it has applied, a byte each
   raft::Index goal_;              // the log shall be compacted up to here

@@ -28,8 +28,9 @@ Index Member::compaction_in(const raft::Entry& entry) {
 }
 
 bool Member::receives_state() const {
-  return std::any_of(writes_.begin(), writes_.end(),
-                     [](const Write& write) { return write.staged || write.snapshot != nullptr; });
+  return std::any_of(driver_.pending().begin(), driver_.pending().end(), [](const auto& pending) {
+    return pending.write.staged || pending.write.snapshot != nullptr;
+  });
 }
 
 bool Member::compact(Effects& out) {
@@ -58,7 +59,7 @@ void Member::receive_snapshot(const raft::Message& message) {
   write.staged = message;
   write.applied = applied_;
   write.members = core_.status().config;
-  writes_.push_back(std::move(write));
+  driver_.start_write(std::move(write));
 }
 
 void Member::install(const raft::Snapshot& snapshot) {

@@ -1,65 +1,66 @@
-// The Ready loop of the program's servers (kv/server.cc), for nodes with as-server=true: what is
-// applied reaches the disk with the next write, and rounds that write nothing wait for those before
-// them.
+// Nodes with as-server=true behave like the program's servers (kv/server.cc): a new commit index
+// alone starts no write, and the state machine reaches the disk with the next write.
 #include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "app/checking/interact/environment.h"
 
 namespace interact {
 
-Status Environment::process_ready_as_server(Node& node, const raft::Ready& ready) {
-  std::vector<Envelope> messages;
-  for (const raft::Message& message : ready.messages) messages.push_back({message});
-  std::vector<Envelope> waiting;
-  for (const raft::Message& message : ready.messages_after_sync) waiting.push_back({message});
+// Does the driver's work for one node, and prints it in etcd's form.
+struct Environment::ServerHost {
+  Status write(const raft::Ready& ready) {
+    std::vector<Envelope> shown = envelopes_of(ready.messages);
+    Envelope work = append_work_of(node.id, ready);
+    if (ready.must_sync || ready.snapshot != nullptr) {
+      shown.push_back(work);
+      work.responses.clear();  // the driver keeps them
+      node.driver.start_write({std::move(work), node.storage->newest});
+    } else if (node.driver.pending().empty()) {
+      shown.insert(shown.end(), work.responses.begin(), work.responses.end());
+    } else if (!work.responses.empty()) {
+      // The responses wait for an earlier write. The hard state is not written.
+      work.message.term = {};
+      work.message.commit = {};
+      work.vote = raft::kNoNode;
+      shown.push_back(std::move(work));
+    }
+    environment.write(ready_text(ready, shown));
+    return ok();
+  }
+  Status store(raft::Driver<ServerWrite>::Pending& done) {
+    RAFT_TRY(environment.store_work(node, done.write.work, envelopes_of(done.waiting)));
+    const raft::SnapshotPtr& snapshot = done.write.work.message.snapshot;
+    node.stored_state = snapshot != nullptr ? State(*snapshot) : std::move(done.write.state);
+    return ok();
+  }
+  Status send(const std::vector<raft::Message>& messages) {
+    environment.in_flight_.add(envelopes_of(messages));
+    return ok();
+  }
+  Status apply(const std::vector<raft::EntryPtr>& entries) {
+    return environment.apply(node, entries);
+  }
 
-  const bool writes = ready.must_sync || ready.snapshot != nullptr;
-  const bool at_once = !writes && node.append_work.empty();
-  if (at_once) {
-    messages.insert(messages.end(), waiting.begin(), waiting.end());
-  }
-  std::vector<Envelope> shown = messages;
-  if (writes || (!at_once && !waiting.empty())) {
-    Envelope work{{.type = raft::MessageType::kStorageAppend,
-                   .to = kAppendThread,
-                   .from = node.id,
-                   .entries = ready.entries,
-                   .snapshot = ready.snapshot}};
-    if (writes && ready.hard_state) {
-      work.message.term = ready.hard_state->term;
-      work.message.commit = ready.hard_state->commit;
-      work.vote = ready.hard_state->vote;
-    }
-    work.responses = waiting;
-    shown.push_back(work);
-    if (writes) {
-      node.states_under_way.push_back(node.storage->newest);
-      node.append_work.push_back(std::move(work));
-    } else {
-      std::vector<Envelope>& responses = node.append_work.back().responses;
-      responses.insert(responses.end(), waiting.begin(), waiting.end());
-    }
-  }
-  if (!at_once) node.append_work.back().write = ready.id;
-  write(ready_text(ready, shown));
-  in_flight_.add(messages);
-  if (at_once) node.core->persisted(ready.id);
-  if (ready.committed_entries.empty()) return ok();
-  RAFT_TRY(apply(node, ready.committed_entries));
-  node.core->applied(ready.committed_entries.back()->index);
-  return ok();
+  Environment& environment;
+  Node& node;
+};
+
+Status Environment::process_ready_as_server(Node& node) {
+  ServerHost host{*this, node};
+  raft::Ready ready;
+  return node.driver.handle_ready(*node.core, host, ready);
 }
 
-void Environment::finish_write_as_server(Node& node, const Envelope& work, State state) {
-  const raft::SnapshotPtr& snapshot = work.message.snapshot;
-  node.stored_state = snapshot != nullptr ? State(*snapshot) : std::move(state);
-  node.core->persisted(work.write);
+Status Environment::finish_write_as_server(Node& node) {
+  ServerHost host{*this, node};
+  return node.driver.finish_write(*node.core, host);
 }
 
 void Environment::crash_as_server(Node& node) {
   node.storage->newest = node.stored_state;
-  node.states_under_way.clear();
+  node.driver.crash();
   raft::HardState state = node.storage->hard_state();
   state.commit = std::max(state.commit, node.stored_state.index());
   node.storage->set_hard_state(state);

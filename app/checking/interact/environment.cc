@@ -179,9 +179,30 @@ Status Environment::apply(Node& node, const std::vector<raft::EntryPtr>& entries
   return ok();
 }
 
+std::vector<Envelope> Environment::envelopes_of(const std::vector<raft::Message>& messages) {
+  std::vector<Envelope> envelopes;
+  for (const raft::Message& message : messages) envelopes.push_back({message});
+  return envelopes;
+}
+
+Envelope Environment::append_work_of(raft::NodeId id, const raft::Ready& ready) {
+  Envelope work{{.type = raft::MessageType::kStorageAppend,
+                 .to = kAppendThread,
+                 .from = id,
+                 .entries = ready.entries,
+                 .snapshot = ready.snapshot}};
+  if (ready.hard_state) {
+    work.message.term = ready.hard_state->term;
+    work.message.commit = ready.hard_state->commit;
+    work.vote = ready.hard_state->vote;
+  }
+  work.responses = envelopes_of(ready.messages_after_sync);
+  return work;
+}
+
+// etcd's order, which its recordings show: it applies entries before it reports the write.
 Status Environment::process_ready_sync(Node& node, const raft::Ready& ready) {
-  std::vector<Envelope> messages;
-  for (const raft::Message& message : ready.messages) messages.push_back({message});
+  std::vector<Envelope> messages = envelopes_of(ready.messages);
   for (const raft::Message& message : ready.messages_after_sync) {
     if (message.to != node.id) messages.push_back({message});
   }
@@ -198,24 +219,12 @@ Status Environment::process_ready_sync(Node& node, const raft::Ready& ready) {
   return ok();
 }
 
+// etcd's asynchronous writes: the work and the reports on it travel as messages.
 Status Environment::process_ready_async(Node& node, const raft::Ready& ready) {
-  std::vector<Envelope> messages;
-  for (const raft::Message& message : ready.messages) messages.push_back({message});
+  std::vector<Envelope> messages = envelopes_of(ready.messages);
   const bool writes = !ready.entries.empty() || ready.hard_state || ready.snapshot != nullptr;
   if (writes || !ready.messages_after_sync.empty()) {
-    Envelope work{{.type = raft::MessageType::kStorageAppend,
-                   .to = kAppendThread,
-                   .from = node.id,
-                   .entries = ready.entries,
-                   .snapshot = ready.snapshot}};
-    if (ready.hard_state) {
-      work.message.term = ready.hard_state->term;
-      work.message.commit = ready.hard_state->commit;
-      work.vote = ready.hard_state->vote;
-    }
-    for (const raft::Message& message : ready.messages_after_sync) {
-      work.responses.push_back({message});
-    }
+    Envelope work = append_work_of(node.id, ready);
     if (ready.id.last_index.value > 0 || ready.snapshot != nullptr) {
       Envelope report{{.type = raft::MessageType::kStorageAppendReply,
                        .to = node.id,
@@ -251,26 +260,14 @@ Status Environment::process_ready_async(Node& node, const raft::Ready& ready) {
 
 Status Environment::process_ready(raft::NodeId id) {
   Node& target = node(id);
+  if (target.options.as_server) return process_ready_as_server(target);
   const raft::Ready ready = target.core->ready();
-  if (target.options.as_server) return process_ready_as_server(target, ready);
   return target.options.async_storage_writes ? process_ready_async(target, ready)
                                              : process_ready_sync(target, ready);
 }
 
-bool Environment::process_append(raft::NodeId id) {
-  Node& target = node(id);
-  if (target.append_work.empty()) {
-    write("no append work to perform");
-    return false;
-  }
-  Envelope work = std::move(target.append_work.front());
-  target.append_work.pop_front();
-  State state;
-  if (target.options.as_server) {
-    state = std::move(target.states_under_way.front());
-    target.states_under_way.pop_front();
-  }
-  const std::vector<Envelope> responses = std::exchange(work.responses, {});
+Status Environment::store_work(Node& node, const Envelope& work,
+                               const std::vector<Envelope>& responses) {
   write_line("Processing:");
   write_line(message_text(work));
   const raft::Message& message = work.message;
@@ -278,15 +275,30 @@ bool Environment::process_append(raft::NodeId id) {
   if (message.term.value > 0 || message.commit.value > 0 || work.vote != raft::kNoNode) {
     hard_state = raft::HardState{message.term, work.vote, message.commit};
   }
-  if (Status written = write_storage(target, hard_state, message.entries, message.snapshot);
-      !written) {
-    write_line(written.error().message);
-    return true;
-  }
+  RAFT_TRY(write_storage(node, hard_state, message.entries, message.snapshot));
   write_line("Responses:");
   for (const Envelope& response : responses) write_line(message_text(response));
+  return ok();
+}
+
+Status Environment::finish_write_async(Node& node) {
+  Envelope work = std::move(node.append_work.front());
+  node.append_work.pop_front();
+  const std::vector<Envelope> responses = std::exchange(work.responses, {});
+  RAFT_TRY(store_work(node, work, responses));
   in_flight_.add(responses);
-  if (target.options.as_server) finish_write_as_server(target, work, std::move(state));
+  return ok();
+}
+
+bool Environment::process_append(raft::NodeId id) {
+  if (!has_append_work(id)) {
+    write("no append work to perform");
+    return false;
+  }
+  Node& target = node(id);
+  const Status written =
+      target.options.as_server ? finish_write_as_server(target) : finish_write_async(target);
+  if (!written) write_line(written.error().message);
   return true;
 }
 
@@ -421,10 +433,10 @@ Status Environment::stabilize(const std::vector<raft::NodeId>& ids) {
       indented([&] { return deliver({{id}}, std::nullopt); });
     }
     for (const raft::NodeId id : active) {
-      if (node(id).append_work.empty()) continue;
+      if (!has_append_work(id)) continue;
       done = false;
       heading(id, "processing append thread");
-      while (!node(id).append_work.empty()) indented([&] { return process_append(id); });
+      while (has_append_work(id)) indented([&] { return process_append(id); });
     }
     for (const raft::NodeId id : active) {
       if (node(id).apply_work.empty()) continue;

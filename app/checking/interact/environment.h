@@ -15,6 +15,7 @@
 #include "app/checking/interact/log_lines.h"
 #include "app/checking/interact/safety.h"
 #include "app/checking/interact/state.h"
+#include "raft/driver.h"
 #include "raft/memory_storage.h"
 #include "raft/raw_node.h"
 
@@ -76,7 +77,9 @@ class Environment {
 
   const InFlight& in_flight() const { return in_flight_; }
   // REQUIRES: exists(id).
-  bool has_append_work(raft::NodeId id) const { return !node(id).append_work.empty(); }
+  bool has_append_work(raft::NodeId id) const {
+    return !node(id).append_work.empty() || !node(id).driver.pending().empty();
+  }
 
   // --- commands; an Error's message is what the file shows
   Status add_nodes(std::uint64_t count, const NodeOptions& options);
@@ -132,17 +135,24 @@ class Environment {
     Environment* environment_;
     raft::NodeId id_;
   };
+  // A write of a node with as_server, and the state machine that goes to the disk with it.
+  struct ServerWrite {
+    Envelope work;
+    State state;
+  };
+  struct ServerHost;
   struct Node {
     raft::NodeId id;
     NodeOptions options;
     std::unique_ptr<Storage> storage;
     std::unique_ptr<Logger> logger;
     std::optional<raft::RawNode> core;  // none: it is down
+    // The queues of etcd's two storage threads, with async_storage_writes.
     std::deque<Envelope> append_work;
     std::deque<Envelope> apply_work;
-    // as_server: what a crash leaves of the state machine, and what it will be behind each write.
+    // With as_server: the writes that are not durable yet, and the state machine on the disk.
+    raft::Driver<ServerWrite> driver;
     State stored_state;
-    std::deque<State> states_under_way;
   };
 
   Node& node(raft::NodeId id) { return nodes_[static_cast<std::size_t>(id.value - 1)]; }
@@ -155,10 +165,15 @@ class Environment {
   Status apply(Node& node, const std::vector<raft::EntryPtr>& entries);
   Status process_ready_async(Node& node, const raft::Ready& ready);
   Status process_ready_sync(Node& node, const raft::Ready& ready);
+  // Prints a write of the append thread, stores it, and prints the responses that waited for it.
+  Status store_work(Node& node, const Envelope& work, const std::vector<Envelope>& responses);
+  Status finish_write_async(Node& node);
+  static std::vector<Envelope> envelopes_of(const std::vector<raft::Message>& messages);
+  // The MsgStorageAppend for a Ready, with the messages that wait for the write as its responses.
+  static Envelope append_work_of(raft::NodeId id, const raft::Ready& ready);
   // In as_server.cc.
-  Status process_ready_as_server(Node& node, const raft::Ready& ready);
-  // `state`: that of the state machine on the disk by then.
-  void finish_write_as_server(Node& node, const Envelope& work, State state);
+  Status process_ready_as_server(Node& node);
+  Status finish_write_as_server(Node& node);
   void crash_as_server(Node& node);
   // Hands the message to its node's core; the error's text is printed.
   void hand_over(const Envelope& envelope);

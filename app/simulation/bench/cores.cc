@@ -69,7 +69,7 @@ Result<bool> Cores::round() {
   for (const auto& node : nodes_) {
     if (!node->core->has_ready()) continue;
     busy = true;
-    RAFT_TRY(drain(*node));
+    RAFT_TRY(handle_ready(*node));
   }
   for (const auto& node : nodes_) {
     if (node->inbox.empty()) continue;
@@ -88,39 +88,55 @@ Status Cores::quiesce() {
   return ok();
 }
 
-Status Cores::drain(Node& node) {
-  raft::Ready& ready = ready_;
-  node.core->ready(ready);
-  RAFT_TRY(write(node, ready));
-  RAFT_TRY(send(ready.messages));
-  RAFT_TRY(send(ready.messages_after_sync));
-  node.core->persisted(ready.id);
-  for (const raft::EntryPtr& entry : ready.committed_entries) {
-    if (entry->data.empty()) continue;
-    ++node.commands;
-    node.sum += static_cast<unsigned char>(entry->data.front());
-  }
-  if (ready.committed_entries.empty()) return ok();
-  const raft::Index applied = ready.committed_entries.back()->index;
-  node.core->applied(applied);
-  return compact(node, applied);
-}
-
-Status Cores::write(Node& node, raft::Ready& ready) {
-  if (node.database == nullptr) {
-    RAFT_TRY(node.memory.append(ready.entries));
-    if (ready.hard_state) node.memory.set_hard_state(*ready.hard_state);
+// Does the driver's work for one node.
+struct Cores::Host {
+  Status write(raft::Ready& ready) {
+    if (node.database == nullptr) {
+      RAFT_TRY(node.memory.append(ready.entries));
+      if (ready.hard_state) node.memory.set_hard_state(*ready.hard_state);
+      return ok();
+    }
+    // A commit index alone costs no transaction, as in the server.
+    if (!ready.must_sync) return ok();
+    kv::LogWrite write;
+    write.hard_state = ready.hard_state;
+    write.entries = std::move(ready.entries);
+    RAFT_TRY(node.database->write_log(write));
+    ready.entries = std::move(write.entries);
+    node.disk.complete_all();
     return ok();
   }
-  // A commit index alone costs no transaction, as in the server.
-  if (!ready.must_sync) return ok();
-  kv::LogWrite write;
-  write.hard_state = ready.hard_state;
-  write.entries = std::move(ready.entries);
-  RAFT_TRY(node.database->write_log(write));
-  ready.entries = std::move(write.entries);
-  node.disk.complete_all();
-  return ok();
+  Status send(std::vector<raft::Message>& messages) {
+    cores.sent_ += messages.size();
+    for (raft::Message& message : messages) {
+      std::vector<raft::Message>& inbox = cores.nodes_[message.to.value - 1]->inbox;
+      if (cores.variant_.wire) {
+        RAFT_TRY_ASSIGN(raft::Message received, raft::decode_message(raft::encode(message)));
+        inbox.push_back(std::move(received));
+      } else {
+        inbox.push_back(std::move(message));
+      }
+    }
+    return ok();
+  }
+  Status apply(const std::vector<raft::EntryPtr>& entries) {
+    for (const raft::EntryPtr& entry : entries) {
+      if (entry->data.empty()) continue;
+      ++node.commands;
+      node.sum += static_cast<unsigned char>(entry->data.front());
+    }
+    return ok();
+  }
+
+  Cores& cores;
+  Node& node;
+};
+
+Status Cores::handle_ready(Node& node) {
+  Host host{*this, node};
+  RAFT_TRY(driver_.handle_ready(*node.core, host, ready_));
+  if (ready_.committed_entries.empty()) return ok();
+  return compact(node, ready_.committed_entries.back()->index);
 }
 
 Status Cores::compact(Node& node, raft::Index applied) {
@@ -138,20 +154,6 @@ Status Cores::compact(Node& node, raft::Index applied) {
   RAFT_TRY(database.write_apply(write));
   RAFT_TRY(database.delete_compacted(kCompactAt));
   node.disk.complete_all();
-  return ok();
-}
-
-Status Cores::send(std::vector<raft::Message>& messages) {
-  sent_ += messages.size();
-  for (raft::Message& message : messages) {
-    std::vector<raft::Message>& inbox = nodes_[message.to.value - 1]->inbox;
-    if (variant_.wire) {
-      RAFT_TRY_ASSIGN(raft::Message received, raft::decode_message(raft::encode(message)));
-      inbox.push_back(std::move(received));
-    } else {
-      inbox.push_back(std::move(message));
-    }
-  }
   return ok();
 }
 

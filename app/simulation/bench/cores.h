@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "app/simulation/bench/bench.h"
+#include "raft/driver.h"
 #include "raft/memory_storage.h"
 #include "raft/raw_node.h"
 #include "storage/node_store.h"
@@ -46,17 +47,18 @@ class Cores {
     std::uint64_t commands = 0;  // applied ones
     std::uint64_t sum = 0;       // stands for what a state machine would do with them
   };
+  struct Host;
 
   explicit Cores(const Variant& variant) : variant_(variant) {}
-  Status drain(Node& node);
-  static Status write(Node& node, raft::Ready& ready);
+  Status handle_ready(Node& node);
   static Status compact(Node& node, raft::Index applied);
-  Status send(std::vector<raft::Message>& messages);
 
   Variant variant_;
   std::vector<std::unique_ptr<Node>> nodes_;
-  raft::Ready ready_;                     // what is being done; keeps its capacity, and so does
-  std::vector<raft::Message> delivered_;  // what is being delivered, empty between rounds
+  raft::Driver<> driver_;  // serves all nodes, since no write is ever pending
+  // These two are members only so that their vectors keep their capacity.
+  raft::Ready ready_;
+  std::vector<raft::Message> delivered_;
   std::uint64_t sent_ = 0;
 };
 
