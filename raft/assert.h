@@ -1,4 +1,4 @@
-// A check for what cannot happen unless the code is wrong. On in every build.
+// Aborts if a condition is false, which can only be a bug in the code. It is active in every build.
 #pragma once
 
 #include <cstdio>

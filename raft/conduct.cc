@@ -40,7 +40,7 @@ void append_members(const ConfState& members, const NodeNames& names, std::strin
   out.push_back(members.auto_leave ? 1 : 0);
 }
 
-// Whom a change of members is about.
+// Appends a membership change, with its nodes renamed.
 void append_change(const Entry& entry, const NodeNames& names, std::string& out) {
   const Result<ConfChange> change = decode_conf_change(entry.type, entry.data);
   if (!change) return;
@@ -51,7 +51,7 @@ void append_change(const Entry& entry, const NodeNames& names, std::string& out)
   }
 }
 
-// Lists by node, in the order of the new names.
+// Sorts a list of per-node values by the nodes' new names.
 template <class Value>
 std::vector<const std::pair<NodeId, Value>*> in_order(
     const std::vector<std::pair<NodeId, Value>>& list, const NodeNames& names) {
@@ -143,7 +143,7 @@ class ConductWriter {
     number(snapshot == nullptr ? 0 : snapshot->index.value);
   }
 
-  // What it tells itself once a write is durable, with the writes that it waits for.
+  // Appends the node's messages to itself, and the writes that they wait for.
   void own_messages() {
     number(core_.outstanding_.size());
     for (const Raft::Outstanding& write : core_.outstanding_) {
@@ -160,7 +160,7 @@ class ConductWriter {
     name(core_.transferee_);
     number(core_.pending_change_.value);
     out_.push_back(core_.lease_given_up_ ? 1 : 0);
-    // Who was heard from decides about snapshots and, with check-quorum, about leading.
+    // recently_active matters only for sending snapshots and for check-quorum.
     const bool counts = core_.config_.check_quorum || core_.log_.first_index().value > 1;
     for (const auto* member : in_order(core_.progress_, names_)) {
       const Progress& peer = member->second;

@@ -1,4 +1,5 @@
-// What a core will do, as bytes: who searches all that can happen has to know a state again.
+// Encodes a core's "conduct" as bytes: all the state that decides its future behaviour. The search
+// uses these bytes to recognise a state that it has already seen.
 #pragma once
 
 #include <cstdint>
@@ -10,10 +11,10 @@ namespace raft {
 
 class Raft;
 
-// Two cores with equal bytes answer every call alike for as long as no tick passes. Timers, chance
-// and what is only told to observers are left out, and so is what the configuration says.
-// `names` is what the bytes call the nodes: clusters that differ in names alone come to equal bytes
-// under some names. REQUIRES: the core's last Ready left nothing to do; numbers of nodes up to 9.
+// Two cores with equal bytes answer every call in the same way, as long as no tick passes. The
+// bytes leave out timers, random numbers, Config, and state that only observers see. `names`
+// renames the nodes, so that the search can match clusters that differ only in node ids. REQUIRES:
+// the core has no Ready, and node ids are at most 9.
 void append_conduct(const Raft& core, const NodeNames& names, std::string& out);
 
 void append_bytes(const Message& message, const NodeNames& names, std::string& out);

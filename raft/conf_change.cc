@@ -9,8 +9,8 @@
 namespace raft {
 namespace {
 
-// Protobuf's encoding of the messages ConfChange and ConfChangeV2 of eraft.proto. Written out here
-// since the core must read what it replicates, and sees no protobuf; wire_test.cc compares.
+// The protobuf encoding of ConfChange and ConfChangeV2 from eraft.proto. It is written by hand,
+// because the core must read these entries but does not link protobuf. wire_test.cc compares both.
 void put_varint(std::string& out, std::uint64_t value) {
   for (; value >= 0x80; value >>= 7) out.push_back(static_cast<char>(value | 0x80));
   out.push_back(static_cast<char>(value));
@@ -38,8 +38,8 @@ std::string encode_single(const ConfChangeSingle& single) {
 struct Field {
   std::uint64_t number = 0;
   bool is_number = false;   // a varint
-  std::uint64_t value = 0;  // of one
-  std::string_view bytes;   // of a length-delimited one
+  std::uint64_t value = 0;  // if is_number
+  std::string_view bytes;   // if the field is length-delimited
 };
 
 bool take_varint(std::string_view& in, std::uint64_t& value) {
@@ -69,7 +69,7 @@ Error unreadable() {
   return Error{Code::kCorruption, "the entry of a membership change cannot be read"};
 }
 
-// What stands behind `"name":` in an object of JSON, without its quotes; empty: nothing.
+// Returns the value after `"name":` in a JSON object, without quotes. Empty if the key is missing.
 std::string_view json_value(std::string_view in, std::string_view name) {
   const std::size_t key = in.find("\"" + std::string(name) + "\"");
   if (key == std::string_view::npos) return {};
@@ -89,7 +89,7 @@ std::optional<std::uint64_t> whole_number(std::string_view text) {
   return value;
 }
 
-// The same object as JSON, as programs of the user's own may write it.
+// Decodes a change in JSON, which a user's own core may write.
 Result<ConfChangeSingle> decode_json(std::string_view in) {
   ConfChangeSingle single;
   const std::string_view type = json_value(in, "change_type");
@@ -103,10 +103,10 @@ Result<ConfChangeSingle> decode_json(std::string_view in) {
 }
 
 Result<ConfChangeSingle> decode_single(std::string_view in, std::string* context) {
-  // No field begins with this byte.
+  // No protobuf field starts with '{', so this must be JSON.
   if (!in.empty() && in.front() == '{') return decode_json(in);
   std::array<std::uint64_t, 4> numbers{};
-  // etcd's own form counts the fields from 2 on, behind an id.
+  // In etcd's form, field 1 is an id and the other fields start at 2.
   std::size_t first = 1;
   Field field;
   while (!in.empty()) {

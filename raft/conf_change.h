@@ -1,5 +1,5 @@
-// Membership changes as they stand in log entries (thesis chapter 4). What one makes of a
-// configuration is in membership.h.
+// Membership changes as they are stored in log entries (thesis chapter 4). membership.h applies
+// them to a configuration.
 #pragma once
 
 #include <cstdint>
@@ -21,15 +21,16 @@ struct ConfChangeSingle {
   bool operator==(const ConfChangeSingle&) const = default;
 };
 
-// How a change passes through a joint configuration (thesis section 4.3). Auto: a single change
-// does without one, several enter one and leave it by themselves. Implicit: enters one and leaves
-// it by itself. Explicit: enters one and waits for the empty change.
+// How a change uses a joint configuration (thesis section 4.3):
+//   kAuto      A single change needs none. Several changes work as with kImplicit.
+//   kImplicit  The cluster enters a joint configuration and leaves it automatically.
+//   kExplicit  The cluster stays in the joint configuration until an empty change is proposed.
 enum class ConfTransition : std::uint8_t { kAuto, kImplicit, kExplicit };
 
 struct ConfChange {
   ConfTransition transition = ConfTransition::kAuto;
   std::vector<ConfChangeSingle> changes;  // empty: leave the joint configuration
-  std::string context;                    // the caller's own
+  std::string context;                    // free for the caller's use
 
   bool leaves_joint() const { return changes.empty(); }
   bool enters_joint() const {
@@ -42,7 +43,7 @@ struct ConfChange {
 std::string encode_conf_change_v1(const ConfChange& change);
 // Data of an EntryConfChangeV2. Empty for the change that leaves a joint configuration.
 std::string encode_conf_change_v2(const ConfChange& change);
-// Reads either, by the entry's type. Errors: kCorruption.
+// Decodes either form, depending on the entry's type. Errors: kCorruption.
 Result<ConfChange> decode_conf_change(EntryType type, std::string_view data);
 
 }  // namespace raft

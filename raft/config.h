@@ -1,4 +1,4 @@
-// The switches of one core. Defaults are the paper's and the lab's.
+// The settings of one core. The defaults follow the paper and the TinyKV lab.
 #pragma once
 
 #include <cstdint>
@@ -11,83 +11,87 @@ namespace raft {
 
 inline constexpr std::uint64_t kNoLimit = UINT64_MAX;
 
-// Versions of the rules by which cores, servers and what is around them behave. A recorded run goes
-// on by those under which it began: where a rule has changed, its old form stays behind a
-// comparison `rules < N`. Of versions below kOldestRules nothing is left but what they share with
-// it.
+// Versions of the behaviour of cores, servers and the simulation. A recorded run keeps the version
+// that it started with. So when a rule changes, the code keeps the old form under a test `rules <
+// N`. Versions below kOldestRules behave like kOldestRules.
 inline constexpr std::uint64_t kOldestRules = 5;
 inline constexpr std::uint64_t kNewestRules = 7;
 
-// How a ReadIndex request is answered (thesis section 6.4). Safe: after a majority has answered a
-// heartbeat that was sent behind the request. Lease: at once, from the commit index, which is right
-// only while clocks drift little; needs check_quorum.
+// How a leader answers a ReadIndex request (thesis section 6.4). With kSafe it sends a heartbeat
+// and waits for a majority to answer. With kLease it answers at once with its commit index. That
+// needs check_quorum, and is correct only while clocks drift little.
 enum class ReadMode : std::uint8_t { kSafe, kLease };
 
 struct Config {
   NodeId id;  // not 0
-  // Ticks without a leader's message before a follower campaigns; the limit is drawn uniformly from
-  // [election_tick, 2 * election_tick - 1] at each reset (paper 5.2). > heartbeat_tick.
+  // A follower starts an election after this many ticks without a message from the leader. Each
+  // reset draws the actual limit uniformly from [election_tick, 2 * election_tick - 1] (paper 5.2).
+  // Must be greater than heartbeat_tick.
   std::uint64_t election_tick = 10;
-  std::uint64_t heartbeat_tick = 1;  // ticks between a leader's heartbeats. > 0
-  Index applied;                     // what the state machine has already applied at the start
+  std::uint64_t heartbeat_tick = 1;  // ticks between a leader's heartbeats; at least 1
+  Index applied;  // the last entry that the state machine has applied when the core starts
   // Thesis 9.6: ask for votes before raising the term.
   bool pre_vote = false;
-  // Thesis 6.2: a leader that hears no quorum for an election timeout steps down.
+  // Thesis 6.2: a leader steps down if it does not hear from a majority for an election timeout.
   bool check_quorum = false;
-  // Encoded bytes of the entries in one append, always at least one entry; 0: one entry a message.
+  // Limits the encoded bytes of the entries in one append. At least one entry always fits, so 0
+  // means one entry per message.
   std::uint64_t max_size_per_message = kNoLimit;
-  // Encoded bytes of entries handed out for application and not yet reported as applied, always at
-  // least one entry.
+  // Limits the encoded bytes of committed entries that the caller has received but not yet applied.
+  // At least one entry always fits.
   std::uint64_t max_committed_size_per_ready = kNoLimit;
-  // Appends with entries under way per follower (thesis section 10.2.2). > 0
+  // Limits the appends with entries that are in flight to one follower (thesis section 10.2.2). At
+  // least 1.
   std::uint64_t max_inflight_messages = 256;
-  // Bytes of commands under way per follower; the append that crosses the limit is still sent. 0:
-  // none; else not below max_size_per_message.
+  // Limits the bytes of commands in flight to one follower. The append that crosses the limit is
+  // still sent. 0 means no limit; other values must be at least max_size_per_message.
   std::uint64_t max_inflight_bytes = 0;
-  // Bytes of commands in a leader's log that are not applied: a proposal that would exceed them is
-  // dropped, unless nothing else waits. 0: none.
+  // Limits the bytes of commands in a leader's log that are not applied yet. The leader drops a
+  // proposal that exceeds the limit, unless no other command is waiting. 0 means no limit.
   std::uint64_t max_uncommitted_size = 0;
-  // Thesis 3.5: a refusal says where to look next, so that one probe per term is enough.
+  // Thesis 3.5: a follower that refuses an append hints where the logs may match. The leader then
+  // needs one probe per term, not one per entry.
   bool fast_backtracking = true;
   // A follower drops proposals instead of passing them on to the leader it knows.
   bool disable_proposal_forwarding = false;
   ReadMode read_mode = ReadMode::kSafe;
-  // Lease reads are answered at once only while a majority has answered a heartbeat that was sent
-  // less than election_tick own ticks ago (thesis section 6.4.1); else they go the safe way. Off:
-  // whoever leads answers, as in etcd.
+  // A leader uses its lease only if a majority has answered a heartbeat that it sent less than
+  // election_tick ticks ago (thesis section 6.4.1). Otherwise it treats the read as kSafe. Off: a
+  // leader always answers at once, as in etcd.
   bool lease_from_answers = true;
-  // Thesis chapter 4: a leader appends a membership change only if no other is pending and it fits
-  // the configuration (only leaving a joint one, only entering outside it); what does not becomes
-  // an empty entry. Off: whatever is proposed is appended.
+  // Thesis chapter 4: a leader appends a membership change only if no other is pending. In a joint
+  // configuration it accepts only the change that leaves it; outside of one it refuses that change.
+  // A refused change becomes an empty entry. Off: the leader appends every change.
   bool conf_change_validation = true;
-  // A leader that applies its own removal or demotion steps down. Off: it leads on, without
-  // counting itself (thesis 4.2.2).
+  // A leader steps down when it applies its own removal or demotion. Off: it stays leader, but does
+  // not count itself in majorities (thesis 4.2.2).
   bool step_down_on_removal = true;
-  // One append per follower and Ready, with all that is new; false: one per proposal, as etcd
-  // sends.
+  // The leader sends one append per follower and Ready, with all new entries. Off: it sends one per
+  // proposal, as etcd does.
   bool coalesce_appends = true;
-  // Where an append that was sent ahead is refused, the follower's window shrinks to one append and
-  // grows by one with each that arrives. Off: it is whole again at once, as in etcd; where the
-  // network changes the order of messages, refusals and new windows can then multiply without end.
+  // When a follower refuses a pipelined append, its window shrinks to one append. The window grows
+  // by one with each acknowledgement. Off: the full window is open again at once, as in etcd. If
+  // the network reorders messages, refusals and resent windows can then multiply without end.
   bool narrow_on_refusal = true;
-  // Hand out committed entries that are not durable here yet: only for a caller that writes each
-  // Ready before it applies it, as etcd's synchronous mode does.
+  // The core hands out committed entries before they are durable on this node. This is safe only if
+  // the caller writes each Ready before it applies it, as etcd's synchronous mode does.
   bool apply_unstable = false;
-  // A candidate's requests leave once its term, its vote and the end of its log are durable: a
-  // crash could take back what they say, and an answer that comes late would elect a shorter log.
-  // Off: they leave at once, as in etcd with asynchronous storage writes.
+  // A candidate sends its vote requests only after its term, its vote and its log are durable.
+  // Otherwise a crash could shorten the log, and a late vote could elect the node with that shorter
+  // log. Off: it sends them at once, as etcd does with asynchronous storage writes.
   bool requests_after_sync = true;
-  // The election timer starts anew with every higher term, whoever speaks of it, as in etcd. Off:
-  // only by a leader's word, a granted vote and an own campaign (paper figure 2), since a candidate
-  // that is refused for its log would hold up one that could win.
+  // Every message with a higher term resets the election timer, as in etcd. Off: a node resets it
+  // only when it hears from the leader, grants a vote or starts an election (paper figure 2). Then
+  // a candidate with an outdated log cannot delay one that could win.
   bool any_term_resets_timer = false;
-  // Ready::messages_after_sync has what this node tells itself, too (its own vote, its own
-  // entries): the caller hands it back with RawNode::step_own() once it is durable. Each Ready is
-  // then reported for itself by persisted(), in any order, or never. Off: persisted() does both.
+  // Ready::messages_after_sync also holds the node's messages to itself: its own vote, and the
+  // acknowledgement of its own entries. Once they are durable, the caller passes them to
+  // RawNode::step_own(). persisted() then reports only the one Ready, and the caller may reorder or
+  // skip these reports. Off: persisted() delivers the messages itself.
   bool hand_out_own_messages = false;
-  std::uint64_t rules = kNewestRules;  // lower ones than kOldestRules are taken for these
+  std::uint64_t rules = kNewestRules;  // lower values count as kOldestRules
   MistakeSet mistakes;                 // wrong rules that are switched on
-  Rng rng;                             // draws the election limits
+  Rng rng;                             // draws the election timeouts
   // Paper figure 2: reject every request of an older term, so that its sender learns the new term.
   // Off: ignore it, as etcd does.
   bool answer_old_terms = false;

@@ -22,7 +22,7 @@ void EntryList::copy_range(Index first, Index end, std::uint64_t max_bytes,
   RAFT_ASSERT(first >= first_ && first <= end && end <= end_);
   if (max_bytes != UINT64_MAX) end = cut(first, end, max_bytes);
   out.reserve(out.size() + static_cast<std::size_t>(end.value - first.value));
-  // One chunk's share after the other.
+  // Copy chunk by chunk.
   while (first < end) {
     const std::uint64_t place = first.value % kChunkEntries;
     const std::uint64_t count = std::min(kChunkEntries - place, end.value - first.value);
@@ -63,7 +63,7 @@ void EntryList::push_back(EntryPtr entry) {
   std::shared_ptr<Chunk>& tail = own_group(number, place_of(end_) + 1).back();
   if (tail == nullptr) {
     tail = std::make_shared<Chunk>();
-    // A log that has come to its second chunk will fill it; most never do.
+    // Reserve a whole chunk only for a long log. Most logs never fill their first chunk.
     if (end_.value >= first_.value + kChunkEntries) tail->reserve(kChunkEntries);
   } else if (tail.use_count() > 1) {
     const std::size_t kept = tail->size() < place ? tail->size() : place;
@@ -72,7 +72,7 @@ void EntryList::push_back(EntryPtr entry) {
     own->assign(tail->begin(), tail->begin() + static_cast<std::ptrdiff_t>(kept));
     tail = std::move(own);
   }
-  // Drops what truncate_from() left; fills the places below first_ with null.
+  // Drop the stale entries that truncate_from() left, or fill the slots below first_ with null.
   if (tail->size() != place) tail->resize(place);
   tail->push_back(std::move(entry));
   end_ = next_index(end_);
@@ -103,7 +103,7 @@ void EntryList::compact_through(Index index) {
   }
   groups_.erase(groups_.begin(), groups_.begin() + static_cast<std::ptrdiff_t>(group_of(first)));
   first_ = first;
-  // Whole chunks before it go at once, the rest of its chunk with the chunk.
+  // Free the chunks before the first entry. Old entries in its own chunk stay until that is freed.
   if (place_of(first_) > 0 && (*groups_[0])[place_of(first_) - 1] != nullptr) {
     Group& group = own_group(0, groups_[0]->size());
     for (std::size_t chunk = place_of(first_); chunk > 0 && group[chunk - 1] != nullptr; --chunk) {

@@ -1,8 +1,8 @@
-// A stretch of the log as a value: entries with consecutive indexes. Chunks of 128 entries, in
-// groups of 16, are shared between copies and copied when one of them writes, so that a checkpoint
-// of a log of 100,000 entries costs 50 pointers, and the first write behind it a chunk and a group.
-// Smaller chunks would cost a busy leader time (docs/performance.md). Not for use from several
-// threads (it reads use counts).
+// A list of log entries with consecutive indexes that is cheap to copy. It keeps chunks of 128
+// entries, in groups of 16 chunks. Copies share them until one copy writes. So a checkpoint of
+// 100,000 entries costs 50 pointers, and the next write copies one chunk and one group. Smaller
+// chunks would slow down a busy leader (docs/performance.md). Not thread-safe, since it reads use
+// counts.
 #pragma once
 
 #include <cstddef>
@@ -32,39 +32,37 @@ class EntryList {
   }
   // Entries in [first, end). REQUIRES: first_index() <= first <= end <= end_index().
   std::vector<EntryPtr> range(Index first, Index end) const;
-  // The same, cut before the entry that makes the sum of encoded sizes exceed `max_bytes`, but
-  // always at least one entry if there is any.
+  // The same, but stops before the encoded sizes add up to more than `max_bytes`. Returns at least
+  // one entry unless the range is empty.
   std::vector<EntryPtr> range(Index first, Index end, std::uint64_t max_bytes) const;
-  // The same, behind what `out` has already.
+  // The same, but appends the entries to `out`.
   void copy_range(Index first, Index end, std::uint64_t max_bytes,
                   std::vector<EntryPtr>& out) const;
 
   // REQUIRES: entry->index == end_index().
   void push_back(EntryPtr entry);
-  // Removes the entries from `index` on. REQUIRES: index >= first_index(). Nothing if index is the
-  // end or past it.
+  // Removes the entries from `index` on, if there are any. REQUIRES: index >= first_index().
   void truncate_from(Index index);
-  // Removes the entries up to and including `index`. REQUIRES: index <= last_index(). Nothing if
-  // they are gone already.
+  // Removes the entries up to and including `index`, if there are any. REQUIRES: index <=
+  // last_index().
   void compact_through(Index index);
   // Removes all; the next entry will have index `first`.
   void reset(Index first);
 
-  // Equal entries at equal indexes.
+  // Lists are equal if they have equal entries at the same indexes.
   bool operator==(const EntryList& other) const;
 
  private:
   static constexpr std::uint64_t kChunkEntries = 128;
   static constexpr std::uint64_t kGroupChunks = 16;
   static constexpr std::uint64_t kGroupEntries = kChunkEntries * kGroupChunks;
-  // An entry's place in its chunk is index % kChunkEntries in all lists alike, and the chunk's in
-  // its group goes by the index too. Places below first_ in the first chunk are null or left from
-  // before, chunks below it null or left; places from end_ on may hold left entries while the chunk
-  // is shared with a copy that still has them.
+  // An entry's index alone decides its slot in a chunk and that chunk's slot in a group. Slots
+  // below first_ are null or hold stale data. Slots from end_ on may hold stale entries while a
+  // copy of the list shares the chunk.
   using Chunk = std::vector<EntryPtr>;
   using Group = std::vector<std::shared_ptr<Chunk>>;
 
-  // Where a range of at most so many bytes ends that may go to `end`.
+  // Returns the end of the longest range from `first` that fits in `max_bytes`, at most `end`.
   Index cut(Index first, Index end, std::uint64_t max_bytes) const;
 
   std::size_t group_of(Index index) const {
@@ -73,7 +71,7 @@ class EntryList {
   static std::size_t place_of(Index index) {
     return static_cast<std::size_t>(index.value % kGroupEntries / kChunkEntries);
   }
-  // The group as one's own, cut or filled up with null to `chunks` chunks.
+  // Copies the group if it is shared, and resizes it to `chunks` chunks.
   Group& own_group(std::size_t number, std::size_t chunks);
 
   std::vector<std::shared_ptr<Group>> groups_;

@@ -19,7 +19,7 @@ void erase(std::vector<NodeId>& ids, NodeId id) {
   ids.erase(std::remove(ids.begin(), ids.end(), id), ids.end());
 }
 
-// Carries out single changes on a copy.
+// Applies single changes to a copy of the membership.
 class Changer {
  public:
   Changer(Membership membership, Index last) : now_(std::move(membership)), last_(last) {}
@@ -77,7 +77,7 @@ class Changer {
     erase(now_.config.voters, id);
     erase(now_.config.learners_next, id);
     if (in_sorted(now_.config.outgoing, id)) {
-      // Still a voter of the outgoing half: it becomes a learner when the joint phase ends.
+      // It is still an outgoing voter, and becomes a learner when the joint configuration ends.
       insert(now_.config.learners_next, id);
     } else {
       peer->is_learner = true;
@@ -139,8 +139,8 @@ Result<Membership> apply_change(const Membership& before, const ConfChange& chan
     changer.now().config.auto_leave = change.transition != ConfTransition::kExplicit;
     return std::move(changer.now());
   }
-  // A single change: two majorities of configurations that differ in one voter always overlap
-  // (thesis section 4.1, figure 4.3).
+  // A single change needs no joint configuration: if two configurations differ in one voter, their
+  // majorities always overlap (thesis section 4.1, figure 4.3).
   RAFT_TRY(changer.apply(change.changes));
   return std::move(changer.now());
 }

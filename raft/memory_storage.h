@@ -1,5 +1,5 @@
-// raft::Storage in memory: for tests, bare cores and throughput runs. A value: copies share chunks.
-// What is written is there at once; whoever simulates a disk decides when to call.
+// A raft::Storage in memory, for tests, bare cores and benchmarks. Copies are cheap, since they
+// share chunks. A write takes effect at once; to simulate a slow disk, delay the call.
 #pragma once
 
 #include <vector>
@@ -30,11 +30,11 @@ class MemoryStorage : public Storage {
   Status append(const std::vector<EntryPtr>& entries);
   // The snapshot replaces the whole log. Errors: kInvalidArgument if it is older than the one here.
   Status apply_snapshot(SnapshotPtr snapshot);
-  // Takes note of the state machine's state at `index`; the log stays. Errors: kNotFound if it is
-  // older than the newest snapshot, kUnavailable if it is past the log.
+  // Records a snapshot of the state machine at `index`, and keeps the log. Errors: kNotFound if it
+  // is not newer than the last snapshot, kUnavailable if `index` is past the end of the log.
   Status create_snapshot(Index index, ConfState config, std::string data);
-  // Drops the entries up to and including `index`. Errors: kNotFound if they are gone already,
-  // kUnavailable if the log does not reach so far.
+  // Drops the entries up to and including `index`. Errors: kNotFound if they are already gone,
+  // kUnavailable if `index` is past the end of the log.
   Status compact(Index index);
 
   const HardState& hard_state() const { return hard_state_; }

@@ -1,5 +1,5 @@
-// What travels between members and what they store: plain values. Entries are immutable and shared
-// by log, messages and other nodes of the process. The wire form is raft/eraft.proto (raft/wire.h).
+// The plain values that members send and store. Entries are immutable, so logs, messages and all
+// nodes of the process share them. raft/eraft.proto and raft/wire.h define the encoded form.
 #pragma once
 
 #include <memory>
@@ -42,8 +42,8 @@ struct Snapshot {
 };
 using SnapshotPtr = std::shared_ptr<const Snapshot>;
 
-// What must be durable before a member answers (paper figure 2: currentTerm, votedFor). `commit` is
-// kept for convenience: it may be stale after a restart.
+// The state that must be durable before a member answers (paper figure 2: currentTerm, votedFor).
+// `commit` is only a hint: it may be stale after a restart.
 struct HardState {
   Term term;
   NodeId vote;
@@ -51,8 +51,8 @@ struct HardState {
   bool operator==(const HardState&) const = default;
 };
 
-// A short text that few messages have, so that there is nothing to move or to let go of in the
-// others. Immutable, and shared by copies.
+// A short, immutable text that copies share. Most messages have none, and a null pointer is cheaper
+// to move and destroy than an empty std::string.
 class Context {
  public:
   Context() = default;
@@ -115,24 +115,24 @@ struct Message {
   bool operator==(const Message&) const = default;
 };
 
-// Context of a vote request that the leader itself ordered: it overrides leases (thesis
-// section 3.10).
+// The context of a vote request in a leadership transfer. Voters then ignore the leader's lease
+// (thesis section 3.10).
 inline constexpr std::string_view kCampaignTransfer = "CampaignTransfer";
 
-// Context of a refused append (kAppendReply): entries behind the hint are lost by rot, though they
-// were acknowledged before.
+// The context of a refused append (kAppendReply) if disk damage has destroyed the entries after
+// reject_hint. The follower may have acknowledged them earlier.
 inline constexpr std::string_view kLostEntries = "LostEntries";
 
-// True for what answers another message, and so must come from a member.
+// True for replies, which only members may send.
 bool is_reply(MessageType type);
-// True for what a member sends only to itself or its own storage: never accepted from outside.
+// True for messages that a node sends only to itself or its storage. step() refuses them.
 bool is_local(MessageType type);
 // "MsgApp", as in etcd and in the interaction language.
 std::string_view core_name(MessageType type);
 // "append-reply", as in scenarios and JSON; empty for local types.
 std::string_view scenario_name(MessageType type);
 
-// Bytes of the entry's or message's wire form (an upper bound that does not build it).
+// Returns an upper bound for the size of the wire form, without encoding anything.
 std::uint64_t encoded_size(const Entry& entry);
 std::uint64_t encoded_size(const Message& message);
 

@@ -1,8 +1,7 @@
-// Classic wrong rules, each a switch (`mistake NAME on` in a scenario): what goes wrong when a rule
-// of Raft is left out, shown by the very code that has it right. A wrong rule is one branch beside
-// the right line; the set is empty unless somebody asks, and a test of it is a test of one bit.
-// docs/mistakes.md tells what each breaks. What a mistake can cause never asserts: it is a
-// violation of a property, or it halts the node with a reason.
+// Classic mistakes in Raft, each with a switch (`mistake NAME on` in a scenario). They show what
+// goes wrong when a rule is left out. Each mistake is one branch next to the correct code, and all
+// are off by default. docs/mistakes.md says what each one breaks. A mistake never triggers an
+// assertion: it violates a property, or the node halts with a reason.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +11,7 @@
 
 namespace raft {
 
-// In the order of the documentation. Values are kept nowhere but in memory: recordings have names.
+// In the order of the documentation. The numbers may change, since recordings store the names.
 enum class Mistake : std::uint8_t {
   kCommitOldTermByCount,
   kVoteNotDurable,
@@ -57,7 +56,7 @@ inline constexpr std::uint64_t kMistakes = 37;
 // "vote-twice", as in scenarios and JSON.
 std::string_view mistake_name(Mistake mistake);
 std::optional<Mistake> mistake_of(std::string_view name);
-// One sentence: the rule that is broken.
+// Returns one sentence that states the rule which the mistake breaks.
 std::string_view mistake_rule(Mistake mistake);
 
 class MistakeSet {

@@ -1,5 +1,5 @@
-// What the core tells about each decision, with its reason. It is told at the moment of the
-// decision, while the state is already the new one. Observers never call back into the core.
+// The core reports each decision and its reason to an observer, right after it has changed its
+// state. An observer must not call back into the core.
 #pragma once
 
 #include <cstdint>
@@ -14,14 +14,14 @@ enum class Role : std::uint8_t { kFollower, kPreCandidate, kCandidate, kLeader }
 
 enum class EventKind : std::uint8_t {
   kTermChanged,       // term: the new one
-  kRoleChanged,       // role, leader: whom it follows now, peer: whose message led to it (0: none)
+  kRoleChanged,       // role, leader: its current leader, peer: sender of the cause (0: none)
   kVoteGranted,       // this node voted; peer: candidate
   kVoteRefused,       // this node refused; peer: candidate
   kVoteCounted,       // a reply reached the candidate; peer: voter, granted, votes: so far
   kAppended,          // index: first new entry, other_index: last new entry
   kAppendRefused,     // peer: leader, index and term: previous entry of the message
-  kTruncated,         // index: first entry removed, term: its term here, other_term: its term there
-  kCommitAdvanced,    // index: new commit index, other_index: the old one, members: who holds it
+  kTruncated,         // index: first entry removed, term: its term, other_term: the leader's
+  kCommitAdvanced,    // index: new commit index, other_index: the old one, members: holders
   kCommitHeld,        // a majority holds `index` but it is of an older term (paper 5.4.2)
   kDurable,           // entries up to `index` are on disk
   kProgressChanged,   // leader only; peer, index: match, other_index: next
@@ -34,10 +34,10 @@ enum class EventKind : std::uint8_t {
   kTransferAborted,
   kReadConfirmed,  // index
   kConfigChanged,  // members: incoming voters
-  kHalted,         // the core refuses to go on: what it was handed cannot be
+  kHalted,         // the core has stopped, because its input is impossible
 };
 
-// Why. Numbers stand in Event's fields; `raft/reason.h` puts it into words.
+// The reason for an event. The comments name the fields of Event that hold the details.
 enum class Reason : std::uint8_t {
   kNone,
   kElectionTimeout,  // its timer fired
@@ -45,21 +45,21 @@ enum class Reason : std::uint8_t {
   kHigherTermSeen,   // peer, term
   kWonElection,      // votes
   kLostElection,
-  kLeaderHeard,  // a message of the current leader reached a candidate or follower; a vote refused:
-                 // `leader` is known
-  kQuorumLost,   // check-quorum
+  // It heard from the current leader, or it refused a vote because it knows `leader`.
+  kLeaderHeard,
+  kQuorumLost,  // check-quorum
   kRemovedFromConfig,
   kLogUpToDate,      // granted: term, index: candidate's; other_term, other_index: own
   kLogOlder,         // refused: term, index: candidate's; other_term, other_index: own
   kAlreadyVoted,     // refused: voted_for
-  kTermOlder,        // message of an older term: term: its, other_term: own
+  kTermOlder,        // term: the message's, other_term: own
   kLeaseNotExpired,  // refused: heard from the leader within the election timeout
   kNotPromotable,    // learner, removed, or a pending snapshot
   kPendingConfChange,
   kPreviousMissing,    // append: own log ends at other_index
   kPreviousDiffers,    // append: own term at index is other_term
-  kAlreadyCommitted,   // append below the commit index
-  kHeldByMajority,     // commit: members hold it
+  kAlreadyCommitted,   // the append starts below the commit index
+  kHeldByMajority,     // commit: `members` hold the entry
   kLeaderSaid,         // commit: learnt from peer's message
   kOldTermNotCounted,  // commit held: paper 5.4.2, figure 8
   kConflict,           // truncation
@@ -68,23 +68,23 @@ enum class Reason : std::uint8_t {
   kForwardingDisabled,
   kTooMuchUncommitted,
   kNotMember,
-  kLogCompacted,  // snapshot: next of the follower is below the first index
+  kLogCompacted,  // snapshot: the follower needs entries that are compacted
   kDiskFull,      // stepped down: it cannot store entries
-  kEntriesLost,   // progress lowered: rot took what the peer had acknowledged
+  kEntriesLost,   // progress lowered: the peer's disk lost acknowledged entries
   kStaleReply,
   kUnknownPeer,
   kInconsistent,  // halted: see Event::text
-  kFormerLease,   // commit held, transfer refused: the leader before may still answer lease reads
+  kFormerLease,   // commit held, transfer refused: the old leader's lease may still run
   kStillJoint,    // change refused: the joint configuration has to be left first
   kNotJoint,      // change refused: there is no joint configuration to leave
   kDiskStalled,   // stepped down: its disk finished no write for an election timeout
 };
 
-// Of an election, as the candidate counts them.
+// The votes that a candidate has counted.
 struct VoteCount {
   std::uint16_t granted = 0;
   std::uint16_t refused = 0;
-  std::uint16_t needed = 0;  // to win; told with the victory
+  std::uint16_t needed = 0;  // the majority; set only when the candidate wins
   bool operator==(const VoteCount&) const = default;
 };
 
@@ -95,7 +95,7 @@ struct Event {
   Role role = Role::kFollower;
   NodeId leader{};
   bool granted = false;
-  bool pre_vote = false;  // of vote events: it was a pre-vote
+  bool pre_vote = false;  // vote events only
   VoteCount votes{};
   NodeId voted_for{};
   Term term{};
@@ -103,12 +103,12 @@ struct Event {
   Term other_term{};
   Index other_index{};
   std::vector<NodeId> members{};
-  const char* text = "";  // kHalted only: one clause for people
-  bool request = false;   // kTermOlder: the message is one that the paper's figure 2 answers
+  const char* text = "";  // kHalted only: the reason in words
+  bool request = false;  // kTermOlder: the message is a request, which the paper's figure 2 answers
 };
 
-// A place at which etcd's core writes a line into its log. Unlike events these are not decisions
-// but steps; the interaction runner makes its log lines of them.
+// The places where etcd's core writes a log line. They are finer than events. Interaction files
+// print etcd's log lines from them.
 enum class StepKind : std::uint8_t {
   kBecameFollower,
   kBecamePreCandidate,
@@ -122,7 +122,7 @@ enum class StepKind : std::uint8_t {
   kHigherTerm,         // message
   kLowerTermIgnored,   // message
   kLeaseHolds,         // message: a vote request; number: ticks left
-  kCastVote,           // message; told before the vote is recorded
+  kCastVote,           // message; reported before the vote is recorded
   kRejectedVote,       // message
   kQuorumInactive,
   kAppendRejected,     // message: the append, at the follower
@@ -138,11 +138,11 @@ enum class StepKind : std::uint8_t {
   kUnstableMismatch,   // number: index, term: reported, other_term: own
   kWriteOfOlderTerm,   // term: reported
   kRestoreStarts,      // message: the snapshot's
-  kRestored,           // message; told once the snapshot is in the log
+  kRestored,           // message; reported once the snapshot is in the log
   kSnapshotHandled,    // message, flag: it was restored
   kConfigSwitched,
   kAutoLeave,
-  kConfChangeIgnored,  // change, flag: of the first version, text: why, number, other_number
+  kConfChangeIgnored,  // change, flag: it is a V1 change, text: why, number, other_number
   kNoLeaderForProposal,
   kForgetsLeader,
   kForgetRefused,
@@ -155,10 +155,10 @@ class Raft;
 struct ConfChange;
 struct Progress;
 
-// Pointers hold during the call only.
+// The pointers are valid only during the call.
 struct Step {
   StepKind kind;
-  const Raft* core = nullptr;  // to read its state as it is at that place
+  const Raft* core = nullptr;  // lets the observer read the state at this step
   const Message* message = nullptr;
   NodeId peer{};
   const Progress* progress = nullptr;

@@ -10,7 +10,7 @@ void Inflights::free_through(Index acked) {
   for (; freed < appends.size() && appends[freed].last <= acked; ++freed) {
     bytes -= appends[freed].bytes;
   }
-  // What is freed goes once it is half of all: so many moves as appends were freed, at most.
+  // Erase the freed elements only once they are half of the vector, which keeps the cost linear.
   if (2 * freed < appends.size()) return;
   appends.erase(appends.begin(), appends.begin() + static_cast<std::ptrdiff_t>(freed));
   freed = 0;
@@ -42,7 +42,7 @@ void Progress::reset_state(ProgressState new_state) {
 }
 
 void Progress::become_probe() {
-  // After a snapshot that was reported as delivered the follower is known to be at least there.
+  // If the snapshot was delivered, the follower has at least reached its index.
   const Index from = state == ProgressState::kSnapshot ? std::max(match, pending_snapshot) : match;
   reset_state(ProgressState::kProbe);
   next = next_index(from);

@@ -1,5 +1,4 @@
-// The leader's knowledge of one follower's log. Value type; owned by `Raft`, meaningful only while
-// leading.
+// What the leader knows about one follower's log. `Raft` uses it only while it is the leader.
 #pragma once
 
 #include <cstddef>
@@ -10,35 +9,36 @@
 
 namespace raft {
 
-// How eagerly to send (etcd). Probe: one message per heartbeat; Replicate: pipelined; Snapshot:
-// paused.
+// How the leader sends to a follower, as in etcd. In kProbe it sends one append per heartbeat. In
+// kReplicate it pipelines appends. In kSnapshot it waits until the snapshot has arrived.
 enum class ProgressState : std::uint8_t { kProbe, kReplicate, kSnapshot };
 
-// How much may be under way to one follower (Config::max_inflight_messages, _bytes).
+// Limits the appends in flight to one follower (Config::max_inflight_messages, _bytes).
 struct InflightLimits {
   std::uint64_t messages = 256;
-  std::uint64_t bytes = 0;  // 0: none
+  std::uint64_t bytes = 0;  // 0: no limit
 };
 
-// Appends with entries under way to one follower, oldest first.
+// The appends with entries that are in flight to one follower, oldest first.
 struct Inflights {
   struct Append {
     Index last;
     std::uint64_t bytes = 0;  // of its commands
     bool operator==(const Append&) const = default;
   };
-  // Those from `freed` on. No deque: an empty one takes 0.6 KB in each copy of a core.
+  // Only the elements from `freed` on are in flight. This is not a deque, because an empty deque
+  // takes 0.6 KB in each copy of a core.
   std::vector<Append> appends;
   std::size_t freed = 0;
-  std::uint64_t bytes = 0;  // the sum
+  std::uint64_t bytes = 0;  // total of the appends in flight
 
   std::size_t count() const { return appends.size() - freed; }
   bool full(const InflightLimits& limits) const {
     return count() >= limits.messages || (limits.bytes > 0 && bytes >= limits.bytes);
   }
-  // REQUIRES: last is not below those already there.
+  // REQUIRES: `last` is at least that of every earlier append.
   void add(Index last, std::uint64_t append_bytes);
-  // An answer for `acked` speaks for every earlier append too.
+  // Frees all appends that end at or before `acked`.
   void free_through(Index acked);
   void clear();
   bool operator==(const Inflights& other) const;
@@ -52,34 +52,34 @@ struct Progress {
   ProgressState state = ProgressState::kProbe;
   Index pending_snapshot;        // 0: none
   bool recently_active = false;  // heard from since the last quorum check
-  // No message is due: in Probe one is out, in Replicate the window is full. An answer lifts it,
-  // and a heartbeat's answer too, lest a lost message stop the follower for good.
+  // The leader must wait: in Probe an append is unanswered, in Replicate the window is full. A
+  // reply ends the pause. So does a heartbeat reply, so that a lost append cannot block the
+  // follower forever.
   bool paused = false;
   bool is_learner = false;
-  // An append is owed and goes out with the next Ready (one per follower and Ready). `owed_empty`:
-  // even if it carries no entries, since it carries news of the commit index or probes.
+  // The next Ready will send this follower an append. With `owed_empty` it does so even without
+  // entries, to probe or to pass on a new commit index.
   bool owed = false;
   bool owed_empty = false;
-  // Highest commit index that a message under way or received told the follower of.
+  // The highest commit index that the leader has sent to the follower.
   Index sent_commit;
   Inflights inflights;
-  // How many appends may be under way, if that is less than the limit; 0: the limit alone counts.
+  // A temporary, lower limit for the appends in flight. 0: only the configured limit applies.
   std::uint64_t window = 0;
 
   void become_probe();
   void become_replicate();
   void become_snapshot(Index snapshot_index);
 
-  // Records that the follower holds everything up to `acked`. Returns false if this was old news.
+  // Records that the follower holds all entries up to `acked`. Returns false if that was known.
   bool maybe_update(Index acked);
-  // Records that the follower refused the entries behind `rejected`; `probe_at` is the highest
-  // entry at which its log may agree. Returns false if the refusal is stale: it answers a message
-  // before the last one (in Probe only next - 1 is under way, in Replicate nothing at or below
-  // match can be refused any more).
+  // Records that the follower refused the append that follows entry `rejected`. `probe_at` is the
+  // highest index where the logs may match. Returns false if the refusal is stale: in Probe if
+  // `rejected` is not next - 1, in Replicate if it is at or below match.
   bool maybe_decrease_to(Index rejected, Index probe_at);
-  // Takes note of an append with `entries` entries, whose commands have `bytes`, just sent.
+  // Records that the leader sent an append with `entries` entries and `bytes` bytes of commands.
   void sent_entries(std::uint64_t entries, std::uint64_t bytes, const InflightLimits& limits);
-  // True if telling the follower of `commit` could raise what it commits.
+  // True if sending `commit` to the follower could raise its commit index.
   bool can_raise_commit(Index commit) const {
     return commit > sent_commit && next_index(sent_commit) < next;
   }

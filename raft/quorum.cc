@@ -11,7 +11,7 @@ bool contains(const std::vector<NodeId>& ids, NodeId id) {
   return std::find(ids.begin(), ids.end(), id) != ids.end();
 }
 
-// A cluster has at most nine members here; more only cost an allocation.
+// Clusters here have at most nine members. Larger ones work, but need an allocation.
 constexpr std::size_t kUsualVoters = 9;
 
 bool majority_active(std::span<const NodeId> voters, const ProgressMap& progress, NodeId self) {
@@ -36,7 +36,7 @@ Index majority_index(std::span<const NodeId> voters, const ProgressMap& progress
     matches = many;
   }
   matches = matches.first(voters.size());
-  // Both ascend, so that one walk through the book finds them all.
+  // Both lists are sorted, so one pass over `progress` finds all voters.
   auto peer = progress.begin();
   for (std::size_t i = 0; i < voters.size(); ++i) {
     while (peer != progress.end() && peer->first < voters[i]) ++peer;

@@ -1,5 +1,5 @@
-// What a majority has decided. Pure functions over a configuration; while it is joint (thesis
-// section 4.3) both halves must agree.
+// Pure functions that compute what a majority has decided. In a joint configuration (thesis section
+// 4.3), the old and the new voters must each have a majority.
 #pragma once
 
 #include <span>
@@ -16,10 +16,10 @@ enum class VoteResult : std::uint8_t { kPending, kLost, kWon };
 
 // What each member voted, ascending by member, without duplicates.
 using Votes = std::vector<std::pair<NodeId, bool>>;
-// The leader's book of all members, ascending by member.
+// The leader's Progress for each member, sorted by id.
 using ProgressMap = std::vector<std::pair<NodeId, Progress>>;
 
-// Null if there is none.
+// Returns null if `id` is not a member.
 inline const Progress* find_progress(const ProgressMap& progress, NodeId id) {
   for (const auto& [member, peer] : progress) {
     if (member == id) return &peer;
@@ -32,19 +32,19 @@ inline Progress* find_progress(ProgressMap& progress, NodeId id) {
 
 constexpr std::uint64_t majority_of(std::uint64_t voters) { return voters / 2 + 1; }
 
-// The highest index that a majority of `voters` holds. Without voters it is the highest there is,
-// so that the empty half of a plain configuration does not hold the other back.
+// Returns the highest index that a majority of `voters` holds. With no voters it returns the
+// maximum, so that the empty `outgoing` list of a normal configuration blocks nothing.
 Index majority_index(std::span<const NodeId> voters, const ProgressMap& progress);
 Index committed_index(const ConfState& config, const ProgressMap& progress);
 
-// Without voters the vote is won, for the same reason.
+// With no voters the vote is won, for the same reason.
 VoteResult majority_vote(std::span<const NodeId> voters, const Votes& votes);
 VoteResult vote_result(const ConfState& config, const Votes& votes);
 
-// True if a quorum was heard from since the last check; `self` always was.
+// True if the leader has heard from a majority since the last check. `self` always counts.
 bool quorum_active(const ConfState& config, const ProgressMap& progress, NodeId self);
 
-// Voters of either half, ascending.
+// Returns the incoming and outgoing voters, ascending.
 std::vector<NodeId> voter_ids(const ConfState& config);
 // Voters and learners, ascending.
 std::vector<NodeId> member_ids(const ConfState& config);

@@ -5,8 +5,8 @@
 namespace raft {
 namespace {
 
-// Messages that are sent often begin as its copy: to clear a new one g++ takes an instruction that
-// is slow to start, which was a tenth of an idle tick.
+// post() copies this message. To zero a new one, g++ uses an instruction that is slow to start;
+// that would take a tenth of an idle tick.
 const Message kBlank{};
 
 }  // namespace
@@ -51,8 +51,7 @@ void Raft::note(Step step) const {
   observer_->step(step);
 }
 
-// What only a broken disk, or a rule that was switched off on purpose, can cause. This member
-// stops; the others go on without it.
+// Stops this member; the others continue without it. Only a broken disk or a mistake leads here.
 void Raft::halt(const char* reason) {
   if (halted_ != nullptr) return;
   halted_ = reason;
@@ -60,9 +59,9 @@ void Raft::halt(const char* reason) {
 }
 
 void Raft::send(Message message) {
-  // What is passed on for another keeps its sender.
+  // A forwarded message keeps its original sender.
   if (message.from == kNoNode) message.from = config_.id;
-  // A proposal or read has no term: whoever leads when it arrives may take it.
+  // Proposals and reads have no term, so the leader of any term may accept them.
   if (message.term.value == 0 && message.type != MessageType::kPropose &&
       message.type != MessageType::kReadIndex) {
     message.term = term_;
@@ -80,23 +79,23 @@ Message& Raft::post(MessageType type, NodeId to) {
   return message;
 }
 
-// What a message says must hold after a crash of its sender, too; docs/raft.md goes through every
-// type. A leader's entries may leave at once (thesis section 10.2.1).
+// A message that must stay true after its sender crashes has to wait for the disk. docs/raft.md
+// explains each type. A leader may send its entries at once (thesis section 10.2.1).
 bool Raft::waits_for_sync(MessageType type) const {
   switch (type) {
     case MessageType::kVote:
     case MessageType::kPreVote:
-      // Mistake: after a crash its term and its log are shorter than it said.
+      // Mistake: ask at once, although a crash can still undo the term and shorten the log.
       return config_.requests_after_sync && !wrong(Mistake::kAskBeforeSync);
     case MessageType::kVoteReply:
-      return !wrong(Mistake::kVoteNotDurable);  // mistake: a vote that a crash takes back
+      return !wrong(Mistake::kVoteNotDurable);  // mistake: a crash can undo the vote
     case MessageType::kAppendReply:
-      return !wrong(Mistake::kAckBeforeSync);  // mistake: the same with entries
+      return !wrong(Mistake::kAckBeforeSync);  // mistake: a crash can lose the entries
     case MessageType::kPreVoteReply:
       return true;
     case MessageType::kHeartbeatReply:
-      // The leader's lease rests on it. Who comes back in an older term knows of no leader that it
-      // has to spare.
+      // The leader's lease depends on this reply, so the term must be durable first. A node that
+      // restarts in an older term would not know about the lease.
       return owes_lease() && term_ != durable_term_;
     case MessageType::kAppend:
     case MessageType::kHeartbeat:
@@ -107,7 +106,7 @@ bool Raft::waits_for_sync(MessageType type) const {
     case MessageType::kPropose:
     case MessageType::kTransferLeader:
     case MessageType::kForgetLeader:
-    // Local ones.
+    // Local messages.
     case MessageType::kHup:
     case MessageType::kBeat:
     case MessageType::kUnreachable:
@@ -125,7 +124,7 @@ bool Raft::waits_for_sync(MessageType type) const {
 std::vector<Message>& Raft::outbox_of(MessageType type, NodeId to) {
   if (to == config_.id && !config_.hand_out_own_messages) return to_self_;
   if (waits_for_sync(type)) return messages_after_sync_;
-  // Most often one to each member.
+  // A Ready usually holds one message for each member.
   if (messages_.empty()) messages_.reserve(progress_.size());
   return messages_;
 }
@@ -135,8 +134,8 @@ void Raft::reset_timer() {
   timer_.limit = config_.election_tick + config_.rng.below(config_.election_tick);
 }
 
-// May become leader: a voter of the configuration, with no snapshot in the making and a log that
-// rot has spared.
+// True if this node may become leader. It must be a voter, have no pending snapshot, have an
+// undamaged log, and not be barred by set_may_lead().
 bool Raft::promotable() const {
   return is_voter(members_, config_.id) && log_.pending_snapshot() == nullptr && !log_.damaged() &&
          may_lead_;
@@ -155,7 +154,7 @@ void Raft::tick() {
   ++ticks_;
   ++timer_.elapsed;
   if (role_ != Role::kLeader) {
-    // REQUIRES of campaigns are checked there; a learner's timer fires in vain.
+    // A node that may not lead, such as a learner, ignores its timer. hup() checks the rest.
     if (timer_.elapsed >= timer_.limit && promotable()) {
       timer_.elapsed = 0;
       (void)hup(Reason::kElectionTimeout, usual_campaign());
@@ -166,8 +165,8 @@ void Raft::tick() {
   if (timer_.elapsed >= config_.election_tick) {
     timer_.elapsed = 0;
     if (config_.check_quorum) check_quorum();
-    // A transfer that has not come about by now is given up, so that proposals flow again (thesis
-    // section 3.10).
+    // Abort a transfer that has taken a whole election timeout, so that proposals are accepted
+    // again (thesis section 3.10).
     if (role_ == Role::kLeader) abort_transfer(Reason::kElectionTimeout);
   }
   if (role_ == Role::kLeader && heartbeat_elapsed_ >= config_.heartbeat_tick) {
@@ -203,25 +202,25 @@ Status Raft::step(const Message& message) {
                                              std::to_string(message.from.value) + " " + fault};
   }
   log_.follow_compaction();
-  // Mistake: only a leader of the term, or a granted vote, may hold an election up.
+  // Mistake: reset the timer on any message. Only the leader's messages and granted votes should.
   if (wrong(Mistake::kAnyMessageResetsTimer)) timer_.elapsed = 0;
   if (check_term(message)) RAFT_TRY(step_in_role(message));
   if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
   return ok();
 }
 
-// With check-quorum a member that heard its leader within an election timeout does not help to
-// depose it (thesis sections 4.2.3 and 6.2).
+// With check-quorum, a member ignores vote requests for an election timeout after it hears from its
+// leader (thesis sections 4.2.3 and 6.2).
 bool Raft::leader_lease_holds() const {
   if (!config_.check_quorum) return false;
-  // Who has just restarted has forgotten whose heartbeat it answered last: it spares that leader
-  // for as long as a lease that rests on the answer can run. etcd does not.
+  // A restarted node has forgotten which heartbeat it answered last. So it assumes that a lease is
+  // running for one election timeout. etcd does not do this.
   if (restarted_ && config_.lease_from_answers && ticks_ < config_.election_tick) return true;
   return leader_ != kNoNode && timer_.elapsed < config_.election_tick;
 }
 
 bool Raft::check_term(const Message& message) {
-  // What clients ask, forwarded, has no term.
+  // Forwarded client requests have no term.
   if (message.term == term_ || message.term.value == 0) return true;
   if (message.term < term_) {
     handle_older_term(message);
@@ -239,7 +238,7 @@ bool Raft::check_term(const Message& message) {
           .term = message.term});
     return false;
   }
-  // A pre-vote, asked for or granted, speaks of a term that nobody is in yet.
+  // A pre-vote request, or a granted pre-vote, carries a future term that has not started yet.
   const bool of_no_term = message.type == MessageType::kPreVote ||
                           (message.type == MessageType::kPreVoteReply && !message.reject);
   if (of_no_term) return true;
@@ -253,7 +252,7 @@ bool Raft::check_term(const Message& message) {
 }
 
 void Raft::handle_older_term(const Message& message) {
-  // Mistakes: what was said in an earlier term is taken for this one's.
+  // Mistakes: count a reply from an earlier term as if it were from this term.
   if (wrong(Mistake::kStaleVoteCounts) && message.type == MessageType::kVoteReply) {
     return handle_vote_reply(message);
   }
@@ -264,8 +263,8 @@ void Raft::handle_older_term(const Message& message) {
       message.type == MessageType::kAppend || message.type == MessageType::kHeartbeat;
   const bool request =
       from_leader || message.type == MessageType::kVote || message.type == MessageType::kSnapshot;
-  // With these two switches no vote request tells a deposed leader the new term. Without an answer
-  // this member would be stuck in its term (etcd).
+  // With check-quorum or pre-vote, this member's vote requests cannot make an old leader step down.
+  // So it must answer the leader, or it would be stuck alone in its higher term (as in etcd).
   const bool must_answer = from_leader && (config_.check_quorum || config_.pre_vote);
   if (must_answer || message.type == MessageType::kPreVote ||
       (request && config_.answer_old_terms)) {
@@ -280,8 +279,8 @@ void Raft::handle_older_term(const Message& message) {
         .request = request});
 }
 
-// The answer carries this member's term and nothing else. Its receiver may lead that term by the
-// time it arrives, and must not learn anything about this log from it.
+// The reply carries only this member's term. Its receiver may be the leader of that term when the
+// reply arrives, and must not conclude anything about this log from it.
 void Raft::reject_older_term(const Message& request) {
   const bool pre_vote = request.type == MessageType::kPreVote;
   const bool vote = pre_vote || request.type == MessageType::kVote;
@@ -319,7 +318,7 @@ Status Raft::step_in_role(const Message& message) {
     case MessageType::kHeartbeat:
     case MessageType::kSnapshot:
       if (role_ == Role::kLeader && message.type == MessageType::kSnapshot && config_.rules >= 6) {
-        // A member passed on the state that it has: nothing that a leader needs.
+        // A follower has passed on its snapshot. A leader never needs one.
         tell({.kind = EventKind::kMessageIgnored,
               .reason = Reason::kAlreadyCommitted,
               .peer = message.from,
@@ -330,7 +329,7 @@ Status Raft::step_in_role(const Message& message) {
         return ok();
       }
       if (role_ == Role::kLeader) {
-        // Two leaders of one term: only a broken disk or a mistake that is switched on.
+        // Only a broken disk or a mistake can cause two leaders in one term.
         halt("another member claims to lead the same term");
         return Error{Code::kCorruption, halted_};
       }
@@ -355,7 +354,7 @@ Status Raft::step_in_role(const Message& message) {
         return ok();
       }
       Progress* member = find_progress(progress_, message.from);
-      if (member == nullptr) return ok();  // itself, removed meanwhile
+      if (member == nullptr) return ok();  // the leader has removed itself
       Progress& peer = *member;
       peer.recently_active = true;
       if (message.type == MessageType::kHeartbeatReply) {
@@ -373,10 +372,10 @@ Status Raft::step_in_role(const Message& message) {
       handle_transfer(message.from);
       return ok();
     case MessageType::kTimeoutNow:
-      // Only a follower: a candidate is at it already.
+      // Only a follower obeys. A candidate has already started an election.
       if (role_ != Role::kFollower) return ok();
       note({.kind = StepKind::kTimeoutNowReceived, .message = &message});
-      // Without asking first: the leader itself wants to be replaced.
+      // Skip the pre-vote, since the leader itself wants to be replaced.
       (void)hup(Reason::kAskedToCampaign, Campaign::kTransfer);
       return ok();
     case MessageType::kReadIndex:

@@ -1,17 +1,17 @@
-// The consensus algorithm of one member (paper figure 2, thesis chapters 3, 4, 6 and 9): a state
-// machine that eats ticks, messages and proposals and produces messages and work for the disk.
-// RawNode is its face; only tests of single rules name this class. One file per concern:
+// The consensus algorithm of one member (paper figure 2, thesis chapters 3, 4, 6 and 9). It takes
+// ticks, messages and proposals, and produces messages and work for the disk. Callers use RawNode;
+// only tests of single rules use this class directly. Each topic has its own file:
 //
-//   raft.cc             ticks, the rule of terms, what to do with each kind of message
+//   raft.cc             ticks, term checks, dispatch of messages
 //   raft_check.cc       messages that no correct member sends
 //   raft_election.cc    roles, campaigns, votes
-//   raft_follower.cc    AppendEntries, heartbeats and snapshots as their receiver handles them
-//   raft_leader.cc      proposals, heartbeats, the commit rule, what answers say
+//   raft_follower.cc    how a follower handles AppendEntries, heartbeats and snapshots
+//   raft_leader.cc      proposals, heartbeats, the commit rule, followers' replies
 //   raft_replication.cc sending entries and snapshots to followers
-//   raft_membership.cc  membership changes: proposed, applied, left by themselves
+//   raft_membership.cc  proposing and applying membership changes
 //   raft_transfer.cc    handing leadership over, forgetting a leader
 //   raft_read.cc        reads without the log: ReadIndex and lease
-//   raft_ready.cc       what is handed to the caller, and what comes back from the disk
+//   raft_ready.cc       building each Ready, and the caller's reports on it
 #pragma once
 
 #include <algorithm>
@@ -34,14 +34,14 @@ class Raft {
  public:
   Raft(const Config& config, RaftLog log, ConfState members, const HardState& hard_state,
        Observer* observer);
-  // The same state over another storage with equal content.
+  // Copies the core. `storage` must have the same content as the storage of `other`.
   Raft(const Raft& other, const Storage& storage, Observer* observer);
 
   void tick();
   Status campaign();
   Status propose(EntryType type, std::string data);
   Status step(const Message& message);
-  // A message to itself that was handed out (Config::hand_out_own_messages) and is durable now.
+  // Handles a message to itself that is now durable (Config::hand_out_own_messages).
   void step_own(const Message& message);
   Status propose_conf_change(const ConfChange& change, bool first_version);
   Result<ConfState> apply_conf_change(const ConfChange& change);
@@ -90,33 +90,33 @@ class Raft {
   friend class ConductWriter;  // conduct.cc
   enum class Campaign { kPreElection, kElection, kTransfer };
 
-  // A Ready that the disk has not reported yet.
+  // A Ready that the caller has not yet reported as durable.
   struct Outstanding {
     ReadyId id;
-    std::size_t to_self = 0;  // so many of to_self_ wait for it
+    std::size_t to_self = 0;  // how many messages of to_self_ wait for it
     bool stores_vote = false;
   };
 
-  // A wrong rule is switched on.
+  // True if the mistake is switched on.
   bool wrong(Mistake mistake) const { return config_.mistakes.has(mistake); }
 
   // --- raft.cc
-  // Asked before an event is made where it happens often: most cores have nobody to tell.
+  // Hot paths check this before they build an event, since most cores have no observer.
   bool observed() const { return observer_ != nullptr; }
   void tell(const Event& event) const;
   void note(Step step) const;
   void halt(const char* reason);
-  // Messages that leave in the order in which they are sent: this one as it is, but for what every
-  // message has.
+  // Queues a message. Fills in the sender and the term if they are missing.
   void send(Message message);
-  // The same, made in its place, for those that are sent most often: with type and receiver, and
-  // what every message has. The caller fills in the rest at once.
+  // A faster send() for frequent messages: builds the message in the queue, with sender and term.
+  // The caller must fill in the rest before it queues another.
   Message& post(MessageType type, NodeId to);
   std::vector<Message>& outbox_of(MessageType type, NodeId to);
   bool waits_for_sync(MessageType type) const;
   void reset_timer();
   bool promotable() const;
-  // Applies the rule of terms (paper section 5.1). True if the message is still to be handled.
+  // Compares the message's term with its own (paper section 5.1). Returns true if the message
+  // should still be handled.
   bool check_term(const Message& message);
   void handle_older_term(const Message& message);
   void reject_older_term(const Message& request);
@@ -145,13 +145,13 @@ class Raft {
   void refuse_append(const Message& message);
   void handle_snapshot(const Message& message);
   bool restore(const Message& message);
-  void cut_behind(Index vouched);  // mistake append-always-truncates
+  void cut_behind(Index vouched);  // only mistakes call this
   void commit_from_leader(Index commit, NodeId leader);
 
   // --- raft_leader.cc
   Status handle_proposal(const Message& message);
   Status drop_proposal(Reason reason, const char* text);
-  // Errors: kUnavailable, and told, if this leader takes no proposals now.
+  // If this leader takes no proposals now, reports that to the observer and returns kUnavailable.
   Status may_propose();
   bool fits_uncommitted(std::uint64_t bytes) const;
   void append_own(EntryType type, std::string data);
@@ -180,7 +180,7 @@ class Raft {
   // --- raft_membership.cc
   void load_members(ConfState members);
   ConfState switch_to(Membership membership);
-  // True, and told why, if the change may not be appended now.
+  // Returns true, and reports the reason, if the change may not be appended now.
   bool refuse_change(const ConfChange& change, EntryType type) const;
   void leave_joint_if_due();
 
@@ -195,7 +195,7 @@ class Raft {
   void release_held_reads();
   void confirm_reads(NodeId from, std::uint64_t number);
   void answer_read(const Message& request, Index index);
-  // A single read may ask for the lease, so that it is kept whenever it may hold.
+  // Any single read may ask for kLease, so the leader tracks its lease whatever read_mode says.
   bool lease_from_answers() const { return config_.check_quorum && config_.lease_from_answers; }
   bool owes_lease() const {
     return config_.check_quorum && config_.lease_from_answers && config_.rules >= 6;
@@ -219,21 +219,21 @@ class Raft {
   std::uint64_t heartbeat_elapsed_ = 0;
   Votes votes_;
   ProgressMap progress_;
-  Index held_;            // highest index told as held back by the commit rule in this term
-  NodeId transferee_;     // to whom leadership is being handed; 0: to nobody
-  Index pending_change_;  // no other membership change before this entry is applied
+  Index held_;                           // highest index reported with kCommitHeld in this term
+  NodeId transferee_;                    // the target of a leadership transfer; 0: none
+  Index pending_change_;                 // no other membership change before this entry is applied
   std::uint64_t uncommitted_bytes_ = 0;  // of commands in the log that are not applied
   ReadQueue reads_;
   Lease lease_;
-  // It has ordered another member to take over. That may still come about after the transfer was
-  // given up, against the lease: none for the rest of the term.
+  // This leader has sent TimeoutNow. The target may still win after the transfer is aborted, so the
+  // leader must not use its lease for the rest of the term.
   bool lease_given_up_ = false;
-  std::uint64_t may_commit_at_ = 0;           // a leader commits nothing before this own tick
-  std::uint64_t ticks_ = 0;                   // own ticks since the start
-  bool restarted_ = false;                    // it had a term before that
-  std::optional<std::uint64_t> answered_at_;  // own tick at which a heartbeat was answered last
+  std::uint64_t may_commit_at_ = 0;           // a leader commits nothing before this tick
+  std::uint64_t ticks_ = 0;                   // ticks since this core started
+  bool restarted_ = false;                    // the stored term was above 0 at the start
+  std::optional<std::uint64_t> answered_at_;  // tick of the last heartbeat reply
   Term durable_term_;
-  // Until an entry of the own term is committed.
+  // Reads that wait until this leader has committed an entry of its own term.
   std::vector<std::pair<Message, ReadMode>> held_reads_;
   std::vector<ReadState> read_states_;
   const char* halted_ = nullptr;
@@ -242,8 +242,9 @@ class Raft {
 
   std::vector<Message> messages_;             // may leave at once
   std::vector<Message> messages_after_sync_;  // must wait for the next Ready's write
-  // What this member tells itself once it is durable, since its own vote and its own entries count
-  // only then. First what outstanding Readies have taken, in their order.
+  // The node's messages to itself: its own vote, and acknowledgements of its own entries. They
+  // count only once they are durable. The first to_self_taken_ of them belong to outstanding
+  // Readies, in order.
   std::vector<Message> to_self_;
   std::size_t to_self_taken_ = 0;
   std::vector<Outstanding> outstanding_;  // oldest first; seldom more than a few

@@ -1,5 +1,5 @@
-// Messages whose numbers contradict each other. They come from a broken sender, or were damaged on
-// the way; they are refused with an error, and nothing has changed.
+// Detects messages whose fields contradict each other: the sender is broken, or the message was
+// damaged. step() refuses them with an error and changes no state.
 #include <algorithm>
 
 #include "raft/raft.h"
@@ -7,7 +7,7 @@
 namespace raft {
 namespace {
 
-// Counting on from such a number could come to its end and begin again at 0.
+// True if a number is so large that counting on from it could overflow.
 bool beyond_any_log(const Message& message) {
   std::uint64_t all = message.term.value | message.log_term.value | message.index.value |
                       message.commit.value | message.reject_hint.value;
@@ -17,8 +17,8 @@ bool beyond_any_log(const Message& message) {
   return all >> 62 != 0;
 }
 
-// Entries are a stretch of one log: indexes without gaps, terms that never fall and end at most in
-// the sender's.
+// True if the entries could be part of the sender's log: indexes have no gaps, and terms never fall
+// or exceed the message's term.
 bool is_stretch_of_log(const Message& message) {
   Index expected = next_index(message.index);
   Term least = message.log_term;
@@ -35,7 +35,7 @@ bool is_stretch_of_log(const Message& message) {
 
 }  // namespace
 
-// What is wrong with it, as the end of a sentence; null: nothing.
+// Returns what is wrong with the message, as the end of a sentence, or null if it is valid.
 const char* Raft::fault_of(const Message& message) const {
   if (message.type == MessageType::kPropose) {
     const bool nothing =
@@ -51,7 +51,8 @@ const char* Raft::fault_of(const Message& message) const {
   if (message.type == MessageType::kTransferLeader || message.type == MessageType::kForgetLeader) {
     return nullptr;
   }
-  // What a node tells itself does not travel; answered, it would make this node its own follower.
+  // A node's messages to itself never cross the network. Handling one could make this node its own
+  // follower.
   if (message.from == config_.id && !config_.hand_out_own_messages) {
     return "claims to come from this very node";
   }

@@ -7,7 +7,7 @@
 
 namespace raft {
 
-// Everything that belongs to one term, or to one role in it, starts anew.
+// Resets all state that belongs to one term or one role.
 void Raft::reset(Term term, bool restart_timer) {
   if (term_ != term) {
     term_ = term;
@@ -30,9 +30,9 @@ void Raft::reset(Term term, bool restart_timer) {
     peer = Progress{};
     peer.is_learner = learner;
     peer.next = next_index(log_.last_index());
-    // Its own log, as far as it is durable: the rest is counted when the disk reports it. (etcd
-    // takes the last index, which is as safe: what is committed by counting is of the new term, and
-    // is acknowledged behind all of it.)
+    // A node counts its own log only as far as it is durable; persisted() adds the rest. etcd uses
+    // the last index, which is just as safe: a leader counts only entries of its new term, and
+    // those become durable after all older ones.
     if (id == config_.id) {
       peer.match = config_.hand_out_own_messages ? log_.last_index() : log_.durable();
     }
@@ -64,9 +64,9 @@ void Raft::become_follower(Term term, NodeId leader, Reason reason, NodeId becau
   const Role before = role_;
   const NodeId leader_before = leader_;
   const bool new_term = term != term_;
-  // Mistake: a vote binds for the whole term.
+  // Mistake: clear the vote on stepping down. A vote must hold for the whole term.
   if (wrong(Mistake::kVoteClearedOnStepDown) && before != Role::kFollower) vote_ = kNoNode;
-  // Who led had no timer to go on with.
+  // A former leader has no running election timer, so it always resets it.
   reset(term, config_.any_term_resets_timer || before == Role::kLeader || leader != kNoNode);
   leader_ = leader;
   if (new_term) {
@@ -78,7 +78,7 @@ void Raft::become_follower(Term term, NodeId leader, Reason reason, NodeId becau
   note({.kind = StepKind::kBecameFollower});
 }
 
-// Thesis section 9.6: asks first whether it could win. Term and vote stay as they are.
+// Thesis section 9.6: the node first asks whether it could win. Its term and vote do not change.
 void Raft::become_pre_candidate(Reason reason) {
   RAFT_ASSERT(role_ != Role::kLeader);
   votes_.clear();
@@ -105,14 +105,14 @@ void Raft::become_leader() {
   leader_ = config_.id;
   find_progress(progress_, config_.id)->become_replicate();
   find_progress(progress_, config_.id)->recently_active = true;
-  votes_ = votes;  // for the account of the election; counted no more
+  votes_ = votes;  // only so that the event can report the votes
   set_role(Role::kLeader, Reason::kWonElection, kNoNode);
   votes_.clear();
-  // A change among the entries that it has may not be applied yet: none before all of them are.
-  // Mistake: as if there were none.
+  // The log may hold a membership change that is not applied yet. So allow no new change until the
+  // whole log is applied. Mistake: skip this wait.
   if (!wrong(Mistake::kChangeBeforeOwnCommit)) pending_change_ = log_.last_index();
-  // An entry of its own term, without a command: only entries of the own term are committed by
-  // counting, and with it those before it (paper section 8, thesis section 6.4).
+  // Append an empty entry. A leader commits only entries of its own term by counting replicas, and
+  // this one commits all earlier entries with it (paper section 8, thesis section 6.4).
   append_own(EntryType::kNormal, {});
   note({.kind = StepKind::kBecameLeader});
   broadcast_append();
@@ -172,10 +172,10 @@ void Raft::start_campaign(Campaign kind, Reason reason) {
   }
 }
 
-// For so many own ticks a leader may still count on the heartbeat that this member answered last
-// (thesis section 6.4.1). Who campaigns, or votes, before that is over (told to, or because the
-// leader is to be forgotten) says so, and the new leader commits nothing until then: else the old
-// one could answer a read on its lease that misses what was written since.
+// Returns for how many more ticks the old leader's lease may rely on this member's last heartbeat
+// reply (thesis section 6.4.1). A member can be made to campaign or vote earlier than that. It then
+// sends this number with its vote, and the new leader commits nothing until that time is over.
+// Otherwise the old leader could answer a lease read that misses new writes.
 std::uint64_t Raft::lease_owed() const {
   if (!owes_lease()) return 0;
   std::uint64_t until = restarted_ ? config_.election_tick : 0;
@@ -192,14 +192,14 @@ void Raft::handle_vote_request(const Message& message) {
               .index = message.index,
               .other_term = log_.last_term(),
               .other_index = log_.last_index()};
-  // One vote per term, for whoever asked first (paper section 5.2); and none while a leader is
-  // known.
+  // A node gives one vote per term, to the first candidate that asks (paper section 5.2). It gives
+  // none while it knows a leader.
   const bool free_to_vote = vote_ == message.from || (vote_ == kNoNode && leader_ == kNoNode) ||
                             (pre && message.term > term_) ||
-                            wrong(Mistake::kVoteTwice);  // mistake: whoever asks gets it
-  // The candidate's log must hold all that may be committed (paper section 5.4.1).
+                            wrong(Mistake::kVoteTwice);  // mistake: vote for every candidate
+  // The candidate's log must hold every entry that may be committed (paper section 5.4.1).
   const bool up_to_date = log_.is_up_to_date(message.index, message.log_term) ||
-                          wrong(Mistake::kVoteWithoutLogCheck);  // mistake: any log will do
+                          wrong(Mistake::kVoteWithoutLogCheck);  // mistake: accept any log
   const MessageType reply = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply;
   if (free_to_vote && up_to_date) {
     event.kind = EventKind::kVoteGranted;
@@ -233,7 +233,7 @@ void Raft::handle_vote_request(const Message& message) {
 }
 
 void Raft::handle_vote_reply(const Message& message) {
-  // Mistake: a candidate takes a late pre-vote for a vote.
+  // Mistake: a candidate counts a late pre-vote as a vote.
   const bool taken_for_vote = wrong(Mistake::kPreVoteCounts) && role_ == Role::kCandidate;
   const bool pre = message.type == MessageType::kPreVoteReply && !taken_for_vote;
   if (role_ != (pre ? Role::kPreCandidate : Role::kCandidate)) {
@@ -250,7 +250,7 @@ void Raft::handle_vote_reply(const Message& message) {
     votes_.emplace_back(message.from, !message.reject);
     std::sort(votes_.begin(), votes_.end());
   }
-  // One tick more, since the voter's next tick may come sooner than this member's.
+  // Wait until the old leader's lease has expired. Add one tick, since nodes do not tick in step.
   if (const std::uint64_t owed = read_number(message.context); owed > 0 && !pre) {
     may_commit_at_ = std::max(may_commit_at_, ticks_ + std::min(owed, config_.election_tick) + 1);
   }
@@ -277,7 +277,7 @@ void Raft::handle_vote_reply(const Message& message) {
       }
       return;
     case VoteResult::kLost:
-      // It waits for a leader, or for its timer, in the term that it has.
+      // Stay in this term and wait for a leader or for the next election timeout.
       become_follower(term_, kNoNode, Reason::kLostElection, kNoNode);
       return;
     case VoteResult::kPending:

@@ -1,4 +1,4 @@
-// What a member does with its leader's messages (paper figure 2, AppendEntries; section 5.3).
+// How a follower handles its leader's messages (paper figure 2, AppendEntries; section 5.3).
 #include <algorithm>
 
 #include "raft/raft.h"
@@ -6,7 +6,7 @@
 namespace raft {
 namespace {
 
-// The snapshot as one that ends in the entry which this log has at its last index.
+// Returns a copy of the snapshot with the term that this log has at the snapshot's index.
 SnapshotPtr with_term_of(const RaftLog& log, Snapshot snapshot) {
   if (snapshot.index <= log.last_index()) snapshot.term = log.term_or_zero(snapshot.index);
   return std::make_shared<const Snapshot>(std::move(snapshot));
@@ -14,15 +14,15 @@ SnapshotPtr with_term_of(const RaftLog& log, Snapshot snapshot) {
 
 }  // namespace
 
-// A message of the current term's leader: a candidate gives up, a follower learns whom it follows,
-// and the timer starts again.
+// Handles any message from the leader of the current term. A candidate steps down, a follower
+// records the leader, and the election timer is reset.
 void Raft::follow(const Message& message) {
   if (role_ != Role::kFollower) {
     become_follower(term_, message.from, Reason::kLeaderHeard, message.from);
   } else if (leader_ != message.from) {
     leader_ = message.from;
-    // With a new leader a new limit, so that followers whose timers fired together do not do so
-    // again. etcd keeps the limit, and so does whoever drives its timers by hand.
+    // Draw a new timeout for a new leader, so that followers whose timers fired together do not
+    // collide again. etcd keeps the old timeout, and so do cores that imitate it.
     if (!config_.hand_out_own_messages) reset_timer();
     set_role(Role::kFollower, Reason::kLeaderHeard, message.from);
   }
@@ -31,7 +31,8 @@ void Raft::follow(const Message& message) {
 
 void Raft::handle_append(const Message& message) {
   if (message.index < log_.held_commit()) {
-    // Old news. What is committed is held, so this much can be acknowledged.
+    // The append starts below the commit index. Committed entries always match, so acknowledge
+    // those.
     tell({.kind = EventKind::kMessageIgnored,
           .reason = Reason::kAlreadyCommitted,
           .peer = message.from,
@@ -44,11 +45,12 @@ void Raft::handle_append(const Message& message) {
   }
   if (!log_.matches(message.index, message.log_term)) return refuse_append(message);
 
-  // The first entry that this log does not have. A shorter append, late or doubled, must not cut
-  // what is behind it (paper section 5.3; figure 2, step 3: "if an existing entry conflicts").
+  // Find the first entry that this log does not have. A late or duplicated append must not remove
+  // the entries after its own (paper section 5.3; figure 2, step 3: "if an existing entry
+  // conflicts").
   auto next = message.entries.begin();
   while (next != message.entries.end() && log_.matches((*next)->index, (*next)->term)) ++next;
-  // Mistake: a conflict costs everything behind the commit index, not just what conflicts.
+  // Mistake: on a conflict, drop all entries after the commit index, even those that match.
   if (wrong(Mistake::kRollbackToCommit) && next != message.entries.end() &&
       (*next)->index <= log_.last_index() && (*next)->index > log_.committed()) {
     cut_behind(log_.committed());
@@ -87,23 +89,23 @@ void Raft::handle_append(const Message& message) {
             .other_index = log_.last_index()});
     }
   } else if (wrong(Mistake::kAppendAlwaysTruncates)) {
-    // Mistake: what stands behind the message's last entry is no conflict.
+    // Mistake: drop the entries after the message's last one, although they do not conflict.
     cut_behind({message.index.value + message.entries.size()});
     if (halted_ != nullptr) return;
   }
-  // The message vouches for its own entries and what is before them, not for what this log may hold
-  // behind them (paper figure 2: "min(leaderCommit, index of last new entry)").
+  // The logs are known to match only up to the message's last entry. So commit no further than that
+  // (paper figure 2: "min(leaderCommit, index of last new entry)").
   const Index vouched{message.index.value + message.entries.size()};
   Index commit = std::min(message.commit, vouched);
-  // Mistakes: its own last entry may be one that the leader never had; what is appended is not
-  // committed.
+  // Mistakes: commit up to this log's last entry, which the leader may not have; or commit every
+  // entry as soon as it is appended.
   if (wrong(Mistake::kCommitByOwnLast)) commit = std::min(message.commit, log_.last_index());
   if (wrong(Mistake::kApplyOnAppend)) commit = vouched;
   commit_from_leader(commit, message.from);
   post(MessageType::kAppendReply, message.from).index = vouched;
 }
 
-// Only mistakes cut what does not conflict.
+// Removes all entries after `vouched`, whether they conflict or not. Only mistakes call this.
 void Raft::cut_behind(Index vouched) {
   const Index first = next_index(vouched);
   if (first > log_.last_index()) return;
@@ -130,11 +132,12 @@ void Raft::refuse_append(const Message& message) {
                 .index = message.index,
                 .reject = true};
   if (log_.damaged() && missing) {
-    // The leader may count on entries that are lost here, so that it must be told.
+    // The leader may still count the lost entries as stored here, so report the loss.
     reply.context = kLostEntries;
     reply.reject_hint = log_.last_index();
   } else if (config_.fast_backtracking) {
-    // The highest place where the logs may agree: one probe per term instead of one per entry.
+    // Hint at the highest index where the logs may match. The leader then probes once per term, not
+    // once per entry.
     const auto [hint, hint_term] =
         log_.find_conflict_by_term(std::min(message.index, log_.last_index()), message.log_term);
     reply.reject_hint = hint;
@@ -160,7 +163,7 @@ void Raft::handle_heartbeat(const Message& message) {
 
 void Raft::commit_from_leader(Index commit, NodeId leader) {
   const Index before = log_.committed();
-  // Mistake: a new leader may not know yet how far its predecessor had come.
+  // Mistake: let the commit index fall. A new leader's can be lower than this follower's.
   if (wrong(Mistake::kCommitWithoutFloor) && commit < before) return log_.lower_commit(commit);
   if (commit <= before) return;
   log_.commit_to(commit);
@@ -173,7 +176,7 @@ void Raft::commit_from_leader(Index commit, NodeId leader) {
         .other_index = before});
 }
 
-// Paper section 7. The answer says how far this node is, whether it took the snapshot or not.
+// Paper section 7. The reply carries this node's position, whether it took the snapshot or not.
 void Raft::handle_snapshot(const Message& message) {
   const bool restored = restore(message);
   note({.kind = StepKind::kSnapshotHandled, .message = &message, .flag = restored});
@@ -196,9 +199,10 @@ bool Raft::restore(const Message& message) {
           .other_index = log_.committed()});
     return false;
   };
-  // Mistake: what the log holds behind the snapshot's last entry is thrown away with the rest.
+  // Mistake: always replace the whole log, and so lose the entries after the snapshot.
   const bool replaces = wrong(Mistake::kSnapshotReplacesLog) && snapshot->index >= log_.applied();
-  // A damaged log may lack what it knows to be committed; the state machine never goes back.
+  // A damaged log may lack committed entries and need a snapshot for them. The snapshot must still
+  // not be older than the state machine.
   const Index needed =
       log_.damaged() ? previous_index(std::max(log_.applied(), Index{1})) : Index{};
   if (snapshot->index <= std::max(log_.held_commit(), needed) && !replaces) {
@@ -206,17 +210,17 @@ bool Raft::restore(const Message& message) {
   }
   if (!is_member(snapshot->config, config_.id)) return ignored(Reason::kNotMember);
   if (log_.matches(snapshot->index, snapshot->term) && !replaces) {
-    // The log has all of it (paper section 7, figure 13, step 6: "retain log entries following
-    // it"): only learn that it is committed.
+    // The log already has the snapshot's last entry, so keep it and only raise the commit index
+    // (paper section 7, figure 13, step 6: "retain log entries following it").
     commit_from_leader(snapshot->index, from);
     return ignored(Reason::kAlreadyCommitted);
   }
   note({.kind = StepKind::kRestoreStarts, .message = &message});
   SnapshotPtr taken = snapshot;
-  // Mistake: an entry that contradicts the snapshot's last one is left where it stands.
+  // Mistake: keep the term of an entry that conflicts with the snapshot's last entry.
   if (wrong(Mistake::kSnapshotKeepsConflict)) taken = with_term_of(log_, *snapshot);
   log_.restore(std::move(taken));
-  // Mistake: the leader's term is that of its message, not that of the snapshot's last entry.
+  // Mistake: take the term from the snapshot's last entry. The message's term is the right one.
   if (wrong(Mistake::kSnapshotSetsTerm)) {
     term_ = snapshot->term;
     vote_ = kNoNode;

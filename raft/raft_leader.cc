@@ -42,20 +42,21 @@ Status Raft::may_propose() {
                          "the proposal was dropped: this leader is no longer a member");
   }
   if (transferee_ != kNoNode) {
-    // What was appended now could keep the new leader from being up to date (thesis section 3.10).
+    // A new entry could keep the transfer's target from catching up (thesis section 3.10).
     return drop_proposal(Reason::kTransferring,
                          "the proposal was dropped: leadership is being handed over");
   }
   return ok();
 }
 
-// An empty command always fits, and any does while nothing else waits: else it never would.
+// An empty command always fits. So does any command while no other is waiting; otherwise a large
+// one could never be proposed.
 bool Raft::fits_uncommitted(std::uint64_t bytes) const {
   return config_.max_uncommitted_size == 0 || uncommitted_bytes_ == 0 || bytes == 0 ||
          uncommitted_bytes_ + bytes <= config_.max_uncommitted_size;
 }
 
-// A proposal of this node or, forwarded, of another.
+// Handles a proposal from this node, or one that a follower has forwarded.
 Status Raft::handle_proposal(const Message& message) {
   if (role_ == Role::kLeader) {
     RAFT_TRY(may_propose());
@@ -66,7 +67,8 @@ Status Raft::handle_proposal(const Message& message) {
         RAFT_TRY_ASSIGN(const ConfChange change,
                         decode_conf_change(entries[i]->type, entries[i]->data));
         if (refuse_change(change, entries[i]->type)) {
-          // Its place in the log stays, the change does not: proposals are not undone.
+          // Replace the refused change with an empty entry, so that the rest of the proposal goes
+          // ahead.
           entries[i] = std::make_shared<const Entry>();
         } else {
           pending_change_ = {log_.last_index().value + i + 1};
@@ -96,7 +98,7 @@ Status Raft::handle_proposal(const Message& message) {
   return ok();
 }
 
-// Appends to the own log. The leader counts it only when its disk holds it (see persisted()).
+// Appends to the leader's own log. It counts its own copy only once that is durable (persisted()).
 void Raft::append_own(EntryType type, std::string data) {
   const Index index = next_index(log_.last_index());
   uncommitted_bytes_ += data.size();
@@ -104,22 +106,22 @@ void Raft::append_own(EntryType type, std::string data) {
   if (observed()) {
     tell({.kind = EventKind::kAppended, .term = term_, .index = index, .other_index = index});
   }
-  // One acknowledgement to itself speaks for all entries of the next write.
+  // One acknowledgement to itself covers all entries of the next write.
   if (to_self_.size() > to_self_taken_ && to_self_.back().type == MessageType::kAppendReply) {
     to_self_.back().index = index;
     to_self_.back().term = term_;
   } else {
     post(MessageType::kAppendReply, config_.id).index = index;
   }
-  // Mistake: a crash before the disk has it takes away a copy that was counted.
+  // Mistake: count the leader's copy at once, although a crash can still lose it.
   if (wrong(Mistake::kLeaderCountsUnsynced)) {
     Progress* own = find_progress(progress_, config_.id);
     if (own != nullptr && own->maybe_update(index)) maybe_commit();
   }
 }
 
-// Never the leader's own commit index: a follower may hold a conflicting entry there.
-// `read`: the number of the read whose confirmation is asked for, 0 for none.
+// A heartbeat's commit index is capped at the follower's match index, since later entries there may
+// conflict. `read` is the number of the read to confirm, or 0.
 void Raft::broadcast_heartbeat(std::uint64_t read) {
   if (lease_from_answers()) {
     if (read == 0) read = reads_.next_number();
@@ -135,7 +137,8 @@ void Raft::broadcast_heartbeat(std::uint64_t read) {
   }
 }
 
-// Thesis section 6.2: a leader that hears no quorum for an election timeout may have been deposed.
+// Thesis section 6.2: a leader steps down if it has not heard from a majority for an election
+// timeout, since it may have been replaced.
 void Raft::check_quorum() {
   const bool active = quorum_active(members_, progress_, config_.id);
   if (!active) note({.kind = StepKind::kQuorumInactive});
@@ -146,13 +149,13 @@ void Raft::check_quorum() {
 }
 
 void Raft::handle_append_reply(const Message& message, Progress& peer) {
-  // Mistake: the log may have grown since the follower answered.
+  // Mistake: use the leader's last index. The log may have grown since the append was sent.
   const bool by_own_last = wrong(Mistake::kMatchFromOwnLast) && message.from != config_.id;
   const Index acked = by_own_last ? log_.last_index() : message.index;
-  // Mistake: answers may come late.
+  // Mistake: let a late reply lower the match index.
   if (wrong(Mistake::kMatchMayFall)) peer.match = std::min(peer.match, acked);
   const bool news = peer.maybe_update(acked);
-  // A probe that is answered shows where the follower stands, even if it is old news.
+  // A reply to a probe ends the probing, even if it does not raise the match index.
   if (!news && !(peer.state == ProgressState::kProbe && peer.match == message.index)) {
     if (observed() && message.from != config_.id) {
       tell({.kind = EventKind::kMessageIgnored,
@@ -176,7 +179,7 @@ void Raft::handle_append_reply(const Message& message, Progress& peer) {
       peer.become_replicate();
       break;
     case ProgressState::kSnapshot:
-      // Wherever its log joins this one again: it need not be the snapshot that was sent.
+      // Resume as soon as the follower's log reaches this log, with or without the snapshot.
       if (next_index(peer.match) >= log_.first_index()) {
         note({.kind = StepKind::kSnapshotRecovered, .peer = message.from, .progress = &peer});
         peer.become_probe();
@@ -208,8 +211,8 @@ void Raft::handle_append_reply(const Message& message, Progress& peer) {
 void Raft::handle_append_refusal(const Message& message, Progress& peer) {
   note({.kind = StepKind::kRejectionReceived, .message = &message});
   if (message.context == kLostEntries && message.reject_hint < peer.match) {
-    // Rot took entries that the peer had acknowledged. They do not count any more, and it gets them
-    // again. The only way in which match falls within a term.
+    // The follower's disk has lost entries that it had acknowledged. Stop counting them and send
+    // them again. This is the only case in which match falls within a term.
     peer.match = message.reject_hint;
     peer.become_probe();
     if (config_.narrow_on_refusal) peer.window = 1;
@@ -224,7 +227,7 @@ void Raft::handle_append_refusal(const Message& message, Progress& peer) {
   }
   Index probe_at = message.reject_hint;
   if (config_.fast_backtracking && message.log_term.value > 0) {
-    // The leader jumps over its own entries of later terms, too.
+    // The leader also skips its own entries whose term is higher than the hint's.
     probe_at = log_.find_conflict_by_term(message.reject_hint, message.log_term).first;
   }
   if (!peer.maybe_decrease_to(message.index, probe_at)) {
@@ -256,7 +259,7 @@ void Raft::handle_heartbeat_reply(const Message& message, Progress& peer) {
   confirm_reads(message.from, read_number(message.context));
 }
 
-// The commit rule. True if the commit index moved.
+// Applies the commit rule. Returns true if the commit index moved.
 bool Raft::maybe_commit() {
   const Index majority = committed_index(members_, progress_);
   const Index before = log_.committed();

@@ -50,7 +50,7 @@ Result<RaftLog> RaftLog::load(const Storage& storage, const HardState& hard_stat
                      " instead of " + index_text(last));
     }
   }
-  // A commit index may be written without a sync, so that it may be behind what was applied.
+  // The commit index is written without a sync, so the stored one may be lower than `applied`.
   log.applied_ = std::max(applied, previous_index(first));
   log.applying_ = log.applied_;
   log.committed_ = std::max(hard_state.commit, log.applied_);
@@ -116,7 +116,7 @@ void RaftLog::restore(SnapshotPtr snapshot) {
   truncated_term_ = snapshot->term;
   durable_ = snapshot->index;
   handed_out_ = snapshot->index;
-  committed_ = std::max(committed_, snapshot->index);  // above it only while entries are lost
+  committed_ = std::max(committed_, snapshot->index);  // higher only if the log is damaged
   if (lost_end_ && LogEnd{snapshot->index, snapshot->term} >= *lost_end_) lost_end_.reset();
   pending_snapshot_ = std::move(snapshot);
   snapshot_handed_out_ = false;
@@ -193,7 +193,7 @@ void RaftLog::applied_to(Index index) {
 
 void RaftLog::follow_compaction() {
   const Index first = storage_->first_index();
-  // Never past what is applied: the rest is still to be handed out.
+  // Keep the entries that are not applied yet, since the core still has to hand them out.
   const Index through = std::min(previous_index(first), applied_);
   if (through < entries_.first_index() || through > last_index()) return;
   truncated_term_ = term_or_zero(through);

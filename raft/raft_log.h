@@ -1,7 +1,6 @@
-// The log as the core sees it: truncated prefix, durable entries, entries under way to the disk,
-// and entries not yet handed out. All entries are kept in memory (shared with storage and
-// messages), so that reading the log cannot fail; storage is read at the start and asked for
-// snapshots and for how far it has compacted. Owned by `Raft`.
+// The log as the core sees it. All entries stay in memory, shared with storage and messages, so
+// reading the log cannot fail. The core reads the stored log only at the start. Later it asks
+// storage only for snapshots and for the first index after compaction.
 //
 //   truncated | durable | under way to the disk | new |
 //             ^first    ^durable                ^handed out      ^last
@@ -20,16 +19,16 @@ namespace raft {
 
 class RaftLog {
  public:
-  // Reads the stored log. `applied` is how far the state machine has come on its own account.
-  // Errors: kCorruption if what is stored contradicts itself; those of storage.
+  // Reads the stored log. `applied` is the last entry that the state machine has applied. Errors:
+  // kCorruption if the stored state contradicts itself, and any error of storage.
   static Result<RaftLog> load(const Storage& storage, const HardState& hard_state, Index applied,
                               std::optional<LogEnd> lost_end = {});
-  // Goes on over another storage with equal content.
+  // Switches to another storage with the same content.
   void rebind(const Storage& storage) { storage_ = &storage; }
   const Storage& storage() const { return *storage_; }
 
-  // Storage may compact at any time, but never lags behind: a snapshot that is not durable yet is
-  // already the beginning of this log.
+  // Storage may compact at any time. A snapshot that is not durable yet also moves the start of the
+  // log. The higher of the two counts.
   Index first_index() const { return std::max(entries_.first_index(), storage_->first_index()); }
   Index last_index() const { return entries_.last_index(); }
   Term last_term() const { return term_or_zero(last_index()); }
@@ -59,49 +58,50 @@ class RaftLog {
   // True if a log that ends in this entry is at least as up-to-date as this one (paper
   // section 5.4.1).
   bool is_up_to_date(Index index, Term term) const;
-  // The highest entry at or below `index` whose term is at most `term`, and its term: where two
-  // logs may still agree (thesis section 3.5). Entries of unknown term count as candidates with
-  // term 0.
+  // Returns the highest index at or below `index` whose term is at most `term`, and that term. Two
+  // logs may still match there (thesis section 3.5). An unknown term counts as 0.
   std::pair<Index, Term> find_conflict_by_term(Index index, Term term) const;
-  // True while entries that this member stored once, and may have vouched for, are lost by rot. It
-  // must not lead then, nor help to elect a member whose log is older than its own was (the rule of
-  // "protocol-aware recovery", FAST'18); it goes on as soon as a leader has sent them again.
+  // True while disk damage has destroyed entries that this member may have acknowledged. Until a
+  // leader sends them again, it must not lead. It also must not vote for a log that is older than
+  // its own was before the damage ("protocol-aware recovery", FAST'18).
   bool damaged() const { return lost_end_.has_value(); }
-  // Committed entries up to here are held: all of them unless the log is damaged.
+  // The last committed entry that this log holds. It equals committed() unless the log is damaged.
   Index held_commit() const { return std::min(committed_, last_index()); }
   // True if (applied, committed] holds a membership change.
   bool has_unapplied_config_change() const;
 
   // REQUIRES: entry->index == last_index() + 1.
   void push_back(EntryPtr entry);
-  // REQUIRES: committed() < index. What was under way to the disk from there on no longer counts.
+  // Removes the entries from `index` on, even if they are being written. REQUIRES: committed() <
+  // index.
   void truncate_from(Index index);
   // REQUIRES: committed() <= index <= last_index().
   void commit_to(Index index);
-  // Mistake commit-without-floor alone lowers it.
+  // Only the mistake commit-without-floor calls this.
   void lower_commit(Index index);
-  // The snapshot replaces the log.
+  // Replaces the whole log with the snapshot.
   void restore(SnapshotPtr snapshot);
 
-  // Work for the disk that was not handed out yet.
+  // True if there are entries or a snapshot that no Ready has handed out yet.
   bool has_next_write() const { return handed_out_ < last_index() || has_next_snapshot(); }
   bool has_next_snapshot() const { return pending_snapshot_ != nullptr && !snapshot_handed_out_; }
-  // Behind what `out` has already.
+  // Appends the entries that are not handed out yet to `out`.
   void take_next_entries(std::vector<EntryPtr>& out);
   SnapshotPtr take_next_snapshot();
-  // True if not all is durable, handed out or not.
+  // True if some entry is not durable yet.
   bool has_unstable() const { return durable_ < last_index(); }
-  // The disk holds everything up to this entry. Ignored unless the log still has it: a later leader
-  // may have replaced it since the write began.
+  // stable_to() records that the disk holds the log up to this entry. It does nothing if the log no
+  // longer has the entry: a later leader may have replaced it during the write.
   enum class Stable { kAdvanced, kMissing, kReplaced };
   Stable stable_to(Index index, Term term);
   void snapshot_stable(Index index);
 
-  // Committed and durable entries that were not handed out yet. None while a snapshot waits for the
-  // disk. `max_bytes` bounds what is handed out and not yet applied.
+  // These two deal with entries that are committed and durable but not handed out yet. They wait
+  // while a snapshot is being written. `max_bytes` limits the entries that are handed out and not
+  // yet applied.
   bool has_next_committed(std::uint64_t max_bytes) const;
   void take_next_committed(std::uint64_t max_bytes, std::vector<EntryPtr>& out);
-  // Mistake page-limit-skips: all that could be handed out counts as handed out.
+  // Mistake page-limit-skips: marks all committed entries as handed out.
   void skip_committed();
   Index handed_out() const { return handed_out_; }
   // REQUIRES: index <= committed().
@@ -110,7 +110,7 @@ class RaftLog {
   // With true, committed entries are handed out before they are durable: only for a caller that
   // writes each Ready before it applies it (Config::apply_unstable).
   void set_apply_unstable(bool apply_unstable) { apply_unstable_ = apply_unstable; }
-  // Drops what storage has compacted meanwhile.
+  // Drops the entries that storage has compacted.
   void follow_compaction();
 
  private:
@@ -128,12 +128,12 @@ class RaftLog {
   Index applying_;  // handed out for application
   Index applied_;
   std::uint64_t applying_bytes_ = 0;  // of (applied_, applying_]
-  // The limit stopped the last hand-out short: the next waits until some of it is applied.
+  // The size limit cut the last batch short. The next batch waits until the caller applies entries.
   bool applying_paused_ = false;
   SnapshotPtr pending_snapshot_;  // not yet durable
   bool snapshot_handed_out_ = false;
   bool apply_unstable_ = false;
-  std::optional<LogEnd> lost_end_;  // where the log ended before rot took entries from it
+  std::optional<LogEnd> lost_end_;  // where the log ended before the disk was damaged
 };
 
 }  // namespace raft

@@ -1,5 +1,5 @@
-// Membership changes (thesis chapter 4). One takes effect when it is applied, on every member by
-// itself; the caller hands each one that it applies to apply_conf_change().
+// Membership changes (thesis chapter 4). A change takes effect on each member when that member
+// applies it: the caller then passes it to apply_conf_change().
 #include <algorithm>
 #include <utility>
 
@@ -33,9 +33,9 @@ bool Raft::refuse_change(const ConfChange& change, EntryType type) const {
   const bool joint = !members_.outgoing.empty();
   const char* why = nullptr;  // etcd's words, for its log line
   Reason reason = Reason::kPendingConfChange;
-  // Mistake: the one before is not waited for.
+  // Mistake: do not wait for the previous change.
   if (pending_change_ > log_.applied() && !wrong(Mistake::kSeveralChangesPending)) {
-    // Two changes on the way could each rest on a configuration that the other replaces.
+    // With two changes pending, the old and the new majority might not overlap.
     why = "possible unapplied conf change at index";
   } else if (joint && !change.changes.empty()) {
     why = "must transition out of joint config first";
@@ -79,14 +79,14 @@ ConfState Raft::switch_to(Membership membership) {
   if (role_ != Role::kLeader) return members_;
   const Progress* own = find_progress(progress_, config_.id);
   if (own == nullptr || own->is_learner) {
-    // Thesis section 4.2.2. With the switch off it leads on, without counting itself.
+    // Thesis section 4.2.2. With the switch off, it stays leader but does not count itself.
     if (config_.step_down_on_removal) {
       become_follower(term_, kNoNode, Reason::kRemovedFromConfig, kNoNode);
     }
     return members_;
   }
   if (maybe_commit()) {
-    // A smaller majority may hold more.
+    // The new majority may already hold more entries than the old one.
     release_held_reads();
     broadcast_append();
   } else {
@@ -101,8 +101,9 @@ ConfState Raft::switch_to(Membership membership) {
   return members_;
 }
 
-// The leader ends a joint phase that is to end by itself, once the entry that began it is applied.
-// While a transfer blocks proposals it is tried again with each entry applied.
+// With auto_leave, the leader proposes to leave the joint configuration once it has applied the
+// entry that entered it. If a transfer blocks the proposal, it tries again after each applied
+// entry.
 void Raft::leave_joint_if_due() {
   if (role_ != Role::kLeader || !members_.auto_leave || log_.applied() < pending_change_) return;
   if (handle_proposal({.type = MessageType::kPropose,

@@ -32,9 +32,9 @@ void Raft::handle_read_index(const Message& message, ReadMode mode) {
   const bool alone = members_.outgoing.empty() && members_.voters.size() == 1 &&
                      members_.voters.front() == config_.id;
   if (alone) return answer_read(message, log_.committed());
-  // Mistake: this leader may not know yet what is committed.
+  // Mistake: answer before this leader has committed an entry of its own term.
   if (!committed_in_own_term() && !wrong(Mistake::kReadBeforeOwnCommit)) {
-    // Entries of older terms may be committed without this leader knowing it yet.
+    // Hold the read: entries of older terms may be committed without this leader knowing it yet.
     held_reads_.emplace_back(message, mode);
     return;
   }
@@ -42,19 +42,19 @@ void Raft::handle_read_index(const Message& message, ReadMode mode) {
 }
 
 void Raft::start_read(Message request, ReadMode mode) {
-  // Without check-quorum nobody keeps a lease, whoever asks for it.
+  // Without check-quorum there is no lease, so a lease read is handled as a safe read.
   if (mode == ReadMode::kLease && config_.check_quorum) {
-    // A transfer lets others ignore the lease, as long as the order to take over may arrive.
+    // In a transfer, voters ignore the lease. So it is void once TimeoutNow may be in flight.
     const bool given_up = transferee_ != kNoNode || (lease_given_up_ && config_.rules >= 6);
-    // A member's ticks need not come together with this leader's: its last one may come earlier.
+    // Nodes do not tick in step, so a follower's timeout may end up to one tick earlier.
     const std::uint64_t now = config_.rules >= 6 ? ticks_ + 1 : ticks_;
     const bool trusted =
         !config_.lease_from_answers ||
         (!given_up && lease_.holds(members_, config_.id, now, config_.election_tick));
     if (trusted) return answer_read(request, log_.committed());
   }
-  // The index is taken now: what is committed when the answers come may be more, but also the work
-  // of a later leader.
+  // Take the commit index now. The heartbeat replies prove only that this node was leader at this
+  // moment.
   broadcast_heartbeat(reads_.add(std::move(request), log_.committed(), config_.id));
 }
 
@@ -65,13 +65,13 @@ void Raft::release_held_reads() {
 
 void Raft::confirm_reads(NodeId from, std::uint64_t number) {
   if (number == 0) return;
-  // Mistake: the member may have answered long before its answer came.
+  // Mistake: count the lease from the reply's arrival, although the reply may have been delayed.
   if (wrong(Mistake::kLeaseFromReply)) {
     lease_.renewed(from, ticks_);
   } else {
     lease_.answered(number, from);
   }
-  // Mistake: what an earlier question was answered counts for the newest.
+  // Mistake: let a reply to an earlier heartbeat confirm the newest read.
   if (wrong(Mistake::kReadContextReused) && !reads_.empty()) number = reads_.newest();
   for (const ReadQueue::Read& read : reads_.acknowledge(members_, number, from)) {
     answer_read(read.request, read.index);

@@ -1,4 +1,4 @@
-// What the caller is asked to do, and what it reports back (raw_node.h says the order).
+// Builds each Ready and handles the caller's reports on it. raw_node.h explains the order.
 #include <algorithm>
 #include <utility>
 
@@ -56,15 +56,15 @@ void Raft::ready(Ready& out) {
   log_.take_next_entries(out.entries);
   out.must_sync = out.must_sync || !out.entries.empty();
   log_.take_next_committed(config_.max_committed_size_per_ready, out.committed_entries);
-  // Mistake: the rest of what is committed counts as handed out.
+  // Mistake: mark the committed entries that did not fit as handed out, too.
   if (wrong(Mistake::kPageLimitSkips) && !out.committed_entries.empty()) log_.skip_committed();
   out.messages.swap(messages_);
   out.messages_after_sync.swap(messages_after_sync_);
   out.id.number = next_ready_++;
   out.id.term = term_;
   if (log_.has_unstable()) {
-    // Also if this Ready writes nothing: an earlier report may be void because the term has changed
-    // since, and then this one speaks for its entries.
+    // Set these even if this Ready writes nothing. The core ignores reports from an older term, so
+    // this Ready may have to cover the entries of an earlier one.
     out.id.last_index = log_.last_index();
     out.id.last_term = log_.last_term();
   }
@@ -75,11 +75,12 @@ void Raft::ready(Ready& out) {
   }
 }
 
-// What the disk reports. A report of an older term is void for entries: a leader in between may
-// have replaced them, and the same term and index may stand for another write ("ABA").
+// Marks a finished write as durable. Entries written in an older term do not count. Another leader
+// may have replaced them since, and the same index and term may now belong to a later write (the
+// ABA problem).
 void Raft::stable(const ReadyId& id) {
   if (id.last_index.value > 0) {
-    const bool any_term = wrong(Mistake::kStableWithoutTerm);  // mistake: no look at the terms
+    const bool any_term = wrong(Mistake::kStableWithoutTerm);  // mistake: ignore the terms
     const Term last_term = any_term ? log_.term_or_zero(id.last_index) : id.last_term;
     if (id.term != term_ && !any_term) {
       note({.kind = StepKind::kWriteOfOlderTerm, .term = id.term});
@@ -102,7 +103,7 @@ void Raft::stable(const ReadyId& id) {
       }
     }
   }
-  // A snapshot that is installed stays so, whoever leads by now.
+  // An installed snapshot stays valid even if the term has changed.
   if (id.snapshot_index.value > 0) {
     log_.snapshot_stable(id.snapshot_index);
     leave_joint_if_due();
@@ -117,14 +118,14 @@ void Raft::persisted(const ReadyId& id) {
     outstanding_.erase(outstanding_.begin());
     durable_term_ = std::max(durable_term_, done.id.term);
     stable(done.id);
-    // The vote, or a candidate's requests, leave only now. The time spent waiting for the disk must
-    // not be taken from the election that they belong to.
+    // The vote, or a candidate's requests, are sent only now. Reset the timer, so that a slow disk
+    // does not shorten the election.
     if (done.stores_vote && done.id.term == term_ && role_ != Role::kLeader && config_.rules >= 7) {
       timer_.elapsed = 0;
     }
-    // Own votes and acknowledgements are messages like others: those of an older term are ignored.
+    // Handle the node's own votes and acknowledgements like other messages: ignore older terms.
     for (std::size_t i = 0; i < done.to_self; ++i) {
-      // Not in its place: to handle it may add to the list.
+      // Move the message out first, since handling it may grow the list.
       const Message message = std::move(to_self_[i]);
       if (message.type == MessageType::kAppendReply && message.index > log_.durable()) continue;
       const bool current = message.term == term_ || message.type == MessageType::kPreVoteReply;

@@ -12,8 +12,7 @@ void Raft::broadcast_append() {
   }
 }
 
-// Appends leave with the next Ready, one per follower: what is proposed until then shares the
-// message.
+// Marks an append as due. The next Ready sends it, so all proposals until then share one message.
 void Raft::owe_append(NodeId to, Progress& peer, bool even_if_empty) {
   if (!config_.coalesce_appends) {
     send_append(to, peer, even_if_empty);
@@ -23,7 +22,7 @@ void Raft::owe_append(NodeId to, Progress& peer, bool even_if_empty) {
   peer.owed_empty = peer.owed_empty || even_if_empty;
 }
 
-// More than one message only where a size limit cuts them.
+// Sends more than one append only if the size limit splits the entries.
 void Raft::send_all(NodeId to, Progress& peer) {
   while (send_append(to, peer, false)) {
   }
@@ -41,15 +40,16 @@ void Raft::flush_appends() {
 
 bool Raft::append_sendable(const Progress& peer, bool even_if_empty) const {
   if (peer.is_paused()) return false;
-  // A snapshot to one that does not answer anyway would only be lost.
+  // The follower needs a snapshot. Send one only if it has answered recently.
   if (!log_.knows_term(previous_index(peer.next))) return peer.recently_active;
-  // With a full window only an empty message goes out, so that lost ones are noticed.
+  // With a full window, send only empty appends. They reveal whether earlier ones were lost.
   const bool full =
       peer.state == ProgressState::kReplicate && peer.inflights.full(inflight_limits(peer));
   return even_if_empty || (!full && peer.next <= log_.last_index());
 }
 
-// Sends the follower what it lacks, at most max_size_per_message. False if nothing was sent.
+// Sends the follower its missing entries, up to max_size_per_message. Returns false if it sent
+// nothing.
 bool Raft::send_append(NodeId to, Progress& peer, bool even_if_empty) {
   if (!append_sendable(peer, even_if_empty)) return false;
   const Index previous = previous_index(peer.next);
@@ -70,17 +70,17 @@ bool Raft::send_append(NodeId to, Progress& peer, bool even_if_empty) {
   return true;
 }
 
-// What the follower needs is compacted away: it gets a snapshot instead, if it answers at all.
+// Sends a snapshot, because the entries that the follower needs are compacted.
 bool Raft::send_snapshot(NodeId to, Progress& peer) {
   if (!peer.recently_active) return false;
   Result<SnapshotPtr> snapshot = log_.storage().snapshot();
   if (!snapshot) {
-    // In the making: asked again with the next answer. Anything else is a broken disk.
+    // kUnavailable means that the snapshot is not ready; the follower's next reply causes a retry.
     if (snapshot.error().code != Code::kUnavailable) halt("the disk cannot read the snapshot");
     return false;
   }
   const Index index = (*snapshot)->index;
-  if (next_index(index) < log_.first_index()) return false;  // a newer one must be on its way
+  if (next_index(index) < log_.first_index()) return false;  // too old: wait for a newer one
   note({.kind = StepKind::kSnapshotSent,
         .peer = to,
         .progress = &peer,
@@ -97,7 +97,7 @@ bool Raft::send_snapshot(NodeId to, Progress& peer) {
   return true;
 }
 
-// Lost messages leave a gap between what was sent ahead and what arrived: find out where it is.
+// A lost append leaves a gap in the pipeline, so go back to probing.
 void Raft::report_unreachable(NodeId peer) {
   Progress* progress = find_progress(progress_, peer);
   if (halted_ != nullptr || role_ != Role::kLeader || progress == nullptr) return;
@@ -111,7 +111,7 @@ void Raft::report_snapshot(NodeId peer, bool delivered) {
   if (progress->state != ProgressState::kSnapshot) return;
   if (!delivered) progress->pending_snapshot = {};
   progress->become_probe();
-  // Delivered: its acknowledgement is to come. Failed: not again before the next heartbeat.
+  // If it was delivered, wait for the acknowledgement. If not, wait for the next heartbeat.
   progress->paused = true;
 }
 

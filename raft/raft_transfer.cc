@@ -10,7 +10,7 @@ Status Raft::transfer_leader(NodeId to) {
   return ok();
 }
 
-// `to` asks for it, or somebody for it: a follower passes that on.
+// Starts a transfer to `to`. A follower forwards the request to its leader.
 void Raft::handle_transfer(NodeId to) {
   if (role_ == Role::kFollower && leader_ != kNoNode) {
     send({.type = MessageType::kTransferLeader, .to = leader_, .from = to});
@@ -26,7 +26,7 @@ void Raft::handle_transfer(NodeId to) {
     return;
   }
   if (ticks_ < may_commit_at_) {
-    // Who is elected by a transfer does not wait for the lease of the leader before this one.
+    // Refuse while the previous leader's lease may run: the target would not wait for that lease.
     tell({.kind = EventKind::kMessageIgnored,
           .reason = Reason::kFormerLease,
           .peer = to,
@@ -37,7 +37,7 @@ void Raft::handle_transfer(NodeId to) {
   abort_transfer(Reason::kTransferring);
   if (to == config_.id) return;
   note({.kind = StepKind::kTransferStarts, .peer = to});
-  // It must come about within an election timeout.
+  // The transfer must finish within one election timeout.
   timer_.elapsed = 0;
   transferee_ = to;
   lease_.clear();
@@ -46,7 +46,7 @@ void Raft::handle_transfer(NodeId to) {
     send_timeout_now(to);
     note({.kind = StepKind::kTimeoutNowAtOnce, .peer = to});
   } else {
-    // First what it lacks; the answer that completes it sends the order.
+    // Let the target catch up first. handle_append_reply() then sends TimeoutNow.
     owe_append(to, *peer, true);
   }
 }
@@ -63,13 +63,13 @@ void Raft::abort_transfer(Reason reason) {
   tell({.kind = EventKind::kTransferAborted, .reason = reason, .peer = was, .term = term_});
 }
 
-// A follower that forgets its leader may grant (pre-)votes although check-quorum's lease runs: for
-// who knows that the leader is gone.
+// After a follower forgets its leader, it may grant votes and pre-votes despite check-quorum's
+// lease. This is for callers that know that the leader is gone.
 Status Raft::forget_leader() {
   if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
   if (role_ != Role::kFollower) return ok();
   if (config_.read_mode == ReadMode::kLease) {
-    // The leader answers reads on the strength of that very lease.
+    // Refuse, since the leader may be answering reads from that lease.
     note({.kind = StepKind::kForgetRefused});
     return Error{Code::kUnavailable, "a leader is not forgotten while it may answer lease reads"};
   }

@@ -35,7 +35,7 @@ Result<RawNode> RawNode::create(Config config, const Storage& storage, Observer*
   RAFT_TRY_ASSIGN(InitialState initial, storage.initial_state());
   RAFT_TRY_ASSIGN(RaftLog log,
                   RaftLog::load(storage, initial.hard_state, config.applied, initial.lost_end));
-  // Mistake: term and vote were kept in memory only.
+  // Mistake: forget the term and the vote, as if they had never been stored.
   if (config.mistakes.has(Mistake::kTermLostOnRestart)) {
     initial.hard_state = {{}, kNoNode, initial.hard_state.commit};
   }

@@ -1,15 +1,14 @@
-// One member's core as its caller sees it: hand it ticks, messages and proposals, take a Ready, do
-// what it asks, report back. The order that makes it safe (durable before it counts):
+// The public interface of one member's core. The caller passes in ticks, messages and proposals,
+// takes a Ready, does the work in it, and reports back. Raft is safe only in this order:
 //
-//   1. persist ready.snapshot, ready.entries and ready.hard_state in one transaction;
-//   2. send ready.messages at any time, ready.messages_after_sync only once that write and all
-//      before it are durable (an answer may vouch for entries of an earlier write);
-//   3. then persisted(ready.id);
-//   4. apply ready.committed_entries, then applied(index of the last).
+//   1. Write ready.snapshot, ready.entries and ready.hard_state in one transaction.
+//   2. Send ready.messages at any time. Send ready.messages_after_sync only when this write and all
+//      earlier ones are durable, since a reply may confirm entries of an earlier write.
+//   3. Then call persisted(ready.id).
+//   4. Apply ready.committed_entries, then call applied() with the last index.
 //
-// Several Readies may be outstanding. A leader counts its own entry, and a candidate its own vote,
-// only in persisted(). Plain copies do not compile, since a copy needs a storage of its own:
-// clone().
+// driver.h has this loop. Several Readies may be outstanding at once. A leader counts its own
+// entry, and a candidate its own vote, only in persisted().
 #pragma once
 
 #include <memory>
@@ -35,13 +34,13 @@ struct SoftState {
   bool operator==(const SoftState&) const = default;
 };
 
-// Names one write. Carries what is needed to tell whether the entries written are still those of
-// the log when the disk reports back: a later leader may have replaced them meanwhile.
+// Identifies one write. A later leader may replace the entries while they are being written; these
+// fields let the core notice that.
 struct ReadyId {
   std::uint64_t number = 0;  // from 1, in order
-  Term term;                 // of the node when the Ready was taken
-  // Last entry of the log, if some of it was not durable; 0: all was. Set also if this write has no
-  // entries itself: then it speaks for those of earlier writes.
+  Term term;                 // the node's term when the Ready was taken
+  // The last entry of the log, or 0 if the whole log was durable. It is set even if this Ready has
+  // no entries, and then covers those of earlier writes.
   Index last_index;
   Term last_term;
   Index snapshot_index;  // 0: none
@@ -49,7 +48,7 @@ struct ReadyId {
 };
 
 struct ReadState {
-  Index index;  // answer once applied has reached it
+  Index index;  // answer the read once this entry is applied
   std::string context;
   bool operator==(const ReadState&) const = default;
 };
@@ -79,7 +78,8 @@ struct VoteTally {
   bool operator==(const VoteTally&) const = default;
 };
 
-// A copy of what one would look at; `progress` and `transferee` only on a leader.
+// A copy of the core's state, for display and checks. Only a leader has `progress` and
+// `transferee`.
 struct NodeStatus {
   NodeId id;
   HardState hard_state;
@@ -92,78 +92,79 @@ struct NodeStatus {
   ConfState config;
   std::vector<std::pair<NodeId, Progress>> progress;  // ascending by node, the leader included
   bool is_learner = false;
-  const char* halted = nullptr;  // why this core refuses to go on; null: it runs
+  const char* halted = nullptr;  // why the core has halted; null if it runs
 };
 
 class RawNode {
  public:
-  // `storage` must outlive the node; `observer` may be null. Errors: kInvalidArgument for a config
-  // that cannot be, kCorruption for a storage whose state contradicts itself.
+  // `storage` must outlive the node; `observer` may be null. Errors: kInvalidArgument for an
+  // invalid config, kCorruption if the stored state contradicts itself.
   static Result<RawNode> create(Config config, const Storage& storage, Observer* observer);
   RawNode(RawNode&&) noexcept;
   RawNode& operator=(RawNode&&) noexcept;
   RawNode(const RawNode&) = delete;
   RawNode& operator=(const RawNode&) = delete;
   ~RawNode();
-  // The same state over another storage with equal content.
+  // Copies the core. The copy needs a storage of its own, with the same content.
   RawNode clone(const Storage& storage, Observer* observer) const;
 
   void tick();
   // Starts an election now (MsgHup), whatever the timer says.
   Status campaign();
-  // Errors: kUnavailable if dropped: no leader here, or a transfer is under way.
+  // Errors: kUnavailable if the proposal is dropped, for example without a leader or during a
+  // transfer.
   Status propose(std::string data);
-  // Proposes a membership change (thesis chapter 4); with `first_version` as an entry that nodes
-  // without joint configurations understand: a single change, no transition. One that may not be
-  // appended now leaves an empty entry (Config::conf_change_validation). Errors as propose();
-  // kInvalidArgument for a first version that is none.
+  // Proposes a membership change (thesis chapter 4). `first_version` selects the V1 entry, which
+  // holds a single change and no transition. If the change is not allowed now, the leader appends
+  // an empty entry instead (Config::conf_change_validation). Errors: those of propose(), and
+  // kInvalidArgument if the change does not fit a V1 entry.
   Status propose_conf_change(const ConfChange& change, bool first_version = false);
-  // The caller is applying a committed membership change, before applied() of its entry: it takes
-  // effect now. Returns the new configuration, to be stored with the applied index. Errors:
-  // kInvalidArgument if the change cannot be made; the configuration stays, as on every member.
+  // Puts a committed membership change into effect. Call it before applied() for its entry. Returns
+  // the new configuration; store it with the applied index. Errors: kInvalidArgument if the change
+  // is impossible. Then the configuration stays as it is, on every member.
   Result<ConfState> apply_conf_change(const ConfChange& change);
-  // Asks for an index from which a read may be answered; it comes as a ReadState with this context
-  // in a later Ready of this node, or never (no leader, or leadership lost): the caller times out.
-  // `mode`: how this one is answered where this node leads; nullopt: as Config says.
+  // Asks for an index at which a read is safe. A later Ready of this node brings it as a ReadState
+  // with this context. Without a leader, or if the leader changes, no answer may come, so the
+  // caller needs a timeout. If this node is the leader, `mode` overrides Config::read_mode.
   Status read_index(std::string context, std::optional<ReadMode> mode = std::nullopt);
-  // Asks the leader, here or elsewhere, to hand leadership to `to`. Nothing follows if it cannot.
+  // Asks the leader, which may be another node, to hand leadership to `to`. The request may fail
+  // silently.
   Status transfer_leader(NodeId to);
-  // A follower forgets its leader, without a change of term, until it hears of it again.
+  // Makes a follower forget its leader until it hears from it again. The term does not change.
   Status forget_leader();
-  // A message to this node itself that is durable now (Config::hand_out_own_messages).
+  // Handles a message of this node to itself that is now durable (Config::hand_out_own_messages).
   void step_own(const Message& message);
-  // A message from another member. Errors: kInvalidArgument for local types, types that do not
-  // exist and numbers that contradict each other, kNotFound for replies from a node that is no
-  // member, kUnavailable for a proposal that is dropped. What contradicts the stored log halts the
-  // node instead (status().halted).
+  // Handles a message from another member. Errors: kInvalidArgument for a local or unknown type or
+  // for contradictory numbers, kNotFound for a reply from a non-member, kUnavailable for a dropped
+  // proposal. If the message contradicts the stored log, the node halts (see halted()).
   Status step(const Message& message);
 
-  // What was sent to the peer did not arrive: no longer send ahead of its answers.
+  // Reports that a message to the peer was lost. The leader stops pipelining appends to it.
   void report_unreachable(NodeId peer);
-  // How the sending of a snapshot to the peer ended; until then nothing else is sent to it.
+  // Reports whether the snapshot reached the peer. The leader sends it no appends while it waits.
   void report_snapshot(NodeId peer, bool delivered);
 
   bool has_ready() const;
-  // Takes the work to do. Nothing of it is handed out twice.
+  // Returns the work that is due. No work is handed out twice.
   Ready ready();
-  // The same, in the place of a Ready whose work is done: its vectors keep their capacity.
+  // The same, but reuses a finished Ready, so that its vectors keep their capacity.
   void ready(Ready& out);
-  // The write of that Ready is durable, and with it all earlier ones. Each Ready must be reported,
-  // also one with nothing to write: it counts as durable as soon as all before it are. In order of
-  // the numbers; several may be reported by the last.
+  // Reports that the write of this Ready and all earlier writes are durable. Report every Ready, in
+  // order; a report also covers all earlier Readies. A Ready with nothing to write is durable as
+  // soon as all earlier ones are.
   void persisted(const ReadyId& id);
-  // The state machine has applied everything up to `index`.
+  // Reports that the state machine has applied all entries up to `index`.
   void applied(Index index);
 
-  // The election timer fires `ticks` own ticks from now, until its next reset (`timer n3 4`).
+  // Makes the election timer fire `ticks` ticks from now, unless it is reset first (`timer n3 4`).
   void set_timer(std::uint64_t ticks);
-  // The election timer fires when `ticks` have passed since its last reset, until its next one.
+  // Makes the election timer fire `ticks` ticks after its last reset, unless it is reset again.
   void set_timer_limit(std::uint64_t ticks);
-  // With false this member neither leads nor campaigns until it is told otherwise, for `reason`; it
-  // goes on as a follower. For a caller that cannot store entries at the moment.
+  // With false, this member becomes a follower and starts no election until it is called with true.
+  // Use it while the caller cannot store entries. Observers see `reason`.
   void set_may_lead(bool may_lead, Reason reason);
-  // Takes over the fields that may change while running: election_tick (from the next timer reset
-  // on), heartbeat_tick, limits, switches. id, applied and rng are ignored.
+  // Changes the settings of a running core. A new election_tick applies from the next timer reset.
+  // The fields id, applied and rng are ignored.
   void reconfigure(const Config& config);
 
   NodeId id() const;
@@ -172,9 +173,10 @@ class RawNode {
   NodeId vote() const;
   NodeId leader() const;
   Index commit() const;
-  Index last_index() const;  // of stored and not yet stored entries
+  Index last_index() const;  // includes entries that are not stored yet
   Index first_index() const;
-  // Entry of the log, stored or not. REQUIRES: first_index() <= index <= last_index().
+  // Returns an entry, even if it is not stored yet. REQUIRES: first_index() <= index <=
+  // last_index().
   EntryPtr entry(Index index) const;
   Result<Term> term_at(Index index) const;
   NodeStatus status() const;
@@ -187,7 +189,6 @@ class RawNode {
  private:
   explicit RawNode(std::unique_ptr<Raft> raft);
   std::unique_ptr<Raft> raft_;
-  // SoftState and HardState as last handed out live in Raft, so that a clone has them too.
 };
 
 }  // namespace raft

@@ -19,7 +19,8 @@ std::vector<ReadQueue::Read> ReadQueue::acknowledge(const ConfState& config, std
   const bool known = std::any_of(read->acks.begin(), read->acks.end(),
                                  [from](const auto& ack) { return ack.first == from; });
   if (!known) read->acks.emplace_back(from, true);
-  // Learners may be among the acknowledgements; only voters count, of both halves while joint.
+  // Learners may acknowledge too, but only voters count. A joint configuration needs both
+  // majorities.
   if (vote_result(config, read->acks) != VoteResult::kWon) return {};
   const auto end = read + 1;
   std::vector<Read> confirmed(std::make_move_iterator(reads_.begin()),

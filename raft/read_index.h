@@ -1,5 +1,5 @@
-// Reads that wait for a majority to confirm that their leader still leads (thesis section 6.4).
-// Value type; owned by `Raft`, meaningful only while leading.
+// Reads that wait until a majority confirms that this node is still the leader (thesis section
+// 6.4). `Raft` uses these classes only while it is the leader.
 #pragma once
 
 #include <cstdint>
@@ -17,20 +17,20 @@ class ReadQueue {
   struct Read {
     std::uint64_t number = 0;  // travels with the heartbeat that asks for confirmation
     Message request;
-    Index index;  // commit index when the leader took note of it: never a later one
+    Index index;  // the commit index when the read was queued
     Votes acks;
   };
 
   bool empty() const { return reads_.empty(); }
-  // Takes note of a read at `index`, acknowledged by the leader itself. Returns its number: never
-  // the same twice, so that an answer to an older heartbeat cannot confirm a newer read.
+  // Queues a read at `index`, with the leader's own acknowledgement, and returns its number.
+  // Numbers never repeat, so a reply to an older heartbeat cannot confirm a newer read.
   std::uint64_t add(Message request, Index index, NodeId leader);
   // A number for a heartbeat that no read waits for.
   std::uint64_t next_number() { return next_number_++; }
   // The newest read's number, 0 if there is none.
   std::uint64_t newest() const { return reads_.empty() ? 0 : reads_.back().number; }
-  // A member confirmed the heartbeat of that read. Returns the reads that a quorum of `config` has
-  // thereby confirmed: this one and all before it, oldest first.
+  // Records a member's reply to the heartbeat of read `number`. If that completes a majority,
+  // removes and returns this read and all earlier ones, oldest first.
   std::vector<Read> acknowledge(const ConfState& config, std::uint64_t number, NodeId from);
   void clear() { reads_.clear(); }
   void append_conduct(const NodeNames& names, std::string& out) const;  // conduct.h
@@ -40,16 +40,16 @@ class ReadQueue {
   std::uint64_t next_number_ = 1;
 };
 
-// How long a leader may trust that it still leads: a member that answered a heartbeat helps nobody
-// else to power for an election timeout (thesis section 6.4.1, with check-quorum). Counted from the
-// sending of the heartbeat, since the member may have handled it at once. Times are the leader's
-// own ticks.
+// Tracks how long a leader can be sure that it still leads. With check-quorum, a member that
+// answers a heartbeat votes for no other node for an election timeout (thesis section 6.4.1). That
+// time counts from when the heartbeat was sent, since it may have arrived at once. All times are
+// the leader's ticks.
 class Lease {
  public:
-  // A heartbeat with this number goes to all.
+  // Records that the leader sent a heartbeat with this number to all members.
   void sent(std::uint64_t number, std::uint64_t now, std::uint64_t election_tick);
   void answered(std::uint64_t number, NodeId from);
-  // The member is taken to stand by its leader from `tick` on.
+  // Records that the member's promise not to vote starts at `tick`.
   void renewed(NodeId from, std::uint64_t tick);
   bool holds(const ConfState& config, NodeId self, std::uint64_t now,
              std::uint64_t election_tick) const;
@@ -61,13 +61,13 @@ class Lease {
     std::uint64_t tick = 0;
   };
   std::vector<Round> rounds_;  // oldest first
-  // When the newest heartbeat was sent that the member has answered.
+  // For each member, the tick at which the leader sent the newest heartbeat that it answered.
   std::vector<std::pair<NodeId, std::uint64_t>> answers_;
 };
 
-// The context of a heartbeat: the number, 8 bytes, lowest first. 0 becomes no context.
+// Encodes the number as a heartbeat's context: 8 bytes, little-endian. 0 gives an empty context.
 Context read_context(std::uint64_t number);
-// 0 if the context is none.
+// Decodes such a context. Returns 0 for any other text.
 std::uint64_t read_number(std::string_view context);
 
 }  // namespace raft

@@ -1,6 +1,6 @@
-// A stream of random numbers that is a value: copies go the same way, and every compiler draws the
-// same numbers (splitmix64, Steele et al. 2014). Each consumer owns a stream of its own, so that a
-// new draw in one place leaves the others alone.
+// A stream of random numbers (splitmix64, Steele et al. 2014). Copies draw the same numbers, and so
+// does every compiler. Each user has its own stream, so that a new draw in one place does not
+// change the others.
 #pragma once
 
 #include <cstdint>
@@ -29,7 +29,8 @@ class Rng {
     return low + below(high - low + 1);
   }
 
-  // True with probability numerator / denominator. Draws nothing when it cannot be otherwise.
+  // Returns true with probability numerator / denominator. Draws no number if the result is
+  // certain.
   bool chance(std::uint64_t numerator, std::uint64_t denominator) {
     if (numerator == 0) return false;
     if (numerator >= denominator) return true;

@@ -1,5 +1,5 @@
-// A node's status as etcd prints it (raft's Status.MarshalJSON): ids in hexadecimal, names of
-// states as there, so that tools made for the one read the other.
+// Prints a node's status in etcd's format (Status.MarshalJSON), with hexadecimal ids and etcd's
+// names for states. Tools for etcd can read it.
 #pragma once
 
 #include <string>

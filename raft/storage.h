@@ -1,4 +1,5 @@
-// Where the core reads what was stored. The server writes it (kv/server.h); the core only reads.
+// The interface through which the core reads its stored state. Only the server writes
+// (kv/server.h).
 #pragma once
 
 #include <compare>
@@ -24,21 +25,20 @@ struct LogEnd {
 struct InitialState {
   HardState hard_state;  // commit: max(stored commit, applied, snapshot index)
   ConfState config;
-  // Set if rot has taken entries from the stored log: it ended here, and only what is before the
-  // first damaged entry is offered. Commit and applied index may be beyond that then.
+  // Set if disk damage has destroyed entries: the log used to end here. Storage then offers only
+  // the entries before the first damaged one, and the commit and applied indexes may lie beyond
+  // them.
   std::optional<LogEnd> lost_end = {};
 };
 
-// Entries [first_index, last_index] are there; the term of first_index - 1 is known too (it is the
-// snapshot's). Reads after a failure of the disk may return kCorruption or kIo: the core then
-// halts.
+// Holds the entries [first_index, last_index], and knows the term of first_index - 1 from the
+// snapshot. After a disk failure, reads may return kCorruption or kIo; the core then halts.
 class Storage {
  public:
   virtual ~Storage() = default;
   virtual Result<InitialState> initial_state() const = 0;
-  // Entries in [first, end), cut after the first entry that makes the sum of encoded sizes exceed
-  // `max_bytes` (always at least one). Errors: kNotFound if first was compacted, kUnavailable if
-  // end > last_index + 1.
+  // Returns the entries in [first, end) that fit in `max_bytes` when encoded, but at least one.
+  // Errors: kNotFound if `first` was compacted, kUnavailable if end > last_index + 1.
   virtual Result<std::vector<EntryPtr>> entries(Index first, Index end,
                                                 std::uint64_t max_bytes) const = 0;
   // Errors as above.

@@ -1,4 +1,4 @@
-// What a Storage that keeps its log in an EntryList answers to the core, and how it refuses.
+// Helpers for a Storage that keeps its log in an EntryList. They check ranges and build the errors.
 #pragma once
 
 #include <cstdint>

@@ -18,7 +18,7 @@ using Term = Strong<struct TermTag>;      // 0: before the first election
 using Index = Strong<struct IndexTag>;    // 1: the first entry; 0: before it
 
 inline constexpr NodeId kNoNode{0};
-// Another name for each node; place 0 is for none.
+// Maps each node id to another id, for renaming nodes. Element 0 stands for kNoNode.
 using NodeNames = std::array<std::uint8_t, 10>;
 
 constexpr Index next_index(Index i) { return {i.value + 1}; }

@@ -1,6 +1,6 @@
-// Between the core's plain values and the bytes of eraft.proto. The only way to and from protobuf.
-// Equal values give equal bytes. Decoding takes nothing for granted: bytes may come from a damaged
-// file.
+// Converts the core's values to and from the bytes of eraft.proto. No other code uses protobuf for
+// them. Equal values give equal bytes. Decoding checks everything, since the bytes may come from a
+// damaged file.
 #pragma once
 
 #include <string>
