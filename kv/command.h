@@ -40,7 +40,7 @@ struct Command {
   // from 1.
   std::uint64_t client = 0;  // 0: no session
   std::uint64_t sequence = 0;
-  // How many sessions the table may hold behind this command. It travels in the log, since every
+  // How many sessions the table may hold after this command. It travels in the log, since every
   // node has to forget the same ones. 0: no limit.
   std::uint64_t session_limit = 0;
   std::vector<Command> ops{};   // batch: neither batch nor compact, without sessions

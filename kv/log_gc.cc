@@ -7,7 +7,7 @@
 namespace kv {
 namespace {
 
-// Deleted rows of one transaction: few enough that no write waits long behind them.
+// How many rows one transaction deletes: few enough that other writes do not wait long.
 constexpr std::uint64_t kRowsPerPiece = 256;
 
 }  // namespace

@@ -42,8 +42,7 @@ enum class NoteKind : std::uint8_t {
   kHasNoCall,     // what it was asked for is not part of the protocol
 };
 
-// Where a program of the user's own does something else than Raft's rules
-// (app/simulation/own_core/difference.h).
+// A point where a user's own core deviates from Raft's rules (kv/difference.h).
 struct Difference;
 
 struct Note {

@@ -129,12 +129,12 @@ bool Server::reads_carelessly() const {
 
 std::vector<Answer> Server::take_answers() { return std::exchange(answers_, {}); }
 
-// Whether the entry of `pending` is decided once entry `index` of `term` is committed. One of an
-// older term is, wherever it stands: no log holds it behind an entry of a newer term, and what is
-// before `index` is applied. One of a newer term at a place that is taken has lost it, too; the
-// leader that took it did so with an entry of its own, still newer term, which follows.
+// True if the outcome of `pending` is known once entry `index` of `term` is committed. That holds
+// for every entry of an older term: it is either applied already, or it would follow an entry of a
+// newer term, which no log allows. An entry of a newer term has to wait for a commit in that term
+// or a later one.
 bool Server::is_settled(const Pending& pending, raft::Index index, raft::Term term) const {
-  // Rules 5 went by the index alone: what stood behind the end of the new log waited on.
+  // Rules 5 compare only the index, so requests past the end of the new leader's log keep waiting.
   if (node_->rules() < 6) return pending.index <= index;
   return std::pair(pending.term, pending.index) <= std::pair(term, index);
 }
@@ -353,7 +353,7 @@ std::vector<SyncedMessage> Server::take_synced_messages() { return std::exchange
 
 Result<std::optional<Applied>> Server::apply_committed() {
   if (unwritten_apply_) return write_apply();
-  // What comes behind a snapshot waits until that is in its place.
+  // Entries after a snapshot wait until the snapshot is installed.
   if (to_apply_.empty() || unwritten_install_ != nullptr) return std::optional<Applied>();
   Applied done;
   done.entries = std::exchange(to_apply_, {});

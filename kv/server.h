@@ -64,7 +64,7 @@ struct Applied {
   raft::Index first;
   raft::Index last;
   std::vector<raft::EntryPtr> entries;
-  raft::Index compacted;  // the log now starts behind it; 0: nothing was compacted
+  raft::Index compacted;  // the log now starts after this entry; 0: nothing was compacted
 };
 
 // How a server keeps house.

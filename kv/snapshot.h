@@ -56,7 +56,7 @@ using ReplyPtr = std::shared_ptr<const ChunkReply>;
 // Bytes on the wire, about.
 std::uint64_t encoded_size(const SnapshotChunk& chunk);
 
-// CRC-32 of more bytes behind those that gave `before`.
+// Continues the CRC-32 `before` over more bytes.
 std::uint32_t stream_checksum(std::uint32_t before, std::string_view bytes);
 void append_row(std::string& stream, std::string_view key, const Row& row);
 void append_session(std::string& stream, std::uint64_t client, const Session& session);

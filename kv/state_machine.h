@@ -1,6 +1,6 @@
-// What a node's log has made of it: rows and sessions in memory. Deterministic: the same commands
-// at the same indexes give the same state on every node. The store behind it gets each change in
-// the transaction that moves the applied index.
+// A node's state machine: rows and sessions in memory. It is deterministic: the same commands at
+// the same indexes give the same state on every node. The store gets each change in the transaction
+// that moves the applied index.
 #pragma once
 
 #include <cstdint>
