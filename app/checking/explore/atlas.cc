@@ -27,7 +27,7 @@ std::vector<raft::NodeNames> all_namings(std::uint64_t nodes) {
 
 std::uint64_t sum_of(const std::string& bytes) { return XXH3_64bits(bytes.data(), bytes.size()); }
 
-// Sees whether a core refuses something for the rule that is looked for.
+// Notices when a core refuses something under the wanted rule.
 class Watch : public raft::Observer {
  public:
   explicit Watch(std::optional<Defence> wanted) : wanted_(wanted) {}
@@ -208,7 +208,7 @@ std::uint32_t Atlas::find_out(MemberNumber number, Act act, std::uint32_t with, 
 }
 
 std::uint64_t Atlas::bytes() const {
-  constexpr std::uint64_t kMember = 3000;  // measured
+  constexpr std::uint64_t kMember = 3000;  // bytes per member, measured
   return members_.size() * (kMember + stride_ * 8) + letters_.size() * (300 + stride_ * 8) +
          deeds_.size() * sizeof(Deed) + sent_.size() * 4 + deed_numbers_.bytes();
 }

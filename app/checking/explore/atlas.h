@@ -1,7 +1,7 @@
-// Every state that a member was ever seen in, every message that was ever sent, and what came of
-// handing the one to the other, each kept once: a cluster's state is then a few numbers. Members
-// act alone, so that what one does needs to be found out once, however many states of the others
-// there are. Used by several threads at a time, each with a Desk of its own.
+// The atlas stores each distinct member state and each distinct message (a "letter") once, and
+// gives it a number. So a cluster's state is only a few numbers. It also caches the result (a
+// "deed") of each act on a member state, since that does not depend on the other members. Several
+// threads share one atlas, each through its own Desk.
 #pragma once
 
 #include <array>
@@ -20,23 +20,23 @@ namespace explore {
 using MemberNumber = std::uint32_t;
 using LetterNumber = std::uint32_t;
 
-// What one can do to a member.
+// An action on one member. The comments say what its argument is.
 enum class Act : std::uint32_t {
   kCampaign,
   kPropose,
   kSync,
   kCrash,
   kSettle,
-  kChange,    // of whom
-  kTransfer,  // to whom
-  kRead,      // which, from 1
+  kChange,    // the node to add or remove
+  kTransfer,  // the transfer's target
+  kRead,      // the read's number, from 1
   kCompact,
-  kStep,  // with which letter
+  kStep,  // the letter to deliver
 };
 
-// What counts of a member for others. Entries and terms count from the search's base.
+// A compact summary of a member's state. Indexes and terms count from the search's Base.
 struct MemberFacts {
-  std::uint64_t log = 0;  // the term of each entry, four bits, from the first on
+  std::uint64_t log = 0;  // the term of each entry, four bits each, lowest first
   std::uint8_t node = 0;
   raft::Role role = raft::Role::kFollower;
   std::uint8_t term = 0;
@@ -45,10 +45,10 @@ struct MemberFacts {
   std::uint8_t applied = 0;
   std::uint8_t commit = 0;
   std::uint8_t writes = 0;
-  std::uint8_t answered = 0;    // the last write of a client that this leader has answered
-  bool receives_state = false;  // a snapshot is on its way to the disk
+  std::uint8_t answered = 0;    // index of the last client write that this leader has answered
+  bool receives_state = false;  // it is storing a snapshot
   bool halted = false;
-  std::array<std::uint8_t, kMostNodes> match{};  // a leader's
+  std::array<std::uint8_t, kMostNodes> match{};  // only on a leader
 
   std::uint8_t term_at(std::uint64_t index) const {
     return index == 0 || index > last ? 0 : (log >> (4 * (index - 1))) & 0xF;
@@ -64,18 +64,18 @@ struct LetterFacts {
   bool reject = false;
 };
 
-// What came of an act.
+// The result of an act.
 struct Deed {
   MemberNumber next = 0;
-  std::uint32_t first_letter = 0;  // among Atlas::sent
+  std::uint32_t first_letter = 0;  // where its letters start in Atlas::sent_
   std::uint16_t letters = 0;
-  std::uint16_t reads = 0;  // four bits for each read: 1 + the index with which it was answered
+  std::uint16_t reads = 0;  // four bits for each read: 1 + its read index; 0: not answered
   std::uint8_t broken = 0;  // 1 + the property; 0: none
-  bool defended = false;    // the core has refused something for the rule that is looked for
-  bool refused = false;     // nothing came of it
+  bool defended = false;    // the core refused something under the rule Bounds::refused
+  bool refused = false;     // the core refused the act
 };
 
-// Grows without moving what it holds: who knows a place may read there while others add.
+// A list whose elements never move, so one thread may read an element while another adds more.
 template <class Value>
 class Shelf {
  public:
@@ -84,8 +84,7 @@ class Shelf {
   }
   const Value* at(std::size_t place) const { return &(*this)[place]; }
   std::size_t size() const { return size_; }
-  // `values` of them, one behind the other. REQUIRES: kChunk is a multiple of their number, always
-  // the same.
+  // Adds `count` values next to each other, and returns the position of the first.
   std::size_t add(Value* values, std::size_t count) {
     if (size_ % kChunk + count > kChunk) size_ = (size_ / kChunk + 1) * kChunk;
     if ((size_ & kMask) == 0) chunks_[size_ >> kBits] = std::make_unique<Value[]>(kChunk);
@@ -108,17 +107,17 @@ class Shelf {
 
 class Atlas {
  public:
-  // `named`: the nodes have names that matter; else those that could change places are equal.
+  // `named`: node ids matter. Otherwise worlds that differ only in node ids count as equal.
   Atlas(const Bounds& bounds, const Base& base, bool named);
 
-  // In how many ways the nodes can be named.
+  // The number of ways to rename the nodes.
   std::size_t namings() const { return names_.size(); }
   const std::vector<raft::NodeNames>& names() const { return names_; }
   const MemberFacts& facts(MemberNumber member) const { return facts_[member]; }
   const LetterFacts& letter(LetterNumber letter) const { return letter_facts_[letter]; }
   const raft::Message& message(LetterNumber letter) const { return letters_[letter]; }
   const Member& member(MemberNumber member) const { return *members_[member]; }
-  // A number for each naming.
+  // These two return one hash for each naming.
   const std::uint64_t* member_sums(MemberNumber member) const {
     return member_sums_.at(member * stride_);
   }
@@ -127,7 +126,7 @@ class Atlas {
   }
   const LetterNumber* sent(const Deed& deed) const { return sent_.at(deed.first_letter); }
 
-  // A member that has just booted, one that goes on with a core, and what somebody had sent.
+  // These three return the number of a new member, of a copy of a running node, and of a message.
   MemberNumber booted(raft::NodeId node);
   MemberNumber going_on(const sim::Cluster& cluster, raft::NodeId node);
   LetterNumber number_of(const raft::Message& message);
@@ -146,8 +145,8 @@ class Atlas {
     std::size_t operator()(const Key& key) const { return key.low; }
   };
 
-  // Finds out what comes of it. `settled`: no crash is left that could take a write back, so that
-  // each is durable at once.
+  // Performs the act on a copy of the member, and returns the number of the Deed. `settled`: no
+  // more crashes can happen, so every write is durable at once.
   std::uint32_t find_out(MemberNumber member, Act act, std::uint32_t with, bool settled);
   MemberNumber number_of(Member member, bool settled);
   static Key key_of(const std::string& bytes);
@@ -156,8 +155,8 @@ class Atlas {
   const Base base_;
   const raft::MemoryStorage nowhere_;
   std::vector<raft::NodeNames> names_;
-  std::size_t stride_ = 1;  // of the sums: the namings, rounded up
-  std::mutex mutex_;        // for all that grows
+  std::size_t stride_ = 1;  // hashes per member or letter: namings(), rounded up
+  std::mutex mutex_;        // guards additions to everything below
   Shelf<std::unique_ptr<const Member>> members_;
   Shelf<MemberFacts> facts_;
   Shelf<std::uint64_t> member_sums_;
@@ -171,11 +170,11 @@ class Atlas {
   NumberMap deed_numbers_;
 };
 
-// One thread's way to the atlas: it remembers where it has looked.
+// One thread's access to the atlas. It caches deeds, so that most lookups need no lock.
 class Desk {
  public:
   explicit Desk(Atlas& atlas) : atlas_(atlas) {}
-  // `with`: a letter, or the number of a node, as the act has it.
+  // `with` is the act's argument; see Act.
   const Deed& act(MemberNumber member, Act act, std::uint32_t with, bool settled);
 
  private:

@@ -10,7 +10,7 @@ using raft::Term;
 
 std::string number(Index index) { return std::to_string(index.value); }
 
-// The term of an entry that the node has, or of the last that it has compacted.
+// Returns the term of an entry in the node's log, or of its last compacted entry.
 Term term_at(const sim::NodeView& node, Index index) {
   if (index.value == 0) return {};
   return index < node.first ? node.snapshot_term : node.log->entry(index)->term;
@@ -21,7 +21,7 @@ Term term_at(const sim::NodeView& node, Index index) {
 Result<Base> base_of(session::Session& session) {
   const std::vector<sim::NodeView>& nodes = session.view().nodes;
   Index least = nodes.front().last;
-  Index gone;  // the most that a node has compacted
+  Index gone;  // the highest index that any node has compacted
   Index last;
   for (const sim::NodeView& node : nodes) {
     least = std::min(least, node.last);

@@ -1,5 +1,5 @@
-// From where a search counts entries and terms, so that small numbers are enough for runs that have
-// come far.
+// The index and the term from which a search counts. With them, four bits are enough even when the
+// search starts late in a long run.
 #pragma once
 
 #include "app/simulation/session/session.h"
@@ -9,9 +9,9 @@ namespace explore {
 
 struct Base {
   raft::Index index;          // up to here all logs are the same
-  raft::Term term;            // below all terms that matter
+  raft::Term term;            // lower than every term that matters
   std::uint64_t last = 0;     // where the longest log ends, counted from `index`
-  std::uint64_t highest = 0;  // term, counted from `term`
+  std::uint64_t highest = 0;  // the highest term, counted from `term`
 
   std::uint8_t of(raft::Index at) const {
     return at > index ? static_cast<std::uint8_t>(at.value - index.value) : std::uint8_t{0};
@@ -21,7 +21,7 @@ struct Base {
   }
 };
 
-// Errors: kInvalidArgument, a sentence that says what is too far apart. REQUIRES: make_ready().
+// Errors: kInvalidArgument if the nodes differ too much. REQUIRES: make_ready() was called.
 Result<Base> base_of(session::Session& session);
 
 }  // namespace explore

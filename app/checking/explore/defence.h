@@ -1,5 +1,5 @@
-// The rules by which a correct core refuses what would break it: what `goal refused` asks for, and
-// what saved the cluster when nothing breaks.
+// The rules under which a correct core refuses something unsafe. `goal refused` names one of them,
+// and they explain why an attack on the cluster failed.
 #pragma once
 
 #include <cstdint>
@@ -12,19 +12,19 @@
 namespace explore {
 
 enum class Defence : std::uint8_t {
-  kOlderLog,       // no vote for a log that is older than the own
+  kOlderLog,       // no vote for a candidate whose log is less up-to-date
   kSecondVote,     // no second vote in a term
   kOldTermCommit,  // an entry of an older term is not committed by counting its copies
-  kOlderTerm,      // what an older term says counts for nothing
-  kPendingChange,  // one change of members at a time
-  kPreviousEntry,  // entries are taken only behind the one that they follow
+  kOlderTerm,      // messages from an older term are ignored
+  kPendingChange,  // one membership change at a time
+  kPreviousEntry,  // an append needs a matching previous entry
 };
 
 // "older-log", …
 std::optional<Defence> defence_of(std::string_view name);
 std::span<const std::string_view> defence_names();
 
-// Nullopt: the event refuses nothing, or for another reason.
+// Returns the rule under which the event refuses something, or nullopt.
 std::optional<Defence> defence_in(const raft::Event& event);
 
 }  // namespace explore

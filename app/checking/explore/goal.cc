@@ -33,7 +33,7 @@ sim::RoleName role_of(const raft::NodeStatus& status) {
   return sim::RoleName::kNone;
 }
 
-// Which of the predicate's parts asks for something that no bare core has.
+// Names the first part of the predicate that bare cores cannot answer. Empty if there is none.
 std::string unknown_part(const scenario::Predicate& predicate) {
   const auto first_of = [](const std::vector<scenario::PredicatePtr>& operands) {
     for (const scenario::PredicatePtr& operand : operands) {

@@ -1,4 +1,4 @@
-// Whether a predicate of the scenario language holds in a world of a search.
+// Evaluates a predicate of the scenario language in a world of the search.
 #pragma once
 
 #include <memory>
@@ -20,7 +20,7 @@ class Goal {
   bool holds(const World& world);
 
  private:
-  struct Look;  // at a member
+  struct Look;  // the cached view of one member state
   const Look& look_at(MemberNumber member);
 
   const scenario::Predicate& predicate_;

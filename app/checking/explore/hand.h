@@ -1,4 +1,4 @@
-// Makes the moves of a search on whole nodes, with servers, disks and clients.
+// Plays the moves of a search on whole nodes, which have servers, disks and clients.
 #pragma once
 
 #include <cstdint>
@@ -8,25 +8,25 @@
 
 namespace explore {
 
-// The header of a run in which nothing happens by itself: no timer fires, no disk stores anything,
-// no message arrives.
+// Returns the scenario header for a run in which nothing happens without a command: no timer fires,
+// no write finishes, and no message arrives.
 std::string header_of(const Bounds& bounds);
 
 class Hand {
  public:
-  // Both must outlive it. `crashes`, `writes`: that there were so far.
+  // `session` and `bounds` must outlive the hand. `crashes` and `writes` count earlier moves.
   Hand(session::Session& session, const Bounds& bounds, std::uint64_t crashes = 0,
        std::uint64_t writes = 0);
 
-  // A move and what goes with it: who has crashed starts again, what a client asks arrives, and
-  // what a disk is sure to store it stores at once. Errors: a sentence that says where whole nodes
-  // went another way.
+  // Plays one move with its consequences: a crashed node restarts, a client's request arrives, and
+  // writes that no crash can lose become durable. An error says where the whole nodes behaved
+  // differently from the search.
   Status make(const Step& step);
-  // Whoever has written or read has its answer by now, or never will.
+  // Delivers the answers to clients that are still in flight.
   Status answer_clients();
-  // The first violation since it began that ends a search; null: there is none.
+  // Returns the first violation since the first move that would end a search, or null.
   const check::Violation* broken() const;
-  // All that it did, as lines of a scenario.
+  // All commands so far, as lines of a scenario.
   const std::string& lines() const { return lines_; }
 
  private:
@@ -44,7 +44,7 @@ class Hand {
   const Bounds& bounds_;
   std::uint64_t crashes_ = 0;
   std::uint64_t writes_ = 0;
-  std::size_t violations_ = 0;  // before its first move
+  std::size_t violations_ = 0;  // how many the run had before the first move
   std::string lines_;
 };
 

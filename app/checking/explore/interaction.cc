@@ -25,14 +25,14 @@ std::string nodes_line(const Bounds& bounds) {
   return mistakes.empty() ? out : out + " mistakes=(" + mistakes + ")";
 }
 
-// Plays the schedule with the commands that it writes down, so that it knows what is under way.
+// Writes the commands for a schedule. It also runs them, to know which messages are in flight.
 class Writer {
  public:
   explicit Writer(const Bounds& bounds) : bounds_(bounds), settled_(bounds.crashes == 0) {
     say(nodes_line(bounds));
   }
 
-  // False: there is no command for it, or it did not lead to the next step.
+  // Returns false if the step cannot be written as commands; problem() says why.
   bool make(const Step& step) {
     if (!act(step)) return false;
     settle(step.node);
@@ -99,7 +99,7 @@ class Writer {
     return false;
   }
 
-  // The node does what it has to do, and once no crash is left its disk does, too.
+  // Handles all Readies of the node. If no more crashes can happen, finishes its writes too.
   void settle(raft::NodeId node) {
     while (environment_.core(node).has_ready()) say("process-ready " + number(node));
     if (!settled_ || !environment_.has_append_work(node)) return;
@@ -112,7 +112,7 @@ class Writer {
     const auto file = interact::parse_file(part);
     RAFT_ASSERT(file.has_value());
     text_ += part;
-    // What it refuses stands in the file as its output.
+    // Ignore errors: they become the command's output when the file is played.
     (void)interact::execute(environment_, file->directives.front());
     return true;
   }

@@ -1,5 +1,5 @@
-// A schedule that breaks a rule on bare cores and none on whole nodes, whose server and disk make
-// up for it, as an interaction file: `raftarium interact` plays it.
+// Writes a schedule as a file for `raftarium interact`. This is for schedules that break a rule
+// only on bare cores, because a whole node's server and disk hide the mistake.
 #pragma once
 
 #include <string>
@@ -9,8 +9,8 @@
 namespace explore {
 
 struct Interaction {
-  std::string text;     // with its outputs; the last says what is violated
-  std::string problem;  // why it shows no such violation; empty: it does
+  std::string text;     // the file with its outputs; the last one names the violation
+  std::string problem;  // why the file does not show the violation; empty if it does
 };
 
 // REQUIRES: the outcome's end is kBroken.

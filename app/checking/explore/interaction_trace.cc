@@ -37,14 +37,14 @@ class Recorder : public interact::Witness {
   }
 
   void decided(raft::NodeId node, const raft::RawNode* core, const raft::Event& event) override {
-    if (core == nullptr) return;  // what it begins with is told when it has begun
+    if (core == nullptr) return;  // began() reports the initial state
     sim::Fact fact = sim::core_fact(node, event);
     if (fact.kind == sim::FactKind::kAppend) {
       for (raft::Index i = event.index; i <= event.other_index; i = raft::next_index(i))
         fact.entries.push_back(core->entry(i));
     }
     if (fact.kind == sim::FactKind::kConfig) fact.config = core->status().config;
-    // When a write ends is the environment's to say.
+    // stored() reports finished writes, so skip the core's own event.
     if (fact.kind != sim::FactKind::kDurable) write(std::move(fact), core);
   }
 
@@ -113,7 +113,7 @@ class Recorder : public interact::Witness {
   std::string text_;
   sim::Instant at_;
   std::uint64_t facts_ = 0;
-  std::map<raft::NodeId, sim::Fact> last_;  // what is known of each node
+  std::map<raft::NodeId, sim::Fact> last_;  // the last known state of each node
 };
 
 }  // namespace

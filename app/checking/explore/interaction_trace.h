@@ -1,4 +1,4 @@
-// What an interaction file does, as a trace: the window shows bare cores as it shows anybody's.
+// Plays an interaction file and records a trace, which the window can show like any other.
 #pragma once
 
 #include <string>

@@ -8,13 +8,13 @@
 namespace explore {
 namespace {
 
-// What the child tells: "at STATES DEPTH BYTES" on the way, a line "+TEXT" for each of the
-// scenario, and last "end N" or "failed WHY".
+// The child reports "at STATES DEPTH BYTES" while it searches, then "+TEXT" for each line of the
+// scenario, and finally "end N" or "failed WHY".
 constexpr std::string_view kFailed = "failed ";
 
 Status work(Question question, Limits limits, const session::Child::Parent& parent) {
   if (question.from != nullptr) {
-    // This copy of the run is the child's own.
+    // The child has its own copy of the run, which must not write to the journal or notify anyone.
     question.from->set_journal(nullptr);
     question.from->set_listener(nullptr);
     RAFT_TRY(make_ready(*question.from, question.bounds));

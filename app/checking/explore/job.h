@@ -1,4 +1,4 @@
-// A search beside a window that goes on drawing.
+// Runs a search in a child process, so that the window keeps drawing.
 #pragma once
 
 #include <string>
@@ -10,17 +10,17 @@ namespace explore {
 
 class Job {
  public:
-  // `from`: the run at whose present moment it begins; null: new nodes. It stays as it is. Errors:
-  // kIo if no process can be made.
+  // Starts the search. It does not change the run `question.from`. Errors: kIo if the process
+  // cannot be started.
   static Result<Job> start(const Question& question, const Limits& limits);
 
-  // Takes over what it has told. True while it runs.
+  // Reads the child's reports. Returns true while the search runs.
   bool poll();
   const Survey& survey() const { return survey_; }
-  // REQUIRES of all that follow: !poll(). Errors: why it could not search.
+  // The rest REQUIRES: !poll(). An error says why the search failed.
   const Status& result() const { return result_; }
   End end() const { return end_; }
-  // What was found, as a scenario; empty: nothing.
+  // The schedule that the search found, as a scenario. Empty if it found none.
   const std::string& scenario() const { return scenario_; }
 
  private:

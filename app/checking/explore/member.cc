@@ -20,7 +20,7 @@ using raft::Term;
 
 namespace {
 
-// What a client writes.
+// The command of every client write.
 constexpr const char* kWrite = "x";
 
 void found(Effects& out, Property property) {
@@ -33,7 +33,7 @@ std::vector<NodeId> voters(std::uint64_t nodes) {
   return out;
 }
 
-// A bit for each.
+// Appends the voters as one byte, with a bit for each.
 void append_voters(const raft::ConfState& members, const raft::NodeNames& names, std::string& out) {
   unsigned bits = 0;
   for (const NodeId voter : members.voters) bits |= 1u << names[voter.value];
@@ -121,13 +121,13 @@ const raft::Storage& Member::storage() const {
   return *nowhere_;
 }
 
-// As sim::Cluster sets up its cores. No tick ever passes, so that timers say nothing.
+// The same settings as in sim::Cluster. No tick ever passes, so timer settings do not matter.
 raft::Config Member::config() const {
   raft::Config config;
   config.id = id_;
   config.pre_vote = bounds_->pre_vote;
   if (bounds_->single_entries) config.max_size_per_message = 0;
-  // Where there is no limit, nothing can be wrong with it.
+  // This mistake shows only if there is a limit.
   if (bounds_->mistakes.has(raft::Mistake::kPageLimitSkips))
     config.max_committed_size_per_ready = 1;
   config.mistakes = bounds_->mistakes;
@@ -151,7 +151,7 @@ raft::RawNode Member::start() const {
   stored.set_hard_state(state);
   auto core = raft::RawNode::create(config(), stored, nullptr);
   RAFT_ASSERT(core.has_value());
-  // From here on the core has its log in memory, and asks its storage only for snapshots.
+  // The core now has its log in memory, so it no longer needs `stored`.
   return core->clone(storage(), nullptr);
 }
 
@@ -224,7 +224,7 @@ Index Member::answered() const {
 void Member::step(const Message& message, Effects& out) {
   if (message.type == MessageType::kSnapshot) return receive_snapshot(message);
   const Before before = this->before();
-  (void)core_.step(message);  // a refusal is an answer, too
+  (void)core_.step(message);  // a core may refuse a message
   drain(out);
   compare(before, out);
 }
@@ -298,13 +298,13 @@ void Member::apply(const std::vector<raft::EntryPtr>& entries, Effects& out) {
     goal_ = std::max(goal_, compaction_in(*entry));
     if (entry->type == raft::EntryType::kNormal) continue;
     const auto change = raft::decode_conf_change(entry->type, entry->data);
-    // One that cannot be made changes nothing, on no member.
+    // An impossible change has no effect, on any member.
     if (change) (void)core_.apply_conf_change(*change);
   }
   applied_ = entries.back()->index;
 }
 
-// durable-before-ack, as app/checking/checks/durability.cc has it.
+// Checks durable-before-ack for an outgoing message, like app/checking/checks/durability.cc.
 void Member::look_at(const Message& message, Effects& out) {
   if (message.reject) return;
   const raft::HardState& state = disk_.state;
@@ -327,7 +327,8 @@ void Member::voted(Term term, NodeId candidate, Effects& out) {
     if (again && ballot_.candidate != candidate) found(out, Property::kVoteOnce);
     if (term >= ballot_.term) ballot_ = {term, candidate};
   }
-  // No vote is given in a term before that of the disk, unless the term falls: that is found first.
+  // Forget votes from before the stored term. To vote there again the term would have to fall, and
+  // another check reports that first.
   if (ballot_.term < disk_.state.term) ballot_ = {};
 }
 
@@ -382,7 +383,8 @@ void Member::compare(const Before& before, Effects& out) const {
   }
 }
 
-// A leader changes the members only when it has applied the change before (thesis section 4.1).
+// A leader may append a membership change only after it has applied the previous one (thesis
+// section 4.1).
 void Member::compare_changes(Index last_before, Effects& out) const {
   std::uint64_t open = 0;
   for (Index i = raft::next_index(applied_); i <= core_.last_index(); i = raft::next_index(i)) {

@@ -1,6 +1,6 @@
-// A bare core over a disk that is written when the search says so: what a node of the simulation
-// is, without server, time and chance. Every call runs the Ready loop until nothing is left, as the
-// simulation does.
+// One node of a search: a bare core and a disk whose writes finish when the search decides. It
+// behaves like a node of the simulation, but has no server, no time and no randomness. Each call
+// handles Readies until the core has no more.
 #pragma once
 
 #include <memory>
@@ -17,78 +17,78 @@
 
 namespace explore {
 
-// What happened in a call, as far as others have to do with it.
+// The effects of one call that matter outside the member.
 struct Effects {
   Properties heeded = kEveryProperty;
   std::vector<raft::Message> sent;
-  std::vector<raft::ReadState> reads;  // that are answered
-  // A rule that the member broke by itself; what takes two to break is for the search to see.
+  std::vector<raft::ReadState> reads;  // reads that were answered
+  // A property that this member broke on its own. Rules checks those that involve several members.
   std::optional<check::Property> broken;
 };
 
-// What a read of a search is called; those of servers have numbers.
+// Returns the context of a search's read. It is a letter, since servers use numbers.
 inline std::string read_name(std::uint64_t number) {
   return std::string(1, static_cast<char>('a' + number - 1));
 }
 
 class Member {
  public:
-  // A new node. REQUIRES: the bounds are valid. `nowhere` outlives all members; it is what cores
-  // read once they run.
+  // Creates a new node. `nowhere` is an empty storage for running cores, and must outlive all
+  // members. REQUIRES: the bounds are valid.
   Member(raft::NodeId id, const Bounds& bounds, const raft::MemoryStorage& nowhere);
-  // Goes on with a core whose writes are all durable.
+  // Continues from a core whose writes are all durable.
   Member(raft::RawNode core, const Bounds& bounds, const raft::MemoryStorage& nowhere);
-  // `observer`: is told what the copy's core decides, until it crashes; null: nobody.
+  // `observer` receives the events of the copy's core until it crashes. It may be null.
   Member clone(raft::Observer* observer = nullptr) const;
 
-  // False: the core refused.
+  // Each function that returns bool returns false if the core refused.
   bool campaign(Effects& out);
   bool propose(Effects& out);
-  // A leader removes the member, or takes it back.
+  // The leader proposes to remove the member, or to add it again.
   bool change(raft::NodeId member, Effects& out);
   bool transfer(raft::NodeId to, Effects& out);
   bool read(std::uint64_t number, Effects& out);
-  // A leader proposes that all drop the entries that it has applied.
+  // The leader proposes that all members compact their logs up to its applied index.
   bool compact(Effects& out);
   void step(const raft::Message& message, Effects& out);
   // The oldest write becomes durable. REQUIRES: writes() > 0.
   void sync(Effects& out);
-  // What is not durable is gone, and the core starts again from the rest.
+  // Loses all writes that are not durable, and restarts the core from the disk.
   void crash(Effects& out);
 
   std::size_t writes() const { return driver_.pending().size(); }
-  // A snapshot is on its way to the disk or into the log.
+  // True while a write with a snapshot is pending.
   bool receives_state() const;
   const raft::RawNode& core() const { return core_; }
   raft::Term durable_term() const { return disk_.state.term; }
   raft::Index applied() const { return applied_; }
   raft::Term term_at(raft::Index index) const;
-  // The last write of a client that this leader has answered in its term; 0: none.
+  // Returns the index of the last client write that this leader has applied in its term, or 0.
   raft::Index answered() const;
-  // All that decides what it does next and what may be said against it. `settled`: it will not
-  // crash any more, so that its disk says nothing new.
+  // Appends all state that affects future behaviour or checks (raft/conduct.h). `settled`: no more
+  // crashes can happen, so the disk is left out.
   void append_conduct(const raft::NodeNames& names, bool settled, std::string& out) const;
 
  private:
   struct Disk {
     raft::HardState state;
     raft::EntryList log;
-    raft::Term before;  // of the entry before the first: the log was compacted
+    raft::Term before;  // term of the last compacted entry
     raft::Index applied;
     raft::ConfState members;  // as of `applied`
   };
   struct Write {
     std::optional<raft::HardState> state;
     std::vector<raft::EntryPtr> entries;
-    raft::Index applied;  // written since the write before
+    raft::Index applied;  // the applied index when the write started
     raft::ConfState members;
-    raft::Index compacted;                // up to here
-    raft::SnapshotPtr snapshot;           // in the place of all before
-    std::optional<raft::Message> staged;  // a snapshot that the core hears of once it is here
+    raft::Index compacted;                // the log is compacted up to here
+    raft::SnapshotPtr snapshot;           // replaces the whole log
+    std::optional<raft::Message> staged;  // a snapshot that the core gets after this write
   };
   using Driver = raft::Driver<Write>;
   struct Host;
-  // The vote that it has spoken of, or had on its disk, last.
+  // The last vote that the member has sent or stored.
   struct Ballot {
     raft::Term term;
     raft::NodeId candidate;
@@ -112,7 +112,7 @@ class Member {
   void voted(raft::Term term, raft::NodeId candidate, Effects& out);
   bool holds(raft::Index index, raft::Term term) const;
 
-  // What may not fall or be rewritten within a call.
+  // The state before a call. compare() checks that nothing in it went backwards.
   struct Before {
     raft::Role role;
     raft::Term term;
@@ -120,8 +120,8 @@ class Member {
     raft::Index applied;
     raft::Index last;
     raft::Index first;
-    std::vector<raft::Term> log;                                // a leader's
-    std::vector<std::pair<raft::NodeId, raft::Index>> matches;  // a leader's
+    std::vector<raft::Term> log;                                // only on a leader
+    std::vector<std::pair<raft::NodeId, raft::Index>> matches;  // only on a leader
   };
   Before before() const;
   void compare(const Before& before, Effects& out) const;
@@ -132,8 +132,8 @@ class Member {
   Disk disk_;
   Driver driver_;
   raft::Index applied_;
-  std::string history_;           // the term of each entry that it has applied, a byte each
-  raft::Index goal_;              // the log shall be compacted up to here
+  std::string history_;           // the term of each applied entry, one byte each
+  raft::Index goal_;              // compact the log up to here
   std::unique_ptr<Offer> offer_;  // null while nothing was compacted
   Ballot ballot_;
   raft::RawNode core_;

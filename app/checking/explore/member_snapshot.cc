@@ -1,5 +1,5 @@
-// Compaction and snapshots of a member, as kv/log_gc.cc and kv/server_snapshot.cc do them. A
-// snapshot says which terms the entries had that it stands for.
+// Compaction and snapshots of a member, modelled on kv/log_gc.cc and kv/server_snapshot.cc. A
+// snapshot's data is the term of each entry that it replaces.
 #include <algorithm>
 #include <charconv>
 #include <string_view>
@@ -13,8 +13,8 @@ using raft::Index;
 
 namespace {
 
-// An entry of a search that says up to where the log shall go. What servers have written is left
-// alone.
+// The prefix of the search's own compaction entries; the index follows. The search ignores
+// compaction entries that servers have written.
 constexpr std::string_view kCompaction = "search: compact to ";
 
 }  // namespace
@@ -48,7 +48,8 @@ void Member::compact_through(Index index) {
   if (first_time) core_ = core_.clone(*offer_, nullptr);
 }
 
-// A server takes what it needs, and its core hears of it once it is on the disk.
+// Like a server, the member ignores a snapshot that it does not need. It stores any other snapshot
+// before it passes the message to the core.
 void Member::receive_snapshot(const raft::Message& message) {
   const Index index = message.snapshot->index;
   const bool again =

@@ -1,4 +1,4 @@
-// From 64-bit numbers (not 0) to 32-bit ones, in one piece of memory: for tables of many millions.
+// A flat hash map from 64-bit keys (not 0) to 32-bit values, for many millions of entries.
 #pragma once
 
 #include <cstdint>
@@ -6,7 +6,7 @@
 
 namespace explore {
 
-// Spreads what differs in a few bits.
+// A hash function: inputs that differ in a few bits give very different results.
 constexpr std::uint64_t mixed(std::uint64_t value) {
   value ^= value >> 32;
   value *= 0xd6e8feb86659fd93u;

@@ -1,6 +1,6 @@
-// What a core reads of its storage while it runs, once its log was compacted: how far, and the
-// state for a follower that lacks so much. That is made when it is asked for, and is there the next
-// time, as on a node.
+// The storage of a member whose log is compacted. A running core asks storage only for the first
+// index and for a snapshot. As on a whole node, the first request for a snapshot fails and causes
+// one to be made.
 #pragma once
 
 #include "raft/storage.h"
@@ -24,7 +24,7 @@ class Offer : public raft::Storage {
   }
 
   raft::Index first{1};
-  raft::SnapshotPtr made;  // null: nobody has asked yet
+  raft::SnapshotPtr made;  // null until the core has asked for one
   mutable bool wanted = false;
 
  private:

@@ -1,4 +1,4 @@
-// What a search is asked.
+// The input of a search: where it starts, its bounds, and its goal.
 #pragma once
 
 #include <cstdint>
@@ -29,27 +29,28 @@ enum class MoveKind : std::uint8_t {
 struct Step {
   MoveKind kind = MoveKind::kCampaign;
   raft::NodeId node;
-  raft::NodeId other;     // kChange, kTransfer: of whom, to whom
-  raft::Message message;  // kDeliver, kDuplicate: with what it carried
+  raft::NodeId other;     // kChange, kTransfer: the target node
+  raft::Message message;  // kDeliver, kDuplicate: the message
 };
 
 struct Question {
   Bounds bounds;
-  // The run at whose present moment it begins, for which make_ready() was called; null: new nodes.
-  // Terms and entries count from the highest that it has. Not owned; it stands still meanwhile.
+  // The search starts at the current moment of this run, or with new nodes if it is null. Call
+  // make_ready() first. The bounds on terms and entries add to what the run has. Not owned; the run
+  // must not advance during the search.
   session::Session* from = nullptr;
-  // What is looked for besides violations; nullopt: nothing.
+  // The goal to look for besides violations, if any.
   std::optional<scenario::Predicate> until;
-  // What was done before the search begins; the bounds hold for that, too.
+  // Moves to make before the search starts. They count against the bounds.
   std::vector<Step> made{};
 };
 
-// Brings a run to where a search can begin, by commands: links are whole and hold what is under
-// way, nodes run, disks have stored everything. `bounds` take over how the nodes are set up.
-// Errors: kInvalidArgument, a sentence that says why one cannot search from there.
+// Runs commands that prepare a run for a search: all links are restored and hold their messages,
+// all nodes run, and all writes are durable. Copies the nodes' settings into `bounds`. Errors:
+// kInvalidArgument, with the reason why a search cannot start here.
 Status make_ready(session::Session& session, Bounds& bounds);
 
-// Errors: kInvalidArgument: a search knows nothing of what the predicate asks.
+// Errors: kInvalidArgument if the predicate asks for something that a search does not model.
 Status check_goal(const scenario::Predicate& goal);
 
 }  // namespace explore

@@ -1,11 +1,11 @@
-// Whether two messages say the same.
+// Compares a message of the search with one of a whole node.
 #pragma once
 
 #include "raft/message.h"
 
 namespace explore {
 
-// What a client's command carries does not count: whole nodes have other ones than a search.
+// Ignores the data of client commands, since whole nodes use other commands than the search.
 bool same(const raft::Message& a, const raft::Message& b);
 
 }  // namespace explore

@@ -18,7 +18,7 @@ Played play(const Question& question, const std::vector<Step>& schedule) {
     session = &own.emplace(*std::move(begun.session));
   }
   Hand hand(*session, question.bounds);
-  std::size_t written = 0;  // of the hand's lines
+  std::size_t written = 0;  // how much of hand.lines() is copied
   const auto write = [&] {
     out.scenario += hand.lines().substr(written);
     written = hand.lines().size();
@@ -31,8 +31,8 @@ Played play(const Question& question, const std::vector<Step>& schedule) {
     if (!made) out.problem = made.error().message;
     if (!made || hand.broken() != nullptr) break;
     if (own && &step != &steps.back()) {
-      // So that the steps do not stand at one instant. In a run of its own nothing happens
-      // meanwhile.
+      // Add a tick, so that the steps do not all happen at one instant. In a new run the tick has
+      // no other effect.
       session->tick(sim::ticks(1));
       out.scenario += "tick\n";
     }
@@ -44,7 +44,7 @@ Played play(const Question& question, const std::vector<Step>& schedule) {
     if (answered) (void)session->check_linearizability();
   }
   if (!own) {
-    // What could not be written would not have been played.
+    // Replace it with the scenario of the whole recording, if that can be written.
     if (auto text = session::scenario_text(session->recording(), {})) out.scenario = *text;
   }
   if (const check::Violation* violation = hand.broken()) {

@@ -1,5 +1,5 @@
-// A schedule that a search has found, as a scenario: played on whole nodes, with servers, disks and
-// clients, it breaks the same rule.
+// Turns a schedule from a search into a scenario, and plays it on whole nodes with servers, disks
+// and clients. It should break the same rule there.
 #pragma once
 
 #include <optional>
@@ -11,13 +11,13 @@
 namespace explore {
 
 struct Played {
-  std::string scenario;                   // as far as it could be played, from the boot on
+  std::string scenario;                   // from the boot to the last move that worked
   std::optional<check::Property> broken;  // the first violation; none: see `problem`
-  std::string text;                       // of it, one sentence
-  std::string problem;                    // where whole nodes went another way; empty: nowhere
+  std::string text;                       // that violation in one sentence
+  std::string problem;                    // where whole nodes differed from the search, if at all
 };
 
-// On a new run, or on the one with which the question begins.
+// Plays the schedule on `question.from`, or on a new run if that is null.
 Played play(const Question& question, const std::vector<Step>& schedule);
 
 }  // namespace explore

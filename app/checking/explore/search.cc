@@ -15,14 +15,14 @@
 namespace explore {
 namespace {
 
-// Four bits each, lowest first.
+// Packs the numbers into four bits each, lowest first.
 std::uint32_t packed(const std::array<std::uint8_t, 4>& numbers) {
   std::uint32_t out = 0;
   for (std::size_t i = 0; i < numbers.size(); ++i) out |= std::uint32_t{numbers[i]} << (4 * i);
   return out;
 }
 
-// Worlds one behind the other, as long as each needs to be.
+// A packed list of worlds. Each takes only as many words as it needs.
 class Worlds {
  public:
   Worlds() = default;
@@ -41,7 +41,7 @@ class Worlds {
                   world.members.begin() + static_cast<std::ptrdiff_t>(nodes_));
     both(world.applied);
     both(world.commits);
-    words_.push_back(world.leaders | world.compactions);  // no term is 0
+    words_.push_back(world.leaders | world.compactions);  // term 0's four bits are free
     if (reads_) {
       words_.push_back(packed({world.reads, 0, world.answered, 0}) |
                        std::uint32_t{world.answered_before} << 16);
@@ -52,13 +52,13 @@ class Worlds {
     words_.insert(words_.end(), world.under_way.begin(), world.under_way.begin() + world.letters);
     ++count_;
   }
-  // The same from another list.
+  // Copies one world from another list.
   void add(const Worlds& other, std::size_t from, std::size_t end) {
     words_.insert(words_.end(), other.words_.begin() + static_cast<std::ptrdiff_t>(from),
                   other.words_.begin() + static_cast<std::ptrdiff_t>(end));
     ++count_;
   }
-  // The one that begins at `at`, which goes on to the next.
+  // Reads the world that starts at `at`, and moves `at` to the next.
   void read(std::size_t& at, World& out) const {
     const auto both = [&] {
       at += 2;
@@ -94,7 +94,7 @@ class Worlds {
   std::vector<std::uint32_t> words_;
 };
 
-// Where a world comes from: the world before it, by its place in the level before, and the move.
+// For each world of a level: its parent's position in the previous level, and the move from there.
 struct Origins {
   std::vector<std::uint32_t> before;
   std::vector<std::uint16_t> move;
@@ -102,25 +102,25 @@ struct Origins {
 };
 
 constexpr std::size_t kBatch = 1024;  // worlds that one thread takes at a time
-constexpr std::size_t kRound = 32;    // batches until what they found is put together
+constexpr std::size_t kRound = 32;    // batches that run before their results are merged
 
 struct Candidate {
   std::uint64_t fingerprint = 0;
-  std::size_t begin = 0;  // of its world
+  std::size_t begin = 0;  // where its world starts in Findings::worlds
   std::uint32_t before = 0;
   std::uint16_t move = 0;
   bool is_new = false;
 };
 
-// What one batch led to.
+// The results of one batch.
 struct Findings {
   Worlds worlds;
   std::vector<Candidate> candidates;
   std::uint64_t tried = 0;
   std::optional<check::Property> broken;
-  bool reached = false;      // what is looked for
-  bool crowded = false;      // there is no room for what is under way
-  std::uint32_t before = 0;  // of either
+  bool reached = false;      // the goal was reached
+  bool crowded = false;      // a world had more than kMostLetters in flight
+  std::uint32_t before = 0;  // the world and the move that led to `broken` or `reached`
   std::uint16_t move = 0;
 };
 
@@ -163,7 +163,8 @@ class Search {
     return world;
   }
 
-  // What could do nothing any more is no move here: nothing comes of it.
+  // Makes a move of Question::made. Skips it if it is not possible here, such as the delivery of a
+  // spent letter.
   void repeat(const Step& step, World& world) {
     Rules& rules = *rules_.front();
     std::optional<Move> found;
@@ -177,7 +178,7 @@ class Search {
   bool is(const Move& move, const Step& step) const {
     if (move.kind != step.kind || move.node + 1u != step.node.value) return false;
     if (carries(move.kind)) {
-      // What is in a state is the nodes' own.
+      // Whole nodes put other data into a snapshot, so compare only its type and sender.
       const raft::Message& letter = atlas_.message(move.with);
       const bool state = letter.type == raft::MessageType::kSnapshot;
       return state ? step.message.type == letter.type && step.message.from == letter.from
@@ -190,7 +191,7 @@ class Search {
     return kind == MoveKind::kDeliver || kind == MoveKind::kDuplicate;
   }
 
-  // One move further. False: it ended on the way.
+  // Expands all worlds of the current level. Returns false if the search ends.
   bool expand() {
     origins_.emplace_back();
     next_.clear();
@@ -244,7 +245,8 @@ class Search {
     Rules& rules = *rules_[thread];
     out.worlds = Worlds(bounds_);
     World world;
-    // All that comes of one world, before it is looked up: by then the tables are at hand.
+    // Compute all successors of a world before looking them up, so that the prefetches have
+    // finished.
     struct Result {
       Next next;
       std::uint64_t fingerprint = 0;
@@ -337,7 +339,7 @@ class Search {
 
   Outcome finish() { return std::move(out_); }
 
-  // The way to that move.
+  // Rebuilds the schedule that ends with move `last` in world `before`.
   void trace(std::uint32_t before, std::uint16_t last) {
     std::vector<std::uint16_t> moves{last};
     for (std::size_t level = origins_.size() - 1; level > 0; --level) {
@@ -375,7 +377,7 @@ class Search {
     const auto take = [&](std::size_t thread) {
       for (std::size_t i = next++; i < count; i = next++) work(thread, i);
     };
-    // Also if memory ends in this thread: then nobody begins anything more.
+    // Joins the other threads, even if this one runs out of memory. They then start no more work.
     struct Others {
       ~Others() {
         next = count;
@@ -397,10 +399,10 @@ class Search {
   Atlas atlas_;
   Seen seen_;
   std::vector<std::unique_ptr<Rules>> rules_;  // one for each thread
-  std::vector<std::unique_ptr<Goal>> goals_;   // likewise
-  std::vector<Worlds> level_;                  // from which it goes on
+  std::vector<std::unique_ptr<Goal>> goals_;   // one for each thread
+  std::vector<Worlds> level_;                  // the worlds being expanded
   std::vector<Worlds> next_;
-  std::vector<Origins> origins_;  // of the worlds of each level behind the first
+  std::vector<Origins> origins_;  // one for each level after the first
   Outcome out_;
 };
 

@@ -1,5 +1,5 @@
-// Tries everything that can happen within bounds, breadth first: what it finds is a shortest
-// schedule. The result is the same for any number of threads.
+// Tries everything that can happen within the bounds. The search is breadth first, so it finds a
+// shortest schedule. The result is the same for any number of threads.
 #pragma once
 
 #include <cstdint>
@@ -15,36 +15,36 @@ namespace explore {
 
 // How far a search has come.
 struct Survey {
-  std::uint64_t depth = 0;    // moves from the start; all that can be reached by so many is known
-  std::uint64_t states = 0;   // that differ in more than the names of nodes
-  std::uint64_t waiting = 0;  // of them, from which it has not gone on yet
-  std::uint64_t tried = 0;    // moves
-  std::uint64_t bytes = 0;    // of memory
+  std::uint64_t depth = 0;    // all states within this many moves are known
+  std::uint64_t states = 0;   // distinct states, ignoring node ids
+  std::uint64_t waiting = 0;  // states that are not expanded yet
+  std::uint64_t tried = 0;    // moves tried
+  std::uint64_t bytes = 0;    // memory used
 };
 
 struct Limits {
   std::uint64_t threads = 1;
   std::uint64_t bytes = 4ull << 30;
-  // Asked several times a second; false ends the search.
+  // Called several times a second. Return false to stop the search.
   std::function<bool(const Survey&)> more;
 };
 
 enum class End : std::uint8_t {
   kWhole,    // nothing is left to try
-  kReached,  // what was looked for holds
+  kReached,  // the goal was reached
   kBroken,   // a property was violated
-  kMemory,   // there is no room for more
-  kStopped,  // somebody had enough
+  kMemory,   // the search ran out of memory
+  kStopped,  // Limits::more returned false
 };
 
 struct Outcome {
   End end = End::kWhole;
   Survey survey;
   std::optional<check::Property> broken;
-  std::vector<Step> schedule;  // that breaks it, or leads to what was looked for
+  std::vector<Step> schedule;  // the moves to the violation or the goal
 };
 
-// Errors: kInvalidArgument: what it is to begin with is too large for the bounds.
+// Errors: kInvalidArgument if the starting run plus the bounds exceed kMostEntries or kMostTerms.
 Result<Outcome> search(const Question& question, const Limits& limits);
 
 }  // namespace explore

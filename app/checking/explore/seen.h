@@ -1,5 +1,5 @@
-// Which worlds a search knows, by their fingerprints (never 0): eight bytes each, and room to grow.
-// In parts, so that several threads can add at a time, each to parts of its own.
+// The set of fingerprints (never 0) of all worlds that a search has seen. It is split into parts,
+// so that several threads can add at once if each uses different parts.
 #pragma once
 
 #include <array>
@@ -21,15 +21,15 @@ class Seen {
       if (part.places[i] == 0) return false;
     }
   }
-  // It will be looked for soon.
+  // Prefetches the memory that has() will read for this fingerprint.
   void prepare(std::uint64_t fingerprint) const {
     const Part& part = parts_[part_of(fingerprint)];
     if (!part.places.empty()) __builtin_prefetch(&part.places[part.first(fingerprint)]);
   }
-  // False: it was there.
+  // Returns false if the fingerprint was already in the set.
   bool add(std::uint64_t fingerprint) {
     Part& part = parts_[part_of(fingerprint)];
-    // Four fifths full at most.
+    // Keep the table at most four fifths full.
     if (5 * (part.size + 1) > 4 * part.places.size()) part.grow();
     std::size_t i = part.first(fingerprint);
     for (; part.places[i] != 0; i = part.next(i)) {
@@ -55,7 +55,7 @@ class Seen {
     std::vector<std::uint64_t> places;  // 0: free
     std::size_t size = 0;
 
-    // Not a power of two, so that a table can grow by half.
+    // The size is not a power of two, so that the table can grow by half. Hence scale, not mask.
     std::size_t first(std::uint64_t fingerprint) const {
       return static_cast<std::size_t>((fingerprint & UINT32_MAX) * places.size() >> 32);
     }

@@ -29,7 +29,8 @@ Rules::Rules(const Bounds& bounds, const Base& base, Atlas& atlas)
                                 Mistake::kMatchMayFall, Mistake::kTermLostOnRestart}) {
     heeds_old_news_ = heeds_old_news_ || bounds.mistakes.has(mistake);
   }
-  // Who refuses old news is to be seen doing it, and a node without its disk may have forgotten.
+  // Keep old letters if the goal is to see them refused, or if a node can lose its disk and with it
+  // its term.
   heeds_old_news_ = heeds_old_news_ || bounds.refused || bounds.lost_disks;
 }
 
@@ -43,7 +44,7 @@ World Rules::begin() {
 
 World Rules::begin(session::Session& from) {
   World world;
-  Next ignored;  // what is broken already is no news
+  Next ignored;  // ignore violations that the run already has
   for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
     world.members[node] = atlas_.going_on(from.cluster(), {node + 1u});
   }
@@ -105,7 +106,7 @@ void count(World& world, MoveKind kind, const Bounds& bounds) {
   }
 }
 
-// Not the letters that are not there.
+// Copies a world, but skips the unused part of under_way.
 void copy(const World& from, World& to) {
   constexpr std::size_t kHead = offsetof(World, under_way);
   std::memcpy(static_cast<void*>(&to), &from, kHead + from.letters * sizeof(LetterNumber));
@@ -138,7 +139,7 @@ bool Rules::make(const World& world, const Move& move, Next& out) {
   take_over(next, move.node, desk_.act(next.members[move.node], act, move.with, settled), out);
   if (is_crash) ++next.crashes;
   if (last_crash) {
-    // Nobody will lose anything any more.
+    // After the last crash no write can be lost, so finish them all.
     for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
       if (node == move.node) continue;
       take_over(next, node, desk_.act(next.members[node], Act::kSettle, 0, true), out);
@@ -156,7 +157,7 @@ void Rules::take_over(World& world, std::uint8_t node, const Deed& deed, Next& o
   out.crowded = out.crowded || world.letters + deed.letters > kMostLetters;
   const LetterNumber* sent = deed.letters == 0 ? nullptr : atlas_.sent(deed);
   for (std::uint16_t i = 0; i < deed.letters && !out.crowded; ++i) {
-    // A pre-vote costs no term, so that the same could be asked for ever.
+    // A pre-vote does not raise the term, so it could be repeated forever. Keep only one copy.
     const auto end = world.under_way.begin() + world.letters;
     const bool again = bounds_.pre_vote && std::find(world.under_way.begin(), end, sent[i]) != end;
     if (!again) world.under_way[world.letters++] = sent[i];
@@ -165,7 +166,7 @@ void Rules::take_over(World& world, std::uint8_t node, const Deed& deed, Next& o
   if (deed.reads != 0) look_at_reads(world, deed, out);
 }
 
-// A read sees every write that was answered before it began (thesis section 6.4).
+// A read must see every write that was answered before it began (thesis section 6.4).
 void Rules::look_at_reads(const World& world, const Deed& deed, Next& out) const {
   for (std::uint64_t read = 0; read < world.reads; ++read) {
     const std::uint64_t answer = nibble(deed.reads, read);
@@ -175,12 +176,12 @@ void Rules::look_at_reads(const World& world, const Deed& deed, Next& out) const
   }
 }
 
-// What takes two to break. The same questions as in app/checking/checks, asked of what has just
-// changed.
+// Checks the properties that involve several members, after `node` has changed. This is a compact
+// form of app/checking/checks; tests/explore/verdicts_test.cc compares the two.
 void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, Next& out) const {
   const MemberFacts& now = atlas_.facts(world.members[node]);
   if (now.last > most_entries_) out.outside = true;
-  // With right rules no core refuses to go on.
+  // A correct core never halts. With mistakes, a halt counts only if the search looks for it.
   const bool counts = bounds_.mistakes.empty() || bounds_.ends == only(Property::kLiveness);
   if (now.halted && !before.halted && counts) found(out, Property::kLiveness);
   const std::uint64_t term = now.term;
@@ -208,7 +209,7 @@ void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, 
           found(out, Property::kLeaderCompleteness);
         }
       }
-      // What older terms have committed up to there says nothing more.
+      // This commit covers the commits of older terms up to its index, so drop those.
       for (std::uint64_t older = 1; older <= term; ++older) {
         if ((world.commits >> (8 * older) & 0xF) <= now.commit) {
           world.commits &= ~(0xFFull << (8 * older));
@@ -228,12 +229,12 @@ void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, 
   }
 }
 
-// Letters that can do nothing any more, whatever comes: the member's term never falls below that on
-// its disk, and it leads or asks in no term twice.
+// This relies on two facts: a member's term never falls below its stored term, and it campaigns at
+// most once in a term.
 bool Rules::is_spent(const LetterFacts& letter, const MemberFacts& to) const {
   if (letter.term > to.durable_term || letter.term == 0) return false;
   if (letter.term < to.durable_term) {
-    // With pre-vote the answer to these tells who was left behind of the newer term.
+    // With pre-vote, the member answers these, and so the sender learns the newer term.
     const bool has_answer = letter.type == MessageType::kAppend ||
                             letter.type == MessageType::kHeartbeat ||
                             letter.type == MessageType::kPreVote;
@@ -268,7 +269,7 @@ bool Rules::leads_newest(const World& world, std::uint8_t node) const {
 }
 
 std::uint64_t Rules::fingerprint(const World& world) const {
-  // Three nodes have six namings; a fixed number of turns is what compilers make quick.
+  // Three nodes have six namings. A fixed loop count lets the compiler optimise that case.
   return atlas_.namings() <= 8 ? fingerprint_of<8>(world) : fingerprint_of<128>(world);
 }
 

@@ -1,5 +1,5 @@
-// A cluster at one moment of a search: which state each member is in, what is under way, and what
-// must never be contradicted.
+// A world is the cluster at one moment of a search. It holds each member's state, the messages in
+// flight, and the history that the safety checks need. Rules makes the moves between worlds.
 #pragma once
 
 #include <algorithm>
@@ -17,33 +17,33 @@ inline constexpr std::size_t kMostLetters = 120;
 
 struct World {
   std::array<MemberNumber, kMostNodes> members{};
-  // The term of each entry that was applied by anybody, four bits, from the first on.
+  // The term of each entry that any member has applied, four bits each, lowest first.
   std::uint64_t applied = 0;
-  // For each term, eight bits: how far its leader has committed, and the term of that entry.
+  // Eight bits for each term: its leader's commit index, and the term of that entry.
   std::uint64_t commits = 0;
-  std::uint32_t leaders = 0;   // of each term, four bits
-  std::uint8_t campaigns = 0;  // where they are limited
+  std::uint32_t leaders = 0;   // the leader of each term, four bits each
+  std::uint8_t campaigns = 0;  // counted only if the bounds limit them
   std::uint8_t writes = 0;     // likewise
   std::uint8_t crashes = 0;
   std::uint8_t duplicates = 0;
   std::uint8_t changes = 0;
   std::uint8_t transfers = 0;
   std::uint8_t compactions = 0;
-  // Reads that were begun, and for each, four bits, the last write that had been answered by then.
+  // The number of reads so far. answered_before has four bits for each: `answered` when it began.
   std::uint8_t reads = 0;
   std::uint16_t answered_before = 0;
-  std::uint8_t answered = 0;  // the last write of a client that has its answer
+  std::uint8_t answered = 0;  // index of the last client write that was answered
   std::uint16_t letters = 0;
   std::array<LetterNumber, kMostLetters> under_way{};
 };
 
 struct Move {
   MoveKind kind = MoveKind::kCampaign;
-  std::uint8_t node = 0;    // place of the member, from 0
-  std::uint32_t with = 0;   // a letter; of whom or to whom, from 1
-  std::uint16_t place = 0;  // of the letter under way
-  // So many writes of the member at `syncs_at` become durable first: of who sent the letter, which
-  // waits for them, or of who crashes.
+  std::uint8_t node = 0;    // the member's position, from 0
+  std::uint32_t with = 0;   // the act's argument; see Act
+  std::uint16_t place = 0;  // the letter's position in under_way
+  // Before the move, this many writes of member `syncs_at` become durable. That member either sent
+  // the letter, which waits for those writes, or is about to crash.
   std::uint8_t syncs = 0;
   std::uint8_t syncs_at = 0;
 };
@@ -52,9 +52,9 @@ struct Move {
 struct Next {
   World world;
   std::optional<check::Property> broken;
-  bool defended = false;  // somebody has refused something for the rule that is looked for
-  bool outside = false;   // its logs are longer than the search goes
-  bool crowded = false;   // more is under way than a world has room for
+  bool defended = false;  // a core refused something under the rule Bounds::refused
+  bool outside = false;   // a log is longer than the bounds allow
+  bool crowded = false;   // more than kMostLetters are in flight
 };
 
 class Rules {
@@ -62,11 +62,11 @@ class Rules {
   Rules(const Bounds& bounds, const Base& base, Atlas& atlas);
 
   World begin();
-  // At the moment at which the run stands.
+  // Returns the world at the current moment of the run.
   World begin(session::Session& from);
-  // The moves, always in the same order for the same world. What a follower writes becomes durable
-  // when that shows: when a letter that waits for it arrives, or it crashes and something is left.
-  // At others, and where entries wait to be applied, it is a move of its own.
+  // Calls `take` for each possible move, always in the same order. To save states, a follower's
+  // write finishes only together with a move that depends on it: the delivery of a waiting letter,
+  // or a crash. For other roles, and for a follower with entries to apply, it is a separate move.
   template <class Take>
   void moves(const World& world, const Take& take) {
     for (std::uint8_t node = 0; node < bounds_.nodes; ++node) own_moves(world, node, take);
@@ -79,11 +79,11 @@ class Rules {
       if (world.duplicates < bounds_.duplicates) take(Move{MoveKind::kDuplicate, to, letter, i});
     }
   }
-  // False: nothing came of it.
+  // Returns false if the move is refused or changes nothing.
   bool make(const World& world, const Move& move, Next& out);
-  // Equal for worlds that differ in the names of their nodes alone.
+  // Worlds that differ only in node ids have the same fingerprint.
   std::uint64_t fingerprint(const World& world) const;
-  // The letter can do nothing any more at that member, whatever comes.
+  // True if the letter can never have an effect on that member again.
   bool is_spent(const LetterFacts& letter, const MemberFacts& to) const;
 
  private:
@@ -136,7 +136,7 @@ class Rules {
       member = deed.next;
     }
   }
-  // No other leads a higher term: whoever changes members or hands over asks the newest leader.
+  // True if no node leads a higher term. Changes and transfers go only to the newest leader.
   bool leads_newest(const World& world, std::uint8_t node) const;
   template <std::size_t kNamings>
   std::uint64_t fingerprint_of(const World& world) const;
@@ -153,7 +153,7 @@ class Rules {
   Desk desk_;
   std::uint64_t most_terms_ = 0;  // counted from the base
   std::uint64_t most_entries_ = 0;
-  bool heeds_old_news_ = false;  // a mistake lets late letters count
+  bool heeds_old_news_ = false;  // old letters can matter, so none is dropped
 };
 
 }  // namespace explore

@@ -22,7 +22,7 @@ Result<std::uint64_t> read_number(std::string_view text) {
   return value;
 }
 
-// What Go's strconv.ParseBool takes.
+// Accepts the same spellings as Go's strconv.ParseBool.
 Result<bool> boolean(std::string_view text) {
   for (const std::string_view yes : {"1", "t", "T", "true", "TRUE", "True"}) {
     if (text == yes) return true;
@@ -38,7 +38,7 @@ Result<raft::NodeId> node_id(std::string_view text) {
   return raft::NodeId{id};
 }
 
-// The bare argument at `place`, from 0.
+// Returns the argument without a value at position `place`, counted from 0.
 Result<std::string> bare(const Directive& directive, std::size_t place) {
   for (const Argument& argument : directive.arguments) {
     if (argument.values.empty() && place-- == 0) return argument.key;
@@ -53,7 +53,7 @@ const Argument* find_key(const Directive& directive, std::string_view key) {
   return nullptr;
 }
 
-// The node in the first bare argument; it is there and up.
+// Returns the node that the first bare argument names. Fails unless it exists and is up.
 Result<raft::NodeId> first_node(const Environment& environment, const Directive& directive) {
   RAFT_TRY_ASSIGN(const std::string text, bare(directive, 0));
   RAFT_TRY_ASSIGN(const raft::NodeId id, node_id(text));
@@ -61,7 +61,7 @@ Result<raft::NodeId> first_node(const Environment& environment, const Directive&
   return id;
 }
 
-// All bare arguments as nodes that are there and up.
+// Returns the nodes that the bare arguments name. Fails unless they all exist and are up.
 Result<Ids> nodes(const Environment& environment, const Directive& directive) {
   Ids ids;
   for (const Argument& argument : directive.arguments) {
@@ -186,7 +186,7 @@ Status log_level(Environment& environment, const Directive& directive) {
 
 Status campaign(Environment& environment, const Directive& directive) {
   RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
-  // A node that may not campaign says so in its log; for etcd that is no error.
+  // A node that may not campaign logs that. As in etcd, it is not an error.
   (void)environment.core(id).campaign();
   return ok();
 }
@@ -270,7 +270,7 @@ Status propose_conf_change(Environment& environment, const Directive& directive)
   return error("raft proposal dropped");
 }
 
-// One id: the output as it is; several: each with a heading, indented.
+// Calls `function` for each node. With several nodes, each output is indented under a heading.
 template <class Function>
 Status for_each_node(Environment& environment, const Directive& directive, std::string_view heading,
                      Function function) {
@@ -431,7 +431,7 @@ Status transfer_leadership(Environment& environment, const Directive& directive)
 
 Status forget_leader(Environment& environment, const Directive& directive) {
   RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
-  // Refused with lease reads: the log says so; for etcd that is no error.
+  // With lease reads the node refuses and logs that. As in etcd, it is not an error.
   (void)environment.core(id).forget_leader();
   return ok();
 }

@@ -6,7 +6,7 @@
 
 namespace interact {
 
-// Carries one out. Errors: their text is what the file shows.
+// Runs one command. An error's text becomes part of the command's output.
 Status execute(Environment& environment, const Directive& directive);
 
 }  // namespace interact

@@ -8,7 +8,7 @@
 namespace interact {
 namespace {
 
-// Neither to nor from a storage thread, and not to oneself: what a network could lose.
+// True if the message goes from one node to another, so that a network could lose it.
 bool crosses_network(const Envelope& envelope) {
   const raft::Message& message = envelope.message;
   return message.from != message.to && !is_thread(message.from) && !is_thread(message.to);
@@ -42,7 +42,7 @@ void Environment::Logger::observe(const raft::Event& event) {
     look.changed = changes_log ? std::min(look.changed, event.index) : raft::Index{};
   }
   if (environment_->witness_ != nullptr) {
-    // While a node is being added it has no place yet.
+    // A node that is being added is not in nodes_ yet.
     const bool there = environment_->exists(id_) && environment_->node(id_).core.has_value();
     environment_->witness_->decided(id_, there ? &*environment_->node(id_).core : nullptr, event);
   }
@@ -129,7 +129,7 @@ Status Environment::add_nodes(std::uint64_t count, const NodeOptions& options) {
       RAFT_TRY(added.storage->apply_snapshot(
           std::make_shared<const raft::Snapshot>(std::move(snapshot))));
     }
-    looks_.resize(nodes_.size());  // one more if the last could not be opened
+    looks_.resize(nodes_.size());  // drop the look of a node that failed to open
     looks_.emplace_back().id = added.id;
     RAFT_TRY(open(added));
     nodes_.push_back(std::move(added));
@@ -152,7 +152,7 @@ Status Environment::write_storage(Node& node, const std::optional<raft::HardStat
   return ok();
 }
 
-// The state machine appends what it is given to what it has, and is a snapshot after each entry.
+// The state machine appends each entry's data to its text. It can give a snapshot at any time.
 Status Environment::apply(Node& node, const std::vector<raft::EntryPtr>& entries) {
   const raft::EntryList& log = node.storage->log();
   if (witness_ != nullptr && !entries.empty()) witness_->applied(node.id, entries);
@@ -172,7 +172,7 @@ Status Environment::apply(Node& node, const std::vector<raft::EntryPtr>& entries
     if (changed) {
       state.set_config(*changed);
     } else {
-      write_line(changed.error().message);  // it changes nothing, on any node
+      write_line(changed.error().message);  // the change has no effect, on any node
     }
     state.apply(*entry, change.context);
   }
@@ -210,7 +210,8 @@ Status Environment::process_ready_sync(Node& node, const raft::Ready& ready) {
   RAFT_TRY(write_storage(node, ready.hard_state, ready.entries, ready.snapshot));
   RAFT_TRY(apply(node, ready.committed_entries));
   in_flight_.add(messages);
-  // etcd's Advance: first what the node tells itself, then what is stable, then what is applied.
+  // As etcd's Advance does: first the node's messages to itself, then the write, then the applied
+  // index.
   for (const raft::Message& message : ready.messages_after_sync) {
     if (message.to == node.id) node.core->step_own(message);
   }
@@ -340,7 +341,7 @@ Status Environment::step(Node& target, const Envelope& envelope) {
   if (raft::is_local(message.type)) return invalid("raft: cannot step raft local message");
   Status status = target.core->step(message);
   if (status) return status;
-  // etcd's words for what it has words for.
+  // Use etcd's error texts where it has them.
   if (status.error().code == Code::kNotFound) return invalid("raft: cannot step as peer not found");
   if (status.error().code == Code::kUnavailable) return invalid("raft proposal dropped");
   return status;
@@ -358,7 +359,7 @@ std::size_t Environment::deliver(const std::vector<Recipient>& recipients,
   tell_sent();
   std::size_t count = 0;
   for (const Recipient& recipient : recipients) {
-    // A message to a node that is not there, or down, waits.
+    // Messages for a node that is down, or does not exist yet, stay in flight.
     if (!recipient.drop && !find(recipient.id)) continue;
     const std::vector<Envelope> taken =
         in_flight_.take(recipient.id, [&](const Envelope& envelope) {
@@ -523,7 +524,7 @@ Status Environment::restart(raft::NodeId id) {
   return ok();
 }
 
-// The log is taken over from where it has changed.
+// Updates the look. It copies the log only from the first changed entry on.
 void Environment::look_at(const Node& node, NodeLook& look) const {
   look.stored = node.storage->hard_state();
   look.leads = false;

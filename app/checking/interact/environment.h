@@ -1,5 +1,5 @@
-// Cores on their own, driven by hand: nodes with storage in memory, one list of messages in flight,
-// queues of work for the storage threads. Nothing happens by itself.
+// The world of an interaction file: bare cores with storage in memory, the messages in flight, and
+// queues of work for the storage threads. Nothing happens without a command.
 #pragma once
 
 #include <deque>
@@ -21,28 +21,28 @@
 
 namespace interact {
 
-// What `add-nodes` can say of a node; kept, since `restart` opens the core with it again.
+// The options of `add-nodes`. A node keeps them, since `restart` needs them again.
 struct NodeOptions {
   raft::Config core;
   bool async_storage_writes = false;
-  bool as_server = false;   // cores and Ready loop are those of the program's servers
+  bool as_server = false;   // the node behaves like the program's servers
   raft::Snapshot snapshot;  // index 0: an empty log without configuration
-  bool bootstrap = false;   // a snapshot was given, in whole or in part
+  bool bootstrap = false;   // at least one field of the snapshot was given
 };
 
-// Which messages in flight a command speaks of.
+// A node whose messages a command delivers or drops.
 struct Recipient {
   raft::NodeId id;
   bool drop = false;
 };
 
-// Told of everything that happens, for whoever draws it.
+// Observes everything that happens, for example to record a trace.
 class Witness {
  public:
   virtual ~Witness() = default;
   virtual void began(const raft::RawNode& core, bool again) = 0;
   virtual void crashed(raft::NodeId node) = 0;
-  // `core`: null while it is being opened.
+  // `core` is null while the core is being created.
   virtual void decided(raft::NodeId node, const raft::RawNode* core, const raft::Event& event) = 0;
   virtual void stored(raft::NodeId node, const raft::HardState& state, raft::Index last) = 0;
   virtual void applied(raft::NodeId node, const std::vector<raft::EntryPtr>& entries) = 0;
@@ -52,21 +52,21 @@ class Witness {
 
 class Environment {
  public:
-  // As many as a trace may have.
+  // The same limit as in a trace.
   static constexpr std::uint64_t kMostNodes = 1000;
 
   Environment() = default;
   Environment(const Environment&) = delete;
   Environment& operator=(const Environment&) = delete;
 
-  // --- output of the command that runs
+  // --- output of the current command
   void write(std::string_view text);
   void write_line(std::string_view text);
   void log(const LogLine& line);
   Level level() const { return level_; }
   void set_level(Level level) { level_ = level; }
   std::string take_output() { return std::exchange(output_, {}); }
-  // What the function writes stands two blanks further in.
+  // Calls the function, and indents its output by two spaces.
   template <class Function>
   auto indented(Function function) {
     std::string outer = take_output();
@@ -81,19 +81,19 @@ class Environment {
     return !node(id).append_work.empty() || !node(id).driver.pending().empty();
   }
 
-  // --- commands; an Error's message is what the file shows
+  // --- commands; an Error's message becomes output
   Status add_nodes(std::uint64_t count, const NodeOptions& options);
   Status process_ready(raft::NodeId id);
-  // False if there was no work.
+  // These two return false if the thread had no work.
   bool process_append(raft::NodeId id);
   bool process_apply(raft::NodeId id);
-  // The number of messages delivered or dropped; `type` limits them to one kind.
+  // Returns how many messages it delivered or dropped. `type` selects only messages of that type.
   std::size_t deliver(const std::vector<Recipient>& recipients,
                       std::optional<raft::MessageType> type);
-  // Only the nth of those for the node, from 1. False if there are fewer.
+  // Delivers only the node's nth message, counted from 1. Returns false if there are fewer.
   bool deliver_nth(raft::NodeId id, std::uint64_t nth);
   void duplicate(raft::NodeId id);
-  // Until nothing is left to do for these nodes (none: all that are up).
+  // Runs these nodes until they have nothing left to do. An empty list means all running nodes.
   Status stabilize(const std::vector<raft::NodeId>& ids);
   Status step_by_hand(raft::NodeId id, std::string_view message);
   Status send_snapshot(raft::NodeId from, raft::NodeId to);
@@ -104,11 +104,11 @@ class Environment {
   void crash(raft::NodeId id);
   Status restart(raft::NodeId id);
   void check_safety();
-  // Takes note of what the nodes hold now, for check_safety().
+  // Records the nodes' current state for check_safety().
   void observe_safety();
-  // Not owned; null: nobody watches.
+  // The witness is not owned and may be null.
   void watch(Witness* witness) { witness_ = witness; }
-  // Tells the witness of what was sent since the last time.
+  // Reports the messages sent since the last call to the witness.
   void tell_sent();
 
   // Errors: kNotFound if there is no such node, kUnavailable if it is down.
@@ -118,8 +118,8 @@ class Environment {
   raft::RawNode& core(raft::NodeId id) { return *node(id).core; }
 
  private:
-  // The storage of etcd's environment: the newest snapshot is the state machine's, at its applied
-  // index, whatever storage itself holds.
+  // As in etcd's test environment, snapshot() returns the current state machine, not the stored
+  // snapshot.
   class Storage : public raft::MemoryStorage {
    public:
     Result<raft::SnapshotPtr> snapshot() const override;
@@ -146,7 +146,7 @@ class Environment {
     NodeOptions options;
     std::unique_ptr<Storage> storage;
     std::unique_ptr<Logger> logger;
-    std::optional<raft::RawNode> core;  // none: it is down
+    std::optional<raft::RawNode> core;  // empty while the node is down
     // The queues of etcd's two storage threads, with async_storage_writes.
     std::deque<Envelope> append_work;
     std::deque<Envelope> apply_work;
@@ -175,18 +175,18 @@ class Environment {
   Status process_ready_as_server(Node& node);
   Status finish_write_as_server(Node& node);
   void crash_as_server(Node& node);
-  // Hands the message to its node's core; the error's text is printed.
+  // Delivers the message to its receiver's core, and prints any error.
   void hand_over(const Envelope& envelope);
   Status step(Node& node, const Envelope& envelope);
   void look_at(const Node& node, NodeLook& look) const;
-  std::deque<Node> nodes_;  // node i at place i - 1
+  std::deque<Node> nodes_;  // node i is at position i - 1
   InFlight in_flight_;
   Level level_ = Level::kDebug;
   std::string output_;
   SafetyBook safety_;
-  std::vector<NodeLook> looks_;  // of each node what it held when a command ended
+  std::vector<NodeLook> looks_;  // each node's state after the last command
   Witness* witness_ = nullptr;
-  std::uint64_t numbers_ = 0;  // of messages that it was told of
+  std::uint64_t numbers_ = 0;  // the last Envelope::number given out
 };
 
 }  // namespace interact

@@ -21,7 +21,7 @@ std::string_view trimmed(std::string_view text) {
   return text;
 }
 
-// People leave blanks at the ends of lines, and pages have other ones.
+// Ignores trailing blanks and invisible characters, which come with text copied from web pages.
 bool is_separator(std::string_view line) { return characters::shown_part(line) == kSeparator; }
 bool is_empty(std::string_view line) { return characters::shown_part(line).empty(); }
 
@@ -39,13 +39,13 @@ Error bad(std::size_t line, const std::string& what) {
   return Error{Code::kInvalidArgument, "line " + std::to_string(line) + ": " + what};
 }
 
-// The data of these is what stands there, as it stands there.
+// These commands take the rest of their line as data, verbatim.
 bool takes_data(std::string_view command) {
   return command == "propose" || command == "read-index" || command == "step";
 }
 
-// A line of dashes that is no separator, whatever dashes they are, would be taken for input, and
-// what follows with it.
+// Rejects a line of dashes that is not exactly a separator. It would be read as input, and so would
+// the lines after it.
 Status check_input(std::string_view line, std::size_t number) {
   const std::string_view text = trimmed(line);
   std::size_t dashes = 0;
@@ -59,7 +59,7 @@ Status check_input(std::string_view line, std::size_t number) {
                          "' is no separator; write ----, four of the key -");
 }
 
-// The items of a list in parentheses, split at commas that stand in no inner parentheses.
+// Splits a list at its commas, except those within inner parentheses.
 std::vector<std::string> split_list(std::string_view text) {
   std::vector<std::string> items;
   std::string item;
@@ -78,7 +78,7 @@ std::vector<std::string> split_list(std::string_view text) {
   return items;
 }
 
-// `name arg key=value key=(v1, v2)`.
+// Parses `name arg key=value key=(v1, v2)`.
 Status parse_command(std::string_view text, Directive& out) {
   text = trimmed(text);
   std::size_t at = 0;
@@ -91,7 +91,7 @@ Status parse_command(std::string_view text, Directive& out) {
     const std::size_t begin = at;
     int depth = 0;
     while (at < text.size() && (depth > 0 || !is_blank(text[at]))) {
-      // Only a value is a list: `key=(…)`.
+      // A parenthesis starts a list only after `key=`.
       if (text[at] == '(' && (depth > 0 || (at > begin && text[at - 1] == '='))) ++depth;
       if (text[at] == ')' && depth > 0) --depth;
       ++at;
@@ -120,7 +120,7 @@ Status parse_command(std::string_view text, Directive& out) {
   return ok();
 }
 
-// The lines of a command up to `end`: outside of its data they have characters of ASCII alone.
+// Checks that a command's lines up to `end` are plain ASCII, except for its data.
 Status check_command(const std::vector<std::string_view>& lines, const Directive& directive,
                      std::size_t end, std::vector<std::string>& remarks) {
   const bool has_data = takes_data(directive.command) && !directive.rest.empty();
@@ -140,7 +140,7 @@ Status check_command(const std::vector<std::string_view>& lines, const Directive
   return ok();
 }
 
-// Skips the expected output whose separator stood in the line before `at`.
+// Skips a command's expected output. `at` is the line after the separator.
 Status skip_output(const std::vector<std::string_view>& lines, std::size_t& at) {
   if (at < lines.size() && is_separator(lines[at])) {
     ++at;
@@ -204,7 +204,7 @@ Result<File> parse_file(std::string_view text) {
       continue;
     }
     RAFT_TRY(check_command(lines, directive, at, file.remarks));
-    bool blank = false;  // the line before: a paragraph ends, and no input has two
+    bool blank = false;  // the previous line was blank, which ends the input
     while (at < lines.size() && !is_separator(lines[at])) {
       const bool words = !is_empty(lines[at]);
       if (words && blank) break;

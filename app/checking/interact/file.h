@@ -1,5 +1,5 @@
-// The file format of interaction files: directives with their input, `----`, and what the command
-// printed. Everything else (comments, blank lines) is kept as it stands.
+// Reads and writes interaction files. A directive is a command, its input, `----`, and its output.
+// Comments and blank lines are kept unchanged.
 #pragma once
 
 #include <string>
@@ -12,31 +12,32 @@ namespace interact {
 
 struct Argument {
   std::string key;
-  std::vector<std::string> values;  // none: a bare argument, which is its key
+  std::vector<std::string> values;  // empty for a bare argument, which has only a key
 };
 
 struct Directive {
-  std::size_t line = 0;  // of the command, from 1
-  std::string lead;      // comments and blank lines before it, as they stand
-  std::string head;      // the command's own lines and its input, as they stand
+  std::size_t line = 0;  // the command's line number, from 1
+  std::string lead;      // the comments and blank lines before it, verbatim
+  std::string head;      // the command line and its input, verbatim
   std::string command;
   std::vector<Argument> arguments;
-  std::string rest;   // the command line behind the first argument, as it stands
+  std::string rest;   // the command line after the first argument, verbatim
   std::string input;  // lines up to the separator
 };
 
 struct File {
   std::vector<Directive> directives;
-  std::string tail;  // what stands behind the last one
-  // "line N: …": data in curly quotes, which people who meant straight ones do not expect.
+  std::string tail;  // the text after the last directive
+  // Warnings ("line N: …") about data in curly quotes, where the author probably meant straight
+  // ones.
   std::vector<std::string> remarks;
 };
 
-// What the file expects as output is skipped. Errors: kInvalidArgument, "line N: …".
+// Skips the expected outputs. Errors: kInvalidArgument, "line N: …".
 Result<File> parse_file(std::string_view text);
 
-// The directive with its output filled in: the lead, the head, `----`, the output; doubled
-// separators if the output has a blank line. `last`: no blank line behind it.
+// Prints a directive: its lead, its head, `----`, and the output. If the output has a blank line,
+// the separators are doubled. A blank line follows unless `last` is set.
 std::string fill_in(const Directive& directive, std::string_view output, bool last);
 
 }  // namespace interact

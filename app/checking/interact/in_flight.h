@@ -1,5 +1,5 @@
-// Messages that were sent and have not arrived, by receiver: what waits for a node that is down
-// must not be in the way of the others.
+// The messages in flight. Each receiver has its own queue, so that messages for a node that is down
+// do not slow down the others.
 #pragma once
 
 #include <algorithm>
@@ -23,7 +23,7 @@ class InFlight {
     for (const Envelope& envelope : envelopes) add(envelope);
   }
 
-  // In the order in which they were sent.
+  // Returns the messages for the node, in the order in which they were sent.
   std::vector<const Envelope*> to(raft::NodeId node) const {
     std::vector<const Envelope*> out;
     const auto queue = queues_.find(node);
@@ -33,7 +33,7 @@ class InFlight {
   }
   bool has_any_to(raft::NodeId node) const { return queues_.count(node) > 0; }
 
-  // Those to the node that match leave.
+  // Removes and returns the node's messages that match.
   template <class Matches>
   std::vector<Envelope> take(raft::NodeId node, const Matches& matches) {
     std::vector<Envelope> out;
@@ -48,7 +48,7 @@ class InFlight {
     return out;
   }
 
-  // What was sent since the last call, in order.
+  // Returns the messages that were sent since the last call, in order.
   std::vector<Envelope*> news() {
     std::vector<Sent*> sent;
     for (auto& [node, queue] : queues_) {
@@ -69,7 +69,7 @@ class InFlight {
     Envelope envelope;
   };
 
-  std::map<raft::NodeId, std::deque<Sent>> queues_;  // none is empty
+  std::map<raft::NodeId, std::deque<Sent>> queues_;  // no queue is empty
   std::uint64_t sent_ = 0, told_ = 0;
 };
 

@@ -165,7 +165,7 @@ LogLine election_line(const Step& step) {
   }
 }
 
-// Entries, and how far each follower has them.
+// Replication and the followers' progress.
 LogLine entries_line(const Step& step) {
   switch (step.kind) {
     case StepKind::kAppendRejected:
@@ -237,7 +237,7 @@ LogLine snapshot_line(const Step& step) {
   }
 }
 
-// Members, and who leads them.
+// Membership changes and leadership transfers.
 LogLine leadership_line(const Step& step) {
   switch (step.kind) {
     case StepKind::kConfigSwitched:

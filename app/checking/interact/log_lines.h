@@ -1,4 +1,4 @@
-// etcd's log lines, made of the steps that a core tells.
+// Builds etcd's log lines from the steps that a core reports.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@ namespace interact {
 enum class Level { kDebug, kInfo, kWarn, kError, kFatal, kNone };
 
 std::string_view level_name(Level level);
-// In any case of letters.
+// Ignores upper and lower case.
 std::optional<Level> level_named(std::string_view name);
 
 struct LogLine {
@@ -22,7 +22,7 @@ struct LogLine {
 };
 
 LogLine log_line(const raft::Step& step);
-// What a core that has just been made says of itself.
+// Returns etcd's "newRaft" line for a core that has just been created.
 std::string new_core_text(const raft::NodeStatus& status, const raft::RawNode& node);
 
 }  // namespace interact

@@ -1,4 +1,4 @@
-// A message written by hand, in the spelling in which messages are shown.
+// Parses a message written by hand, in the format of message_text().
 #include <charconv>
 #include <optional>
 
@@ -37,7 +37,7 @@ class Reader {
     text_.remove_prefix(found.size());
     return found;
   }
-  // What Go's %q wrote, without the quotes.
+  // Reads a string in the format of Go's %q, and returns it without the quotes.
   std::optional<std::string> quoted_text() {
     if (!take("\"")) return std::nullopt;
     std::string out;

@@ -5,7 +5,8 @@
 namespace interact {
 namespace {
 
-// What a command wrote, then its error; under level NONE the error alone; `ok` if that is nothing.
+// Runs a command and returns its output and then its error, or `ok` if both are empty. At log level
+// NONE only the error is shown.
 std::string result_of(Environment& environment, const Directive& directive) {
   const Status status = execute(environment, directive);
   environment.observe_safety();

@@ -1,5 +1,5 @@
-// Plays an interaction file: each directive is carried out in turn, and the file is given out again
-// with what the commands printed.
+// Plays an interaction file: runs each command in turn, and prints the file with the outputs filled
+// in.
 #pragma once
 
 #include <functional>
@@ -11,9 +11,9 @@ namespace interact {
 
 class Witness;
 
-// `print` is called once for each directive, in order, and for what stands behind the last. Errors:
-// kInvalidArgument for a text that is no interaction file; what a command refuses is its output.
-// `witness` is told of what happens between; not owned, null: nobody.
+// Calls `print` once for each directive, in order, and once for the text after the last. `witness`
+// may be null and is not owned. Errors: kInvalidArgument if the text is not an interaction file. A
+// command that fails only prints its error.
 Status run(std::string_view text, const std::function<void(std::string_view)>& print,
            Witness* witness = nullptr);
 

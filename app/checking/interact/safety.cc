@@ -93,7 +93,7 @@ void SafetyBook::look_at_entries(const NodeLook& node) {
   }
 }
 
-// Two logs that have an entry of one index and term in common agree on all before it.
+// If two logs have an entry with the same index and term, they must agree on all earlier entries.
 void SafetyBook::compare_logs(const NodeLook& a, const NodeLook& b) {
   const raft::Index first = std::max(a.log.first_index(), b.log.first_index());
   raft::Index i = std::min(a.log.last_index(), b.log.last_index());

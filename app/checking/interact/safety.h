@@ -1,4 +1,5 @@
-// The safety properties of Raft (paper figure 3), looked at whenever a command has ended.
+// Checks Raft's safety properties (paper figure 3) after each command.
+// tests/explore/verdicts_test.cc compares the verdicts with those of app/checking/checks.
 #pragma once
 
 #include <cstdint>
@@ -13,44 +14,44 @@
 
 namespace interact {
 
-// What a node holds at one moment: of a node that is up stored and unstable entries, of one that is
-// down the stored ones.
+// A node's state at one moment. While the node is up, `log` includes entries that are not stored
+// yet.
 struct NodeLook {
   static constexpr raft::Index kUnchanged{UINT64_MAX};
 
   raft::NodeId id;
   raft::EntryList log;
-  // Before this place the log is that of the look before; 0: nobody knows.
+  // The first index that has changed since the previous look. 0: any entry may have changed.
   raft::Index changed;
-  raft::Index commit;  // 0 of a node that is down
+  raft::Index commit;  // 0 while the node is down
   raft::Term term;
   bool leads = false;
   raft::HardState stored;
-  std::string halted;  // why it refuses to go on; empty: it runs
+  std::string halted;  // why the core has halted; empty if it runs
 };
 
-// Each look costs what is new in it: files have thousands of commands.
+// Each look checks only what has changed, since a file may have thousands of commands.
 class SafetyBook {
  public:
   void became_leader(raft::NodeId id, raft::Term term);
   void truncated_while_leading(raft::NodeId id, raft::Term term);
-  // An entry that the state machine of the node was given.
+  // Records that the node has applied the entry.
   void applied(raft::NodeId id, const raft::EntryPtr& entry);
   void applied_before_durable(raft::NodeId id, const raft::Entry& entry);
   void look(const std::vector<NodeLook>& nodes);
-  // `NAME: text`, each property at most once for each pair that breaks it.
+  // Each violation appears once, as `NAME: text`.
   const std::vector<std::string>& violations() const { return violations_; }
 
  private:
-  // How far a node was looked at.
+  // How far a node has been checked.
   struct Looked {
     raft::Index commit;
-    raft::Term led;        // the term in which it has what was committed...
-    raft::Index complete;  // ...up to here
+    raft::Term led;        // the last term that it led
+    raft::Index complete;  // as leader, it has all committed entries up to here
   };
   struct Seen {
     raft::EntryPtr entry;
-    raft::Term previous;  // kUnknown: it was the first of its log
+    raft::Term previous;  // term of the previous entry; kUnknown if that was compacted
   };
 
   void add(const std::string& violation);
@@ -67,9 +68,9 @@ class SafetyBook {
   std::map<std::pair<raft::NodeId, raft::Term>, raft::NodeId> votes_;
   std::map<raft::NodeId, raft::Term> terms_;
   std::map<raft::NodeId, Looked> looked_;
-  raft::Index newly_committed_;  // the first that no look before knew
-  // By index and term. While each has one content and one term before it, wherever it is, logs that
-  // share an entry share all before it (paper 5.3), and need not be compared.
+  raft::Index newly_committed_;  // the lowest index first seen committed in this look
+  // Every entry seen, by index and term. As long as each always has the same content and the same
+  // previous term, log matching holds (paper 5.3), and the logs need not be compared.
   std::map<std::pair<raft::Index, raft::Term>, Seen> entries_;
   bool entries_differ_ = false;
   std::vector<std::string> violations_;

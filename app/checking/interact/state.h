@@ -1,5 +1,5 @@
-// The state machine of a bare core: it appends what it is given to what it has. A value, whose
-// copies share the text: one for each write of a long log costs nothing.
+// The state machine of a bare core: it appends each entry's data to a text. Copies share the text,
+// so a copy for each write is cheap.
 #pragma once
 
 #include <memory>
@@ -30,7 +30,7 @@ class State {
   void apply(const raft::Entry& entry, std::string_view added) {
     index_ = entry.index;
     term_ = entry.term;
-    // A copy has gone on from here: its text is another one from now on.
+    // Another copy has already appended to the shared text, so this one needs its own.
     if (text_->size() != length_) text_ = std::make_shared<std::string>(text_->substr(0, length_));
     text_->append(added);
     length_ = text_->size();
@@ -42,7 +42,7 @@ class State {
   raft::Term term_;
   raft::ConfState config_;
   std::shared_ptr<std::string> text_ = std::make_shared<std::string>();
-  std::size_t length_ = 0;  // of the text: what is behind it belongs to a copy
+  std::size_t length_ = 0;  // this copy's part of the text; the rest belongs to other copies
 };
 
 }  // namespace interact
