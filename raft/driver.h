@@ -40,9 +40,9 @@ class Driver {
   Status handle_ready(Core& core, Host& host, Ready& ready) {
     core.ready(ready);
     RAFT_TRY(host.write(ready));
-    RAFT_TRY(host.send(ready.messages));
+    if (!ready.messages.empty()) RAFT_TRY(host.send(ready.messages));
     if (pending_.empty()) {
-      RAFT_TRY(host.send(ready.messages_after_sync));
+      if (!ready.messages_after_sync.empty()) RAFT_TRY(host.send(ready.messages_after_sync));
       core.persisted(ready.id);
     } else {
       // A Ready that writes nothing waits too: its answers may confirm entries of an earlier write.
