@@ -8,7 +8,7 @@
 namespace interact {
 namespace {
 
-// Neither to nor from a storage thread, and not to oneself: what a network could lose.
+// True if the message goes from one node to another, so that a network could lose it.
 bool crosses_network(const Envelope& envelope) {
   const raft::Message& message = envelope.message;
   return message.from != message.to && !is_thread(message.from) && !is_thread(message.to);
@@ -42,7 +42,7 @@ void Environment::Logger::observe(const raft::Event& event) {
     look.changed = changes_log ? std::min(look.changed, event.index) : raft::Index{};
   }
   if (environment_->witness_ != nullptr) {
-    // While a node is being added it has no place yet.
+    // A node that is being added is not in nodes_ yet.
     const bool there = environment_->exists(id_) && environment_->node(id_).core.has_value();
     environment_->witness_->decided(id_, there ? &*environment_->node(id_).core : nullptr, event);
   }
@@ -129,7 +129,7 @@ Status Environment::add_nodes(std::uint64_t count, const NodeOptions& options) {
       RAFT_TRY(added.storage->apply_snapshot(
           std::make_shared<const raft::Snapshot>(std::move(snapshot))));
     }
-    looks_.resize(nodes_.size());  // one more if the last could not be opened
+    looks_.resize(nodes_.size());  // drop the look of a node that failed to open
     looks_.emplace_back().id = added.id;
     RAFT_TRY(open(added));
     nodes_.push_back(std::move(added));
@@ -152,7 +152,7 @@ Status Environment::write_storage(Node& node, const std::optional<raft::HardStat
   return ok();
 }
 
-// The state machine appends what it is given to what it has, and is a snapshot after each entry.
+// The state machine appends each entry's data to its text. It can give a snapshot at any time.
 Status Environment::apply(Node& node, const std::vector<raft::EntryPtr>& entries) {
   const raft::EntryList& log = node.storage->log();
   if (witness_ != nullptr && !entries.empty()) witness_->applied(node.id, entries);
@@ -172,16 +172,37 @@ Status Environment::apply(Node& node, const std::vector<raft::EntryPtr>& entries
     if (changed) {
       state.set_config(*changed);
     } else {
-      write_line(changed.error().message);  // it changes nothing, on any node
+      write_line(changed.error().message);  // the change has no effect, on any node
     }
     state.apply(*entry, change.context);
   }
   return ok();
 }
 
+std::vector<Envelope> Environment::envelopes_of(const std::vector<raft::Message>& messages) {
+  std::vector<Envelope> envelopes;
+  for (const raft::Message& message : messages) envelopes.push_back({message});
+  return envelopes;
+}
+
+Envelope Environment::append_work_of(raft::NodeId id, const raft::Ready& ready) {
+  Envelope work{{.type = raft::MessageType::kStorageAppend,
+                 .to = kAppendThread,
+                 .from = id,
+                 .entries = ready.entries,
+                 .snapshot = ready.snapshot}};
+  if (ready.hard_state) {
+    work.message.term = ready.hard_state->term;
+    work.message.commit = ready.hard_state->commit;
+    work.vote = ready.hard_state->vote;
+  }
+  work.responses = envelopes_of(ready.messages_after_sync);
+  return work;
+}
+
+// etcd's order, which its recordings show: it applies entries before it reports the write.
 Status Environment::process_ready_sync(Node& node, const raft::Ready& ready) {
-  std::vector<Envelope> messages;
-  for (const raft::Message& message : ready.messages) messages.push_back({message});
+  std::vector<Envelope> messages = envelopes_of(ready.messages);
   for (const raft::Message& message : ready.messages_after_sync) {
     if (message.to != node.id) messages.push_back({message});
   }
@@ -189,7 +210,8 @@ Status Environment::process_ready_sync(Node& node, const raft::Ready& ready) {
   RAFT_TRY(write_storage(node, ready.hard_state, ready.entries, ready.snapshot));
   RAFT_TRY(apply(node, ready.committed_entries));
   in_flight_.add(messages);
-  // etcd's Advance: first what the node tells itself, then what is stable, then what is applied.
+  // As etcd's Advance does: first the node's messages to itself, then the write, then the applied
+  // index.
   for (const raft::Message& message : ready.messages_after_sync) {
     if (message.to == node.id) node.core->step_own(message);
   }
@@ -198,24 +220,12 @@ Status Environment::process_ready_sync(Node& node, const raft::Ready& ready) {
   return ok();
 }
 
+// etcd's asynchronous writes: the work and the reports on it travel as messages.
 Status Environment::process_ready_async(Node& node, const raft::Ready& ready) {
-  std::vector<Envelope> messages;
-  for (const raft::Message& message : ready.messages) messages.push_back({message});
+  std::vector<Envelope> messages = envelopes_of(ready.messages);
   const bool writes = !ready.entries.empty() || ready.hard_state || ready.snapshot != nullptr;
   if (writes || !ready.messages_after_sync.empty()) {
-    Envelope work{{.type = raft::MessageType::kStorageAppend,
-                   .to = kAppendThread,
-                   .from = node.id,
-                   .entries = ready.entries,
-                   .snapshot = ready.snapshot}};
-    if (ready.hard_state) {
-      work.message.term = ready.hard_state->term;
-      work.message.commit = ready.hard_state->commit;
-      work.vote = ready.hard_state->vote;
-    }
-    for (const raft::Message& message : ready.messages_after_sync) {
-      work.responses.push_back({message});
-    }
+    Envelope work = append_work_of(node.id, ready);
     if (ready.id.last_index.value > 0 || ready.snapshot != nullptr) {
       Envelope report{{.type = raft::MessageType::kStorageAppendReply,
                        .to = node.id,
@@ -251,26 +261,14 @@ Status Environment::process_ready_async(Node& node, const raft::Ready& ready) {
 
 Status Environment::process_ready(raft::NodeId id) {
   Node& target = node(id);
+  if (target.options.as_server) return process_ready_as_server(target);
   const raft::Ready ready = target.core->ready();
-  if (target.options.as_server) return process_ready_as_server(target, ready);
   return target.options.async_storage_writes ? process_ready_async(target, ready)
                                              : process_ready_sync(target, ready);
 }
 
-bool Environment::process_append(raft::NodeId id) {
-  Node& target = node(id);
-  if (target.append_work.empty()) {
-    write("no append work to perform");
-    return false;
-  }
-  Envelope work = std::move(target.append_work.front());
-  target.append_work.pop_front();
-  State state;
-  if (target.options.as_server) {
-    state = std::move(target.states_under_way.front());
-    target.states_under_way.pop_front();
-  }
-  const std::vector<Envelope> responses = std::exchange(work.responses, {});
+Status Environment::store_work(Node& node, const Envelope& work,
+                               const std::vector<Envelope>& responses) {
   write_line("Processing:");
   write_line(message_text(work));
   const raft::Message& message = work.message;
@@ -278,15 +276,30 @@ bool Environment::process_append(raft::NodeId id) {
   if (message.term.value > 0 || message.commit.value > 0 || work.vote != raft::kNoNode) {
     hard_state = raft::HardState{message.term, work.vote, message.commit};
   }
-  if (Status written = write_storage(target, hard_state, message.entries, message.snapshot);
-      !written) {
-    write_line(written.error().message);
-    return true;
-  }
+  RAFT_TRY(write_storage(node, hard_state, message.entries, message.snapshot));
   write_line("Responses:");
   for (const Envelope& response : responses) write_line(message_text(response));
+  return ok();
+}
+
+Status Environment::finish_write_async(Node& node) {
+  Envelope work = std::move(node.append_work.front());
+  node.append_work.pop_front();
+  const std::vector<Envelope> responses = std::exchange(work.responses, {});
+  RAFT_TRY(store_work(node, work, responses));
   in_flight_.add(responses);
-  if (target.options.as_server) finish_write_as_server(target, work, std::move(state));
+  return ok();
+}
+
+bool Environment::process_append(raft::NodeId id) {
+  if (!has_append_work(id)) {
+    write("no append work to perform");
+    return false;
+  }
+  Node& target = node(id);
+  const Status written =
+      target.options.as_server ? finish_write_as_server(target) : finish_write_async(target);
+  if (!written) write_line(written.error().message);
   return true;
 }
 
@@ -328,7 +341,7 @@ Status Environment::step(Node& target, const Envelope& envelope) {
   if (raft::is_local(message.type)) return invalid("raft: cannot step raft local message");
   Status status = target.core->step(message);
   if (status) return status;
-  // etcd's words for what it has words for.
+  // Use etcd's error texts where it has them.
   if (status.error().code == Code::kNotFound) return invalid("raft: cannot step as peer not found");
   if (status.error().code == Code::kUnavailable) return invalid("raft proposal dropped");
   return status;
@@ -346,7 +359,7 @@ std::size_t Environment::deliver(const std::vector<Recipient>& recipients,
   tell_sent();
   std::size_t count = 0;
   for (const Recipient& recipient : recipients) {
-    // A message to a node that is not there, or down, waits.
+    // Messages for a node that is down, or does not exist yet, stay in flight.
     if (!recipient.drop && !find(recipient.id)) continue;
     const std::vector<Envelope> taken =
         in_flight_.take(recipient.id, [&](const Envelope& envelope) {
@@ -421,10 +434,10 @@ Status Environment::stabilize(const std::vector<raft::NodeId>& ids) {
       indented([&] { return deliver({{id}}, std::nullopt); });
     }
     for (const raft::NodeId id : active) {
-      if (node(id).append_work.empty()) continue;
+      if (!has_append_work(id)) continue;
       done = false;
       heading(id, "processing append thread");
-      while (!node(id).append_work.empty()) indented([&] { return process_append(id); });
+      while (has_append_work(id)) indented([&] { return process_append(id); });
     }
     for (const raft::NodeId id : active) {
       if (node(id).apply_work.empty()) continue;
@@ -511,7 +524,7 @@ Status Environment::restart(raft::NodeId id) {
   return ok();
 }
 
-// The log is taken over from where it has changed.
+// Updates the look. It copies the log only from the first changed entry on.
 void Environment::look_at(const Node& node, NodeLook& look) const {
   look.stored = node.storage->hard_state();
   look.leads = false;
