@@ -21,6 +21,7 @@
 
 #include "kv/store.h"
 #include "raft/entry_list.h"
+#include "raft/node_name.h"
 #include "storage/sim_disk.h"
 
 namespace storage {
@@ -97,9 +98,7 @@ class NodeStore : public kv::Store, private StoreState {
   std::unique_ptr<NodeStore> clone(SimDisk& copy) const;
 
   // The database's name, for messages and files.
-  static std::string file_name(raft::NodeId node) {
-    return "n" + std::to_string(node.value) + ".sqlite";
-  }
+  static std::string file_name(raft::NodeId node) { return raft::node_name(node) + ".sqlite"; }
 
   // Of plain files; removing takes the journal, too.
   static Result<std::string> file_bytes(const std::string& path);

@@ -41,9 +41,6 @@ class CheckerSet {
   void expect(std::optional<Property> property) { findings_.expect(property); }
   // Undoes all calls of expect().
   void expect_nothing() { findings_.expect_nothing(); }
-  // Returns true if this class checks the property. Linearizability is checked on the history
-  // instead.
-  static bool covers(Property property) { return property != Property::kLinearizability; }
   // See StateMachineChecks.
   void without_replay() { state_machine_.without_replay(); }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/node_name.h"
+
 namespace check {
 
 using words::phrase;
@@ -57,7 +59,7 @@ void EntryMatcher::match(const sim::Fact& fact, const raft::EntryPtr& entry, Ter
   if (same_content && same_previous) return;
   const Known& before = *found;
   const auto holder = [this](NodeId node) {
-    return on_disks_ ? phrase("the disk of {1}", node) : Phrase::as_is(name(node));
+    return on_disks_ ? phrase("the disk of {1}", node) : Phrase::as_is(raft::node_name(node));
   };
   const Phrase what = entry_name(entry->index, entry->term);
   const Phrase here = holder(fact.node);

@@ -11,8 +11,6 @@ FactNote note_of(const Source& source, words::Phrase text) {
   return {source.fact, source.node, source.at, std::move(text)};
 }
 
-std::string name(NodeId node) { return "n" + std::to_string(node.value); }
-
 words::Phrase entry_name(Index index, Term term) {
   return words::phrase("entry {1} (term {2})", index, term);
 }

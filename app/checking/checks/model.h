@@ -26,8 +26,7 @@ struct Source {
 Source source_of(const sim::Fact& fact);
 FactNote note_of(const Source& source, words::Phrase text);
 
-// These return "n3" and "entry 5 (term 2)".
-std::string name(NodeId node);
+// "entry 5 (term 2)".
 words::Phrase entry_name(Index index, Term term);
 
 // Returns true if term, type and content are equal. The index is not compared.

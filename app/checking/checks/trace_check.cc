@@ -9,6 +9,7 @@
 #include "app/checking/checks/trace.h"
 #include "app/checking/checks/trace_causes.h"
 #include "app/checking/checks/trace_seen.h"
+#include "raft/node_name.h"
 
 namespace check {
 
@@ -147,8 +148,7 @@ class Adapter {
       case FactKind::kSnapshot:
       case FactKind::kSend:
         if (fell.empty()) return;
-        remark(record, "n" + std::to_string(record.node.value) +
-                           " goes on although it crashed in " + fell +
+        remark(record, raft::node_name(record.node) + " goes on although it crashed in " + fell +
                            "; a start or restart is not told, or what was killed still runs");
         fell.clear();
         return;
@@ -283,7 +283,7 @@ class Adapter {
     Index& last = logs_[record.node];
     const Index first = fact.entries.front()->index;
     if (last.value > 0 && first > raft::next_index(last)) {
-      remark(record, "n" + std::to_string(record.node.value) + " appends entry " +
+      remark(record, raft::node_name(record.node) + " appends entry " +
                          std::to_string(first.value) + ", but its log ended at " +
                          std::to_string(last.value) + "; the line is left out");
       return false;

@@ -24,7 +24,8 @@ class Watcher : public session::Listener {
     if (!first && (differs || fact.kind == sim::FactKind::kHalt)) {
       first = Trouble{words::english_sentence(fact), fact.event};
     }
-    if (note != nullptr && note->kind == kv::NoteKind::kRefuses) refusal = words::english_sentence(fact);
+    if (note != nullptr && note->kind == kv::NoteKind::kRefuses)
+      refusal = words::english_sentence(fact);
   }
   // A refusal explains the failures after it, until the next command.
   void on_begin(const scenario::Statement& statement, const sim::Position& /*at*/) override {

@@ -11,10 +11,11 @@
 namespace explore {
 
 // A bit for each property.
-using Properties = std::uint16_t;
+using Properties = std::uint32_t;
+static_assert(check::kProperties < 32);
 inline constexpr Properties kEveryProperty = (1u << check::kProperties) - 1;
 constexpr Properties only(check::Property property) {
-  return static_cast<Properties>(1u << static_cast<unsigned>(property));
+  return 1u << static_cast<unsigned>(property);
 }
 
 inline constexpr std::uint64_t kMostNodes = 5;

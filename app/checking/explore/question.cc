@@ -1,13 +1,12 @@
 #include "app/checking/explore/question.h"
 
 #include "app/checking/explore/world.h"
+#include "raft/node_name.h"
 
 namespace explore {
 namespace {
 
 Error impossible(std::string why) { return {Code::kInvalidArgument, std::move(why)}; }
-
-std::string name(raft::NodeId node) { return "n" + std::to_string(node.value); }
 
 Status start(session::Session& session, const sim::NodeView& node) {
   if (!node.disk_faults.empty()) {
@@ -39,7 +38,8 @@ Status make_ready(session::Session& session, Bounds& bounds) {
   }
   if (nodes.back().id.value != nodes.size()) {
     return impossible("a search takes nodes that are numbered without gaps, up to " +
-                      name({nodes.size()}) + "; here is " + name(nodes.back().id));
+                      raft::node_name({nodes.size()}) + "; here is " +
+                      raft::node_name(nodes.back().id));
   }
   for (const sim::NodeView& node : nodes) {
     if (!node.options.check_quorum) continue;
@@ -59,7 +59,8 @@ Status make_ready(session::Session& session, Bounds& bounds) {
     while (session.act(sim::Sync{node.id})) {
     }
     const sim::NodeView* now = session.view().node(node.id);
-    if (now->state != sim::NodeState::kUp) return impossible(name(node.id) + " does not run");
+    if (now->state != sim::NodeState::kUp)
+      return impossible(raft::node_name(node.id) + " does not run");
   }
   const std::size_t under_way = session.view().messages.size();
   if (under_way > kMostLetters / 2) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/simulation/scenario/predicate.h"
+#include "raft/node_name.h"
 
 namespace fuzz {
 namespace {
@@ -76,7 +77,7 @@ void tidy_up(session::Session& session) {
 std::optional<std::string> missing(session::Session& session) {
   for (const sim::NodeView& node : session.view().nodes) {
     if (node.state == sim::NodeState::kHalted && !was_damaged(session, node.id)) {
-      return "n" + std::to_string(node.id.value) + " is halted: " + node.reason;
+      return raft::node_name(node.id) + " is halted: " + node.reason;
     }
   }
   const scenario::Predicate converged{scenario::Converged{}};

@@ -2,10 +2,13 @@
 
 #include <algorithm>
 
+#include "raft/node_name.h"
+
 namespace interact {
 namespace {
 
-std::string node_name(raft::NodeId id) { return "n" + std::to_string(id.value); }
+using raft::node_name;
+
 std::string digits(std::uint64_t value) { return std::to_string(value); }
 
 constexpr raft::Term kUnknown{UINT64_MAX};

@@ -4,6 +4,8 @@
 #include <map>
 #include <set>
 
+#include "raft/node_name.h"
+
 namespace check {
 namespace {
 
@@ -162,7 +164,7 @@ std::string remark_on_names(const Numbers& numbers, const ServerNames& names, bo
   }
   std::string remark;
   for (const auto& [number, name] : in_order) {
-    const std::string shown = "n" + std::to_string(number);
+    const std::string shown = raft::node_name({number});
     if (name == shown) continue;
     remark += remark.empty() ? "server " + std::string(name) + " is shown as " + shown
                              : ", " + std::string(name) + " as " + shown;

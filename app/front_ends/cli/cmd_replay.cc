@@ -13,6 +13,7 @@
 #include "app/support/files/new_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/skeleton.h"
+#include "raft/node_name.h"
 
 namespace cli {
 namespace {
@@ -83,7 +84,7 @@ Status write_scenario(const session::Recording& recording, const std::string& pa
     std::filesystem::create_directories(images, failed);
     if (failed) return Error{Code::kIo, images.string() + ": " + failed.message()};
     for (std::size_t i = 0; i < recording.disk_images.size(); ++i) {
-      const auto image = images / ("n" + std::to_string(i + 1) + ".sqlite");
+      const auto image = images / (raft::node_name({i + 1}) + ".sqlite");
       RAFT_TRY(session::write_database(image.string(), recording.disk_images[i]));
     }
   }

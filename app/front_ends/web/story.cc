@@ -18,7 +18,7 @@ using words::tr;
 constexpr std::size_t kEvents = 12;
 
 std::string of_node(const sim::NodeView& node) {
-  const std::string name = scene::node_name(node.id);
+  const std::string name = scene::node_label(node.id);
   if (node.state == sim::NodeState::kDown) return tr("{1} is down.", name);
   if (node.state == sim::NodeState::kHalted) return tr("{1} has halted.", name);
   if (node.unknown != sim::Unknown{})  // of a trace
@@ -32,7 +32,7 @@ std::string of_node(const sim::NodeView& node) {
     return tr("{1} leads term {2}: log up to {3}, committed up to {4}.", name, term, last, commit);
   if (node.leader != raft::kNoNode)
     return tr("{1} follows {2} in term {3}: log up to {4}, committed up to {5}.", name,
-              scene::node_name(node.leader), term, last, commit);
+              scene::node_label(node.leader), term, last, commit);
   return tr("{1} knows no leader in term {2}: log up to {3}, committed up to {4}.", name, term,
             last, commit);
 }

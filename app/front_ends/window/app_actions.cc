@@ -64,7 +64,7 @@ std::string App::why_off(Action action) {
   if (const sim::NodeView* node = acted_on(row, state_.selected, view()))
     return row.why_off == nullptr ? "" : row.why_off(*node, view());
   return state_.selected.kind == scene::Target::Kind::kNode
-             ? tr("That node is not there")
+             ? tr("That node does not exist")
              : tr("Choose a node first: click it, or press 1 to 9");
 }
 

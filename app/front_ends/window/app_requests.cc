@@ -109,14 +109,14 @@ struct Handler {
     DialogState& dialog = app.state().dialog;
     if (dialog.overwrite != ask.path && std::filesystem::exists(ask.path, ignored)) {
       dialog.overwrite = ask.path;
-      dialog.error = tr("{1} is there already; what it holds would be lost", ask.path);
+      dialog.error = tr("{1} already exists. Replace it?", ask.path);
       return;
     }
     const Status written = app.learning().hand_in(ask.path, ask.name);
     close_dialog_if(app.state(), written);
     if (!written) return;
     remember_folder_of(app.state(), ask.path);
-    app.state().notice = tr("{1} is there to be handed in", ask.path);
+    app.state().notice = tr("{1} is ready to hand in", ask.path);
   }
   void operator()(const ForgetLearnt&) {
     const Status forgotten = app.learning().memory().forget();

@@ -62,7 +62,7 @@ Phrase refusal(const sim::RequestView& request, const std::string& node) {
   if (request.reason == "not-leader") return phrase("{1} does not lead", node);
   if (request.reason == "stale-command")
     return phrase("another entry took its place, or its term is over");
-  if (request.reason == "epoch-not-match") return phrase("the members are other ones by now");
+  if (request.reason == "epoch-not-match") return phrase("the members have changed");
   return phrase("it was meant for another node");
 }
 
@@ -104,18 +104,18 @@ void judge(const sim::Requests& requests, const sim::RequestView& request,
                            : one.key == asked.key;
     if (!meant || one.since > request.return_event) continue;
     answer.verdict = AnswerVerdict::kUnchecked;
-    answer.reason = phrase("too many orders are possible to tell");
+    answer.reason = phrase("too many orders are possible to decide");
     return;
   }
   answer.verdict = AnswerVerdict::kOk;
   if (asked.operation == Operation::kReadIndex) {
-    answer.reason = phrase("a majority follows {1}", scene::node_name(answer.node));
+    answer.reason = phrase("a majority follows {1}", scene::node_label(answer.node));
   } else if (sim::is_read(asked.operation)) {
     answer.reason = phrase("nobody had seen a newer value");
   } else if (asked.operation == Operation::kCas && request.output != "true") {
     answer.reason = phrase("it held something else, and was left as it was");
   } else {
-    answer.reason = phrase("{1} has committed it", scene::node_name(answer.node));
+    answer.reason = phrase("{1} has committed it", scene::node_label(answer.node));
   }
 }
 
@@ -149,7 +149,7 @@ Answer answer_of(const sim::Requests& requests, const sim::RequestView& request,
   answer.node = request.answered.value != 0 ? request.answered : request.asked;
   answer.key = key_shown(request.request);
   answer.value = value_shown(request);
-  const std::string node = scene::node_name(answer.node);
+  const std::string node = scene::node_label(answer.node);
   switch (request.outcome) {
     case Outcome::kOk:
       judge(requests, request, known, answer);
@@ -168,8 +168,9 @@ Answer answer_of(const sim::Requests& requests, const sim::RequestView& request,
       const bool changes = !sim::is_read(request.request.operation) &&
                            request.request.operation != Operation::kReadIndex;
       answer.verdict = AnswerVerdict::kUnknown;
-      answer.reason = !changes ? phrase("{1} gave up", client)
-                               : phrase("{1} gave up. It may be written or not", client);
+      answer.reason = !changes
+                          ? phrase("{1} gave up", client)
+                          : phrase("{1} gave up. The write may or may not have happened", client);
       break;
     }
   }
@@ -203,7 +204,7 @@ std::uint64_t ending_of(const std::deque<sim::Fact>& facts, std::uint64_t reques
 // Builds a note such as "r8 wrote new through n3".
 check::FactNote told(const sim::RequestView& request, const std::string& value,
                      const std::deque<sim::Fact>& facts) {
-  const std::string name = request_name(request.id), node = scene::node_name(request.answered);
+  const std::string name = request_name(request.id), node = scene::node_label(request.answered);
   return {ending_of(facts, request.id), request.answered, request.returned.value_or(sim::Instant{}),
           sim::is_read(request.request.operation)
               ? phrase("{1} read {2} from {3}", name, value, node)

@@ -89,12 +89,7 @@ ChecksView checks_of(const session::Session& session, const std::optional<Histor
   ChecksView view = empty_view(session.violations());
   for (CheckRow& row : view.rows) {
     if (row.state == CheckState::kViolated) continue;
-    if (row.property == Property::kLinearizability) {
-      judge_history(session, history, row);
-    } else if (!check::CheckerSet::covers(row.property)) {
-      row.state = CheckState::kNotChecked;
-      row.why = phrase("this version does not check it");
-    }
+    if (row.property == Property::kLinearizability) judge_history(session, history, row);
   }
   count(view);
   return view;
@@ -117,7 +112,7 @@ ChecksView checks_of(const check::TraceReport& report) {
 }
 
 words::Phrase held_words(const ChecksView& checks, bool brief) {
-  if (checks.covered) return phrase("checks are covered");
+  if (checks.covered) return phrase("checks are hidden");
   if (checks.checking)
     return brief ? phrase("checking …") : phrase("checking what clients heard …");
   return brief ? phrase("{1} hold", checks.held) : phrase("{1} properties hold", checks.held);

@@ -19,7 +19,7 @@ constexpr std::uint64_t kMostLooked = 20000;  // events to search after the fork
 
 Phrase figure(std::uint64_t value) { return Phrase::as_is(std::to_string(value)); }
 Phrase who(raft::NodeId node) {
-  return node == raft::kNoNode ? phrase("none") : Phrase::as_is(scene::node_name(node));
+  return node == raft::kNoNode ? phrase("none") : Phrase::as_is(scene::node_label(node));
 }
 
 // Collects the fields that differ, and counts the equal ones.

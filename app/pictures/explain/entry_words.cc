@@ -76,7 +76,7 @@ Phrase entry_words(const raft::Entry& entry) {
 Phrase holders_words(const sim::ClusterView& view, const raft::Entry& entry) {
   const bool asked = std::any_of(view.nodes.begin(), view.nodes.end(),
                                  [](const auto& node) { return node.unknown.last.is_covered(); });
-  if (asked) return phrase("covered until you have answered");
+  if (asked) return phrase("hidden until you answer");
   std::vector<raft::NodeId> holders;
   for (const sim::NodeView& node : view.nodes) {
     if (node.log == nullptr || entry.index > node.last) continue;

@@ -91,7 +91,7 @@ std::string with_node_toggled(const std::string& text, raft::NodeId node) {
     }
     out.append(out.empty() ? "" : " ").append(word);
   }
-  if (!found) out.append(out.empty() ? "" : " ").append(scene::node_name(node));
+  if (!found) out.append(out.empty() ? "" : " ").append(scene::node_label(node));
   return out;
 }
 

@@ -19,7 +19,7 @@ const session::Milestone* first_difference(const std::vector<session::Milestone>
 
 MomentWords moment_words(const session::Milestone& moment) {
   using session::MilestoneKind;
-  const std::string name = scene::node_name(moment.node);
+  const std::string name = scene::node_label(moment.node);
   switch (moment.kind) {
     case MilestoneKind::kLeader:
       return {tr("{1} leads term {2}", name, moment.term.value), ""};

@@ -77,9 +77,9 @@ struct NetworkWords {
     return phrase("The link {1} is cut", way(command.from, command.to, command.both));
   }
   Phrase operator()(const sim::Mend& command) const {
-    return phrase("The link {1} is whole again", way(command.from, command.to, command.both));
+    return phrase("The link {1} is restored", way(command.from, command.to, command.both));
   }
-  Phrase operator()(const sim::Heal&) const { return phrase("All links are whole again"); }
+  Phrase operator()(const sim::Heal&) const { return phrase("All links restored"); }
   template <class Other>
   Phrase operator()(const Other&) const {
     return {};

@@ -23,7 +23,7 @@ bool has_text(const std::string& text, const std::string& part) {
 bool is_inside_letter(char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U; }
 
 Phrase received(const session::Printed& printed) {
-  const std::string to = scene::node_name(printed.node),
+  const std::string to = scene::node_label(printed.node),
                     from = scene::endpoint_name(printed.during.from);
   const std::string_view type = printed.during.message_type;
   if (type == "vote")

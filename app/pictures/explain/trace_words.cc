@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kLongestWord = 60;
 
 Phrase name(const std::optional<raft::NodeId>& node) {
-  return node ? Phrase::as_is(scene::node_name(*node)) : phrase("somebody");
+  return node ? Phrase::as_is(scene::node_label(*node)) : phrase("somebody");
 }
 
 Phrase name(const sim::Endpoint& end) {

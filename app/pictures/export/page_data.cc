@@ -13,6 +13,7 @@
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/state_json.h"
+#include "raft/node_name.h"
 
 namespace exporter {
 namespace {
@@ -26,9 +27,7 @@ constexpr scene::Box kRing{0, 0, 1060, 640};
 constexpr float kLogsWidth = 1060;
 constexpr scene::Box kTape{0, 0, 1060, 64};
 
-std::string node_word(raft::NodeId id) {
-  return id.value == 0 ? "none" : "n" + std::to_string(id.value);
-}
+std::string node_word(raft::NodeId id) { return id.value == 0 ? "none" : raft::node_name(id); }
 
 // Of a value that may be a mebibyte as much as one reads.
 std::string head_of(std::string_view text, std::size_t most) {

@@ -127,7 +127,8 @@ Result<std::string> run_json(session::Session& session, const Range& range,
     const bool tell = !first || range.from.events == 0;
     first = false;
     new_facts(session, last, [&](const sim::Fact& fact) {
-      if (tell) facts.add(with_fields(fact, ",\"text\":" + json_string(words::english_sentence(fact))));
+      if (tell)
+        facts.add(with_fields(fact, ",\"text\":" + json_string(words::english_sentence(fact))));
     });
   }));
   for (const session::Milestone& milestone : session.milestones()) {
@@ -158,7 +159,8 @@ Result<std::string> run_trace(session::Session& session, const Range& range,
       // In this order: the expression for ShiViz relies on it (docs/formats.md).
       if (!clock.empty())
         more = ",\"host\":\"" + VectorClocks::host(fact) + "\",\"clock\":" + clock;
-      out += with_fields(fact, more + ",\"text\":" + json_string(words::english_sentence(fact))) + "\n";
+      out += with_fields(fact, more + ",\"text\":" + json_string(words::english_sentence(fact))) +
+             "\n";
     };
     if (std::exchange(first, false) && tell) {
       for (const sim::Fact& fact : session::start_facts(session.cluster())) write(fact);

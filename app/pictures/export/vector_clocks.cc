@@ -2,12 +2,14 @@
 
 #include <algorithm>
 
+#include "raft/node_name.h"
+
 namespace exporter {
 
 std::string VectorClocks::host(const sim::Fact& fact) {
   // The network copies, not the sender.
   if (fact.kind == sim::FactKind::kDuplicate) return {};
-  if (fact.node.value != 0) return "n" + std::to_string(fact.node.value);
+  if (fact.node.value != 0) return raft::node_name(fact.node);
   if (fact.client != 0) return "c" + std::to_string(fact.client);
   return {};
 }

@@ -92,8 +92,8 @@ void draw_parting(const sim::ClusterView& view, const RingLayout& layout, const 
                (covers_majority(view) ? "?" : tr("{1} out of {2}", strength.here, strength.of));
     }
   } else {
-    words = tr("cuts {1} and {2} from each other", node_name(parting.links.front().first),
-               node_name(parting.links.front().second));
+    words = tr("cuts {1} and {2} from each other", node_label(parting.links.front().first),
+               node_label(parting.links.front().second));
   }
   const Style style{.size = 16, .color = theme.ink, .weight = 600, .anchor = Anchor::kMiddle};
   const float w = list.width(words, style) + 24;

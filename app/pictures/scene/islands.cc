@@ -269,7 +269,7 @@ namespace {
 std::string ruler_words(const sim::ClusterView& view, const Island& island, bool majority) {
   const sim::NodeView* leader = leader_among(view, island.nodes);
   if (leader == nullptr) return tr(majority ? "nobody leads yet" : "nobody can be elected");
-  const std::string name = node_name(leader->id);
+  const std::string name = node_label(leader->id);
   return majority ? tr("{1} leads term {2}", name, leader->term.value)
                   : tr("{1} still leads term {2}", name, leader->term.value);
 }
@@ -293,7 +293,7 @@ void draw_voters(const RingContext& c, const Island& island, const std::string& 
       if (answers(c.view, island.nodes, voter) != here) continue;
       c.list.circle(x, at.y, kR,
                     here ? Paint{.fill = c.t.accent} : c.pen().dashed(c.t.control, 1.3f, 3, 2.5f));
-      c.list.text(x, at.y + 4.5f, node_name(voter), here ? name : other);
+      c.list.text(x, at.y + 4.5f, node_label(voter), here ? name : other);
       x += kStep;
     }
     if (!here) continue;

@@ -27,7 +27,7 @@ std::string leader_names(const sim::ClusterView& view, sim::NodeId except) {
   for (const sim::NodeView& node : view.nodes) {
     const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
     if (!runs || node.role != sim::RoleName::kLeader || node.id == except) continue;
-    names += (names.empty() ? "" : " ") + node_name(node.id);
+    names += (names.empty() ? "" : " ") + node_label(node.id);
   }
   return names;
 }
@@ -46,7 +46,7 @@ Phrase leader_words(const sim::ClusterView& view) {
     case Leadership::kLeads:
       break;
   }
-  return Phrase::as_is(node_name(view.leader));
+  return Phrase::as_is(node_label(view.leader));
 }
 
 }  // namespace scene

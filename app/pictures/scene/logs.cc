@@ -6,6 +6,7 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/support/words/tr.h"
+#include "raft/node_name.h"
 
 namespace scene {
 
@@ -242,7 +243,7 @@ void Drawing::draw_name(const sim::NodeView& node, float mid) const {
   } else {
     draw_term_badge(pen, g.left + 9, mid, input.small ? 8.5f : 9, node.term, node.unknown.term);
   }
-  list.text(g.left + 28, mid + 5.5f, "n" + std::to_string(node.id.value),
+  list.text(g.left + 28, mid + 5.5f, raft::node_name(node.id),
             {.size = input.small ? 15.0f : 16.0f, .color = theme.ink, .weight = 600});
   if (node.role == sim::RoleName::kLeader && !down)
     draw_crown(pen, g.left + (input.small ? 60 : 67), mid + 4, 15, theme.ink);

@@ -43,7 +43,7 @@ void draw_floor(const RingContext& c) {
 
 std::string names_of(const std::vector<NodeId>& nodes) {
   std::string out;
-  for (const NodeId node : nodes) out += (out.empty() ? "" : " ") + node_name(node);
+  for (const NodeId node : nodes) out += (out.empty() ? "" : " ") + node_label(node);
   return out;
 }
 
@@ -427,7 +427,7 @@ bool crowded(const RingContext& c) { return c.view.nodes.size() > kFew; }
 
 NodeGlyph glyph_of(const sim::NodeView& node, float r) {
   NodeGlyph out;
-  out.name = node_name(node.id);
+  out.name = node_label(node.id);
   out.term = node.term;
   out.term_untold = node.unknown.term;
   out.role = node.role;

@@ -108,7 +108,8 @@ std::string message_words(const sim::MessageView& message);
 // The sign of a message, in the colour of its term.
 MessageGlyph glyph_of(const sim::ClusterView& view, const sim::MessageView& message);
 std::string endpoint_name(const sim::Endpoint& endpoint);
-std::string node_name(NodeId node);
+// "n3", or "none" in the chosen language.
+std::string node_label(NodeId node);
 // "append", from "append-reply".
 std::string_view request_type(std::string_view type);
 bool is_reply_type(std::string_view type);

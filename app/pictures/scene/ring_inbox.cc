@@ -127,7 +127,7 @@ void draw_inboxes(const RingContext& c) {
     }
     if (lost) {
       c.list.text(box.x + 2, box.bottom() + 14,
-                  tr("lost on arrival: {1} is down", node_name(node.id)),
+                  tr("lost on arrival: {1} is down", node_label(node.id)),
                   {.size = 12, .color = c.t.ink3});
     }
     // Where the chosen one comes from.

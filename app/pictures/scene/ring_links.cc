@@ -327,7 +327,7 @@ void draw_wall(const RingContext& c) {
   for (const auto& group : c.view.partition) {
     words += " {";
     for (std::size_t i = 0; i < group.size(); ++i)
-      words += (i == 0 ? "" : " ") + node_name(group[i]);
+      words += (i == 0 ? "" : " ") + node_label(group[i]);
     words += "}";
   }
   // Below the controls of the stage, left of the node on top.

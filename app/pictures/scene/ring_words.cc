@@ -1,18 +1,17 @@
 #include "app/pictures/scene/ring.h"
 
 #include "app/support/words/tr.h"
+#include "raft/node_name.h"
 
 namespace scene {
 
 using words::tr;
 
-std::string node_name(NodeId node) {
-  return node.value == 0 ? tr("none") : "n" + std::to_string(node.value);
-}
+std::string node_label(NodeId node) { return node.value == 0 ? tr("none") : raft::node_name(node); }
 
 std::string endpoint_name(const sim::Endpoint& endpoint) {
   if (endpoint.client != 0) return "c" + std::to_string(endpoint.client);
-  return endpoint.node.value == 0 ? "*" : node_name(endpoint.node);
+  return endpoint.node.value == 0 ? "*" : node_label(endpoint.node);
 }
 
 bool is_reply_type(std::string_view type) {
@@ -41,7 +40,7 @@ std::string message_words(const sim::MessageView& message) {
   }
   if (type == "append-reply" && core != nullptr) {
     return message.refusal ? tr("refused: entry {1} does not fit", core->index.value)
-                           : tr("{1} holds {2}", node_name(core->from), core->index.value);
+                           : tr("{1} holds {2}", node_label(core->from), core->index.value);
   }
   if (type == "snapshot" && core != nullptr && core->snapshot != nullptr) {
     return tr("snapshot to {1}", core->snapshot->index.value);

@@ -676,7 +676,7 @@ class Picture {
         draw_term_disc(pen(), cx, y, g_.r, state.term, 1.8f);
       }
       const Color on = down ? t_.ink2 : t_.on_term(state.term);
-      list_.text(cx, y + g_.r * 0.26f, node_name(node),
+      list_.text(cx, y + g_.r * 0.26f, node_label(node),
                  {.size = g_.r * 0.78f, .color = on, .weight = 600, .anchor = Anchor::kMiddle});
       if (known && !down && state.role == raft::Role::kLeader) {
         list_.circle(cx, y, g_.r + 3, pen().stroked(t_.ink, 1.6f));

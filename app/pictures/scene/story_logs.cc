@@ -149,7 +149,7 @@ void StoryDrawing::name(const sim::NodeView& node, float mid) {
                     std::min(input.small ? 8.5f : 9.0f, layout.cell_h / 2 + 1), node.term,
                     node.unknown.term);
   }
-  list.text(layout.left + 28, mid + 5.5f, node_name(node.id),
+  list.text(layout.left + 28, mid + 5.5f, node_label(node.id),
             {.size = std::min(input.small ? 15.0f : 16.0f, layout.cell_h + 2),
              .color = t.ink,
              .weight = 600});

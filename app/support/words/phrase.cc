@@ -1,6 +1,7 @@
 #include "app/support/words/phrase.h"
 
 #include "app/support/words/tr.h"
+#include "raft/node_name.h"
 
 namespace words {
 
@@ -17,7 +18,7 @@ Phrase::Phrase(std::string_view key, std::size_t arguments) : key_(key) {
 void Phrase::add(const Phrase& value) { arguments_.push_back(value); }
 void Phrase::add(const std::string& value) { arguments_.push_back(as_is(value)); }
 void Phrase::add(std::string_view value) { arguments_.push_back(as_is(std::string(value))); }
-void Phrase::add(raft::NodeId value) { add("n" + std::to_string(value.value)); }
+void Phrase::add(raft::NodeId value) { add(raft::node_name(value)); }
 
 Phrase Phrase::as_is(std::string text) {
   Phrase out;
@@ -59,8 +60,7 @@ std::string Phrase::text() const { return said(language() != Language::kEnglish)
 
 std::string names(const std::vector<raft::NodeId>& nodes) {
   std::string out;
-  for (const raft::NodeId node : nodes)
-    out += (out.empty() ? "n" : " n") + std::to_string(node.value);
+  for (const raft::NodeId node : nodes) out += (out.empty() ? "" : " ") + raft::node_name(node);
   return out;
 }
 

@@ -9,6 +9,7 @@
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/lines.h"
+#include "raft/node_name.h"
 
 namespace lesson {
 namespace {
@@ -104,7 +105,7 @@ class SkeletonWriter {
     if (in_header_) {
       end_block();
     } else if (!block_.empty() || !prose_.empty()) {
-      end_step("What came of it");
+      end_step("What it caused");
     }
     return out_;
   }
@@ -154,7 +155,7 @@ Status save_skeleton(const session::Recording& recording, const std::string& pat
     std::error_code failed;
     std::filesystem::create_directories(images, failed);
     if (failed) return Error{Code::kIo, images.string() + ": " + failed.message()};
-    const auto image = images / ("n" + std::to_string(i + 1) + ".sqlite");
+    const auto image = images / (raft::node_name({i + 1}) + ".sqlite");
     RAFT_TRY(files::write_file(image.string(), recording.disk_images[i]));
   }
   return files::write_file(path, text);

@@ -8,6 +8,7 @@
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/words/tr.h"
+#include "raft/node_name.h"
 #include "raft/quorum.h"
 
 namespace puzzle {
@@ -17,8 +18,6 @@ using explore::MoveKind;
 using explore::Step;
 using words::tr;
 using words::tr_later;
-
-std::string name(raft::NodeId node) { return "n" + std::to_string(node.value); }
 
 Error not_now(std::string why) { return {Code::kUnavailable, std::move(why)}; }
 
@@ -122,7 +121,7 @@ class MoveReader {
 
   Result<Step> operator()(const sim::Campaign& command) const {
     RAFT_TRY_ASSIGN(const sim::NodeView* node, running(command.node));
-    if (leads(node)) return not_now(tr("{1} leads already", name(command.node)));
+    if (leads(node)) return not_now(tr("{1} leads already", raft::node_name(command.node)));
     return Step{MoveKind::kCampaign, command.node, {}, {}};
   }
   Result<Step> operator()(const sim::Request& command) const {
@@ -140,13 +139,14 @@ class MoveReader {
   Result<Step> operator()(const sim::Sync& command) const {
     RAFT_TRY_ASSIGN(const sim::NodeView* node, running(command.node));
     if (puzzle_.bounds.sure_disks || node->pending_epochs == 0)
-      return not_now(tr("the disk of {1} has nothing to store", name(command.node)));
+      return not_now(tr("the disk of {1} has nothing to store", raft::node_name(command.node)));
     return Step{MoveKind::kSync, command.node, {}, {}};
   }
   Result<Step> operator()(const sim::Transfer& command) const {
     RAFT_TRY(leading(view_.leader));
     RAFT_TRY(running(command.node));
-    if (command.node == view_.leader) return not_now(tr("{1} leads already", name(command.node)));
+    if (command.node == view_.leader)
+      return not_now(tr("{1} leads already", raft::node_name(command.node)));
     return Step{MoveKind::kTransfer, view_.leader, command.node, {}};
   }
   Result<Step> operator()(const sim::Change& command) const {
@@ -180,13 +180,15 @@ class MoveReader {
  private:
   Result<const sim::NodeView*> running(raft::NodeId id) const {
     const sim::NodeView* node = view_.node(id);
-    if (node == nullptr) return not_now(tr("there is no {1}", name(id)));
-    if (node->state != sim::NodeState::kUp) return not_now(tr("{1} does not run", name(id)));
+    if (node == nullptr) return not_now(tr("there is no {1}", raft::node_name(id)));
+    if (node->state != sim::NodeState::kUp)
+      return not_now(tr("{1} is not running", raft::node_name(id)));
     return node;
   }
   Status leading(raft::NodeId id) const {
     if (leads(view_.node(id))) return ok();
-    return not_now(id.value == 0 ? tr("nobody leads") : tr("{1} does not lead", name(id)));
+    return not_now(id.value == 0 ? tr("nobody leads")
+                                 : tr("{1} does not lead", raft::node_name(id)));
   }
   Result<Step> message(MoveKind kind, const sim::MessageSelector& selector) const {
     const sim::MessageView* message = message_of(view_, selector);
@@ -200,8 +202,8 @@ class MoveReader {
     if (message == nullptr || message->message == nullptr)
       return not_now(tr("no such message is under way"));
     if (message->unwritten) {
-      return not_now(
-          tr("it waits for the disk of {1}, which has to store first", name(message->from.node)));
+      return not_now(tr("it waits for the disk of {1}, which has to store first",
+                        raft::node_name(message->from.node)));
     }
     return Step{kind, message->to.node, {}, *message->message};
   }

@@ -72,7 +72,7 @@ class Player {
       const std::string number = std::to_string(i + 1);
       out_((i < 9 ? "  " : " ") + number + "  " + scenario::print(shown_[i].command));
     }
-    if (shown_.empty()) out_(tr("Nothing is left that could happen."));
+    if (shown_.empty()) out_(tr("No moves are left."));
   }
 
   void take(const std::string& text) {

@@ -5,6 +5,7 @@
 #include "app/simulation/cluster/config.h"
 #include "app/simulation/scenario/parser.h"
 #include "raft/mistakes.h"
+#include "raft/node_name.h"
 
 namespace ui {
 namespace {
@@ -27,7 +28,7 @@ void add_words(std::string_view usage, std::size_t nodes, std::vector<std::strin
       const std::string word = rest.substr(start, end - start);
       start = end + 1;
       if (word == "nX" || word == "nY") {
-        for (std::size_t n = 1; n <= nodes; ++n) out.push_back(head + "n" + std::to_string(n));
+        for (std::size_t n = 1; n <= nodes; ++n) out.push_back(head + raft::node_name({n}));
         continue;
       }
       const bool plain = !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
@@ -98,7 +99,7 @@ Completion complete(std::string_view text, std::size_t nodes) {
       words = std::move(names);
     } else {
       // Node names can appear almost anywhere, in predicates and groups.
-      for (std::size_t n = 1; n <= nodes; ++n) words.push_back("n" + std::to_string(n));
+      for (std::size_t n = 1; n <= nodes; ++n) words.push_back(raft::node_name({n}));
     }
   }
   for (std::string& word : words) {

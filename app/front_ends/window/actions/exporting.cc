@@ -66,8 +66,7 @@ Status Exporting::begin() {
     return Error{Code::kInvalidArgument, "this would overwrite the recording"};
   if (state.overwrite != state.path && std::filesystem::exists(path, error)) {
     state.overwrite = state.path;
-    return Error{Code::kInvalidArgument,
-                 state.path + " is there already; what it holds would be lost"};
+    return Error{Code::kInvalidArgument, state.path + " already exists. Replace it?"};
   }
   RAFT_TRY(files::check_can_write(path.string()));
   RAFT_TRY_ASSIGN(exporter::Job job,
@@ -87,7 +86,7 @@ void Exporting::follow() {
   if (state_.dialog.open != Dialog::kExport) {
     job_.reset();
     state.running = false;
-    state_.notice = tr("the export was given up; no file was written");
+    state_.notice = tr("the export was cancelled; no file was written");
     return;
   }
   if (runs) return;

@@ -8,7 +8,7 @@
 namespace ui {
 namespace {
 
-using scene::node_name;
+using scene::node_label;
 using words::tr;
 
 // Returns the lowest unused node id, or 0 if all nine are in use.
@@ -37,7 +37,7 @@ std::string why_nobody_leads(const sim::ClusterView& view) {
 
 // Disables actions that the protocol for the user's own program does not support.
 std::string why_no_call(const sim::ClusterView& view) {
-  return view.config.program == nullptr ? "" : tr("Your own program cannot be asked for that");
+  return view.config.program == nullptr ? "" : tr("That is not available with your own program");
 }
 
 const NodeWords& words_for(const OnNode& action, const sim::NodeView& node) {
@@ -62,7 +62,7 @@ std::string node_label(const OnNode& action, const sim::NodeView& node) {
 }
 
 std::string named_label(const OnNode& action, const sim::NodeView& node) {
-  return tr(words_for(action, node).named, node_name(node.id));
+  return tr(words_for(action, node).named, node_label(node.id));
 }
 
 sim::Command changed_member(raft::ConfChangeType type, raft::NodeId node) {
@@ -125,11 +125,11 @@ MaybeCommand add_node(const sim::NodeView&, const sim::ClusterView& view) {
 sim::Command heal() { return sim::Heal{}; }
 
 std::string why_not_running(const sim::NodeView& node, const sim::ClusterView&) {
-  return is_stopped(node) ? tr("{1} does not run", node_name(node.id)) : "";
+  return is_stopped(node) ? tr("{1} is not running", node_label(node.id)) : "";
 }
 
 std::string why_idle(const sim::NodeView& node, const sim::ClusterView& view) {
-  return is_paused(node) ? tr("{1} is paused", node_name(node.id)) : why_not_running(node, view);
+  return is_paused(node) ? tr("{1} is paused", node_label(node.id)) : why_not_running(node, view);
 }
 
 std::string why_no_read_index(const sim::NodeView& node, const sim::ClusterView& view) {
@@ -141,7 +141,7 @@ std::string why_no_timer(const sim::NodeView& node, const sim::ClusterView& view
   if (std::string call = why_no_call(view); !call.empty()) return call;
   if (const std::string idle = why_idle(node, view); !idle.empty()) return idle;
   return node.role == sim::RoleName::kLeader
-             ? tr("{1} leads: it has no election timer", node_name(node.id))
+             ? tr("{1} leads: it has no election timer", node_label(node.id))
              : "";
 }
 
@@ -149,20 +149,20 @@ std::string why_follows_nobody(const sim::NodeView& node, const sim::ClusterView
   if (std::string call = why_no_call(view); !call.empty()) return call;
   if (const std::string idle = why_idle(node, view); !idle.empty()) return idle;
   return node.leader == raft::kNoNode || node.leader == node.id
-             ? tr("{1} follows nobody", node_name(node.id))
+             ? tr("{1} follows nobody", node_label(node.id))
              : "";
 }
 
 std::string why_no_transfer(const sim::NodeView& node, const sim::ClusterView& view) {
   if (const std::string led = why_nobody_leads(view); !led.empty()) return led;
-  if (view.leader == node.id) return tr("{1} leads already", node_name(node.id));
+  if (view.leader == node.id) return tr("{1} leads already", node_label(node.id));
   return why_not_running(node, view);
 }
 
 std::string why_no_new_voter(const sim::NodeView& node, const sim::ClusterView& view) {
   if (const std::string led = why_nobody_leads(view); !led.empty()) return led;
   return membership_of(view, node.id) == Membership::kVoter
-             ? tr("{1} votes already", node_name(node.id))
+             ? tr("{1} is already a voter", node_label(node.id))
              : "";
 }
 
@@ -170,14 +170,14 @@ std::string why_no_new_learner(const sim::NodeView& node, const sim::ClusterView
   if (std::string call = why_no_call(view); !call.empty()) return call;
   if (const std::string led = why_nobody_leads(view); !led.empty()) return led;
   return membership_of(view, node.id) == Membership::kLearner
-             ? tr("{1} is a learner already", node_name(node.id))
+             ? tr("{1} is already a learner", node_label(node.id))
              : "";
 }
 
 std::string why_no_removal(const sim::NodeView& node, const sim::ClusterView& view) {
   if (const std::string led = why_nobody_leads(view); !led.empty()) return led;
   return membership_of(view, node.id) == Membership::kNone
-             ? tr("{1} is no member", node_name(node.id))
+             ? tr("{1} is not a member", node_label(node.id))
              : "";
 }
 
@@ -187,11 +187,11 @@ std::string why_no_room(const sim::NodeView&, const sim::ClusterView& view) {
 }
 
 std::string why_no_entry(const sim::NodeView& node, const sim::ClusterView& view) {
-  return rot_entry(node, view) ? "" : tr("{1} has no durable entry", node_name(node.id));
+  return rot_entry(node, view) ? "" : tr("{1} has no durable entry", node_label(node.id));
 }
 
 std::string why_no_key(const sim::NodeView& node, const sim::ClusterView& view) {
-  return rot_key(node, view) ? "" : tr("{1} holds no key", node_name(node.id));
+  return rot_key(node, view) ? "" : tr("{1} holds no key", node_label(node.id));
 }
 
 std::string why_no_heal(const sim::ClusterView& view) {

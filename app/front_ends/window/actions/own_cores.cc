@@ -150,13 +150,13 @@ Status OwnCores::play_again() {
     const auto now = Clock::now();
     if (now - drawn < kPicture) return true;
     given_up = !wait_({tr("The run is played into your program again"),
-                       tr("Esc gives up; the run that you had stays"), command, permille});
+                       tr("Esc cancels and keeps your run"), command, permille});
     drawn = Clock::now();
     return !given_up;
   };
   auto played = session::play_into_new_build(session_, at, progress,
                                              [this](own::Program& made) { wait_for(made); });
-  if (given_up) return Error{Code::kUnavailable, tr("Given up: this is the run that you had")};
+  if (given_up) return Error{Code::kUnavailable, tr("Cancelled: your run is unchanged")};
   RAFT_TRY_ASSIGN(session::Session again, std::move(played));
   RAFT_TRY(check_program(again));
   const bool differs = explain::first_difference(again.milestones()) != nullptr;

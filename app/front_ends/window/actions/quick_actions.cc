@@ -35,7 +35,7 @@ QuickAction quick_write(const sim::ClusterView& view, const sim::NodeView* chose
     return {"quick.write", tr("Write"), tr("A client writes a key at the leader"), put};
   put.via = chosen->id;
   return {"quick.write", tr("Write"),
-          tr("A client writes a key at {1}", scene::node_name(chosen->id)), put};
+          tr("A client writes a key at {1}", scene::node_label(chosen->id)), put};
 }
 
 // With no node selected, a second click restarts the node that the first click crashed.
@@ -43,7 +43,7 @@ QuickAction quick_crash(const sim::ClusterView& view, const sim::NodeView* chose
   const auto stopped = std::find_if(view.nodes.begin(), view.nodes.end(), is_stopped);
   const sim::NodeView& node =
       chosen == nullptr && stopped != view.nodes.end() ? *stopped : usual_node(view, chosen);
-  const std::string name = scene::node_name(node.id);
+  const std::string name = scene::node_label(node.id);
   if (is_stopped(node))
     return {"quick.crash", tr("Restart {1}", name), tr("{1} starts again from its disk", name),
             sim::Restart{node.id}};
@@ -53,13 +53,13 @@ QuickAction quick_crash(const sim::ClusterView& view, const sim::NodeView* chose
 
 QuickAction quick_partition(const sim::ClusterView& view, const sim::NodeView* chosen) {
   if (why_no_heal(view).empty())
-    return {"quick.partition", tr("Heal"), tr("Mend every cut and let held messages go on"),
+    return {"quick.partition", tr("Heal"), tr("Restore all links and release held messages"),
             heal()};
   if (view.nodes.size() < 2)
     return {"quick.partition", tr("Partition"), tr("A single node has no links to cut"), {}};
   const sim::NodeView& node = usual_node(view, chosen);
   return {"quick.partition", tr("Partition"),
-          tr("Cut {1} off from all others", scene::node_name(node.id)), cut_off(node, view)};
+          tr("Cut {1} off from all others", scene::node_label(node.id)), cut_off(node, view)};
 }
 
 // Only a leader can propose a compaction.
@@ -69,7 +69,7 @@ QuickAction quick_compact(const sim::ClusterView& view, const sim::NodeView* cho
     return {"quick.compact", tr("Compact"), tr("Only a running leader can compact the logs"), {}};
   return {
       "quick.compact", tr("Compact"),
-      tr("{1} proposes to replace the applied entries by a snapshot", scene::node_name(node->id)),
+      tr("{1} proposes to replace the applied entries by a snapshot", scene::node_label(node->id)),
       sim::Compact{node->id}};
 }
 

@@ -81,7 +81,7 @@ void Searching::follow() {
   } else if (done->scenario().empty()) {
     const std::string states = std::to_string(state.states);
     state.told = done->end() == explore::End::kMemory
-                     ? tr("Nothing found in {1} states; there is no room for more.", states)
+                     ? tr("Nothing found in {1} states; the memory limit was reached.", states)
                      : tr("Nothing found in {1} states: that is all that can happen.", states);
   } else {
     // The schedule opens at its end, and the tape shows the steps that led there.

@@ -73,15 +73,15 @@ void copy_link(App& app) {
     return ask_where_to_save(app);
   }
   ImGui::SetClipboardText(link.c_str());
-  app.state().notice = page.empty() ? tr("Copied. It goes behind the address of a page with the "
-                                         "program, which the settings can name")
+  app.state().notice = page.empty() ? tr("Copied. Append it to the address of a Raftarium page, or "
+                                         "name that page in the settings file")
                                     : tr("The link to this moment is copied");
 }
 
 void copy_moves(App& app) {
   const std::string moves = app.puzzling().puzzle()->game().solution();
   ImGui::SetClipboardText(moves.c_str());
-  app.state().notice = tr("Copied; pasted into the console the moves are made again");
+  app.state().notice = tr("Copied. Paste the moves into the console to repeat them");
 }
 
 void ask_for_lesson_file(App& app) {
@@ -167,7 +167,7 @@ void previous_bookmark(App& app) {
   if (app.lecture().playlist() != nullptr && app.lecture().scene() > 0 && first)
     return go_to_scene(app, app.lecture().scene() - 1);
   if (app.guide().lesson() != nullptr) return app.guide().back();
-  app.playback().go_to_previous(walked(app), tr_later("No moment lies before"));
+  app.playback().go_to_previous(walked(app), tr_later("No earlier moment"));
 }
 
 void next_bookmark(App& app) {
@@ -180,7 +180,7 @@ void next_bookmark(App& app) {
     app.state().playing = !app.state().playing;
     return;
   }
-  app.playback().walk_to_next(walked(app), tr_later("No moment lies ahead: Space lets time pass"));
+  app.playback().walk_to_next(walked(app), tr_later("Nothing later yet. Press Space to run"));
 }
 
 void write_a_key(App& app) {
@@ -212,7 +212,7 @@ void choose_cause(App& app) {
   const sim::Fact* fact = scene::find_fact(facts, app.state().selected.fact);
   const sim::Fact* cause = fact == nullptr ? nullptr : scene::find_fact(facts, fact->cause);
   if (cause == nullptr) {
-    app.state().notice = tr("nothing that is kept led to it");
+    app.state().notice = tr("none of the kept facts caused it");
     return;
   }
   app.state().selected = explain::target_of(*cause);
@@ -325,7 +325,7 @@ void escape(App& app) {
 
 std::string why_no_search(App& app) {
   if (std::string why = why_not_here(); !why.empty()) return why;
-  return app.cores().there() ? tr("The search knows the built-in core alone") : "";
+  return app.cores().there() ? tr("The search only works with the built-in core") : "";
 }
 
 std::string why_no_own_core(App& /*app*/) { return why_not_here(); }
@@ -338,21 +338,17 @@ std::string why_not_again(App& app) {
 std::string why_no_second_window(App& /*app*/) { return why_not_here(); }
 
 std::string why_no_quit(App& /*app*/) {
-  return kInBrowser ? tr("It ends with its tab; the run is there again when that is reloaded") : "";
+  return kInBrowser ? tr("Close the tab to quit. Reloading it restores the run") : "";
 }
 
-std::string why_no_undo(App& app) {
-  return app.session().can_undo() ? "" : tr("Undo is off: nothing was done so far");
-}
+std::string why_no_undo(App& app) { return app.session().can_undo() ? "" : tr("Nothing to undo"); }
 
-std::string why_no_redo(App& app) {
-  return app.session().can_redo() ? "" : tr("Redo is off: nothing was undone");
-}
+std::string why_no_redo(App& app) { return app.session().can_redo() ? "" : tr("Nothing to redo"); }
 
 std::string why_one_branch(App& app) {
   return app.session().branches() > 1
              ? ""
-             : tr("There is one branch: going back and acting there makes another");
+             : tr("There is only one branch. Go back in time and act to make another");
 }
 
 std::string why_not_compared(App& app) {
@@ -374,17 +370,18 @@ std::string why_no_cause(App& app) {
 }
 
 std::string why_nothing_begun(App& app) {
-  return app.learning().begun() ? "" : tr("No lesson is begun and unfinished");
+  return app.learning().begun() ? "" : tr("There is no unfinished lesson");
 }
 
 std::string why_nothing_to_ask(App& app) {
   // The action also ends a round, so it stays enabled at the last question.
   const bool some = app.learning().round() != nullptr || !app.learning().to_ask_again().empty();
-  return some ? "" : tr("Nothing is to be asked again today");
+  return some ? "" : tr("No questions are due today");
 }
 
 std::string why_nothing_learnt(App& app) {
-  return app.learning().memory().learnt().lessons.empty() ? tr("No lesson was begun so far") : "";
+  return app.learning().memory().learnt().lessons.empty() ? tr("You have not started a lesson yet")
+                                                          : "";
 }
 
 std::string why_no_lesson(App& app) {

@@ -65,7 +65,7 @@ void Guide::speak() {
   if (lesson()->speak(state_.language)) {
     expect(lesson()->path());
   } else {
-    state_.notice = tr("This lesson is not there in the other language");
+    state_.notice = tr("This lesson is not available in the other language");
   }
 }
 
@@ -132,7 +132,7 @@ void Guide::pass_missing_time() {
   const lesson::Commands* answer = walk.shown_step().by_hand();
   const bool waits = answer == nullptr || lesson::only_waits(*answer);
   playback_.move(*std::move(way), waits ? 4 : 1);
-  state_.notice = tr("Only time is missing to the goal: it passes by itself");
+  state_.notice = tr("The goal only needs more time, so time is running");
 }
 
 void Guide::arrive() {

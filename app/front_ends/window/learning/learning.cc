@@ -219,7 +219,7 @@ Status Learning::lead(const std::string& path, const There& there) {
   run.to_end = 0;
   if (!run.error.empty()) return Error{Code::kUnavailable, run.error};
   if (there(run.walk())) return ok();
-  return Error{Code::kNotFound, tr("{1}: the lesson does not come there any more", path)};
+  return Error{Code::kNotFound, tr("{1}: the lesson no longer reaches that question", path)};
 }
 
 Status Learning::go_on() {

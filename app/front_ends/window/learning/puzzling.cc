@@ -83,7 +83,7 @@ void Puzzling::follow() {
 
 void Puzzling::step_back() {
   if (puzzle() == nullptr) return;
-  state_.notice = puzzle()->step_back(session_) ? "" : tr("Nothing was done so far");
+  state_.notice = puzzle()->step_back(session_) ? "" : tr("No moves yet");
   playback_.arrive();
   state_.stale = true;
 }

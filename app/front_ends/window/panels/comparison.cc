@@ -44,7 +44,7 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
   s.list().rect({box.x, box.y, box.w, kTitle}, 0, {.fill = t.panel});
   draw_letter(s, box.x + 16, box.y + 11, side.letter);
   const std::string facts = tr("term {1}   leader {2}   commit {3}", side.view.led_term().value,
-                               scene::node_name(side.view.leader), side.view.commit.value);
+                               scene::node_label(side.view.leader), side.view.commit.value);
   const scene::Style small{.size = 13, .color = t.ink2, .anchor = scene::Anchor::kEnd};
   const float w = s.list().width(facts, small);
   const bool fits = box.w - w > 170;
@@ -180,7 +180,7 @@ void draw_words(PanelContext& c, Surface& s, const explain::Differences& all) {
     y += 20;
   } else {
     y = paragraph(s, x, y + 8,
-                  tr(compare.looked() ? "As far as both are recorded nothing differs"
+                  tr(compare.looked() ? "No difference in the recorded part"
                                       : "Looking for the first difference…"),
                   w, {.size = 14, .color = t.ink}, 19) +
         14;
@@ -207,7 +207,7 @@ void draw_words(PanelContext& c, Surface& s, const explain::Differences& all) {
   if (all.fields.empty()) {
     // Stores, disks and random state may still differ.
     const bool parted = first && c.view.position.events >= first->at.events;
-    s.list().text(x, y, tr(parted ? "Nothing of what is listed here" : "Nothing"),
+    s.list().text(x, y, tr(parted ? "None of the listed facts" : "Nothing"),
                   {.size = 14, .color = t.ink2});
     y += 22;
   }

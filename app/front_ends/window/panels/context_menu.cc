@@ -70,7 +70,7 @@ void node_entries(Builder& b, NodePage page, const sim::NodeView& node,
   put.key = "x";
   put.value = std::to_string(view.requests.size() + 1);
   put.via = node.id;
-  const std::string name = scene::node_name(node.id), why_off = why_not_running(node, view);
+  const std::string name = scene::node_label(node.id), why_off = why_not_running(node, view);
   b.add("node.write", tr("Write {1} through it", "x=" + put.value), "", put, why_off);
   Entry typed{{"node.put", tr("Put through it…"), "", why_off.empty(), false, why_off,
                "put KEY VALUE via " + name},
@@ -107,13 +107,13 @@ void message_entries(Builder& b, const sim::MessageView& message, const sim::Clu
 void link_entries(Builder& b, const sim::LinkView& link) {
   const std::string from = scene::endpoint_name(link.from), to = scene::endpoint_name(link.to);
   if (link.cut) {
-    b.add("menu.mend", tr("Mend this direction"), "", sim::Mend{link.from, link.to, false});
+    b.add("menu.mend", tr("Restore this direction"), "", sim::Mend{link.from, link.to, false});
   } else {
     b.add("menu.cut", tr("Cut this direction"), "", sim::Cut{link.from, link.to, false});
   }
   b.add("menu.cut_both", tr("Cut between {1} and {2}", from, to), "",
         sim::Cut{link.from, link.to, true});
-  b.add("menu.mend_both", tr("Mend between {1} and {2}", from, to), "",
+  b.add("menu.mend_both", tr("Restore the link {1}–{2}", from, to), "",
         sim::Mend{link.from, link.to, true});
   b.separator();
   if (link.held) {
@@ -139,7 +139,7 @@ void draw_context_menu(PanelContext& c) {
   switch (target.kind) {
     case scene::Target::Kind::kNode:
       if (const sim::NodeView* node = c.view.node(target.node)) {
-        title = scene::node_name(node->id) + ", " + scene::role_label(*node);
+        title = scene::node_label(node->id) + ", " + scene::role_label(*node);
         node_entries(b, c.state.menu_page, *node, c.view);
       }
       break;
@@ -151,7 +151,7 @@ void draw_context_menu(PanelContext& c) {
       }
       break;
     case scene::Target::Kind::kLink:
-      title = tr("link {1} to {2}", scene::node_name(target.from), scene::node_name(target.to));
+      title = tr("link {1} to {2}", scene::node_label(target.from), scene::node_label(target.to));
       for (const sim::LinkView& link : c.view.links) {
         if (link.from.node == target.from && link.to.node == target.to && link.from.client == 0 &&
             link.to.client == 0)
@@ -165,7 +165,7 @@ void draw_context_menu(PanelContext& c) {
   if (b.entries.empty()) {
     // The menu's target is gone. Say so in a disabled entry.
     b.add("menu.gone", tr("It is no longer there"), "", std::nullopt,
-          tr("It has arrived or was lost meanwhile"));
+          tr("It has arrived or been lost"));
   }
   std::vector<MenuItem> items;
   for (const Entry& entry : b.entries) items.push_back(entry.item);

@@ -16,7 +16,7 @@ namespace {
 
 // The headline, up to the highest term that ends it.
 std::string words_before_term(const sim::ClusterView& view) {
-  const std::string leader = scene::node_name(view.leader);
+  const std::string leader = scene::node_label(view.leader);
   switch (scene::leadership_of(view)) {
     case scene::Leadership::kUnknown:
       return tr("term");

@@ -310,7 +310,7 @@ scene::ChartInput traffic_chart(const PanelContext& c, const Box& box) {
 template <class Value>
 scene::ChartRow node_row(const PanelContext& c, const sim::NodeView& node, Value value) {
   scene::ChartRow row;
-  row.label = scene::node_name(node.id);
+  row.label = scene::node_label(node.id);
   row.leads = node.id == c.view.leader;
   const auto found = c.figures.held().find(node.id);
   if (found == c.figures.held().end()) return row;
@@ -369,7 +369,7 @@ scene::ChartInput lag_chart(const PanelContext& c, const Box& box) {
   };
   for (const sim::NodeView& node : c.view.nodes) {
     scene::ChartRow row;
-    row.label = scene::node_name(node.id);
+    row.label = scene::node_label(node.id);
     row.leads = node.id == c.view.leader;
     const auto found = c.figures.held().find(node.id);
     std::uint64_t lag = 0;
@@ -407,7 +407,7 @@ scene::ChartInput terms_chart(const PanelContext& c, const Box& box) {
   input.banded = true;
   for (const scene::TapeBand& band : c.tape.input.bands)
     input.bands.push_back(
-        {ticks_of(band.from), ticks_of(band.to), band.term, scene::node_name(band.leader)});
+        {ticks_of(band.from), ticks_of(band.to), band.term, scene::node_label(band.leader)});
   std::vector<std::pair<sim::Instant, raft::Term>> steps;
   for (const auto& [node, held] : c.figures.held()) {
     raft::Term before;

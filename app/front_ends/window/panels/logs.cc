@@ -49,7 +49,7 @@ std::string safety_of(const scene::CellView& cell) {
     case scene::CellState::kUnsynced:
       return tr("Appended; a crash would lose it until the disk has synced");
     case scene::CellState::kHeld:
-      return tr("Appended; the trace does not tell whether the disk has it");
+      return tr("Appended; the trace does not show whether it is on disk");
     case scene::CellState::kDurable:
       return tr("On its disk, not known to be committed");
     case scene::CellState::kCommitted:
@@ -73,20 +73,20 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
   const sim::NodeView* node = c.view.node(where_it_is);
   if (!touch.hovered || node == nullptr) return;
   if (node->unknown.last.is_covered())
-    return s.tip("logs:covered", touch, {tr("Covered until the next answer"), "", ""});
+    return s.tip("logs:covered", touch, {tr("Hidden until you answer"), "", ""});
   if (index > node->last.value) return;
   const scene::CellView cell = scene::cell_view(*node, index, c.view.node(c.view.leader));
   const std::string where =
-      tr("Entry {1} · term {2} on {3}", index, cell.term.value, scene::node_name(node->id));
+      tr("Entry {1} · term {2} on {3}", index, cell.term.value, scene::node_label(node->id));
   Tip tip{where, "", "§5.3"};
   if (cell.state == scene::CellState::kMissing) return;
   const bool foretells = cell.state == scene::CellState::kConflict &&
                          c.run.covers().hides(lesson::Coverable::kForecast);
-  tip.more = foretells || node->unknown.commit.is_covered() ? tr("Covered until the next answer")
+  tip.more = foretells || node->unknown.commit.is_covered() ? tr("Hidden until you answer")
                                                             : safety_of(cell);
   if (cell.state == scene::CellState::kCompacted) {
     tip = {tr("Up to {1} the log of {2} is a snapshot", node->snapshot_index.value,
-              scene::node_name(node->id)),
+              scene::node_label(node->id)),
            "", "§7"};
   }
   const raft::EntryPtr entry =

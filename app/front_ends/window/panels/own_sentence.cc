@@ -18,8 +18,8 @@ struct Sentence {
 };
 
 Sentence about_end() {
-  return {tr("The recording ends here, and your program does not run"),
-          tr("What comes next it would have to say itself."), "", tr("Start it…"), false};
+  return {tr("The recording ends here, and your program does not run"), tr("Start it to continue."),
+          "", tr("Start it…"), false};
 }
 
 Sentence about_difference(const session::Milestone& first, const sim::Position& now) {

@@ -81,7 +81,7 @@ void explain(PanelContext& c, Surface& s, const Touch& touch, const scene::Targe
     }
   } else if (over.kind == scene::Target::Kind::kNode) {
     s.tip("sequence.node", touch,
-          {tr("{1}, as it was at the right edge", scene::node_name(over.node)),
+          {tr("{1}, as it was at the right edge", scene::node_label(over.node)),
            tr("Click to inspect it now"), ""});
   }
 }
@@ -142,7 +142,7 @@ void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
   const float button_w = button_width(s, tr("Now"), "");
   if (!state.follow &&
       button(s, "sequence.now", {box.right() - button_w - 16, box.bottom() - 40, button_w, 28},
-             {.label = tr("Now"), .tip = {tr("Back to the present, and along with it"), "", ""}}))
+             {.label = tr("Now"), .tip = {tr("Go to the present and follow it"), "", ""}}))
     state.follow = true;
   std::swap(over_it, s.list());
 

@@ -23,7 +23,7 @@ bool splitter(PanelContext& c, const char* id, const std::string& name, const Bo
   {
     Surface s(c.gui);
     const Touch touch = s.touch(name, {0, 0, box.w, box.h}, true, false);
-    s.tip(name, touch, {tr("Drag to give room; a double click gives it back"), "", ""});
+    s.tip(name, touch, {tr("Drag to resize. Double-click to reset"), "", ""});
     if (touch.hovered || touch.held) {
       ImGui::SetMouseCursor(upright ? ImGuiMouseCursor_ResizeEW : ImGuiMouseCursor_ResizeNS);
       const float width = 2 * s.t().line;

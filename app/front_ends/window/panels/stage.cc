@@ -23,7 +23,7 @@ std::string link_words(const sim::ClusterView& view, raft::NodeId from, raft::No
     if (link.from.node != from || link.to.node != to || link.from.client != 0 ||
         link.to.client != 0)
       continue;
-    if (link.cut) return tr("Cut: what is sent here is lost at once");
+    if (link.cut) return tr("Cut: every message on this link is lost");
     const std::string low = sim::short_text(link.quality.delay.low),
                       high = sim::short_text(link.quality.delay.high);
     const sim::Ratio& loss = link.quality.loss;
@@ -40,7 +40,7 @@ Tip tip_of(const sim::ClusterView& view, const scene::Target& target) {
     case scene::Target::Kind::kNode: {
       const sim::NodeView* node = view.node(target.node);
       if (node == nullptr) return {};
-      const std::string name = scene::node_name(node->id);
+      const std::string name = scene::node_label(node->id);
       std::string what =
           tr("{1}, {2} of term {3}", name, scene::role_label(*node), node->term.value);
       if (node->state == sim::NodeState::kDown)
@@ -59,7 +59,7 @@ Tip tip_of(const sim::ClusterView& view, const scene::Target& target) {
       return {what, more.empty() ? tr("Click to see its fields") : more, ""};
     }
     case scene::Target::Kind::kLink:
-      return {tr("Link {1} to {2}", scene::node_name(target.from), scene::node_name(target.to)),
+      return {tr("Link {1} to {2}", scene::node_label(target.from), scene::node_label(target.to)),
               link_words(view, target.from, target.to), ""};
     case scene::Target::Kind::kFact:
     case scene::Target::Kind::kNone:
@@ -185,11 +185,11 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
 std::string place_name(const scene::Target& target) {
   switch (target.kind) {
     case scene::Target::Kind::kNode:
-      return "node:" + scene::node_name(target.node);
+      return "node:" + scene::node_label(target.node);
     case scene::Target::Kind::kMessage:
       return "message:m" + std::to_string(target.message);
     case scene::Target::Kind::kLink:
-      return "link:" + scene::node_name(target.from) + "->" + scene::node_name(target.to);
+      return "link:" + scene::node_label(target.from) + "->" + scene::node_label(target.to);
     case scene::Target::Kind::kFact:
       return "fact:" + std::to_string(target.fact);
     case scene::Target::Kind::kNone:

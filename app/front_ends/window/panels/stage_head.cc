@@ -24,7 +24,7 @@ float draw_verdict(PanelContext& c, Surface& s) {
   const float right = s.w() - (small ? 12.0f : 22.0f), y = small ? 8.0f : 18.0f;
   const auto open = [&](const std::string& name, const Touch& touch, const std::string& more) {
     s.tip(name, touch,
-          checks.covered ? Tip{tr("Covered until the next answer"), "", ""}
+          checks.covered ? Tip{tr("Hidden until you answer"), "", ""}
                          : Tip{tr("{1} properties hold up to now", checks.held), more, ""});
     if (!touch.clicked || checks.covered) return;
     c.state.page = c.state.lower_page = Page::kChecks;
@@ -47,7 +47,7 @@ float draw_verdict(PanelContext& c, Surface& s) {
       scene::draw_warning(s.pen(), right - w - 14, y + 15, 0.85f, t.danger, false);
     s.list().text(right, y + 18.5f, words, style);
     open("verdict", touch,
-         tr(checks.broken > 0 ? "What broke was expected to. Click for the list"
+         tr(checks.broken > 0 ? "These violations were expected. Click for the list"
                               : "Click for the list"));
     return box.x;
   }
@@ -86,7 +86,7 @@ float draw_mistakes(PanelContext& c, Surface& s, float right, float y) {
   for (const sim::NodeView& node : c.view.nodes) {
     const std::vector<raft::Mistake> list = node.mistakes.list();
     on.insert(list.begin(), list.end());
-    if (!list.empty()) where += (where.empty() ? "" : " ") + scene::node_name(node.id);
+    if (!list.empty()) where += (where.empty() ? "" : " ") + scene::node_label(node.id);
   }
   if (on.empty()) return right;
   if (c.checks.first_unexpected() == nullptr) {
@@ -118,7 +118,7 @@ float draw_mistakes(PanelContext& c, Surface& s, float right, float y) {
     names += (names.empty() ? "" : ", ") + std::string(raft::mistake_name(mistake));
   s.tip("mistakes", touch,
         {tr("Wrong rules are on at {1}: {2}", where, names),
-         tr("They are switched with mistake NAME on|off"), ""});
+         tr("Switch them with: mistake NAME on|off"), ""});
   s.list().rect(box, 14, {.fill = t.canvas, .stroke = t.danger, .width = 1.5f * t.line});
   scene::draw_warning(s.pen(), box.x + 20, top + 15, 0.8f, t.danger, false);
   s.list().text(box.x + 34, top + 18.5f, words, style);
@@ -130,7 +130,7 @@ float draw_inbox_banner(PanelContext& c, Surface& s, float right, float y) {
   if (!c.state.inbox || c.state.playing || c.state.stage_view == StageView::kSequence) return right;
   const scene::Theme& t = s.t();
   const std::string words =
-      tr(c.layout.small || right < 800 ? "inbox" : "time stands: you choose what arrives next");
+      tr(c.layout.small || right < 800 ? "inbox" : "time is stopped: you choose what arrives next");
   const scene::Style style{.size = 13, .color = t.ink, .weight = 500};
   const std::string key = key_of(info(Action::kInbox));
   const float cap = keycap_width(s, key);

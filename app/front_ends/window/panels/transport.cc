@@ -50,7 +50,7 @@ void draw_rules(PanelContext& c, Surface& s, float pad) {
   const float y = s.h() - (c.layout.small ? 6.0f : 11.0f);
   s.list().text(right, y, words, style);
   s.tip("rules", s.touch("rules", {right - w - 4, y - 14, w + 8, 19}, true, false),
-        {tr("An earlier Raftarium recorded this run, and it goes on as it began"),
+        {tr("An earlier version recorded this run, so it keeps that version's rules"),
          tr("A new run is played by today's rules, those of model {1}.", sim::kModelVersion), ""});
 }
 
@@ -126,8 +126,9 @@ float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
     // Mark the whole pane while it shows the past.
     s.list().line({0, 2}, {s.w(), 2}, {.stroke = t.warn, .width = 4});
     s.tip("past", s.touch("past", {s.w() - pad - event_w, cy - 14, event_w, 28}),
-          {tr("This is the past: what follows is known"),
-           tr("Acting here makes a branch, and the other future stays. End goes to the tip."), ""});
+          {tr("This is the past"),
+           tr("Acting here makes a new branch, and the old future is kept. End goes to the tip."),
+           ""});
   }
   return event_w;
 }
@@ -201,7 +202,8 @@ void draw_time(PanelContext& c) {
   draw_kept(c, s);
   draw_rules(c, s, pad);
   s.tip("tape", tape,
-        {tr("The run: drag to go to any moment"), tr("Home, End, Left and Right go, too."), ""});
+        {tr("The run: drag to go to any moment"),
+         tr("Home, End, Left and Right also move in time."), ""});
 }
 
 }  // namespace ui

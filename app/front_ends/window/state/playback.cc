@@ -293,7 +293,7 @@ void Playback::go_on_seeking() {
     state_.notice.clear();
     arrive();
   } else {
-    state_.notice = tr("going there: {1} %, Esc gives up", session_.seek_permille() / 10);
+    state_.notice = tr("going there: {1} %, Esc cancels", session_.seek_permille() / 10);
   }
 }
 

@@ -91,8 +91,8 @@ bool SessionRun::hides(std::uint64_t event) const {
 
 words::Narration SessionRun::words(const sim::Fact& fact) const {
   if (fact.kind == sim::FactKind::kCommand && hides(fact.event))
-    return {words::phrase("Something that the lesson tells at its end"), {}, "", {}};
-  if (covers().hides(fact)) return {words::phrase("Covered until the next answer"), {}, "", {}};
+    return {words::phrase("The lesson reveals this at its end"), {}, "", {}};
+  if (covers().hides(fact)) return {words::phrase("Hidden until you answer"), {}, "", {}};
   return explain::plain_words(fact);
 }
 

@@ -36,9 +36,9 @@ const RunWords& TracedRun::speech() const {
 std::string TracedRun::why_not(Needs needs) const {
   switch (needs) {
     case Needs::kActing:
-      return tr("A trace can be looked at, not acted on");
+      return tr("A trace is read-only");
     case Needs::kSaving:
-      return tr("A trace is a file already");
+      return tr("A trace is already a file");
     case Needs::kNothing:
       break;
   }

@@ -17,7 +17,7 @@ constexpr FormatWords kFormatWords[] = {
     {Format::kHtml, tr_later("Page"),
      tr_later("One file that plays the run in any browser, without the network")},
     {Format::kApp, tr_later("Program"),
-     tr_later("This program as a page, with the run inside: others go on from there")},
+     tr_later("This program as a web page with the run inside, for others to continue")},
     {Format::kPng, "PNG", tr_later("A picture of this moment")},
     {Format::kSvg, "SVG", tr_later("A drawing of this moment, sharp at any size")},
     {Format::kPdf, "PDF", tr_later("This moment on a page to print")},
@@ -95,7 +95,7 @@ void draw_export(PanelContext& c, DialogBox& box) {
   if (!whole && state.format != Format::kJson && state.format != Format::kTrace)
     draw_view_choice(state, box);
   if (whole || exporter::is_still(state.format)) {
-    box.paragraph(tr("At tick {1}, where time stands", sim::screen_text(c.view.position.at)),
+    box.paragraph(tr("At the current tick, {1}", sim::screen_text(c.view.position.at)),
                   box.type().small);
   } else {
     box.fields({{tr("From"), piece::input("export.from", state.from, {.hint = "tick:0"})},

@@ -188,7 +188,7 @@ void draw_file_dialog(PanelContext& c, DialogBox& box) {
 void draw_overwrite(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
   box.line({piece::text(split_path(dialog.path).rest, box.type().code)});
-  box.paragraph(tr("is there already. What it holds now would be lost."), box.type().soft);
+  box.paragraph(tr("already exists. Replace it?"), box.type().soft);
   box.foot({.yes = tr("Overwrite"),
             .on_yes = c.sends(SaveFile{dialog.path, true}),
             .dangerous = true,

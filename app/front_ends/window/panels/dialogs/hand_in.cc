@@ -9,7 +9,7 @@ void draw_hand_in(PanelContext& c, DialogBox& box) {
   box.paragraph(tr("The file has your lessons, the questions and what you answered. Nothing "
                    "is sent: hand it in as your course asks you to."),
                 box.type().small);
-  box.field(tr("Your name, if it shall be in the file"),
+  box.field(tr("Your name (optional)"),
             {piece::input("hand_in.name", dialog.name,
                           {.hint = tr("no name"), .focus = dialog.fresh, .mono = false}, save)});
   box.field(tr("File to write (.json)"),

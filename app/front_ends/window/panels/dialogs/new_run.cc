@@ -18,7 +18,7 @@ void start_typed_run(PanelContext& c) {
   DialogState& dialog = c.state.dialog;
   const auto seed = whole_number(dialog.seed), nodes = whole_number(dialog.nodes);
   if (!seed) {
-    dialog.error = tr("the seed is a whole number from 0 on");
+    dialog.error = tr("the seed must be a whole number, 0 or more");
   } else if (!nodes || *nodes < 1 || *nodes > sim::kMaxNodes) {
     dialog.error = tr("a cluster has 1 to 9 nodes");
   } else {
@@ -44,8 +44,7 @@ void draw_new_run(PanelContext& c, DialogBox& box) {
 }
 
 void draw_unsaved(PanelContext& c, DialogBox& box) {
-  box.paragraph(tr("What you did in it since it was last saved is in no file, and would be lost."),
-                box.type().soft);
+  box.paragraph(tr("It has unsaved changes, which would be lost."), box.type().soft);
   box.error();
   const ButtonOptions discard{.label = tr("Don't save"), .key = "D", .kind = ButtonKind::kDanger};
   box.foot({.yes = tr("Save"),

@@ -125,10 +125,10 @@ void draw_palette(PanelContext& c, DialogBox& box) {
       box.pick_list({.count = items.size(),
                      .name = [&](std::size_t i) { return "palette:" + items[i].label; },
                      .row = [&](Column& row, std::size_t i) { draw_palette_row(row, items[i]); },
-                     .empty = items.empty() ? tr("Nothing is called so.") : ""});
+                     .empty = items.empty() ? tr("No command matches.") : ""});
   box.foot(Pieces{
       dialog.error.empty()
-          ? piece::text(tr("Enter does it, Up and Down choose, Esc closes"), box.type().faint)
+          ? piece::text(tr("Enter runs it, Up and Down choose, Esc closes"), box.type().faint)
           : piece::text(dialog.error, box.type().error)});
   if (clicked || (enter && !items.empty()))
     run(c, items[clicked.value_or(static_cast<std::size_t>(dialog.chosen))]);

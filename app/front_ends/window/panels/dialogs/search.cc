@@ -10,8 +10,7 @@ void draw_search(PanelContext& c, DialogBox& box) {
     box.paragraph(
         tr("{1} states, {2} moves deep", std::to_string(state.states), std::to_string(state.depth)),
         type.subtitle);
-    box.paragraph(tr("What is found first is the shortest way to it, and opens as a run."),
-                  type.small);
+    box.paragraph(tr("The first result is the shortest one, and opens as a run."), type.small);
     return box.foot(Foot{});
   }
   const Callback start = c.sends(StartSearch{});

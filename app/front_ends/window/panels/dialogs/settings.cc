@@ -72,11 +72,12 @@ void draw_settings(PanelContext& c, DialogBox& box) {
           {piece::toggle("settings.motion", state.reduced_motion)});
   const bool dragged = state.pane_width > 0 || state.logs_height > 0;
   box.row(tr("Sizes of panes"), tr("borders can be dragged"),
-          {piece::button("settings.panes", {.label = tr("As they were"), .enabled = dragged},
+          {piece::button("settings.panes", {.label = tr("Reset"), .enabled = dragged},
                          [&] { state.pane_width = state.logs_height = 0; })});
   draw_progress_row(c, box);
   const std::string path = settings_path();
-  box.text(path.empty() ? tr("There is no home folder to keep them in") : tr("kept in {1}", path),
+  box.text(path.empty() ? tr("Settings cannot be saved: there is no home folder")
+                        : tr("kept in {1}", path),
            box.type().faint);
   box.foot({.no = tr("Close")});
 }

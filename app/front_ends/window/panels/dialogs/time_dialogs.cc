@@ -34,8 +34,7 @@ void draw_stops(PanelContext& c, DialogBox& box) {
   if (c.run.session() == nullptr) return;
   const Callback play = [&] { c.out.emplace_back(StopWhen{dialog.path}); };
   box.field(
-      tr("Time stops right behind the first event that makes this true. A "
-         "predicate of the scenario language."),
+      tr("Time stops just after the first event that makes this predicate true."),
       {piece::input("dialog.path", dialog.path,
                     {.hint = "leader any    applied n3 >= 5    halted n2", .focus = dialog.fresh},
                     play)});
