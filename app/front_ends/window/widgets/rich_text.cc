@@ -1,199 +1,194 @@
 #include "app/front_ends/window/widgets/rich_text.h"
 
 #include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <utility>
 
 #include "app/front_ends/window/widgets/pictures.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/wrap.h"
 
 namespace ui {
 namespace {
 
-using scene::Style;
+using lesson::BlockKind;
 
-// What stays together in a line: pieces of one or several styles.
-struct Glued {
-  std::vector<std::pair<std::string, Style>> pieces;
-  float width = 0;       // without the blank at its end
-  float width_full = 0;  // with it
-  bool ends_line = false;
-};
+constexpr float kListIndent = 18;
 
-std::string without_blank(const std::string& text) {
-  return text.substr(0, text.find_last_not_of(' ') + 1);
+// Prose is read at length, so its lines are a little further apart than those of labels.
+float prose_line_height(const scene::Style& style) { return line_height(style) + 2; }
+
+float prose_baseline(const scene::Box& line, const scene::Style& style) {
+  constexpr float kBelowMiddle = 0.35f;
+  return line.y + line.h / 2 + std::round(kBelowMiddle * style.size);
 }
 
-Style style_of(const lesson::Span& span, const scene::Theme& t, const ProseLook& look) {
-  Style style{.size = look.size, .color = look.color};
-  if (span.strong) style.weight = 600;
-  if (span.emphasis && !span.strong) style.weight = 500;
+scene::Style span_style(const lesson::Span& span, scene::Style style, const scene::Theme& t) {
+  constexpr int kEmphasised = 500;
+  constexpr float kCodeScale = 0.94f;  // the letters of the mono face look larger
+  if (span.emphasis) style.weight = std::max(style.weight, kEmphasised);
+  if (span.strong) style = bold(style);
   if (span.strong || span.emphasis || span.code) style.color = t.ink;
   if (span.code) {
     style.face = scene::Face::kMono;
-    style.size = look.size * 0.94f;
+    style.size *= kCodeScale;
   }
   return style;
 }
 
-std::vector<Glued> glued(Surface& s, const lesson::Text& text, const ProseLook& look) {
-  std::vector<Glued> out;
-  std::string before;
-  const auto add = [&](const std::string& piece, const Style& style) {
-    if (out.empty() || out.back().ends_line || lesson::breaks_between(before, piece)) {
-      out.emplace_back();
-    }
-    Glued& to = out.back();
-    to.width = to.width_full + s.list().width(without_blank(piece), style);
-    to.width_full += s.list().width(piece, style);
-    to.pieces.emplace_back(piece, style);
-    before = piece;
-  };
-  for (const lesson::Span& span : text) {
-    const Style style = style_of(span, s.t(), look);
-    std::string_view rest = span.text;
-    while (!rest.empty()) {
-      const std::size_t end = rest.find('\n');
-      const std::string_view line = rest.substr(0, end);
-      const bool blank_first = !line.empty() && line.front() == ' ' && !out.empty();
-      if (blank_first && !before.empty() && before.back() != ' ') {
-        // The blank belongs to the word before it.
-        Glued& last = out.back();
-        last.pieces.back().first += ' ';
-        last.width_full += s.list().width(" ", last.pieces.back().second);
-        before += ' ';
-      }
-      for (const std::string& piece : lesson::pieces_of(line)) add(piece, style);
-      if (end == std::string_view::npos) break;
-      if (!out.empty()) out.back().ends_line = true;
-      before.clear();
-      rest.remove_prefix(end + 1);
-    }
-  }
-  return out;
+// Returns the box of the content, with the indent.
+scene::Box add_indented(Column& column, float indent, const Column::Content& content) {
+  const scene::Box start = column.picture({});
+  Column inner(column.surface(), {start.x + indent, start.y}, start.w - indent);
+  content(inner);
+  return column.picture(inner.used().h);
 }
 
-}  // namespace
-
-float draw_text(Surface& s, float x, float y, const lesson::Text& text, float room,
-                const ProseLook& look) {
-  float at = 0;
-  bool fresh = true;
-  for (const Glued& word : glued(s, text, look)) {
-    if (!fresh && at + word.width > room) {
-      y += look.lead;
-      at = 0;
-    }
-    for (const auto& [piece, style] : word.pieces) {
-      // Far out of sight nothing is drawn.
-      if (s.visible({x, y - look.lead, room, 2 * look.lead}))
-        s.list().text(x + at, y, piece, style);
-      at += s.list().width(piece, style);
-    }
-    fresh = false;
-    if (word.ends_line) {
-      y += look.lead;
-      at = 0;
-      fresh = true;
-    }
-  }
-  return y + look.lead;
+void add_list_item(Column& column, const lesson::Block& item, const scene::Style& style) {
+  scene::DisplayList& list = column.surface().list();
+  const float indent = std::max(kListIndent, list.width(item.marker + " ", style));
+  scene::Box box =
+      add_indented(column, indent, [&](Column& inner) { add_text(inner, item.text, style); });
+  box.h = prose_line_height(style);
+  list.text(box.x, prose_baseline(box, style), item.marker, colored(style, column.theme().ink3));
 }
 
-namespace {
+void add_code_block(Column& column, std::string_view code, const scene::Style& style) {
+  const scene::Style mono{
+      .size = style.size - 1, .color = column.theme().ink, .face = scene::Face::kMono};
+  column.card({.fill = column.theme().sunken}, [&](Column& card) {
+    for (const std::string_view line : lesson::lines_of(code))
+      card.line({piece::text(line.empty() ? " " : std::string(line), mono)});
+  });
+}
 
-// A pixel of the file is half a unit, so that it is sharp at 200 %; no wider than the text.
-float draw_picture(Surface& s, float x, float y, const lesson::Block& block, float room,
-                   const ProseLook& look) {
-  ProseLook aside = look;
-  aside.size = look.size - 2;
-  aside.lead = look.lead - 4;
-  aside.color = s.t().ink3;
-  const auto path = lesson::picture_path(look.lesson, block.code);
+void add_prose_picture(Column& column, const lesson::Block& block, const std::string& file) {
+  constexpr float kPixelsPerUnit = 2;  // so that the picture is sharp at 200 %
+  Surface& s = column.surface();
+  const scene::Style caption = colored(column.type().body, s.t().ink3);
+  const auto path = lesson::picture_path(file, block.code);
   const Pictures::Shown shown =
       path ? s.gui().pictures->find(*path) : Pictures::Shown{nullptr, path.error().message};
-  if (shown.image == nullptr) {
-    const std::string words = lesson::plain(block.text) + ": " + shown.problem;
-    return draw_text(s, x, y, {{"[" + words + "]", false, false, false, ""}}, room, aside);
-  }
-  const auto pixels_w = static_cast<float>(shown.image->width),
-             pixels_h = static_cast<float>(shown.image->height);
-  const float w = std::min(room, pixels_w / 2), h = w * pixels_h / pixels_w;
-  const scene::Box box{x, y - look.size, w, h};
+  if (shown.image == nullptr)
+    return column.text("[" + lesson::plain(block.text) + ": " + shown.problem + "]", caption);
+  const auto pixels_wide = static_cast<float>(shown.image->width);
+  const float width = std::min(column.width(), pixels_wide / kPixelsPerUnit);
+  scene::Box box = column.picture(width * static_cast<float>(shown.image->height) / pixels_wide);
+  box.w = width;
   if (s.visible(box)) s.image(box, *shown.image);
-  y = box.bottom() + aside.lead;
-  return block.text.empty() ? y : draw_text(s, x, y, block.text, room, aside);
+  column.gap(Gap::kSmall);
+  add_text(column, block.text, caption);
+}
+
+void add_prose_block(Column& column, const lesson::Block& block, scene::Style style,
+                     const std::string& file) {
+  switch (block.kind) {
+    case BlockKind::kHeading:
+      style.size += block.level <= 2 ? 2.0f : 1.0f;
+      return add_text(column, block.text, bold(colored(style, column.theme().ink)));
+    case BlockKind::kItem:
+      return add_list_item(column, block, style);
+    case BlockKind::kParagraph:
+      return add_text(column, block.text, style);
+    case BlockKind::kPicture:
+      return add_prose_picture(column, block, file);
+    case BlockKind::kCode:
+      return add_code_block(column, block.code, style);
+    case BlockKind::kRule:
+      return column.rule();
+  }
 }
 
 }  // namespace
 
-float draw_blocks(Surface& s, float x, float y, const std::vector<lesson::Block>& blocks,
-                  float room, const ProseLook& look) {
-  const scene::Theme& t = s.t();
-  constexpr float kIndent = 18;
-  for (std::size_t i = 0; i < blocks.size(); ++i) {
-    const lesson::Block& block = blocks[i];
-    const bool item = block.kind == lesson::BlockKind::kItem;
-    const bool in_list = item && i != 0 && blocks[i - 1].depth != 0;
-    if (i != 0) y += in_list ? look.lead * 0.14f : look.lead * 0.45f;
-    const float indent = kIndent * static_cast<float>(block.depth);
-    const float left = x + indent, width = std::max(40.0f, room - indent);
-    const float top = y;
-    switch (block.kind) {
-      case lesson::BlockKind::kHeading: {
-        ProseLook heading = look;
-        heading.size = look.size + (block.level <= 2 ? 2.0f : 1.0f);
-        heading.color = t.ink;
-        lesson::Text text = block.text;
-        for (lesson::Span& span : text) span.strong = true;
-        y = draw_text(s, left, y, text, width, heading);
-        break;
-      }
-      case lesson::BlockKind::kItem: {
-        // A number is wider than a bullet.
-        const Style mark{.size = look.size, .color = t.ink3};
-        const bool numbered = block.marker.size() != std::string_view("•").size();
-        const float begin = left - kIndent + (numbered ? 0.0f : 3.0f);
-        const float text = std::max(left, begin + s.list().width(block.marker, mark) + 6);
-        s.list().text(begin, y, block.marker, mark);
-        y = draw_text(s, text, y, block.text, width - (text - left), look);
-        break;
-      }
-      case lesson::BlockKind::kParagraph:
-        y = draw_text(s, left, y, block.text, width, look);
-        break;
-      case lesson::BlockKind::kPicture: {
-        y = draw_picture(s, left, y, block, width, look);
-        break;
-      }
-      case lesson::BlockKind::kCode: {
-        const float lead = look.size + 4;
-        const auto lines =
-            static_cast<float>(std::count(block.code.begin(), block.code.end(), '\n'));
-        s.list().rect({left, y - look.size, width, lines * lead + 12}, 6, {.fill = t.sunken});
-        y += 6;
-        std::string_view rest = block.code;
-        while (!rest.empty()) {
-          const std::size_t end = std::min(rest.find('\n'), rest.size());
-          s.list().text_within(left + 10, y, rest.substr(0, end), width - 20,
-                               {.size = look.size - 1, .color = t.ink, .face = scene::Face::kMono});
-          y += lead;
-          rest.remove_prefix(std::min(end + 1, rest.size()));
-        }
-        y += look.lead - look.size + 8;
-        break;
-      }
-      case lesson::BlockKind::kRule:
-        s.list().line({left, y - look.size / 2}, {left + width, y - look.size / 2},
-                      {.stroke = t.divider, .width = 1});
-        y += look.lead * 0.5f;
-        break;
+void RichText::add_word(std::string text, const scene::Style& style) {
+  const scene::DisplayList& list = column_.surface().list();
+  Word word{.text = std::move(text), .style = style};
+  word.space = word.text.ends_with(' ') ? list.width(" ", style) : word.space;
+  word.reserved = word.width = list.width(word.text, style) - word.space;
+  word.glued = !words_.empty() && !words_.back().ends_line &&
+               !lesson::breaks_between(words_.back().text, word.text);
+  words_.push_back(std::move(word));
+}
+
+void RichText::add(const lesson::Span& span) {
+  const scene::Style style = span_style(span, style_, column_.theme());
+  for (std::string_view rest = span.text; !rest.empty();) {
+    // A space at the start of a span belongs to the word before it.
+    if (rest.starts_with(' ') && !words_.empty() && !words_.back().text.ends_with(' ')) {
+      words_.back().text += ' ';
+      words_.back().space = column_.surface().list().width(" ", words_.back().style);
     }
+    const std::size_t end = rest.find('\n');
+    for (std::string& word : lesson::pieces_of(rest.substr(0, end)))
+      add_word(std::move(word), style);
+    if (end == std::string_view::npos) break;
+    if (!words_.empty()) words_.back().ends_line = true;
+    rest.remove_prefix(end + 1);
+  }
+}
+
+void RichText::add_number(std::string text, const scene::Style& style, std::string_view widest,
+                          Decoration decoration) {
+  add_word(std::move(text), style);
+  Word& word = words_.back();
+  word.reserved = std::max(word.width, column_.surface().list().width(widest, style));
+  word.decoration = std::move(decoration);
+}
+
+// The width of a word and of the words that are glued to it.
+float RichText::glued_width(std::vector<Word>::const_iterator first) const {
+  float width = first->reserved;
+  for (auto word = std::next(first); word != words_.end() && word->glued; ++word)
+    width += std::prev(word)->space + word->reserved;
+  return width;
+}
+
+void RichText::draw() {
+  Surface& s = column_.surface();
+  for (auto word = words_.cbegin(); word != words_.cend();) {
+    const scene::Box line = column_.picture(prose_line_height(style_));
+    const bool visible = s.visible(line);
+    const float baseline = prose_baseline(line, style_);
+    float x = line.x, left = line.w;
+    const auto fits = [&] { return (word->glued ? word->reserved : glued_width(word)) <= left; };
+    do {
+      if (word->decoration) word->decoration({x, line.y, word->width, line.h});
+      if (visible && word->width > line.w) {
+        s.list().text_within(x, baseline, word->text, line.w, word->style);
+      } else if (visible) {
+        s.list().text(x, baseline, word->text, word->style);
+      }
+      x += word->width + word->space;
+      left -= word->reserved + word->space;
+    } while (!(word++)->ends_line && word != words_.cend() && fits());
+  }
+}
+
+void add_text(Column& column, const lesson::Text& text, const scene::Style& style) {
+  RichText rich(column, style);
+  for (const lesson::Span& span : text) rich.add(span);
+  rich.draw();
+}
+
+void add_prose(Column& column, const std::vector<lesson::Block>& blocks, const scene::Style& style,
+               const std::string& file) {
+  bool in_list = false;
+  for (const lesson::Block& block : blocks) {
+    const bool item = block.kind == BlockKind::kItem;
+    if (&block != &blocks.front()) column.gap(item && in_list ? Gap::kSmall : Gap::kMedium);
+    in_list = block.depth > 0;
+    // An item's marker stands in the indent of its own list.
+    const float indent = kListIndent * (static_cast<float>(block.depth) - static_cast<float>(item));
+    const scene::Box box = add_indented(
+        column, indent, [&](Column& inner) { add_prose_block(inner, block, style, file); });
     if (block.quote) {
-      s.list().line({x + 4, top - look.size}, {x + 4, y - look.lead + 4},
-                    {.stroke = t.control, .width = 2});
+      column.surface().list().line({box.x, box.y}, {box.x, box.bottom()},
+                                   {.stroke = column.theme().control, .width = 2});
     }
   }
-  return y;
 }
 
 }  // namespace ui

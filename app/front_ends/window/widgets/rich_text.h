@@ -1,25 +1,54 @@
-// Prose with styles: paragraphs, lists, headings, code.
+// Adds Markdown to a Column: paragraphs with styled words, lists, headings, code and pictures.
 #pragma once
 
+#include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "app/front_ends/window/widgets/gui.h"
+#include "app/front_ends/window/widgets/column.h"
 #include "app/teaching/lesson/markdown.h"
 
 namespace ui {
 
-struct ProseLook {
-  float size = 15;
-  float lead = 22;  // from line to line
-  scene::Color color{};
-  std::string lesson{};  // its file: pictures lie beside it
-};
+// One paragraph, without a gap around it.
+void add_text(Column& column, const lesson::Text& text, const scene::Style& style);
+// Blocks with gaps between them. Pictures are looked up beside `file`, the Markdown file.
+void add_prose(Column& column, const std::vector<lesson::Block>& blocks, const scene::Style& style,
+               const std::string& file);
 
-// Each draws from the baseline `y` on and returns the baseline behind its last line.
-float draw_text(Surface& s, float x, float y, const lesson::Text& text, float room,
-                const ProseLook& look);
-float draw_blocks(Surface& s, float x, float y, const std::vector<lesson::Block>& blocks,
-                  float room, const ProseLook& look);
+// Builds a paragraph from spans and from numbers that change.
+class RichText {
+ public:
+  // Gets the box of a number just before the number is drawn.
+  using Decoration = std::function<void(const scene::Box&)>;
+
+  RichText(Column& column, const scene::Style& style) : column_(column), style_(style) {}
+
+  void add(const lesson::Span& span);
+  // Lines break as if `widest` stood here, so they stay the same when the number changes.
+  void add_number(std::string text, const scene::Style& style, std::string_view widest,
+                  Decoration decoration = {});
+  // Wraps the words and adds the lines to the column.
+  void draw();
+
+ private:
+  struct Word {
+    std::string text;  // with the space after it
+    scene::Style style;
+    float width{}, space{};  // of the word itself, and of that space
+    float reserved{};        // at least `width`
+    bool glued = false;      // no line break before it
+    bool ends_line = false;
+    Decoration decoration{};
+  };
+
+  void add_word(std::string text, const scene::Style& style);
+  float glued_width(std::vector<Word>::const_iterator first) const;
+
+  Column& column_;
+  scene::Style style_;
+  std::vector<Word> words_;
+};
 
 }  // namespace ui

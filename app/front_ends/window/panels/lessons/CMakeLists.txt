@@ -1,13 +1,19 @@
 target_sources(ui PRIVATE
+  arrange.cc
   asked_again.cc
+  drawings/lesson_focus.cc
+  drawings/marks.cc
+  drawings/slider_plot.cc
+  drawings/spotlight.cc
   guide_pane.cc
   lesson.cc
-  lesson_focus.cc
   lesson_list.cc
   lesson_slider.cc
   notes.cc
+  prediction.cc
   puzzle.cc
   puzzle_list.cc
   question.cc
+  tour.cc
   welcome.cc
 )

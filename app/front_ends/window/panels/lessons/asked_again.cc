@@ -1,14 +1,14 @@
-// Above a lesson while a question of it is asked again after days: which of how many it is, when it
-// comes back, and the way to the next.
+// The bar above a lesson while the learner repeats a question. It shows which question this is,
+// when it will be asked again, and a button for the next one.
 #include "app/front_ends/window/learning/learning.h"
+#include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/teaching/progress/schedule.h"
 
 namespace ui {
 namespace {
 
-// When a question with these answers is asked again.
-std::string told(const progress::Memory& memory, const AskedAgain& question) {
+std::string when_asked_again(const progress::Memory& memory, const AskedAgain& question) {
   const auto& answers =
       memory.learnt().lessons.at(question.lesson).questions.at(question.marks).answers;
   const auto then = progress::asked_again_at(answers);
@@ -22,26 +22,20 @@ std::string told(const progress::Memory& memory, const AskedAgain& question) {
 
 void draw_asked_again(PanelContext& c, const scene::Box& box) {
   const Round& round = *c.learning.round();
-  Pane s(c.gui, "###asked_again", box, c.gui.theme->select);
-  const scene::Theme& t = s.t();
-  const float x = c.layout.tabbed || c.layout.small ? 20.0f : 32.0f, middle = s.h() / 2;
-  const bool last = round.at + 1 == round.questions.size();
+  const std::size_t number = round.at + 1;
   const bool answered = c.learning.answered_now().has_value();
-  const std::string next = last ? tr("To the lessons") : tr("Next question");
-  const float w = button_width(s, next, "");
-  // Before there is an answer the question is what matters.
-  if (button(s, "again.next", {s.w() - x - w, middle - 15, w, 30},
-             {.label = next,
-              .kind = answered ? ButtonKind::kPlain : ButtonKind::kQuiet,
-              .tip = {answered ? "" : tr("Without an answer it is asked another time"), "", ""}}))
-    c.out.emplace_back(Action::kAskAgain);
-  const std::string text =
-      answered ? told(c.learning.memory(), round.question())
-               : tr("Asked again: {1} of {2}", round.at + 1, round.questions.size());
-  s.list().text_within(x, middle + 5, text, s.w() - 2 * x - w - 12,
-                       {.size = 14, .color = t.ink, .weight = 600});
-  s.list().line({0, s.h() - 0.5f}, {s.w(), s.h() - 0.5f}, {.stroke = t.divider, .width = 1});
-  s.flush();
+  const std::string text = answered ? when_asked_again(c.learning.memory(), round.question())
+                                    : tr("Asked again: {1} of {2}", number, round.questions.size());
+  // The button stays quiet until the learner has answered.
+  const ButtonOptions next{
+      .label = number == round.questions.size() ? tr("To the lessons") : tr("Next question"),
+      .kind = answered ? ButtonKind::kPlain : ButtonKind::kQuiet,
+      .tip = {answered ? "" : tr("Without an answer it is asked another time"), "", ""}};
+  const auto content = [&](Column& column) {
+    column.line({piece::text(text, column.type().heading), piece::fill(),
+                 piece::button("again.next", next, c.sends(Action::kAskAgain))});
+  };
+  show_guide_strip(c, box, {"###asked_again", c.gui.theme->select, content});
 }
 
 }  // namespace ui

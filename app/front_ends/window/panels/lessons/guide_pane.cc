@@ -1,54 +1,110 @@
-// What lessons, puzzles and their lists have in common: they stand in the same place.
-#include <algorithm>
+#include "app/front_ends/window/panels/lessons/guide_pane.h"
 
-#include "app/front_ends/window/panels/lessons/lessons.h"
+#include <algorithm>
+#include <utility>
+
+#include "app/front_ends/window/panels/lessons/arrange.h"
 
 namespace ui {
+namespace {
 
-float guide_margin(const Layout& layout) { return layout.tabbed || layout.small ? 20.0f : 32.0f; }
+float guide_margin(const Layout& layout) { return layout.small ? 20.0f : 32.0f; }
 
-float draw_guide_head(Surface& s, float x, float w, const std::string& place,
-                      const std::string& progress, const std::string& title) {
-  const scene::Theme& t = s.t();
-  const scene::Style small{.size = 13, .color = t.ink2};
-  s.list().text(x, 40, place, small);
-  scene::Style right = small;
-  right.anchor = scene::Anchor::kEnd;
-  s.list().text(x + w, 40, progress, right);
-  return paragraph(s, x, 70, title, w, {.size = 22, .color = t.ink, .weight = 600}, 28);
+// Draws a divider just inside a pane's edge.
+void draw_pane_edge(Surface& s, const scene::Box& edge) {
+  s.list().rect(edge, {}, {.fill = s.t().divider});
 }
 
-float draw_list_head(PanelContext& c, Surface& s, const std::string& name, const std::string& title,
-                     Action toggle) {
-  const scene::Theme& t = s.t();
-  const float x = guide_margin(c.layout), w = s.w() - 2 * x;
-  s.list().text(x, 50, title, {.size = 22, .color = t.ink, .weight = 600});
+// Draws as many strips as have room, and removes them from `strips`. Returns the box that is left.
+scene::Box pin_strips(PanelContext& c, std::vector<GuideStrip>& strips) {
+  scene::Box box = c.layout.lesson;
+  for (; !strips.empty(); strips.pop_back()) {
+    const GuideStrip& strip = strips.back();
+    const float height =
+        arrange::height_of(c.gui, box.w, guide_margin(c.layout), strip.padding, strip.content);
+    if (height > box.h - height) break;
+    box.h -= height;
+    show_guide_strip(c, {box.x, box.bottom(), box.w, height}, strip);
+  }
+  return box;
+}
+
+}  // namespace
+
+GuideType::GuideType(const PanelContext& c)
+    : prose{.size = c.layout.small ? 15.0f : 16.0f, .color = c.gui.theme->ink},
+      remark(colored(prose, c.gui.theme->ink2)),
+      lead(bold(prose)),
+      row{.size = 15, .color = c.gui.theme->ink} {
+  --remark.size;
+  ++lead.size;
+}
+
+void show_guide_strip(PanelContext& c, const scene::Box& box, const GuideStrip& strip) {
+  Pane s(c.gui, strip.id, box, strip.background);
+  if (strip.ruled) draw_pane_edge(s, {.w = s.w(), .h = s.t().line});
+  arrange::centred(s, guide_margin(c.layout), strip.content);
+}
+
+void show_guide_pane(PanelContext& c, const char* id, const Column::Content& text,
+                     std::vector<GuideStrip> strips) {
+  const scene::Box box = pin_strips(c, strips);
+  Pane s(c.gui, id, box, c.gui.theme->panel, true);
+  Column column(s, guide_margin(c.layout), c.layout.narrow ? Gap::kSmall : Gap::kLarge);
+  text(column);
+  for (const GuideStrip& strip : strips) {
+    column.rule();
+    strip.content(column);
+  }
+  column.scroll_if_needed();
+  // The divider is on the side of the stage.
+  const float x = box.x < c.layout.stage.x ? s.w() - s.t().line : 0.0f;
+  draw_pane_edge(s, {.x = x, .w = s.t().line, .h = column.used().bottom() + s.h()});
+}
+
+GuideStrip guide_footer(const PanelContext& c, const char* id, Pieces buttons) {
+  return {.id = id,
+          .background = c.gui.theme->panel,
+          .content = [buttons = std::move(buttons)](Column& column) { column.flow(buttons); },
+          .padding = Gap::kMedium,
+          .ruled = true};
+}
+
+Piece footer_button(const PanelContext& c, std::string name, ButtonOptions options, Action action) {
+  static constexpr float kHeight = 36, kLeastButton = 96;
+  const bool quiet = options.kind == ButtonKind::kQuiet;
+  Piece out = piece::button(std::move(name), std::move(options), c.sends(action));
+  out.measure = [quiet, usual = std::move(out.measure)](Surface& s, float room) {
+    const float width = usual(s, room).x;
+    // A quiet button has no frame, so it needs less padding.
+    return scene::Point{
+        quiet ? width - arrange::length(Gap::kMedium) : std::max(width, kLeastButton), kHeight};
+  };
+  return out;
+}
+
+void add_guide_head(Column& column, const std::string& number, const std::string& progress,
+                    const std::string& title, const Piece& bars) {
+  const Type& type = column.type();
+  column.line({piece::text(number, type.small), piece::fill(), piece::text(progress, type.small)});
+  column.paragraph(title, type.title);
+  column.line({bars});
+  column.gap(Gap::kMedium);
+}
+
+void add_list_head(PanelContext& c, Column& column, const std::string& name,
+                   const std::string& title, Action toggle) {
   const std::string key = key_of(info(toggle));
-  const Touch close = s.touch(name + ".close", {x + w - 34, 26, 38, 32});
-  s.tip(name + ".close", close, {tr("Close the list [{1}]", key), "", ""});
-  keycap(s, x + w - keycap_width(s, key), 44, key, close.hovered ? t.ink : t.ink3);
-  if (close.clicked) c.out.emplace_back(toggle);
-  return 76;
+  column.line({piece::text(title, column.type().title), piece::fill(),
+               piece::touchable(name + ".close", piece::key(key, column.theme().ink3),
+                                {tr("Close the list [{1}]", key), "", ""}, c.sends(toggle))});
+  column.gap(Gap::kMedium);
 }
 
-Touch draw_list_row(Surface& s, const std::string& name, const scene::Box& box,
-                    const std::string& number, bool open) {
-  const scene::Theme& t = s.t();
-  const Touch touch = s.touch(name, box);
-  if (touch.hovered || open) s.list().rect(box, 7, {.fill = t.select});
-  // In its middle, or in the first of two lines.
-  const float y = box.y + std::min(23.0f, box.h / 2 + 5);
-  s.list().text(
-      box.x + 32, y, number,
-      {.size = 14, .color = t.ink2, .face = scene::Face::kMono, .anchor = scene::Anchor::kEnd});
-  return touch;
-}
-
-void end_guide_pane(const PanelContext& c, Surface& s, float height) {
-  s.content(height);
-  s.flush();
-  const float edge = c.layout.lesson.x > 0 ? 0.5f : s.w() - 0.5f;
-  s.list().line({edge, 0}, {edge, std::max(s.h(), height)}, {.stroke = s.t().divider, .width = 1});
+Piece list_number(const Column& column, const std::string& number) {
+  scene::Style style = colored(column.type().code, column.theme().ink2);
+  style.anchor = scene::Anchor::kEnd;
+  return piece::label(number, style, "00");
 }
 
 }  // namespace ui

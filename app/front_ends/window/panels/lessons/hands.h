@@ -1,18 +1,26 @@
-// Hands that were counted in the room and typed: "3 22 16", "A 3, B 22".
+// The lecturer counts raised hands and types the numbers: "3 22 16" or "A 3, B 22".
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
 namespace ui {
 
 struct Hands {
+  // From 0 to 1.
+  float share(std::size_t answer) const {
+    return all == 0 ? 0 : static_cast<float>(of[answer]) / static_cast<float>(all);
+  }
+
   std::vector<std::uint64_t> of;  // by answer
   std::uint64_t all = 0;
 };
 
-// Figures are those of the answers in their order; a letter before one says whose it is.
+inline std::string answer_letter(std::size_t answer) { return {static_cast<char>('A' + answer)}; }
+
+// The numbers belong to the answers in their order. A letter before a number names its answer.
 inline Hands count_hands(std::string_view typed, std::size_t answers) {
   constexpr std::uint64_t kMost = 100000;
   Hands out{std::vector<std::uint64_t>(answers), 0};

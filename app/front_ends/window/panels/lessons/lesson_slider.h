@@ -1,12 +1,12 @@
-// A slider in the text of a lesson: its sentence, and below it what each value came to.
+// A slider in a lesson: a sentence with numbers, and below it the results for each value.
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
-#include "app/front_ends/window/widgets/rich_text.h"
-#include "app/pictures/scene/display_list.h"
+#include "app/front_ends/window/widgets/column.h"
 #include "app/teaching/lesson/slider_work.h"
 
 namespace ui {
@@ -14,16 +14,19 @@ namespace ui {
 class LessonRun;
 struct PanelContext;
 
-// Those of a lesson that were seen, in whatever language.
+// The state of the sliders that a lesson has shown. It survives a change of language.
 class LessonSliders {
  public:
   struct Slider {
     explicit Slider(const lesson::Slider& from) : work(from), at(from.at) {}
     lesson::SliderWork work;
-    std::size_t at;           // the value at which it stands
-    float held_at = 0;        // of the number in the sentence: where the mouse took it,
-    std::size_t held_on = 0;  // and at which value
-    bool held = false;
+    std::size_t at;  // the index of the chosen value
+    // The mouse can drag the number in the sentence.
+    struct Drag {
+      float x;         // where the drag began
+      std::size_t at;  // the chosen value at that time
+    };
+    std::optional<Drag> drag;
   };
   Slider& of(const lesson::Slider& slider);
   void finish();
@@ -32,13 +35,13 @@ class LessonSliders {
   std::map<std::string, Slider> sliders_;  // by their rules
 };
 
-// In a box from its top on; returns where it ends.
-float draw_slider(PanelContext& c, Surface& s, LessonRun& run, const lesson::Slider& slider,
-                  scene::Box place, const ProseLook& look);
-// For a picture, which does not wait: all runs of those that were seen. Null: no lesson.
+void add_slider(PanelContext& c, Column& column, LessonRun& run, const lesson::Slider& slider,
+                const scene::Style& style);
+// Computes all results of the sliders at once, for a screenshot. `run` may be null.
 void finish_sliders(LessonRun* run);
 
-// Whether a key moves the slider that has the keyboard, and not time.
+// Returns true if a slider has the keyboard focus and uses this key. The key then does not move
+// time.
 bool slider_takes(std::string_view focus, int key);
 
 }  // namespace ui

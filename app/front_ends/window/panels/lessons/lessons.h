@@ -1,44 +1,36 @@
 // The panels of lessons, puzzles and lectures, and the welcome card.
 #pragma once
 
+#include <cstdint>
+#include <vector>
+
 #include "app/front_ends/window/panels/panels.h"
 
 namespace ui {
 
 void draw_lesson(PanelContext& c, LessonRun& run);
-// What the lesson asks to look at: on the stage over the ring, and frames around panels.
-void draw_ring_focus(PanelContext& c, Surface& s, const scene::RingLayout& ring);
-void draw_panel_focus(PanelContext& c);
-std::vector<std::uint64_t> focused_entries(const PanelContext& c);
 void draw_lesson_list(PanelContext& c);
 void draw_puzzle(PanelContext& c, PuzzleRun& run);
 void draw_puzzle_list(PanelContext& c);
-// About a question that is asked again: which it is, when it comes back, and the way to the next.
+// The bar above a lesson while one of its questions is asked again.
 void draw_asked_again(PanelContext& c, const scene::Box& box);
+// The bar that leads back to a lesson or puzzle while the right pane covers it.
 void draw_lesson_bar(PanelContext& c);
-// What only the lecturer sees: instead of the window's panels, or as a pane.
+
+// A step can point at nodes and links of the ring, at panels, and at log entries.
+void draw_ring_focus(PanelContext& c, Surface& s, const scene::RingLayout& ring);
+void draw_panel_focus(PanelContext& c);
+std::vector<std::uint64_t> focused_entries(const PanelContext& c);
+
+// The lecturer's notes fill the window if the class has a window of its own.
 void draw_notes(PanelContext& c);
 void draw_notes_pane(PanelContext& c, const scene::Box& box);
-// What the lesson says and asks, for the last row.
+// The lesson's text and question in large letters, for the class.
 void draw_question(PanelContext& c, const scene::Box& box);
-// The room that the card of the first start needs below the ring, where no logs are.
+
+// The height that the ring leaves free for the welcome card in a small window without logs.
 inline constexpr float kWelcomeFoot = 192;
 void draw_welcome(PanelContext& c);
 void draw_tour(PanelContext& c);
-
-// What panes and lists in the lesson's place share.
-// The left and right margin.
-float guide_margin(const Layout& layout);
-// Where one is, how far one has come, and the title. Returns the baseline below.
-float draw_guide_head(Surface& s, float x, float w, const std::string& place,
-                      const std::string& progress, const std::string& title);
-// The title of a list, and the key that opens and closes it. Returns where the list begins.
-float draw_list_head(PanelContext& c, Surface& s, const std::string& name, const std::string& title,
-                     Action toggle);
-// The ground of a row and its number. `open`: it is what one plays now.
-Touch draw_list_row(Surface& s, const std::string& name, const scene::Box& box,
-                    const std::string& number, bool open);
-// Ends what is `height` high: scrolls, and has a line between it and the stage.
-void end_guide_pane(const PanelContext& c, Surface& s, float height);
 
 }  // namespace ui

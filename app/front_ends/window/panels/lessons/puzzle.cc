@@ -1,11 +1,14 @@
-// The puzzle beside the ring: its story, what is to come about, the moves there are, and what Raft
-// made of the last one.
+// The pane of an open puzzle: its story, the task, the possible moves, and how Raft reacted to the
+// last move.
 #include <algorithm>
 #include <utility>
+#include <variant>
 
 #include "app/front_ends/window/learning/puzzle_run.h"
+#include "app/front_ends/window/panels/lessons/arrange.h"
+#include "app/front_ends/window/panels/lessons/drawings/marks.h"
+#include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/ring.h"
@@ -14,14 +17,15 @@
 namespace ui {
 namespace {
 
-using scene::Anchor;
-using scene::Face;
-
-constexpr float kPuzzleFooter = 64;
-
 std::string name(raft::NodeId node) { return scene::node_name(node); }
 
-// What a move is called in the list.
+std::string move_count_text(std::uint64_t count) {
+  return tr(count == 1 ? "{1} move" : "{1} moves", count);
+}
+
+bool is_dead_end(const PuzzleRun& run) { return run.outlook().known && run.outlook().moves == 0; }
+
+// The text of a move in the list.
 struct MoveWords {
   const sim::ClusterView& view;
   const puzzle::Puzzle& puzzle;
@@ -80,71 +84,36 @@ struct MoveWords {
 
 class PuzzlePane {
  public:
-  PuzzlePane(PanelContext& c, PuzzleRun& run, Surface& s)
+  PuzzlePane(PanelContext& c, PuzzleRun& run, Column& column)
       : c_(c),
         run_(run),
         game_(run.game()),
-        s_(s),
-        t_(s.t()),
-        x_(guide_margin(c.layout)),
-        w_(s.w() - 2 * x_),
-        look_{c.layout.small ? 15.0f : 16.0f, c.layout.small ? 22.0f : 24.0f, t_.ink, run.path()} {}
+        puzzle_(game_.puzzle()),
+        column_(column),
+        type_(column.type()),
+        guide_(c) {}
 
-  float draw() {
-    float y = draw_head();
-    if (game_.solved()) return draw_solved(y);
-    y = prose(game_.puzzle().story, y);
-    y = draw_task(y);
-    y = draw_hints(y);
-    return draw_moves(y);
+  void draw() {
+    if (std::exchange(run_.to_top, false)) ImGui::SetScrollY(0);
+    const std::string progress = tr("{1}, the fewest are {2}", move_count_text(game_.count()),
+                                    std::to_string(puzzle_.fewest));
+    add_guide_head(column_, run_.number(), progress, puzzle_.title,
+                   drawing::puzzle_steps(game_.count(), puzzle_.fewest));
+    if (game_.solved()) return add_solution();
+    add_prose(column_, puzzle_.story, guide_.prose, run_.path());
+    column_.gap(Gap::kMedium);
+    arrange::accented(column_, [&](Column& task) {
+      task.text(tr("Your task"), type_.small);
+      add_prose(task, puzzle_.task, guide_.lead, run_.path());
+    });
+    add_moves_left();
+    add_hints();
+    add_moves();
   }
 
  private:
-  float prose(const std::vector<lesson::Block>& blocks, float y) {
-    return draw_blocks(s_, x_, y + look_.lead * 0.75f, blocks, w_, look_) - look_.lead * 0.4f;
-  }
-
-  float draw_head() {
-    const std::uint64_t count = game_.count();
-    const std::string moves = tr(count == 1 ? "{1} move" : "{1} moves", count);
-    const std::string progress =
-        tr("{1}, the fewest are {2}", moves, std::to_string(game_.puzzle().fewest));
-    return draw_steps(draw_guide_head(s_, x_, w_, run_.number(), progress, game_.puzzle().title) -
-                      12);
-  }
-
-  // A bar for each of the fewest moves, and what was made of them.
-  float draw_steps(float y) {
-    const std::uint64_t count = game_.count(), fewest = game_.puzzle().fewest;
-    const std::uint64_t shown = std::max(count, fewest);
-    const float gap = shown > 20 ? 2.0f : 5.0f;
-    const float each =
-        std::max(2.0f, (w_ - gap * static_cast<float>(shown - 1)) / static_cast<float>(shown));
-    for (std::uint64_t i = 0; i < shown; ++i) {
-      const float x = x_ + (each + gap) * static_cast<float>(i);
-      s_.list().rect({x, y, each, 4}, 2,
-                     {.fill = i >= count   ? t_.divider
-                              : i < fewest ? t_.accent
-                                           : t_.danger});
-    }
-    return y + 14;
-  }
-
-  float draw_task(float y) {
-    const float top = y + 8;
-    s_.list().text(x_ + 14, top + 18, tr("Your task"), {.size = 13, .color = t_.ink2});
-    ProseLook look{look_.size + 1, look_.lead, t_.ink};
-    std::vector<lesson::Block> task = game_.puzzle().task;
-    for (lesson::Block& block : task) {
-      for (lesson::Span& span : block.text) span.strong = true;
-    }
-    const float end = draw_blocks(s_, x_ + 14, top + 42, task, w_ - 14, look) - look.lead + 8;
-    s_.list().rect({x_, top + 4, 4, end - top - 4}, 2, {.fill = t_.accent});
-    return draw_left(end + 4);
-  }
-
-  // Of the moves that are counted, what there is still.
-  float draw_left(float y) {
+  // Some kinds of moves are limited.
+  void add_moves_left() {
     const puzzle::Left left = game_.left();
     const explore::Bounds& bounds = game_.puzzle().bounds;
     std::string out;
@@ -163,236 +132,179 @@ class PuzzlePane {
     add(tr_later("{1} handover"), tr_later("{1} handovers"), left.transfers, bounds.transfers);
     add(tr_later("{1} compaction"), tr_later("{1} compactions"), left.compactions,
         bounds.compactions);
-    const scene::Style small{.size = 13, .color = t_.ink2};
-    y = paragraph(s_, x_, y + 22, tr("You have left: {1}", out), w_, small, 19);
-    // Nothing can come of it any more when a disk is slow.
+    column_.gap(Gap::kMedium);
+    column_.text(tr("You have left: {1}", out), type_.small);
+    // Without a crash, a slow disk cannot lose anything.
     if (bounds.crashes > 0 && left.crashes == 0 && !bounds.sure_disks)
-      y = paragraph(s_, x_, y, tr("No crash is left, so disks store at once."), w_, small, 19);
-    return y - 8;
+      column_.text(tr("No crash is left, so disks store at once."), type_.small);
   }
 
-  float draw_hints(float y) {
-    const std::vector<lesson::Hint>& hints = game_.puzzle().hints;
-    const ProseLook look{look_.size - 1, look_.lead - 1, t_.ink2};
-    for (std::size_t i = 0; i < std::min(run_.hints, hints.size()); ++i) {
-      s_.list().text(x_, y + 22, tr("Hint"), {.size = 13, .color = t_.ink3, .weight = 600});
-      y = draw_blocks(s_, x_ + 44, y + 22, hints[i].blocks, w_ - 44, look) - look.lead + 4;
+  // After the puzzle's own hints, one more shows how many moves are still needed.
+  void add_hints() {
+    for (std::size_t i = 0; i < std::min(run_.hints, puzzle_.hints.size()); ++i) {
+      column_.gap(Gap::kMedium);
+      column_.between({piece::label(tr("Hint"), bold(type_.faint))}, [&](Column& hint) {
+        add_prose(hint, puzzle_.hints[i].blocks, guide_.remark, run_.path());
+      });
     }
-    if (run_.hints <= hints.size()) return y;
     const PuzzleRun::Outlook& outlook = run_.outlook();
-    const std::string how_far = !outlook.known       ? tr("looking how far it is from here…")
-                                : outlook.moves == 1 ? tr("It takes one more move from here.")
-                                                     : tr("It takes {1} moves from here, at least.",
-                                                          std::to_string(outlook.moves));
-    if (outlook.known && outlook.moves == 0) return y;
-    return paragraph(s_, x_, y + 22, how_far, w_, {.size = 14, .color = t_.ink2}, 20) - 14;
+    if (run_.hints <= puzzle_.hints.size() || is_dead_end(run_)) return;
+    column_.paragraph(!outlook.known       ? tr("looking how far it is from here…")
+                      : outlook.moves == 1 ? tr("It takes one more move from here.")
+                                           : tr("It takes {1} moves from here, at least.",
+                                                std::to_string(outlook.moves)),
+                      type_.soft);
   }
 
-  float draw_moves(float y) {
+  void add_moves() {
     session::Session* session = c_.run.session();
-    if (session == nullptr) return y;
-    y += 18;
-    s_.list().text(x_, y + 8, tr("What can happen next"),
-                   {.size = 14, .color = t_.ink, .weight = 600});
-    y += 20;
-    std::size_t number = 0;
-    for (const puzzle::Move& move : game_.moves(*session)) y = draw_move(move, number++, y);
-    if (number == 0) {
-      y = paragraph(s_, x_, y + 18, tr("Nothing is left that could happen."), w_,
-                    {.size = 14, .color = t_.ink2}, 20);
-    }
-    return y;
+    if (session == nullptr) return;
+    column_.gap(Gap::kLarge);
+    column_.heading(tr("What can happen next"));
+    const auto moves = game_.moves(*session);
+    column_.long_list(moves.size(),
+                      [&](Column& row, std::size_t i) { add_move(row, moves[i], i); });
+    if (moves.empty()) column_.paragraph(tr("Nothing is left that could happen."), type_.soft);
   }
 
-  float draw_move(const puzzle::Move& move, std::size_t number, float y) {
-    const std::string text =
-        std::visit(MoveWords{c_.view, game_.puzzle(), move.message}, move.command);
-    const scene::Box box{x_ - 8, y, w_ + 16, 30};
-    const std::string widget = "puzzle.move:" + std::to_string(number);
-    const Touch touch = s_.touch(widget, box);
-    scene::Target target;
-    target.kind = move.message != 0 ? scene::Target::Kind::kMessage : scene::Target::Kind::kNode;
-    target.node = move.message != 0 ? raft::NodeId{} : move.node;
-    target.message = move.message;
+  void add_move(Column& row, const puzzle::Move& move, std::size_t number) {
+    const std::string text = std::visit(MoveWords{c_.view, puzzle_, move.message}, move.command);
+    const sim::MessageView* message = find_message(c_.view, move.message);
+    const Touch touch = row.item("puzzle.move:" + std::to_string(number), {}, [&](Column& item) {
+      item.line({drawing::move_sign(c_.view, message), piece::text(text, guide_.row), piece::fill(),
+                 piece::label(message ? tr("term {1}", message->term.value) : "", type_.faint)});
+    });
     if (touch.hovered) {
-      c_.state.hovered = target;
-      s_.list().rect(box, 6, {.fill = t_.select});
+      scene::Target& target = c_.state.hovered = {};
+      const bool of_node = move.message == 0;
+      target.kind = of_node ? scene::Target::Kind::kNode : scene::Target::Kind::kMessage;
+      target.node = of_node ? move.node : raft::NodeId{};
+      target.message = move.message;
     }
-    if (const sim::MessageView* message = find_message(c_.view, move.message)) {
-      scene::MessageGlyph glyph = scene::glyph_of(c_.view, *message);
-      glyph.r = 7;
-      scene::draw_message(s_.pen(), x_ + 6, y + 15, glyph);
-      s_.list().text(x_ + w_, y + 20, tr("term {1}", message->term.value),
-                     {.size = 12, .color = t_.ink3, .anchor = Anchor::kEnd});
-    } else {
-      s_.list().circle(x_ + 6, y + 15, 3.5f, {.fill = t_.accent});
-    }
-    s_.list().text_within(x_ + 24, y + 20, text, w_ - 76, {.size = 15, .color = t_.ink});
-    // The second half of a double click is no move.
-    constexpr double kRest = 0.3;
-    const double now = ImGui::GetTime();
-    if (touch.clicked && now - run_.moved_at > kRest) {
-      run_.moved_at = now;
+    // A double click makes one move, not two.
+    constexpr double kDoubleClickSeconds = 0.3;
+    if (touch.clicked && ImGui::GetTime() - run_.moved_at > kDoubleClickSeconds) {
+      run_.moved_at = ImGui::GetTime();
       c_.out.emplace_back(move.command);
     }
-    return y + 31;
   }
 
-  float draw_solved(float y) {
-    const puzzle::Puzzle& puzzle = game_.puzzle();
-    const std::uint64_t count = game_.count();
-    y += 20;
-    scene::draw_icon(s_.pen(), scene::Icon::kCheck, x_ + 8, y - 1, t_.accent, 1.3f);
-    y = paragraph(s_, x_ + 28, y + 5,
-                  puzzle.holds()          ? tr("It holds: one cannot.")
-                  : puzzle.goal.violation ? tr("Done. It is broken.")
-                                          : tr("Done."),
-                  w_ - 28, {.size = 19, .color = t_.ink, .weight = 600}, 25);
-    const std::string moves = tr(count == 1 ? "{1} move" : "{1} moves", count);
-    std::string told;
-    if (puzzle.holds()) {
-      told = tr("You have met the rule that holds it.");
-    } else if (count > puzzle.fewest) {
-      told = tr("{1}; it can be done with {2}.", moves, std::to_string(puzzle.fewest));
-    } else {
-      told = puzzle.proven ? tr("{1}: fewer are not possible, every way was tried.", moves)
-                           : tr("{1}: nobody knows fewer.", moves);
-    }
-    y = paragraph(s_, x_, y + 4, told, w_, {.size = 15, .color = t_.ink2}, 21);
-    if (puzzle.holds()) y = draw_rule_that_holds(y);
-    for (const raft::Mistake mistake : puzzle.bounds.mistakes.list()) {
-      y = paragraph(s_, x_, y + 4, tr("Broken was: {1}", tr(raft::mistake_rule(mistake))), w_,
-                    {.size = 15, .color = t_.ink}, 21);
-    }
-    y = prose(puzzle.behind, y - 4);
-    draw_rule(s_, x_, y + 4, w_);
-    return paragraph(s_, x_, y + 30, puzzle.point, w_, {.size = 15, .color = t_.ink, .weight = 600},
-                     22);
+  void add_solution() {
+    const std::string verdict = puzzle_.holds()          ? tr("It holds: one cannot.")
+                                : puzzle_.goal.violation ? tr("Done. It is broken.")
+                                                         : tr("Done.");
+    arrange::beside(column_, piece::icon(scene::Icon::kCheck, column_.theme().accent),
+                    [&](Column& text) { text.text(verdict, guide_.lead); });
+    column_.paragraph(score_text(), colored(guide_.row, column_.theme().ink2));
+    if (puzzle_.holds()) add_rule_that_holds();
+    for (const raft::Mistake mistake : puzzle_.bounds.mistakes.list())
+      column_.paragraph(tr("Broken was: {1}", tr(raft::mistake_rule(mistake))), guide_.row);
+    column_.gap(Gap::kMedium);
+    add_prose(column_, puzzle_.behind, guide_.prose, run_.path());
+    column_.rule();
+    column_.paragraph(puzzle_.point, bold(guide_.row));
   }
 
-  float draw_rule_that_holds(float y) {
+  std::string score_text() const {
+    if (puzzle_.holds()) return tr("You have met the rule that holds it.");
+    const std::string moves = move_count_text(game_.count());
+    if (game_.count() > puzzle_.fewest)
+      return tr("{1}; it can be done with {2}.", moves, std::to_string(puzzle_.fewest));
+    return puzzle_.proven ? tr("{1}: fewer are not possible, every way was tried.", moves)
+                          : tr("{1}: nobody knows fewer.", moves);
+  }
+
+  void add_rule_that_holds() {
     const std::vector<puzzle::Refusal>& refusals = game_.made().back().refusals;
-    if (refusals.empty()) return y;
+    if (refusals.empty()) return;
     const sim::Fact& fact = refusals.back().fact;
     const std::string what = c_.run.words(fact).what.text();
     const std::string reason = words::describe(fact.core).text();
-    y = paragraph(s_, x_, y + 6, reason.empty() ? what : what + ": " + reason, w_,
-                  {.size = 15, .color = t_.ink}, 21);
-    return paragraph(s_, x_, y,
-                     tr("All that can happen with these moves was searched, and nothing breaks."),
-                     w_, {.size = 14, .color = t_.ink2}, 20);
+    column_.paragraph(reason.empty() ? what : what + ": " + reason, guide_.row);
+    column_.paragraph(tr("All that can happen with these moves was searched, and nothing breaks."),
+                      type_.soft);
   }
 
   PanelContext& c_;
   PuzzleRun& run_;
   const puzzle::Game& game_;
-  Surface& s_;
-  const scene::Theme& t_;
-  float x_, w_;
-  ProseLook look_;
+  const puzzle::Puzzle& puzzle_;
+  Column& column_;
+  const Type& type_;
+  const GuideType guide_;
 };
 
-// What a core has just refused, for the rule that saved the cluster, and whether there is a way
-// from here. It stands below the moves, so that none of them jumps.
-bool has_news(const PuzzleRun& run) {
-  if (run.game().solved()) return false;
-  const bool lost = run.outlook().known && run.outlook().moves == 0;
-  return lost || (run.game().count() > 0 && !run.game().made().back().refusals.empty());
+// What a node refused to do in the last move; null if nothing.
+const sim::Fact* last_refusal(const puzzle::Game& game) {
+  if (game.count() == 0 || game.made().back().refusals.empty()) return nullptr;
+  return &game.made().back().refusals.back().fact;
 }
 
-void draw_news(PanelContext& c, PuzzleRun& run, const scene::Box& box) {
-  Pane s(c.gui, "###puzzle_news", box, c.gui.theme->sunken);
-  const scene::Theme& t = s.t();
-  const float x = c.layout.small ? 20 : 32, w = s.w() - 2 * x;
-  const std::vector<puzzle::Made>& made = run.game().made();
-  float y = 26;
-  if (run.game().count() > 0 && !made.back().refusals.empty()) {
-    const sim::Fact& fact = made.back().refusals.back().fact;
-    const std::string reason = words::describe(fact.core).text();
-    const std::string rule(words::rule(fact.core));
-    y = paragraph(s, x, y, tr("Raft holds: {1}", c.run.words(fact).what.text()), w,
-                  {.size = 15, .color = t.ink, .weight = 600}, 21);
-    if (!reason.empty()) {
-      y = paragraph(s, x, y, rule.empty() ? reason : reason + " (" + rule + ")", w,
-                    {.size = 14, .color = t.ink2}, 20);
-    }
+// Names the rule that made a node refuse, and says whether the puzzle can still be solved.
+void add_puzzle_news(const PanelContext& c, Column& column, const PuzzleRun& run) {
+  const scene::Style strong = bold(GuideType(c).row);
+  if (const sim::Fact* fact = last_refusal(run.game())) {
+    const std::string reason = words::describe(fact->core).text();
+    const std::string rule(words::rule(fact->core));
+    column.text(tr("Raft holds: {1}", c.run.words(*fact).what.text()), strong);
+    if (!reason.empty())
+      column.text(rule.empty() ? reason : reason + " (" + rule + ")", column.type().soft);
   }
-  const bool lost = run.outlook().known && run.outlook().moves == 0;
-  if (lost) {
-    y = paragraph(s, x, y, tr("From here no move leads to the end any more."), w,
-                  {.size = 15, .color = t.ink, .weight = 600}, 21);
+  if (is_dead_end(run)) {
+    column.text(tr("From here no move leads to the end any more."), strong);
   } else if (run.outlook().known) {
-    // What a core refused may be on the way there.
-    y = paragraph(s, x, y, tr("The end can still be reached from here."), w,
-                  {.size = 14, .color = t.ink2}, 20);
+    column.text(tr("The end can still be reached from here."), column.type().soft);
   }
-  const std::string label = tr("One move back");
-  if (run.game().count() > 0 &&
-      button(s, "puzzle.back_here", {x, y - 8, button_width(s, label, ""), 30},
-             {.label = label, .tip = {tr("Take the last move back"), "", ""}})) {
-    c.out.emplace_back(Action::kPuzzleBack);
-  }
-  run.news_height = y + 36;
+  if (run.game().count() == 0) return;
+  column.flow(
+      {piece::button("puzzle.back_here",
+                     {.label = tr("One move back"), .tip = {tr("Take the last move back"), "", ""}},
+                     c.sends(Action::kPuzzleBack))});
 }
 
-void draw_footer(PanelContext& c, PuzzleRun& run, const scene::Box& box) {
-  Pane s(c.gui, "###puzzle_footer", box, c.gui.theme->panel);
-  const scene::Theme& t = s.t();
-  s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = t.divider, .width = 1});
-  const float x = c.layout.small ? 20 : 32, y = 14, h = 36;
+GuideStrip puzzle_footer(const PanelContext& c, const PuzzleRun& run) {
   const bool begun = run.game().count() > 0, solved = run.game().solved();
-  const std::string label = run.next_path().empty() ? tr("Puzzles") : tr("Next puzzle");
-  const float w = button_width(s, label, "");
-  float left = x - 8;
-  // What has no room is in the menu.
-  const auto add = [&](const char* id, const std::string& name, bool enabled, Action action,
-                       Tip tip) {
-    const float wide = button_width(s, name, "");
-    if (left + wide > s.w() - x - w - 4) return;
-    if (button(s, id, {left, y, wide, h},
-               {.label = name, .kind = ButtonKind::kQuiet, .enabled = enabled, .tip = tip})) {
-      c.out.emplace_back(action);
-    }
-    left += wide + 2;
+  const bool last = run.next_path().empty();
+  const auto quiet = [&](const char* id, const std::string& label, bool enabled, Action action,
+                         const std::string& tip) {
+    return footer_button(
+        c, id,
+        {.label = label, .kind = ButtonKind::kQuiet, .enabled = enabled, .tip = {tip, "", ""}},
+        action);
   };
-  add("puzzle.back", tr("Back"), begun, Action::kPuzzleBack,
-      {tr("Take the last move back [Page Up]"), "", ""});
-  if (!solved) {
-    add("puzzle.hint", tr("Hint"), run.hints <= run.game().puzzle().hints.size(),
-        Action::kPuzzleHint, {tr("Show the next hint; the last tells how far it is"), "", ""});
-  }
-  add("puzzle.again", tr("Start again"), begun, Action::kPuzzleAgain,
-      {tr("Take all moves back"), "", ""});
-  if (solved) {
-    add("puzzle.copy", tr("Copy the moves"), true, Action::kPuzzleCopy,
-        {tr("Copy the moves so far as text"), "", ""});
-  }
-  if (button(s, "puzzle.next", {s.w() - x - w, y, w, h},
-             {.label = label,
-              .kind = solved ? ButtonKind::kPrimary : ButtonKind::kPlain,
-              .tip = {tr("All puzzles are open; this one can be solved later, too"), "", ""}})) {
-    c.out.emplace_back(run.next_path().empty() ? Action::kPuzzles : Action::kPuzzleNext);
-  }
+  const ButtonOptions next{
+      .label = last ? tr("Puzzles") : tr("Next puzzle"),
+      .kind = solved ? ButtonKind::kPrimary : ButtonKind::kPlain,
+      .tip = {tr("All puzzles are open; this one can be solved later, too"), "", ""}};
+  return guide_footer(
+      c, "###puzzle_footer",
+      {quiet("puzzle.back", tr("Back"), begun, Action::kPuzzleBack,
+             tr("Take the last move back [Page Up]")),
+       solved ? piece::none()
+              : quiet("puzzle.hint", tr("Hint"), run.hints <= run.game().puzzle().hints.size(),
+                      Action::kPuzzleHint, tr("Show the next hint; the last tells how far it is")),
+       quiet("puzzle.again", tr("Start again"), begun, Action::kPuzzleAgain,
+             tr("Take all moves back")),
+       solved ? quiet("puzzle.copy", tr("Copy the moves"), true, Action::kPuzzleCopy,
+                      tr("Copy the moves so far as text"))
+              : piece::none(),
+       piece::fill(),
+       footer_button(c, "puzzle.next", next, last ? Action::kPuzzles : Action::kPuzzleNext)});
 }
 
 }  // namespace
 
 void draw_puzzle(PanelContext& c, PuzzleRun& run) {
-  scene::Box box = c.layout.lesson;
-  const scene::Box footer{box.x, box.bottom() - kPuzzleFooter, box.w, kPuzzleFooter};
-  box.h = std::max(1.0f, box.h - kPuzzleFooter);
-  if (has_news(run)) {
-    const float height = std::min(run.news_height, box.h / 2);
-    box.h -= height;
-    draw_news(c, run, {box.x, box.bottom(), box.w, height});
+  std::vector<GuideStrip> strips;
+  // The news stands below the moves, so that they stay in place when it appears.
+  if (!run.game().solved() && (is_dead_end(run) || last_refusal(run.game()) != nullptr)) {
+    strips.push_back({"###puzzle_news", c.gui.theme->sunken,
+                      [&](Column& column) { add_puzzle_news(c, column, run); }, Gap::kMedium});
   }
-  {
-    Pane s(c.gui, "###puzzle", box, c.gui.theme->panel, true);
-    if (std::exchange(run.to_top, false)) ImGui::SetScrollY(0);
-    const float height = PuzzlePane(c, run, s).draw();
-    end_guide_pane(c, s, height + 24);
-  }
-  draw_footer(c, run, footer);
+  strips.push_back(puzzle_footer(c, run));
+  show_guide_pane(
+      c, "###puzzle", [&](Column& column) { PuzzlePane(c, run, column).draw(); },
+      std::move(strips));
 }
 
 }  // namespace ui

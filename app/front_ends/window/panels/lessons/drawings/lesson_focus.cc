@@ -1,4 +1,4 @@
-// What a lesson asks to look at: a light on nodes and links, frames around panels.
+// Highlights the nodes, links and panels that a lesson's step points at.
 #include <algorithm>
 
 #include "app/front_ends/window/learning/lesson_run.h"
@@ -15,7 +15,7 @@ const lesson::Focus* focus_of(const PanelContext& c) {
   return c.lesson->walk().focus();
 }
 
-// Where a panel stands in this layout; an empty box: it is not to be seen.
+// The box of a panel. It is empty if the layout does not show the panel.
 scene::Box place_of(const PanelContext& c, const std::string& panel) {
   const Layout& l = c.layout;
   if (panel == "ring" || panel == "sequence") return l.stage;
@@ -46,7 +46,7 @@ void draw_ring_focus(PanelContext& c, Surface& s, const scene::RingLayout& ring)
     } else if (item.kind == lesson::FocusKind::kNode) {
       const scene::Point* at = place(item.node);
       if (at == nullptr) continue;
-      // Outside of the role's rings, and not over the card.
+      // The highlight lies between the rings that show the role and the node's card.
       const float width = 5 * t.line, r = ring.r + ring.card_gap - 4 - width / 2;
       s.list().circle(at->x, at->y, r, {.stroke = t.accent.faded(0.4f), .width = width});
     }
@@ -64,7 +64,7 @@ std::vector<std::uint64_t> focused_entries(const PanelContext& c) {
 
 void draw_panel_focus(PanelContext& c) {
   const lesson::Focus* focus = focus_of(c);
-  // The frames would lie over what is open above the window.
+  // The frames are drawn in front of everything, so they would cross a dialog, menu or tour.
   const bool covered = c.state.dialog.open != Dialog::kNone || c.gui.menu_open || c.state.tour;
   if (focus == nullptr || covered) return;
   scene::DisplayList list(*c.gui.fonts);

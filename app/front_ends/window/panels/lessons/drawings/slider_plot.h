@@ -1,0 +1,44 @@
+// The chart of a lesson's slider: a row of bars for each result, and below them the track.
+#pragma once
+
+#include <string>
+
+#include "app/front_ends/window/widgets/gui.h"
+#include "app/teaching/lesson/slider_work.h"
+
+namespace ui::drawing {
+
+// A `value` is an index into the slider's values.
+class SliderPlot {
+ public:
+  static constexpr float kTrackHeight = 38;
+
+  SliderPlot(const lesson::Slider& slider, const lesson::SliderWork& work)
+      : slider_(slider), work_(work) {}
+
+  std::string value_text(std::size_t value) const;
+  // "…" until the runs for this value have ended.
+  std::string result_text(std::size_t measure, std::size_t value) const;
+  float bars_height() const;
+  // The value at `x`, neither rounded nor clamped.
+  float value_at(const scene::Box& box, float x) const;
+
+  void draw_bars(Surface& s, const scene::Box& box, std::size_t chosen) const;
+  void draw_track(Surface& s, const scene::Box& box, std::size_t chosen, bool lit) const;
+
+ private:
+  float step(const scene::Box& box) const;
+  float middle(const scene::Box& box, std::size_t value) const;
+  void draw_measure(Surface& s, const scene::Box& box, std::size_t measure,
+                    std::size_t chosen) const;
+
+  const lesson::Slider& slider_;
+  const lesson::SliderWork& work_;
+};
+
+// The area in which the mouse can grab a number in the sentence.
+scene::Box around_number(const scene::Box& number);
+// Underlines that number, and highlights it if `lit`.
+void draw_draggable(Surface& s, const scene::Box& number, bool lit);
+
+}  // namespace ui::drawing

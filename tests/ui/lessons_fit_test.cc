@@ -1,0 +1,200 @@
+// The panels of lessons, puzzles and lectures, the welcome card and the tour fit every screen.
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/panels/lessons/lesson_slider.h"
+#include "app/front_ends/window/platform/png.h"
+#include "tests/source_tree.h"
+#include "tests/ui/every_size.h"
+
+namespace ui {
+namespace {
+
+void expect_panel_fits(const char* pane, const std::function<void(Harness&)>& prepare) {
+  expect_fits_everywhere([] { return started(); },
+                         [&](Harness& h) {
+                           prepare(h);
+                           return pane;
+                         });
+}
+
+void open_and_draw(Harness& h, const std::string& path) {
+  const Status opened = h.app().open_file(path);
+  ASSERT_TRUE(opened) << opened.error().message;
+  h.frame(2);
+}
+
+void open_lesson_with(Harness& h, const std::string& step) {
+  const std::string path = testing::TempDir() + "/01-fits.md";
+  std::ofstream(path) << "---\ntitle: A title that needs more than one line on a phone\ngoal: G\n"
+                         "minutes: 1\n---\n## The only step\n\n"
+                      << step;
+  open_and_draw(h, path);
+}
+
+constexpr const char* kLongQuestion =
+    "```predict\nQ: Which node wins the election when two of them time out together?\n"
+    "- [x] The node whose request reaches a majority first | It gets the votes.\n"
+    "- [ ] The node with the highest number, in every term | Numbers do not matter.\n```\n\n";
+
+// The pane scrolls to the newest part, and the test wants to see all of it.
+void back_to_the_top(Harness& h) {
+  h.frame(2);
+  h.app().guide().lesson()->to_end = 0;
+  h.app().guide().lesson()->to_top = true;
+}
+
+TEST(GuideFits, Prose) {
+  expect_panel_fits("###lesson", [](Harness& h) {
+    open_lesson_with(h,
+                     "Some **strong** words, `code` and " + std::string(70, 'w') +
+                         ".\n\n### A heading\n\n10. An item that is long enough to need two lines\n"
+                         "    - and one inside it\n\n> A quote\n\n    a line of code that is much "
+                         "wider than the pane is\n\n![A picture](missing.png)\n\n"
+                         "```raft\ntick\ntick\n```\n\n" +
+                         kLongQuestion);
+  });
+}
+
+TEST(GuideFits, AnswerGoalAndHint) {
+  expect_panel_fits("###lesson", [](Harness& h) {
+    open_lesson_with(h, std::string(kLongQuestion) +
+                            "```raft do\ncampaign n3\n```\n\n```goal\nleader n3\n```\n\n"
+                            "```hint\nChoose n3, and make it start an election.\n```\n");
+    h.app().guide().answer(1);
+    h.frame(2);
+    h.app().perform(Action::kLessonHint);
+    back_to_the_top(h);
+    EXPECT_TRUE(h.app().guide().lesson()->hint_shown);
+  });
+}
+
+TEST(GuideFits, Summary) {
+  expect_panel_fits("###lesson", [](Harness& h) {
+    open_lesson_with(h,
+                     std::string("```raft hidden\nmistake vote-twice on\n```\n\n") + kLongQuestion);
+    h.app().guide().answer(1);
+    back_to_the_top(h);
+    EXPECT_TRUE(h.app().guide().lesson()->finished());
+  });
+}
+
+TEST(GuideFits, Slider) {
+  expect_panel_fits("###lesson", [](Harness& h) {
+    open_lesson_with(h,
+                     "```slider\nOf {nodes} nodes {up} are there, and {late} ticks pass.\n\n"
+                     "value nodes 1..9 at 9\nruns 1\ncount up up n3\naverage late ticks\n"
+                     "nodes {nodes}\ntick\n```\n");
+    finish_sliders(h.app().guide().lesson());
+  });
+}
+
+TEST(GuideFits, LessonList) {
+  expect_panel_fits("###lessons", [](Harness& h) { h.app().perform(Action::kLessons); });
+}
+
+TEST(GuideFits, PuzzleList) {
+  expect_panel_fits("###puzzles", [](Harness& h) { h.app().perform(Action::kPuzzles); });
+}
+
+TEST(GuideFits, LessonBar) {
+  expect_fits_everywhere([] { return started(); },
+                         [](Harness& h) {
+                           open_lesson_with(h, kLongQuestion);
+                           h.state().pane_open = h.state().faults_open = true;
+                           return "###lesson_bar";
+                         });
+}
+
+TEST(GuideFits, PuzzleWithHintAndRefusal) {
+  expect_panel_fits("###puzzle", [](Harness& h) {
+    open_and_draw(h, in_source_tree("puzzles/08-ambition.md"));
+    h.app().perform(Action::kPuzzleHint);
+    h.app().commands().run({"campaign n3"});
+    h.app().commands().run({"deliver vote n3->n2"});
+  });
+}
+
+TEST(GuideFits, SolvedPuzzle) {
+  expect_panel_fits("###puzzle", [](Harness& h) {
+    open_and_draw(h, in_source_tree("puzzles/01-polite-voter.md"));
+    for (const char* move : {"campaign n3", "deliver vote n3->n2", "deliver vote-reply n2->n3"})
+      h.app().commands().run({move});
+  });
+}
+
+// A lecture at a question, with hands counted.
+void open_lecture_with_hands(Harness& h) {
+  open_lesson_with(h, std::string("Two nodes time out together.\n\n") + kLongQuestion);
+  const std::string path = testing::TempDir() + "/fits.playlist";
+  std::ofstream(path) << "8 01-fits.md\n5 A scene that the lecturer only talks about, at length\n";
+  open_and_draw(h, path);
+  h.state().presenter.hands = "123 45";
+  h.state().presenter.bars = true;
+}
+
+TEST(GuideFits, NotesAsAPane) {
+  expect_panel_fits("###notes", [](Harness& h) {
+    open_lecture_with_hands(h);
+    h.state().presenter.notes = h.state().pane_open = true;
+    h.state().presenter.wall = false;
+    // On a phone the lesson's bar would take all of the pane.
+    if (h.app().gui().display.x < h.app().gui().display.y) h.app().perform(Action::kLessonClose);
+  });
+}
+
+TEST(GuideFits, NotesInTheWholeWindow) {
+  expect_panel_fits("###notes", [](Harness& h) {
+    open_lecture_with_hands(h);
+    h.state().presenter.notes = h.state().presenter.wall = true;
+  });
+}
+
+TEST(GuideFits, QuestionOnTheWall) {
+  expect_panel_fits("###question", [](Harness& h) {
+    open_lecture_with_hands(h);
+    h.state().demo.on = true;
+  });
+}
+
+TEST(GuideFits, Welcome) {
+  expect_panel_fits("###welcome", [](Harness& h) { h.app().begin_first_start(); });
+}
+
+TEST(GuideFits, Tour) {
+  expect_panel_fits("###tour", [](Harness& h) {
+    h.app().perform(Action::kTour);
+    h.state().tour = 2;  // a long text, and all three buttons
+  });
+}
+
+TEST(GuideFits, APhoneScrollsTheWelcomeCardToItsEnd) {
+  Harness h(started(), 390, 664);
+  h.app().begin_first_start();
+  h.frame(2);
+  ASSERT_TRUE(h.has("welcome.tour"));
+  h.wheel("welcome.tour", -10);
+  h.frame(2);
+  EXPECT_TRUE(h.has("welcome.open"));
+  EXPECT_TRUE(h.has("welcome.theme:Projector"));
+}
+
+TEST(GuideFits, AHintShowsItsPictureInFrontOfItsBackground) {
+  Image green{80, 40, {}};
+  for (int i = 0; i < 80 * 40; ++i) green.rgba.insert(green.rgba.end(), {10, 250, 20, 255});
+  ASSERT_TRUE(write_png(green, testing::TempDir() + "/in-hint.png"));
+  Harness h(started(), 1024, 768);
+  open_lesson_with(h, "Text.\n\n```hint\n![](in-hint.png)\n```\n");
+  ASSERT_TRUE(h.click("lesson.hint"));
+  h.frame(2);
+  const Image drawn = h.picture();
+  int count = 0;
+  for (std::size_t i = 0; i < drawn.rgba.size(); i += 4)
+    count += drawn.rgba[i] == 10 && drawn.rgba[i + 1] == 250 ? 1 : 0;
+  EXPECT_NEAR(count, 40 * 20, 60);
+}
+
+}  // namespace
+}  // namespace ui
