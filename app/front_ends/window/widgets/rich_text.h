@@ -36,8 +36,8 @@ class RichText {
   struct Word {
     std::string text;  // with the space after it
     scene::Style style;
-    float width{}, space{};  // of the word itself, and of that space
-    float reserved{};        // at least `width`
+    float width{}, space{};  // the widths of the word and of that space
+    float reserved{};        // the width that counts for line breaks
     bool glued = false;      // no line break before it
     bool ends_line = false;
     Decoration decoration{};

@@ -15,12 +15,12 @@ struct GuideType {
   scene::Style prose;   // smaller in a small window
   scene::Style remark;  // hints and comments
   scene::Style lead;    // a step's title, a puzzle's task
-  scene::Style row;     // of a list
+  scene::Style row;     // a row of a list
 };
 
 // A part of the pane that does not scroll with the text.
 struct GuideStrip {
-  const char* id;  // of its ImGui window
+  const char* id;  // the name of its ImGui window
   scene::Color background;
   Column::Content content;
   Gap padding = Gap::kSmall;  // above and below the content

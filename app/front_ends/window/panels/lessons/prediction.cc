@@ -87,7 +87,7 @@ class PredictionCard {
   const lesson::Predict& predict_;
   const std::optional<std::size_t> answer_;
   const bool clickable_;
-  const bool open_;     // the learner can still answer, now or after an earlier question
+  const bool open_;     // the learner may still answer, if not now then later
   const bool decided_;  // the run has shown which answer is right
 };
 

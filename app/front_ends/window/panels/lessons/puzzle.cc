@@ -175,11 +175,12 @@ class PuzzlePane {
                  piece::label(message ? tr("term {1}", message->term.value) : "", type_.faint)});
     });
     if (touch.hovered) {
-      scene::Target& target = c_.state.hovered = {};
+      scene::Target target;
       const bool of_node = move.message == 0;
       target.kind = of_node ? scene::Target::Kind::kNode : scene::Target::Kind::kMessage;
       target.node = of_node ? move.node : raft::NodeId{};
       target.message = move.message;
+      c_.state.hovered = target;
     }
     // A double click makes one move, not two.
     constexpr double kDoubleClickSeconds = 0.3;
@@ -234,7 +235,7 @@ class PuzzlePane {
   const GuideType guide_;
 };
 
-// What a node refused to do in the last move; null if nothing.
+// Returns null if no node refused anything in the last move.
 const sim::Fact* last_refusal(const puzzle::Game& game) {
   if (game.count() == 0 || game.made().back().refusals.empty()) return nullptr;
   return &game.made().back().refusals.back().fact;

@@ -113,7 +113,8 @@ scene::Box welcome_room(const Layout& l) {
   constexpr float kWidthBeside = 556, kWidthBelow = 940, kAround = 40;
   constexpr float kEdge = arrange::length(Gap::kSmall);
   if (!l.tabbed) {
-    const float right = l.has_pane ? l.pane.x : l.w, top = l.stage.y + kAround;
+    const float right = l.has_pane ? l.pane.x : l.w,
+                top = l.stage.y + kEdge + (l.small ? 0 : kAround);
     return {right - kAround - kWidthBeside, top, kWidthBeside, l.h - top - kEdge};
   }
   const float below_ring =
