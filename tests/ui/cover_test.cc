@@ -60,7 +60,7 @@ TEST_F(CoverTest, AVoteIsAQuestionMarkUntilTheAnswer) {
   EXPECT_TRUE(h.draws("Grants n1 its vote"));
 }
 
-// A movement ended before its time where the picture stayed at the last event.
+// The view must follow time after the last event, or a lesson's movement would end too early.
 TEST_F(CoverTest, TimeWithoutAnEventIsSeen) {
   open("", "vote n2");
   const std::uint64_t before = h.app().view().position.at.millis;
@@ -120,7 +120,7 @@ TEST_F(CoverTest, AMajorityIsNotCountedForTheLearner) {
   EXPECT_EQ(count("A majority?"), 0);
 }
 
-// Who lets time run while the question is open still sees nothing of it.
+// The answer stays hidden even if the learner lets time run while the question is open.
 TEST_F(CoverTest, CoversHoldWhileTimeRuns) {
   open("", "commit");
   ASSERT_TRUE(h.session().execute({scenario::Tick{}, {}}));

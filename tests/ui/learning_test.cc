@@ -54,7 +54,7 @@ class LearningTest : public testing::Test {
     ASSERT_TRUE(h.click(name)) << name;
     h.frame(3);
   }
-  // Somebody has answered these questions of a lesson wrong, two days ago, and got to step 7 of it.
+  // Two days ago, the learner answered these questions wrong and reached step 7 of the lesson.
   void remember_wrong(const std::string& name, const std::vector<std::size_t>& numbers) {
     const lesson::Loaded loaded = lesson::load_lesson(path_of(name));
     ASSERT_TRUE(loaded.parsed.lesson);
@@ -93,7 +93,7 @@ TEST_F(LearningTest, AnAnswerIsRememberedOnceWithWhatWasWrong) {
   EXPECT_EQ(lesson.step, 2u);
   EXPECT_EQ(lesson.steps, walk().lesson().steps.size());
   EXPECT_EQ(lesson.file, "");
-  // Another language and a file that was saved again ask nothing anew.
+  // A change of language does not record the answer a second time.
   h.app().perform(Action::kChinese);
   h.frame(3);
   EXPECT_TRUE(lesson::is_translation(h.app().guide().lesson()->path()));
@@ -161,7 +161,7 @@ TEST_F(LearningTest, TheListShowsHowFarOneIsAndWhatComesNext) {
   EXPECT_TRUE(h.draws("step 3 of 7"));
   EXPECT_TRUE(h.draws("1 of 3 right"));
   EXPECT_FALSE(h.has("lessons.again"));
-  // There it goes on, with the lesson's own run.
+  // The lesson continues at that step, with its own run.
   const sim::Position here = h.session().position();
   const std::string digest = h.session().cluster().digest().text();
   ASSERT_TRUE(h.app().files().start(5, 3));
@@ -196,7 +196,7 @@ TEST_F(LearningTest, WrongAnswersAreAskedAgainAfterDays) {
   EXPECT_TRUE(h.draws("Asked again: 1 of 2"));
   press("lesson.choice:2");
   EXPECT_TRUE(h.draws("Right: again in 3 days"));
-  // The next one lies behind a task, which the lesson does by itself.
+  // The next question comes after a task, which the lesson does by itself.
   press("again.next");
   EXPECT_EQ(walk().asked(), questions(walk().lesson())[2].predict);
   EXPECT_EQ(h.view().leader.value, 3u);
@@ -219,7 +219,7 @@ TEST_F(LearningTest, WhatIsPassedIsAskedAnotherTime) {
   h.app().perform(Action::kAskAgain);
   h.frame(3);
   ASSERT_NE(walk().asked(), nullptr);
-  // Another lesson ends it.
+  // Opening another lesson ends the round.
   open(path_of("02-split-vote"));
   EXPECT_EQ(h.app().learning().round(), nullptr);
   EXPECT_FALSE(h.has("again.next"));

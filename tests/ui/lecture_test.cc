@@ -41,7 +41,7 @@ TEST_F(LectureWindow, AClickerGoesFromSceneToScene) {
       h.app().open_file(playlist("5 What may be lost?\n8 01-first-election.md\n"
                                  "5 06-leader-in-the-minority.md step 2\n")));
   h.frame(2);
-  EXPECT_EQ(h.app().guide().lesson(), nullptr);  // that scene is only said
+  EXPECT_EQ(h.app().guide().lesson(), nullptr);  // that scene has no file
   h.key(key::kPageDown);
   ASSERT_NE(h.app().guide().lesson(), nullptr);
   EXPECT_EQ(h.app().guide().lesson()->walk().lesson().title, "First election");
@@ -79,14 +79,14 @@ TEST_F(LectureWindow, OneKeyLeadsBackAndKeepsWhatWasLeft) {
   EXPECT_TRUE(std::all_of(states.begin(), states.end(), [](const sim::NodeView& node) {
     return node.state == sim::NodeState::kUp;
   }));
-  // The future that was left is there.
+  // The later part of the run is kept.
   EXPECT_GT(h.session().tip().at, begin.at);
 }
 
 TEST_F(LectureWindow, TheClassSeesTheQuestionAndTheLecturerTheNotes) {
   Harness h(started());
   ASSERT_TRUE(h.app().open_file(playlist("8 06-leader-in-the-minority.md\n")));
-  // As a second window would say it.
+  // Pretend that the second window is open.
   h.state().presenter.wall = true;
   h.state().presenter.size = {1280, 720};
   h.frame(3);

@@ -1,4 +1,4 @@
-// Each step of each lesson, played to its end, stands in its pane without scrolling.
+// Each step of each lesson, played to its end, fits its pane without scrolling.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -36,7 +36,7 @@ TEST_P(LessonFits, EachStepWithoutScrollingAt1920x1080) {
   ASSERT_GE(lessons.size(), 33u);
   Harness h(started(), 1920, 1080);
   h.state().language = GetParam();
-  // All characters at once: the atlas is made anew for those that are missing.
+  // Load all characters first, because each missing one makes the window rebuild its font atlas.
   for (const std::string& path : lessons) {
     const auto text = files::read_file(path, 1u << 20);
     ASSERT_TRUE(text.has_value());

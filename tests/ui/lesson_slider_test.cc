@@ -18,7 +18,7 @@ class SliderTest : public testing::Test {
  protected:
   explicit SliderTest(float width = 1920, float height = 1080) : h(started(), width, height) {}
 
-  // Each test has its own rules: what is known of others is not played again.
+  // Each test needs rules of its own, because results are cached by their rules.
   void open(const std::string& rules) {
     const std::string path = testing::TempDir() + "/slider.md";
     std::ofstream(path) << "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## One\n\n```slider\n"
@@ -66,7 +66,7 @@ TEST_F(SliderTest, TheSentenceHasWhatTheRunsComeTo) {
   EXPECT_TRUE(h.words_over_words("###lesson").empty()) << h.words_over_words("###lesson").front();
 }
 
-// Else it would slip away below the mouse that moves it.
+// Otherwise the slider would move away from the mouse that drags it.
 TEST_F(SliderTest, StaysWhereItIsWhateverTheNumbers) {
   std::string many;
   for (int i = 0; i < 40; ++i) many += "{up} of them, ";
@@ -120,7 +120,7 @@ TEST_F(SliderTest, ArrowKeysMoveItAndNotTime) {
   h.key(key::kEnd);
   EXPECT_EQ(slider().at, 8u);
   EXPECT_EQ(h.session().position().events, events);
-  // Elsewhere they are time's again.
+  // When the slider loses the focus, the arrow keys move time again.
   h.key(key::kEscape);
   h.key(key::kLeft);
   EXPECT_EQ(slider().at, 8u);

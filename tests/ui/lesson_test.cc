@@ -31,7 +31,7 @@ class LessonPaneTest : public testing::Test {
     ASSERT_TRUE(h.click("lesson.next"));
     h.frame(3);
   }
-  // To the step where n3 is to be made leader.
+  // Goes to the step in which the learner makes n3 the leader.
   void to_the_question() {
     next();
     next();
@@ -61,7 +61,7 @@ TEST_F(LessonPaneTest, GoesFromStepToStepAndBack) {
   EXPECT_EQ(h.session().position().events, 0u);
 }
 
-// A clicker has no other keys, and a command may just have been typed.
+// A clicker has only the page keys, and the console may still have the keyboard.
 TEST_F(LessonPaneTest, PagesTurnAlsoWhileOneTypes) {
   next();
   ASSERT_TRUE(h.click("console"));
@@ -75,7 +75,7 @@ TEST_F(LessonPaneTest, PagesTurnAlsoWhileOneTypes) {
 TEST_F(LessonPaneTest, WhatItPointsAtComesIntoSight) {
   h.show_details();
   next();
-  EXPECT_FALSE(h.state().logs.show);  // done
+  EXPECT_FALSE(h.state().logs.show);  // the logs have scrolled to the entry
   EXPECT_NE(h.state().lower_page, Page::kLogs);
   h.state().logs.follow = false;
   h.state().logs.first = 30;
@@ -234,7 +234,7 @@ TEST_F(LessonPaneTest, IsReadAgainWhenItsAuthorChangesIt) {
   h.frame(2);
   EXPECT_EQ(walk().step(), 1u);
   EXPECT_EQ(h.session().position().at.millis, 6000u);
-  // What is wrong is told, and the lesson stays.
+  // The window reports the error and keeps the lesson.
   write("```raft\ntock 5\n```\n");
   EXPECT_TRUE(h.app().guide().reload());
   EXPECT_NE(h.state().notice.find("written.md:12:1: "), std::string::npos) << h.state().notice;

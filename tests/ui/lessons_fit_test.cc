@@ -1,11 +1,15 @@
 // The panels of lessons, puzzles and lectures, the welcome card and the tour fit every screen.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <fstream>
 
+#include "app/front_ends/window/learning/learning.h"
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
 #include "app/front_ends/window/platform/png.h"
+#include "app/teaching/progress/file_store.h"
+#include "app/teaching/progress/text.h"
 #include "tests/source_tree.h"
 #include "tests/ui/every_size.h"
 
@@ -17,6 +21,23 @@ void expect_panel_fits(const char* pane, const std::function<void(Harness&)>& pr
                          [&](Harness& h) {
                            prepare(h);
                            return pane;
+                         });
+}
+
+bool shows(Harness& h, const std::string& pane) {
+  h.frame(2);
+  const std::vector<Fonts::Drawn> texts = h.drawn();
+  return std::any_of(texts.begin(), texts.end(),
+                     [&](const Fonts::Drawn& text) { return text.pane == pane; });
+}
+
+// Where a screen is too low for the strip, the strip scrolls in the pane or is left out.
+void expect_strip_fits(const char* strip, const char* pane,
+                       const std::function<void(Harness&)>& prepare) {
+  expect_fits_everywhere([] { return started(); },
+                         [&](Harness& h) {
+                           prepare(h);
+                           return h.app().gui().display.y < 768 && !shows(h, strip) ? pane : strip;
                          });
 }
 
@@ -108,20 +129,47 @@ TEST(GuideFits, LessonBar) {
                          });
 }
 
-TEST(GuideFits, PuzzleWithHintAndRefusal) {
-  expect_panel_fits("###puzzle", [](Harness& h) {
-    open_and_draw(h, in_source_tree("puzzles/08-ambition.md"));
-    h.app().perform(Action::kPuzzleHint);
-    h.app().commands().run({"campaign n3"});
-    h.app().commands().run({"deliver vote n3->n2"});
+void make_a_refused_move(Harness& h) {
+  open_and_draw(h, in_source_tree("puzzles/08-ambition.md"));
+  h.app().perform(Action::kPuzzleHint);
+  for (const char* move : {"campaign n3", "deliver vote n3->n2"}) h.app().commands().run({move});
+}
+
+void solve_a_puzzle(Harness& h) {
+  open_and_draw(h, in_source_tree("puzzles/01-polite-voter.md"));
+  for (const char* move : {"campaign n3", "deliver vote n3->n2", "deliver vote-reply n2->n3"})
+    h.app().commands().run({move});
+}
+
+TEST(GuideFits, Puzzle) { expect_panel_fits("###puzzle", make_a_refused_move); }
+TEST(GuideFits, PuzzleNews) {
+  expect_strip_fits("###puzzle_news", "###puzzle", make_a_refused_move);
+}
+TEST(GuideFits, SolvedPuzzle) { expect_panel_fits("###puzzle", solve_a_puzzle); }
+TEST(GuideFits, PuzzleFooter) {
+  expect_strip_fits("###puzzle_footer", "###puzzle", solve_a_puzzle);
+}
+
+TEST(GuideFits, WayBackToTheLesson) {
+  expect_strip_fits("###lesson_back", "###lesson", [](Harness& h) {
+    open_lesson_with(h, "Text.\n");
+    ASSERT_TRUE(h.session().act(sim::Crash{{1}}));
   });
 }
 
-TEST(GuideFits, SolvedPuzzle) {
-  expect_panel_fits("###puzzle", [](Harness& h) {
-    open_and_draw(h, in_source_tree("puzzles/01-polite-voter.md"));
-    for (const char* move : {"campaign n3", "deliver vote n3->n2", "deliver vote-reply n2->n3"})
-      h.app().commands().run({move});
+TEST(GuideFits, AskedAgain) {
+  expect_strip_fits("###asked_again", "###lesson", [](Harness& h) {
+    open_and_draw(h, in_source_tree("lessons/01-first-election.md"));
+    const auto question = progress::questions_of(h.app().guide().lesson()->walk().lesson()).front();
+    progress::Learnt learnt;
+    learnt.lessons["01-first-election"].questions[question.marks] = {
+        question.step, question.number, {{5, 1, false}}};
+    const std::string file = testing::TempDir() + "/fits.jsonl";
+    std::ofstream(file) << progress::print_learnt(learnt);
+    h.app().learning().memory().keep_in(std::make_unique<progress::FileStore>(file));
+    h.app().perform(Action::kAskAgain);
+    ASSERT_NE(h.app().learning().round(), nullptr);
+    back_to_the_top(h);
   });
 }
 

@@ -1,4 +1,4 @@
-// A puzzle in the window: moves by list, by stage and by console, the way back, and what is told.
+// A puzzle in the window: moves from the list, the stage and the console, undoing, and hints.
 #include <gtest/gtest.h>
 
 #include <cmath>
@@ -36,7 +36,7 @@ class PuzzlePaneTest : public testing::Test {
   }
   void make(const std::string& command) {
     ASSERT_TRUE(h.click(row_of(command))) << command;
-    h.frame(24);  // a second click comes too soon before
+    h.frame(24);  // an earlier click would count as a double click
   }
 
   Harness h;
@@ -70,7 +70,7 @@ TEST_F(PuzzlePaneTest, EveryWayToActIsAMove) {
   // A second click on a message lets it arrive.
   const std::uint64_t vote = h.view().messages.front().id;
   const std::string place = "message:m" + std::to_string(vote);
-  h.frame(40);  // until it waits
+  h.frame(40);  // until the message stands still
   ASSERT_TRUE(h.click(place));
   EXPECT_EQ(game().count(), 1u);
   ASSERT_TRUE(h.click(place));
@@ -103,7 +103,7 @@ TEST_F(PuzzlePaneTest, KeepsItsMovesWhileOneLooksElsewhere) {
   ASSERT_TRUE(h.click(row));
   h.frame(3);
   make("campaign n1");
-  ASSERT_TRUE(h.click("verdict"));  // it is covered, and leads nowhere
+  ASSERT_TRUE(h.click("verdict"));  // the verdict is hidden, so this does nothing
   h.frame(3);
   EXPECT_TRUE(h.has("puzzle.next"));
   h.key(key::kF7);
@@ -154,7 +154,7 @@ TEST_F(PuzzlePaneTest, ADoubleClickIsOneMove) {
   EXPECT_EQ(game().count(), 1u);
 }
 
-// Menus and keys say so before one tries.
+// Menus and keys are disabled before the player tries.
 TEST_F(PuzzlePaneTest, WhatIsNoMoveIsOff) {
   open(kEverybody);
   h.state().selected.kind = scene::Target::Kind::kNode;
