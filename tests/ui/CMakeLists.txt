@@ -24,6 +24,7 @@ raftarium_test(ui_test
   lecture_test.cc
   lesson_fit_test.cc
   lesson_slider_test.cc
+  lessons_fit_test.cc
   lesson_test.cc
   puzzle_test.cc
   movement_test.cc

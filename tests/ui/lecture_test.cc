@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/front_ends/window/panels/lessons/hands.h"
+#include "app/front_ends/window/learning/hands.h"
 #include "app/teaching/lesson/library.h"
 #include "tests/ui/harness.h"
 
@@ -34,6 +34,15 @@ class LectureWindow : public testing::Test {
   }
   std::string folder_;
 };
+
+TEST_F(LectureWindow, TheHealthyClusterHasItsFirstLeader) {
+  Harness h(with_leader());
+  const raft::NodeId first = h.view().leader;
+  ASSERT_TRUE(h.session().act(sim::Crash{first}));
+  h.session().tick(sim::ticks(60));
+  h.app().lecture().healthy_cluster();
+  EXPECT_TRUE(h.frames_until(60, [&] { return h.view().leader == first; }));
+}
 
 TEST_F(LectureWindow, AClickerGoesFromSceneToScene) {
   Harness h(started());

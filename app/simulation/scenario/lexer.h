@@ -1,4 +1,4 @@
-// One line of the scenario language as tokens (docs/scenario.md, "Lines and tokens").
+// One line of the scenario language as tokens (docs/scenario.md, "Lines").
 #pragma once
 
 #include <cstdint>

@@ -119,8 +119,6 @@ bool LessonRun::speak(words::Language language) {
   path_ = twin;
   next_path_ = lesson::next_beside(path_);
   written_ = time_of(path_);
-  card_height.clear();
-  choice_height.clear();
   const lesson::Focus* focus = walk_.focus();
   focus_line = focus ? std::optional<std::size_t>(focus->line) : std::nullopt;
   return true;

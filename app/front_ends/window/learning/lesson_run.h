@@ -2,7 +2,6 @@
 #pragma once
 
 #include <filesystem>
-#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -91,10 +90,6 @@ class LessonRun {
   bool moves = false;                     // time is running automatically
   // The sliders of the steps shown so far; null if none of them had one.
   std::shared_ptr<LessonSliders> sliders;
-  // Box heights from the previous frame. A box is drawn before its content is measured.
-  float hint_height = 0;
-  std::map<std::size_t, float> card_height;                            // by the predict's line
-  std::map<std::pair<std::size_t, std::size_t>, float> choice_height;  // by line and choice
 
  private:
   LessonRun(std::string path, lesson::Lesson lesson);

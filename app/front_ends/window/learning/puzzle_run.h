@@ -40,10 +40,9 @@ class PuzzleRun {
   bool hides_mistakes() const { return !game_.solved(); }
 
   // --- The state of the puzzle pane.
-  std::size_t hints = 0;    // number shown; an extra last hint shows the distance to the goal
-  bool to_top = true;       // scroll to the top in the next frame
-  float news_height = 150;  // measured in the previous frame
-  double moved_at = -1;     // window time in seconds of the last click on a row
+  std::size_t hints = 0;  // number shown; an extra last hint shows the distance to the goal
+  bool to_top = true;     // scroll to the top in the next frame
+  double moved_at = -1;   // window time in seconds of the last click on a row
   Departures departures;
 
  private:

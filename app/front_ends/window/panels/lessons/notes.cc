@@ -4,11 +4,11 @@
 #include <initializer_list>
 #include <variant>
 
+#include "app/front_ends/window/learning/hands.h"
 #include "app/front_ends/window/learning/lecture.h"
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/arrange.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
-#include "app/front_ends/window/panels/lessons/hands.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/platform/outside.h"
 #include "app/front_ends/window/widgets/rich_text.h"

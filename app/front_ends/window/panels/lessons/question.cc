@@ -2,10 +2,10 @@
 #include <cmath>
 #include <variant>
 
+#include "app/front_ends/window/learning/hands.h"
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/arrange.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
-#include "app/front_ends/window/panels/lessons/hands.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/teaching/lesson/lesson.h"
 
