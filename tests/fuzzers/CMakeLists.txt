@@ -10,7 +10,7 @@ add_library(fuzz_targets STATIC fuzz_core.cc fuzz_database.cc fuzz_recording.cc 
 target_include_directories(fuzz_targets PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(fuzz_targets PUBLIC lesson session storage kv PRIVATE raftarium_warnings)
 
-raftarium_test(fuzz_tests corpus_test.cc LIBS fuzz_targets)
+raftarium_test(fuzzer_tests corpus_test.cc LIBS fuzz_targets)
 
 # libFuzzer's programs: build asan fuzzers.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
