@@ -1,17 +1,26 @@
 target_sources(ui PRIVATE
   checks.cc
   clients.cc
-  covered.cc
   disk.cc
+  drawings/by_hand.cc
+  drawings/byte_dump.cc
+  drawings/disk_pictures.cc
+  drawings/matrices.cc
+  drawings/signs.cc
+  drawings/tab_bar.cc
   events.cc
   fact_inspector.cc
   faults.cc
+  followers.cc
   inspector.cc
+  link_inspector.cc
   message_inspector.cc
   mistakes.cc
   moments.cc
   own_core.cc
+  parts.cc
   right_pane.cc
+  shared.cc
   store.cc
   wire_bytes.cc
 )

@@ -1,9 +1,10 @@
-// The disk of a node: what is not durable yet, what a crash now would leave of it, and the rows of
-// its database.
+// The page "Disk": what a node has not synced yet, what a crash would leave, and the rows of its
+// database.
 #include <algorithm>
 
+#include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/pictures/scene/log_cells.h"
+#include "app/front_ends/window/panels/pages/parts.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"
 #include "kv/command.h"
@@ -11,19 +12,13 @@
 namespace ui {
 namespace {
 
-using scene::Anchor;
-using scene::Face;
-using scene::Style;
-
-constexpr float kDiskRow = 23;
-
 std::string index_text(raft::Index index) { return std::to_string(index.value); }
 
 bool runs(const sim::NodeView& node) {
   return node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
 }
 
-// What stands in an entry, as its type and its data.
+// The columns "type" and "data" of an entry.
 std::pair<std::string, std::string> content_of(const raft::Entry& entry) {
   if (entry.type != raft::EntryType::kNormal) return {"conf-change", ""};
   if (entry.data.empty()) return {"noop", ""};
@@ -50,38 +45,12 @@ std::pair<std::string, std::string> content_of(const raft::Entry& entry) {
   return {"–", ""};
 }
 
-// An outline of dashes: rows that a crash could take.
-void draw_at_risk(Surface& s, const scene::Box& box) {
-  s.list().path(
-      {{box.x, box.y}, {box.right(), box.y}, {box.right(), box.bottom()}, {box.x, box.bottom()}},
-      true, s.pen().dashed(s.t().ink2, 1.4f, 4, 3));
+std::uint64_t entries_in_log(const sim::NodeView& node) {
+  return node.last >= node.first && node.last.value > 0 ? node.last.value - node.first.value + 1
+                                                        : 0;
 }
 
-float draw_disk_title(PanelContext& c, Surface& s, const sim::NodeView& node, float x, float w,
-                      float y) {
-  const scene::Theme& t = s.t();
-  scene::draw_cylinder(s.pen(), x, y - 2, 18, 23, scene::disk_look(node),
-                       std::min(0.9f, 0.25f + static_cast<float>(node.disk_bytes) / 4194304.0f));
-  const float at = s.list().text(x + 30, y + 17, scene::node_name(node.id),
-                                 {.size = 18, .color = t.ink, .weight = 600});
-  s.list().text(at + 10, y + 16, tr(node.pending_epochs > 0 ? "disk, syncing" : "disk"),
-                {.size = 14, .color = t.ink2});
-  const bool can = c.run.why_not(Needs::kActing).empty() && runs(node);
-  const std::string label = tr("Crash…");
-  const float bw = button_width(s, label, "");
-  const std::string why = can ? "" : tr("{1} does not run", scene::node_name(node.id));
-  if (button(s, "disk.crash", {x + w - bw, y - 4, bw, 30},
-             {.label = label,
-              .kind = ButtonKind::kDanger,
-              .enabled = can,
-              .tip = {can ? tr("Choose the moment, and what the disk loses") : why, "", ""}})) {
-    ImGui::OpenPopup("menu.crash");
-    c.state.menu_at = s.at(x + w - 330, y + 30);
-  }
-  return y + 44;
-}
-
-// The points of the scenario language in words, each with what it costs.
+// The ways to crash that the scenario language has, each with what it loses.
 void draw_crash_menu(PanelContext& c, const sim::NodeView& node) {
   using sim::CrashPoint;
   using sim::Lose;
@@ -117,291 +86,208 @@ void draw_crash_menu(PanelContext& c, const sim::NodeView& node) {
   c.out.emplace_back(sim::Command{sim::Crash{node.id, point.lose, point.at}});
 }
 
-// What the last loss of power did to the files: a square for each piece of 4096 bytes.
-float draw_torn(Surface& s, const sim::NodeView& node, float x, float w, float y) {
-  const scene::Theme& t = s.t();
+void draw_disk_title(PanelContext& c, Column& page, const sim::NodeView& node) {
+  const bool can = c.run.why_not(Needs::kActing).empty() && runs(node);
+  const std::string name = scene::node_name(node.id);
+  const std::string tip =
+      can ? tr("Choose the moment, and what the disk loses") : tr("{1} does not run", name);
+  scene::Box place;
+  const Piece crash = piece::button(
+      "disk.crash",
+      {.label = tr("Crash…"), .kind = ButtonKind::kDanger, .enabled = can, .tip = {tip, "", ""}},
+      [&] {
+        ImGui::OpenPopup("menu.crash");
+        c.state.menu_at = page.surface().at(place.x, place.bottom());
+      });
+  page.line({drawing::cylinder(node), piece::label(name, page.type().subtitle),
+             piece::text(tr(node.pending_epochs > 0 ? "disk, syncing" : "disk"), page.type().soft),
+             piece::fill(), part::located(place, crash)});
+  draw_crash_menu(c, node);
+}
+
+// What the last loss of power did to the files.
+void draw_power_loss(Column& page, const sim::NodeView& node) {
   const auto& [stored, lost, torn] = node.crashed;
   const std::uint64_t all = stored + lost + torn;
-  if (all == 0) return y;
-  draw_section(s, x, y, w, tr("When it lost power"), tr("{1} pieces were being written", all));
-  constexpr float kStep = 16;
-  const auto most = static_cast<std::uint64_t>(w / kStep);
-  float at = x;
-  for (std::uint64_t i = 0; i < std::min(all, most); ++i, at += kStep) {
-    const scene::Box box{at, y + 14, kStep - 4, 12};
-    const bool is_stored = i < stored, is_torn = !is_stored && i < stored + torn;
-    s.list().rect(box, 2, is_stored ? s.pen().filled(t.control) : s.pen().stroked(t.control, 1.2f));
-    if (is_torn) {
-      s.list().rect({box.x, box.y, box.w / 2, box.h}, 2, {.fill = t.danger});
-      s.list().line({box.x + box.w / 2, box.y - 2}, {box.x + box.w / 2, box.bottom() + 2},
-                    s.pen().stroked(t.danger, 1.4f));
-    }
-  }
-  y = paragraph(s, x, y + 46,
-                tr("{1} had reached the disk, {2} had not, {3} were torn: half new, half old. The "
-                   "database puts that right from its journal when the node starts.",
-                   stored, lost, torn),
-                w, {.size = 13, .color = t.ink2}, 18);
-  return y + 16;
+  if (all == 0) return;
+  page.heading(tr("When it lost power"), tr("{1} pieces were being written", all));
+  page.line({drawing::torn_pieces(node)});
+  page.paragraph(tr("{1} had reached the disk, {2} had not, {3} were torn: half new, half old. The "
+                    "database puts that right from its journal when the node starts.",
+                    stored, lost, torn),
+                 page.type().small);
 }
 
-// One bar per epoch that is closed and not durable: the next to become so first.
-float draw_epochs(Surface& s, const sim::NodeView& node, float x, float w, float y) {
-  const scene::Theme& t = s.t();
-  const std::string side =
-      node.pending_epochs == 0
-          ? tr("all durable")
-          : tr(node.pending_epochs == 1 ? "{1} epoch not durable" : "{1} epochs not durable",
-               node.pending_epochs);
-  draw_section(s, x, y, w, tr("On its way to the disk"), side);
-  if (node.pending_epochs == 0) return y + 30;
-  const auto shown = static_cast<std::size_t>(std::min<std::uint64_t>(node.pending_epochs, 8));
-  const float step = (w + 6) / static_cast<float>(shown);
-  for (std::size_t i = 0; i < shown; ++i) {
-    const scene::Box bar{x + step * static_cast<float>(i), y + 14, step - 6, 16};
-    // What is being synced now may come out either way.
-    if (i == 0) s.list().rect(bar, 3, {.fill = t.term(node.term).faded(0.3f)});
-    draw_at_risk(s, bar);
-  }
-  const float end = y + 50;
-  // A wrong rule may let it leave before.
-  if (!node.mistakes.list().empty()) return end;
-  const std::string words =
-      node.durable < node.last
-          ? tr("Entries behind {1} do not count as stored here before they are durable.",
-               index_text(node.durable))
-          : tr("What waits for these writes leaves when the last is durable.");
-  s.list().text_within(x, end, words, w, {.size = 13, .color = t.ink2});
-  return end + 28;
+void draw_unsynced(Column& page, const sim::NodeView& node) {
+  const bool all_durable = node.pending_epochs == 0;
+  page.heading(tr("On its way to the disk"),
+               all_durable ? tr("all durable")
+                           : count_text(node.pending_epochs, tr_later("{1} epoch not durable"),
+                                        tr_later("{1} epochs not durable")));
+  if (all_durable) return;
+  page.line({drawing::pending_epochs(node)});
+  // With a wrong rule switched on, the node may not wait for the disk.
+  if (!node.mistakes.list().empty()) return;
+  page.paragraph(node.durable < node.last
+                     ? tr("Entries behind {1} do not count as stored here before they are durable.",
+                          index_text(node.durable))
+                     : tr("What waits for these writes leaves when the last is durable."),
+                 page.type().small);
 }
 
-// The last entries as they are, and as a crash would leave them.
-float draw_crash_now(PanelContext& c, Surface& s, const sim::NodeView& node, float x, float w,
-                     float y) {
-  const scene::Theme& t = s.t();
-  draw_section(s, x, y, w, tr("A crash now"), "fig. 2");
-  if (c.run.covers().hides(lesson::Coverable::kForecast))
-    return draw_covered_note(s, x, y + 32, w) + 12;
-  const float label = c.layout.tabbed ? 78 : 96, cell_w = 36;
-  const auto room = static_cast<std::uint64_t>(std::max(1.0f, (w - label) / cell_w));
-  const std::uint64_t last = node.last.value,
-                      held = last >= node.first.value ? last - node.first.value + 1 : 0,
-                      count = std::min(room, held), first = last - count + 1;
-  y += 24;
-  if (count == 0) {
-    s.list().text(x, y, tr("Its log is empty."), {.size = 13, .color = t.ink2});
-    y += 8;
-  } else {
-    const Style head{.size = 13, .color = t.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle};
-    const Style side{.size = 13, .color = t.ink2};
-    s.list().text(x, y + 22, tr("now"), side);
-    s.list().text(x, y + 50, tr("after a crash"), side);
-    const sim::NodeView* leader = c.view.node(c.view.leader);
-    for (std::uint64_t i = first; i <= last; ++i) {
-      const float cx = x + label + static_cast<float>(i - first) * cell_w;
-      s.list().text(cx + cell_w / 2 - 2, y, std::to_string(i), head);
-      scene::CellView cell = scene::cell_view(node, i, leader);
-      scene::draw_cell(s.pen(), {cx, y + 8, cell_w - 4, 20}, cell, 13);
-      if (i > node.durable.value) {
-        const float mx = cx + cell_w / 2 - 2, my = y + 46;
-        for (const float d : {-1.0f, 1.0f})
-          s.list().line({mx - 4, my - 4 * d}, {mx + 4, my + 4 * d},
-                        {.stroke = t.danger, .width = 2 * t.line, .round = true});
-        continue;
-      }
-      // The commit index of a node that starts is what it has applied durably.
-      if (cell.state == scene::CellState::kCommitted && i > node.applied.value)
-        cell.state = scene::CellState::kDurable;
-      scene::draw_cell(s.pen(), {cx, y + 36, cell_w - 4, 20}, cell, 13);
-    }
-    y += 58;
-  }
-  const auto line = [&](const std::string& word, const std::string& what, scene::Color color) {
-    y += 21;
-    s.list().text(x, y, word, {.size = 13, .color = color, .weight = 600});
-    s.list().text_within(x + label, y, what, w - label, {.size = 13, .color = t.ink2});
-  };
-  // What the disk held for sure when it last became durable.
-  raft::Term term = node.term;
-  raft::NodeId vote = node.vote;
-  raft::Index stored = node.applied;
+struct SyncedState {
+  raft::Term term;
+  raft::NodeId vote;
+  raft::Index applied;
+};
+
+// What the disk held after its last sync.
+SyncedState synced_state(const PanelContext& c, const sim::NodeView& node) {
+  constexpr std::size_t kMostSearched = 5000;
   const std::deque<sim::Fact>& facts = c.run.facts();
-  // Nothing is durable yet on a new disk. The boot itself has told one fact for each node.
-  const bool from_the_boot = facts.empty() || facts.front().id <= c.view.config.nodes + 1;
-  if (from_the_boot && node.durable.value == 0) {
-    term = {};
-    vote = {};
-    stored = {};
-  }
-  std::size_t looked = 0;
-  for (auto fact = facts.rbegin(); fact != facts.rend() && looked < 5000; ++fact, ++looked) {
-    if (fact->kind != sim::FactKind::kDurable || fact->node != node.id) continue;
-    term = fact->durable_term;
-    vote = fact->durable_vote;
-    stored = fact->durable_applied;
-    break;
-  }
-  const bool at_risk = node.durable < node.last;
-  const std::uint64_t kept = std::min(node.durable.value, last);
-  line(tr("keeps"),
-       kept >= node.first.value && kept > 0
-           ? tr("term {1}, vote {2}, entries {3} to {4}", term.value, scene::node_name(vote),
-                index_text(node.first), kept)
-           : tr("term {1}, vote {2}", term.value, scene::node_name(vote)),
-       t.ink);
-  line("", tr("and the keys as entry {1} left them", index_text(stored)), t.ink);
-  if (stored < node.applied)
-    line("", tr("Later ones come back when a leader tells again what is committed."), t.ink);
-  if (at_risk) {
-    const raft::Index lost = raft::next_index(node.durable);
-    line(tr("may lose"),
-         lost == node.last
-             ? tr("entry {1}, which does not count as stored here yet", index_text(lost))
-             : tr("entries {1} to {2}, which do not count as stored here yet", index_text(lost),
-                  index_text(node.last)),
-         t.danger);
-  }
-  line(tr("rebuilds"), tr("role, leader, timer, commit index"), t.ink);
-  return y + 28;
+  const auto end =
+      facts.rbegin() + static_cast<std::ptrdiff_t>(std::min(facts.size(), kMostSearched));
+  const auto sync = std::find_if(facts.rbegin(), end, [&](const sim::Fact& fact) {
+    return fact.kind == sim::FactKind::kDurable && fact.node == node.id;
+  });
+  if (sync != end) return {sync->durable_term, sync->durable_vote, sync->durable_applied};
+  // Nothing is durable on a new disk. The boot itself makes one fact for each node.
+  const bool since_boot = facts.empty() || facts.front().id <= c.view.config.nodes + 1;
+  if (since_boot && node.durable.value == 0) return {};
+  return {node.term, node.vote, node.applied};
 }
 
-// Rows of the table log, newest first.
-float draw_log_rows(PanelContext& c, Surface& s, const sim::NodeView& node, float x, float y,
-                    float w) {
-  const scene::Theme& t = s.t();
-  const std::uint64_t rows =
-      node.last >= node.first && node.last.value > 0 ? node.last.value - node.first.value + 1 : 0;
-  s.list().text(x, y, "log", {.size = 14, .color = t.ink, .face = Face::kMono, .weight = 700});
-  s.list().text(x + w, y, tr(rows == 1 ? "{1} row" : "{1} rows", rows),
-                {.size = 13, .color = t.ink3, .anchor = Anchor::kEnd});
-  y += 21;
-  const Style head{.size = 13, .color = t.ink3};
-  const float at_index = 44, at_term = 88, at_type = 104, at_data = c.layout.tabbed ? 176 : 196;
-  const auto ends = [&](float right, const std::string& label, const Style& style) {
-    Style end = style;
-    end.anchor = Anchor::kEnd;
-    s.list().text(x + right, y, label, end);
+void draw_crash_now(const PanelContext& c, Column& page, const sim::NodeView& node) {
+  const Type& type = page.type();
+  page.heading(tr("A crash now"), "fig. 2");
+  if (c.run.covers().hides(lesson::Coverable::kForecast)) return draw_covered_note(page);
+  page.line({entries_in_log(node) == 0
+                 ? piece::text(tr("Its log is empty."), type.small)
+                 : drawing::log_after_crash(node, c.view.node(c.view.leader))});
+  page.gap(Gap::kSmall);
+  const auto say = [&](const std::string& word, const std::string& text, bool danger = false) {
+    const scene::Style style = bold(danger ? type.error : colored(type.small, type.body.color));
+    const Piece above = piece::label(tr("after a crash"), type.small);
+    part::hanging(page, part::as_wide_as(above, piece::label(word, style)), text, type.small);
   };
-  ends(at_index, tr("index"), head);
-  ends(at_term, tr("term"), head);
-  s.list().text(x + at_type, y, tr("type"), head);
-  s.list().text(x + at_data, y, tr("data"), head);
-  ends(w, tr("bytes"), head);
-  y += kDiskRow;
-  const float top = y - 16;
-  std::uint64_t unsynced = 0;
-  for (raft::Index i = node.last; i >= node.first && i.value > 0; i = raft::previous_index(i)) {
-    unsynced += i > node.durable;
-    if (s.visible({x, y - kDiskRow, w, 2 * kDiskRow})) {
-      const raft::EntryPtr entry = node.log->entry(i);
-      const Style mono{
-          .size = 14, .color = i <= node.durable ? t.ink : t.ink2, .face = Face::kMono};
-      const auto [type, data] = content_of(*entry);
-      ends(at_index, index_text(i), mono);
-      ends(at_term, std::to_string(entry->term.value), mono);
-      s.list().text_within(x + at_type, y, type, at_data - at_type - 6, mono);
-      const std::string bytes = std::to_string(entry->data.size());
-      ends(w, bytes, mono);
-      s.list().text_within(x + at_data, y, data, w - at_data - s.list().width(bytes, mono) - 12,
-                           mono);
-    }
-    y += kDiskRow;
+  const auto [term, vote, applied] = synced_state(c, node);
+  const raft::Index kept = std::min(node.durable, node.last);
+  say(tr("keeps"), kept >= node.first && kept.value > 0
+                       ? tr("term {1}, vote {2}, entries {3} to {4}", term.value,
+                            scene::node_name(vote), index_text(node.first), kept.value)
+                       : tr("term {1}, vote {2}", term.value, scene::node_name(vote)));
+  say("", tr("and the keys as entry {1} left them", index_text(applied)));
+  if (applied < node.applied)
+    say("", tr("Later ones come back when a leader tells again what is committed."));
+  if (node.durable < node.last) {
+    const raft::Index lost = raft::next_index(node.durable);
+    say(tr("may lose"),
+        lost == node.last
+            ? tr("entry {1}, which does not count as stored here yet", index_text(lost))
+            : tr("entries {1} to {2}, which do not count as stored here yet", index_text(lost),
+                 index_text(node.last)),
+        true);
   }
-  if (unsynced > 0) draw_at_risk(s, {x - 6, top, w + 12, kDiskRow * static_cast<float>(unsynced)});
-  if (node.snapshot_index.value > 0) {
-    s.list().text(x, y,
-                  tr("up to {1}, term {2}: compacted", index_text(node.snapshot_index),
-                     node.snapshot_term.value),
-                  head);
-    y += kDiskRow;
-  }
-  return y + 8;
+  say(tr("rebuilds"), tr("role, leader, timer, commit index"));
 }
 
-float draw_keys(Surface& s, const sim::NodeView& node, float x, float y, float w) {
-  const scene::Theme& t = s.t();
-  s.list().text(x, y, "keys", {.size = 14, .color = t.ink, .face = Face::kMono, .weight = 700});
-  s.list().text(x + w, y,
-                tr("applied to {1}", index_text(node.applied)) + ", " +
-                    tr(node.sessions == 1 ? "{1} session" : "{1} sessions", node.sessions),
-                {.size = 13, .color = t.ink3, .anchor = Anchor::kEnd});
-  y += 21;
-  if (node.rows->empty()) {
-    s.list().text(x, y, tr("No key yet."), {.size = 13, .color = t.ink2});
-    return y + 24;
-  }
-  const Style head{.size = 13, .color = t.ink3};
-  Style end = head;
-  end.anchor = Anchor::kEnd;
-  const float at_value = w * 0.4f;
-  s.list().text(x, y, tr("key"), head);
-  s.list().text(x + at_value, y, tr("value"), head);
-  s.list().text(x + w, y, tr("from"), end);
-  y += kDiskRow;
-  const Style mono{.size = 14, .color = t.ink, .face = Face::kMono};
-  Style right = mono;
-  right.anchor = Anchor::kEnd;
-  for (const auto& [key, row] : *node.rows) {
-    if (s.visible({x, y - kDiskRow, w, 2 * kDiskRow})) {
-      s.list().text_within(x, y, key.empty() ? "\"\"" : key, at_value - 10, mono);
-      const std::string from = index_text(row.index);
-      s.list().text(x + w, y, from, right);
-      s.list().text_within(x + at_value, y, row.value,
-                           w - at_value - s.list().width(from, mono) - 12, mono);
-    }
-    y += kDiskRow;
-  }
-  return y;
+// `name` is the table's name in the database.
+void draw_table_title(Column& page, const char* name, const std::string& aside) {
+  page.gap(Gap::kMedium);
+  page.line({piece::label(name, bold(page.type().code)), piece::fill(),
+             piece::text(aside, page.type().faint)});
+  page.gap(Gap::kSmall);
+}
+
+// The table "log", newest row first.
+void draw_log_table(Column& page, const sim::NodeView& node) {
+  const Type& type = page.type();
+  const std::uint64_t count = entries_in_log(node);
+  draw_table_title(page, "log", count_text(count, tr_later("{1} row"), tr_later("{1} rows")));
+  // The samples give each column one width, whatever the style of its cell.
+  const Piece index_column = piece::label(index_text(node.last), type.code, "00000"),
+              term_column = piece::label(std::to_string(node.term.value), type.code, "0000"),
+              type_column = piece::label("compact ", type.code);
+  const auto draw_row =
+      [&](Column& row, const scene::Style& style, const std::string& index, const std::string& term,
+          const std::pair<std::string, std::string>& content, const std::string& bytes) {
+        row.line({part::as_wide_as(index_column, part::right_aligned(index, style, "")),
+                  part::as_wide_as(term_column, part::right_aligned(term, style, "")),
+                  part::space(Gap::kNone),
+                  part::as_wide_as(type_column, piece::text(content.first, style)),
+                  piece::text(content.second, style), piece::fill(), piece::label(bytes, style)});
+        part::end_row(row, Gap::kSmall);
+      };
+  draw_row(page, type.faint, tr("index"), tr("term"), {tr("type"), tr("data")}, tr("bytes"));
+  const auto draw_entries = [&](std::uint64_t newest, std::uint64_t many, scene::Color color) {
+    page.long_list(static_cast<std::size_t>(many), [&](Column& row, std::size_t newer) {
+      const raft::EntryPtr entry = node.log->entry({newest - newer});
+      draw_row(row, colored(type.code, color), index_text(entry->index),
+               std::to_string(entry->term.value), content_of(*entry),
+               std::to_string(entry->data.size()));
+    });
+  };
+  const std::uint64_t unsynced =
+      std::min(count, node.last.value - std::min(node.durable, node.last).value);
+  const scene::Box above = page.used();
+  draw_entries(node.last.value, unsynced, type.soft.color);
+  if (unsynced > 0)
+    drawing::draw_at_risk(page.surface(),
+                          {above.x, above.bottom(), above.w, page.used().h - above.h});
+  draw_entries(node.last.value - unsynced, count - unsynced, type.body.color);
+  if (node.snapshot_index.value > 0)
+    page.text(tr("up to {1}, term {2}: compacted", index_text(node.snapshot_index),
+                 node.snapshot_term.value),
+              type.faint);
+}
+
+void draw_keys_table(Column& page, const sim::NodeView& node) {
+  const Type& type = page.type();
+  draw_table_title(
+      page, "keys",
+      tr("applied to {1}", index_text(node.applied)) + ", " +
+          count_text(node.sessions, tr_later("{1} session"), tr_later("{1} sessions")));
+  if (node.rows->empty()) return page.text(tr("No key yet."), type.small);
+  page.line({part::exactly(part::Share::kThird, piece::text(tr("key"), type.faint)),
+             piece::text(tr("value"), type.faint), piece::fill(),
+             piece::label(tr("from"), type.faint)});
+  page.gap(Gap::kSmall);
+  draw_keys(page, node, "");
 }
 
 }  // namespace
 
-float draw_disk(PanelContext& c, Surface& s, float y) {
-  const scene::Theme& t = s.t();
-  const float x = pane_margin(c.layout), w = s.w() - 2 * x;
-  if (const std::string why = c.run.why_untold(Part::kDisks); !why.empty())
-    return paragraph(s, x, y + 24, why, w, {.size = 14, .color = t.ink2}, 20);
+void draw_disk(PanelContext& c, Column& page) {
+  const Type& type = page.type();
+  if (draw_why_missing(c, page, Part::kDisks)) return;
   const sim::NodeView* node = shown_node(c);
-  if (node == nullptr) return y;
-  y = draw_disk_title(c, s, *node, x, w, y + 10);
-  draw_crash_menu(c, *node);
-  // It holds term, vote, log and keys: what is covered of these would be read off here.
-  if (c.run.covers().any() && node->unknown != sim::Unknown{})
-    return draw_covered_note(s, x, y + 22, w);
-  const std::string faults =
-      node->disk_faults.empty() ? tr("none") : std::to_string(node->disk_faults.size());
-  draw_figures(s, x, y + 8,
+  if (node == nullptr) return;
+  draw_disk_title(c, page, *node);
+  // The disk would give away the term, vote, log or keys that a lesson covers.
+  if (c.run.covers().any() && node->unknown != sim::Unknown{}) return draw_covered_note(page);
+  const auto& faults = node->disk_faults;
+  draw_figures(c, page,
                {{tr("used"), bytes_text(node->disk_bytes)},
                 {tr("transactions"), std::to_string(node->transactions)},
                 {tr("durable to"), index_text(node->durable)},
-                {tr("faults"), faults}},
-               4, w / 4, 56, c.layout.tabbed ? 15 : 17);
-  y += 62;
-  for (const std::string& fault : node->disk_faults) {
-    scene::draw_warning(s.pen(), x + 7, y - 5, 0.7f, t.danger, true);
-    s.list().text_within(x + 22, y, fault, w - 22,
-                         {.size = 14, .color = t.danger, .face = Face::kMono});
-    y += 22;
-  }
-  if (!node->reason.empty())
-    y = paragraph(s, x, y, words::trouble(*node).text(), w, {.size = 14, .color = t.ink2}, 20);
-  draw_rule(s, x, y - 10, w);
-  y += 14;
+                {tr("faults"), faults.empty() ? tr("none") : std::to_string(faults.size())}});
+  const scene::Color danger = page.theme().danger;
+  for (const std::string& fault : faults)
+    page.line({drawing::warning(danger, true), piece::text(fault, colored(type.code, danger))});
+  if (!node->reason.empty()) page.paragraph(words::trouble(*node).text(), type.soft);
+  page.rule();
   if (runs(*node)) {
-    y = draw_epochs(s, *node, x, w, y);
-    draw_rule(s, x, y - 18, w);
-    y = draw_crash_now(c, s, *node, x, w, y + 6);
-    draw_rule(s, x, y - 14, w);
-    y += 10;
+    draw_unsynced(page, *node);
+    page.rule();
+    draw_crash_now(c, page, *node);
+    page.rule();
   }
-  y = draw_torn(s, *node, x, w, y);
-  if (node->staged_of > 0) {
-    draw_section(s, x, y, w, tr("Snapshot on its way"),
+  draw_power_loss(page, *node);
+  if (node->staged_of > 0)
+    page.heading(tr("Snapshot on its way"),
                  tr("{1} of {2} chunks", node->staged_chunks, node->staged_of));
-    y += 28;
-  }
-  y = draw_log_rows(c, s, *node, x, y, w);
-  return draw_keys(s, *node, x, y, w);
+  draw_log_table(page, *node);
+  draw_keys_table(page, *node);
 }
 
 }  // namespace ui

@@ -1,4 +1,4 @@
-// The pages of the right pane. A new one is a value, a function and a row here, and its own file.
+// The pages of the right pane. A new page needs a file, and here a value, a function and a row.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +15,7 @@ struct Box;
 
 namespace ui {
 
-class Surface;
+class Column;
 struct PanelContext;
 
 enum class Page : std::uint8_t {
@@ -30,45 +30,49 @@ enum class Page : std::uint8_t {
   kProgram
 };
 
-// These draw from `y` on into the surface, and return the height used,
-float draw_chosen(PanelContext& c, Surface& s, float y);
-float draw_store(PanelContext& c, Surface& s, float y);
-float draw_disk(PanelContext& c, Surface& s, float y);
-float draw_clients(PanelContext& c, Surface& s, float y);
-float draw_checks(PanelContext& c, Surface& s, float y);
-float draw_faults(PanelContext& c, Surface& s, float y);
-// and these are long enough for a pane of their own.
+using DrawPage = void (*)(PanelContext& c, Column& page);
+void draw_inspector(PanelContext& c, Column& page);
+void draw_store(PanelContext& c, Column& page);
+void draw_disk(PanelContext& c, Column& page);
+void draw_clients(PanelContext& c, Column& page);
+void draw_checks(PanelContext& c, Column& page);
+void draw_faults(PanelContext& c, Column& page);
+void draw_program(PanelContext& c, Column& page);
+// These two open their own panes inside the box.
 void draw_logs(PanelContext& c, const scene::Box& box);
 void draw_events(PanelContext& c, const scene::Box& box);
-void draw_program(PanelContext& c, const scene::Box& box);
 
-// When a page has a tab: in a wide window the inspector lies above the others, and the logs have a
-// place of their own unless the stage needs it. The last is there while nodes run the user's own.
-enum class Tab : std::uint8_t { kAlways, kInSmallWindow, kWithLogsAside, kNever, kWithProgram };
+// When a page has a tab.
+enum class Tab : std::uint8_t {
+  kAlways,
+  kInSmallWindow,  // a wide window shows the page above the tabs
+  kWithLogsAside,  // the logs have no room below the stage
+  kNever,
+  kWithProgram  // the nodes run the user's own program
+};
 
 struct PageInfo {
   Page page;
   Tab tab;
-  std::string_view name;  // in lessons, and of its pane
+  std::string_view name;  // used by lessons, and for the ImGui window
   const char* title;      // for tr()
-  float (*draw)(PanelContext& c, Surface& s, float y) = nullptr;
-  float top = 0;                                                   // where that begins
-  void (*fill)(PanelContext& c, const scene::Box& box) = nullptr;  // instead of it
+  DrawPage draw = nullptr;
+  void (*fill)(PanelContext& c, const scene::Box& box) = nullptr;  // used if `draw` is null
 };
 inline constexpr PageInfo kPages[] = {
-    {Page::kLogs, Tab::kWithLogsAside, "logs", words::tr_later("Logs"), nullptr, 0, draw_logs},
-    {Page::kInspector, Tab::kInSmallWindow, "inspector", words::tr_later("Inspector"), draw_chosen},
-    {Page::kStore, Tab::kAlways, "store", words::tr_later("Store"), draw_store, 8},
-    {Page::kDisk, Tab::kAlways, "disk", words::tr_later("Disk"), draw_disk, 8},
-    {Page::kClients, Tab::kAlways, "clients", words::tr_later("Clients"), draw_clients, 8},
-    {Page::kChecks, Tab::kAlways, "checks", words::tr_later("Checks"), draw_checks, 8},
-    {Page::kEvents, Tab::kAlways, "events", words::tr_later("Events"), nullptr, 0, draw_events},
+    {Page::kLogs, Tab::kWithLogsAside, "logs", words::tr_later("Logs"), nullptr, draw_logs},
+    {Page::kInspector, Tab::kInSmallWindow, "inspector", words::tr_later("Inspector"),
+     draw_inspector},
+    {Page::kStore, Tab::kAlways, "store", words::tr_later("Store"), draw_store},
+    {Page::kDisk, Tab::kAlways, "disk", words::tr_later("Disk"), draw_disk},
+    {Page::kClients, Tab::kAlways, "clients", words::tr_later("Clients"), draw_clients},
+    {Page::kChecks, Tab::kAlways, "checks", words::tr_later("Checks"), draw_checks},
+    {Page::kEvents, Tab::kAlways, "events", words::tr_later("Events"), nullptr, draw_events},
     {Page::kFaults, Tab::kNever, "faults_page", words::tr_later("Faults"), draw_faults},
-    {Page::kProgram, Tab::kWithProgram, "program", words::tr_later("Your program"), nullptr, 0,
-     draw_program},
+    {Page::kProgram, Tab::kWithProgram, "program", words::tr_later("Your program"), draw_program},
 };
 
-// Each stands at the place of its value.
+// The rows are in the order of the enum.
 static_assert([] {
   for (std::size_t i = 0; i < std::size(kPages); ++i) {
     if (kPages[i].page != static_cast<Page>(i)) return false;
@@ -78,7 +82,7 @@ static_assert([] {
 
 constexpr const PageInfo& info(Page page) { return kPages[static_cast<std::size_t>(page)]; }
 
-// "disk", as a lesson names it; nullopt: it names none that has a tab of its own.
+// Finds a page by the name that lessons use, such as "disk". Only pages with a tab are found.
 std::optional<Page> page_named(std::string_view name);
 
 }  // namespace ui

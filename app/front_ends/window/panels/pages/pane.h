@@ -1,45 +1,69 @@
-// The right pane, and the parts that its pages share.
+// The right pane, and what its pages share.
 #pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include "app/front_ends/window/panels/panels.h"
 
 namespace ui {
 
-// Instead of all events. Lessons point at single ones.
-bool shows_moments(const PanelContext& c);
-void draw_moments(PanelContext& c, const scene::Box& box);
 void draw_right_pane(PanelContext& c);
+// The page "Faults" at the left of a wide window.
 void draw_faults_pane(PanelContext& c);
-float draw_mistake_switches(PanelContext& c, Surface& s, float x, float y, float w);
+// Draws a page into a pane that scrolls. `name` names the pane's ImGui window.
+void draw_scrolling(PanelContext& c, std::string_view name, const scene::Box& box, DrawPage draw);
 
-// What the inspector shows of a node, a message or a fact: drawn from `y` on, the height is
-// returned.
-float draw_inspector(PanelContext& c, Surface& s, float y);
-float draw_message_inspector(PanelContext& c, Surface& s, float y);
-// Its parts on how the message travels: the bytes, instead of its entries, and what changes it.
-// REQUIRES of the first: `message.wire` is not null.
-float draw_wire_bytes(PanelContext& c, Surface& s, const sim::MessageView& message, float y);
-float draw_wire_choice(PanelContext& c, Surface& s, const sim::MessageView& message, float y);
-float draw_fact_inspector(PanelContext& c, Surface& s, float y);
+// Returns true if the page "Events" lists only moments. Lessons need the single events.
+bool shows_moments(const PanelContext& c);
+void draw_moments(PanelContext& c, Column& page);
+void draw_mistake_switches(PanelContext& c, Column& page);
 
-// Shared by several.
-// In the place of something that a lesson keeps covered; returns the baseline below.
-float draw_covered_note(Surface& s, float x, float y, float w);
-// scene::draw_fact_sign(), or a question mark.
-void draw_sign(PanelContext& c, Surface& s, float x, float y, const sim::Fact& fact, float r);
+// The inspector's pages for chosen things other than a node.
+void draw_link_inspector(PanelContext& c, Column& page);
+void draw_message_inspector(PanelContext& c, Column& page);
+void draw_fact_inspector(PanelContext& c, Column& page);
+// What a leader knows about its followers, and the commit index that follows from it.
+void draw_followers(PanelContext& c, Column& page, const sim::NodeView& node);
+// REQUIRES: `message.wire` is not null.
+void draw_wire_bytes(Column& page, const sim::MessageView& message);
+// The button that switches between sending values and sending bytes.
+void draw_wire_choice(PanelContext& c, Column& page, const sim::MessageView& message);
+
+// Takes the place of something that a lesson covers until its question is answered.
+void draw_covered_note(Column& page);
+// If the run has no data for this part, says why and returns true.
+bool draw_why_missing(const PanelContext& c, Column& page, Part part);
+// Says that the page is empty, and what `put x 1` would do about it.
+void draw_put_hint(Column& page, const std::string& empty, const std::string& effect);
+
 struct Figure {
   std::string label, value;
-  bool changed = false;
+  bool changed = false;  // by the last event
 };
-void draw_figures(Surface& s, float x, float y, const std::vector<Figure>& figures, int per_row,
-                  float dx, float dy, float size);
+// Four in a row, each with its label above it. Returns the box around them.
+scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<Figure>& figures,
+                        bool large = false);
+// A list of facts. A click chooses one. The facts in `marked` are drawn in the colour of danger.
+// `name` is the prefix of the rows' widget names.
+void draw_chain(PanelContext& c, Column& page, const std::string& name,
+                const std::vector<const sim::Fact*>& chain,
+                const std::vector<std::uint64_t>& marked);
+// One line for each key in the node's store. `from` stands before the index that wrote the key.
+void draw_keys(Column& page, const sim::NodeView& node, const std::string& from);
+
+// Translates `one` or `many`, with the count as {1}.
+std::string count_text(std::uint64_t count, const char* one, const char* many);
+// "1/20", or "0".
+std::string ratio_text(const sim::Ratio& ratio);
+// Returns null if the two nodes have no link.
+const sim::LinkView* link_between(const sim::ClusterView& view, raft::NodeId from, raft::NodeId to);
+
+// For panels that place things by hand: `y` is the rule's height, or the title's baseline.
 void draw_rule(Surface& s, float x, float y, float w);
 void draw_section(Surface& s, float x, float y, float w, const std::string& title,
                   const std::string& right = "");
-// Facts below each other, newest first; a click chooses one. `marked`: those that contradict.
-// `name` tells the list from others. Returns the height used.
-float draw_chain(PanelContext& c, Surface& s, const std::string& name, float x, float y, float w,
-                 const std::vector<const sim::Fact*>& chain,
-                 const std::vector<std::uint64_t>& marked);
 
 }  // namespace ui

@@ -1,0 +1,74 @@
+// The pictures on the pages, as pieces. Each has coordinates of its own inside its box. A piece
+// keeps references to its arguments, so draw it in the frame that made it.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "app/front_ends/window/panels/panels.h"
+#include "app/pictures/explain/answers.h"
+
+namespace scene {
+struct VotePips;
+}
+
+namespace ui::drawing {
+
+// --- Signs (signs.cc). A large sign stands beside the title of a page.
+Piece term_badge(raft::Term term);
+Piece large_term_badge(const sim::NodeView& node);
+// The term badge, or a dashed circle if the node is down.
+Piece node_sign(const sim::NodeView& node);
+Piece message_sign(const sim::MessageView& message);
+// A question mark if a lesson covers the fact, and an empty circle if `fact` is null.
+Piece fact_sign(const PanelContext& c, const sim::Fact* fact, bool large = false);
+// The sign with a line down to the sign of the next row.
+Piece linked(Piece sign);
+Piece moment_sign(const session::Milestone& moment);
+Piece answer_sign(explain::AnswerVerdict verdict);
+Piece progress_sign(raft::ProgressState state);
+Piece warning(scene::Color color, bool filled);
+Piece undecided();
+Piece step_number(std::size_t number);
+Piece vote_pips(const scene::VotePips& votes);
+Piece folded_arrow();
+// Takes the place of something that a lesson covers.
+Piece cover();
+// The bar before a line that a program printed.
+Piece quote_bar();
+
+// --- Marks on other pieces (signs.cc).
+Piece underlined(Piece text);
+Piece dash_underlined(Piece text);
+// The frame takes its room even if it is not shown.
+Piece framed(Piece piece, bool shown);
+// A button that is hardly wider than its label.
+Piece chip(const std::string& name, const ButtonOptions& options, Callback on_click);
+// A line along the right edge of a pane that scrolls.
+void draw_right_border(Surface& s);
+
+// --- Disks (disk_pictures.cc).
+Piece cylinder(const sim::NodeView& node);
+// The cylinder above the node's name.
+Piece named_cylinder(const sim::NodeView& node);
+// One square for each piece that was being written when the node lost power.
+Piece torn_pieces(const sim::NodeView& node);
+// One bar for each epoch that is not durable yet, oldest first.
+Piece pending_epochs(const sim::NodeView& node);
+// The last entries as they are, and as a crash would leave them. REQUIRES: the log has entries.
+Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader);
+// A dashed outline around rows that a crash could lose.
+void draw_at_risk(Surface& s, const scene::Box& rows);
+
+// --- Tables of nodes (matrices.cc).
+// The node of the row sends, the node of the column receives. A click cuts or mends that direction.
+Piece link_matrix(PanelContext& c);
+struct Elected {
+  raft::NodeId leader;
+  std::set<raft::NodeId> voters;
+};
+// Who voted for each of two leaders of one term. Nodes that voted for both are marked.
+Piece vote_matrix(const sim::ClusterView& view, raft::Term term, const Elected& one,
+                  const Elected& other);
+
+}  // namespace ui::drawing

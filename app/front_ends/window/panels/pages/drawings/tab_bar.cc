@@ -1,0 +1,128 @@
+#include "app/front_ends/window/panels/pages/drawings/tab_bar.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "app/pictures/scene/node_glyph.h"
+
+namespace ui {
+namespace {
+
+constexpr float kTabRowStep = 28, kTabButton = 24, kLeastTabGap = 7;
+constexpr scene::Style kBrokenCount{.size = 13, .weight = 600};
+
+std::string broken_count(const explain::ChecksView& checks) {
+  return std::to_string(checks.unexpected > 0 ? checks.unexpected : checks.broken);
+}
+
+// The room after the word "Checks". A small window only marks unexpected violations.
+float check_mark_room(const PanelContext& c) {
+  if (c.layout.tabbed) return c.checks.unexpected > 0 ? 18 : 0;
+  if (c.checks.broken == 0) return 20;
+  return 26 + c.gui.fonts->width(broken_count(c.checks), kBrokenCount.size, kBrokenCount.face,
+                                 kBrokenCount.weight);
+}
+
+// A tick if all properties hold, a dotted circle if that is not known yet, or else a warning with
+// the number of broken ones. The warning is outlined if the run expects them to break.
+void draw_check_mark(const PanelContext& c, Surface& s, float x, float y) {
+  const scene::Theme& t = s.t();
+  const bool alarm = c.checks.unexpected > 0;
+  if (c.layout.tabbed) {
+    if (alarm) scene::draw_warning(s.pen(), x + 11, y, 0.75f, t.danger, true);
+  } else if (c.checks.broken > 0) {
+    scene::draw_warning(s.pen(), x + 14, y, 0.8f, t.danger, alarm);
+    s.list().text(x + 25, y + 5, broken_count(c.checks),
+                  colored(kBrokenCount, alarm ? t.danger : t.ink2));
+  } else if (c.checks.checking || c.checks.covered) {
+    s.list().circle(x + 13, y, 4.5f, s.pen().dotted(t.ink3, 1.6f, 3.5f));
+  } else {
+    scene::draw_icon(s.pen(), scene::Icon::kCheck, x + 13, y, t.ink2, 0.9f);
+  }
+}
+
+bool touch_tab_button(Surface& s, const std::string& name, const scene::Box& box, std::string tip) {
+  const Touch touch = s.touch(name, box);
+  s.tip(name, touch, {std::move(tip), "", ""});
+  if (touch.hovered) s.list().rect(box, 5, {.fill = s.t().select});
+  return touch.clicked;
+}
+
+void draw_faults_tab(Surface& s, const scene::Box& box, Page& chosen) {
+  const scene::Theme& t = s.t();
+  if (touch_tab_button(s, "tab:Faults", box, tr(info(Action::kFaults).what)))
+    chosen = Page::kFaults;
+  const bool on = chosen == Page::kFaults;
+  scene::draw_icon(s.pen(), scene::Icon::kFault, box.x + box.w / 2, box.y + box.h / 2,
+                   on ? t.ink : t.ink3, 0.9f);
+  if (on) s.list().rect({box.x + 3, box.y + 27, box.w - 6, 2 * t.line}, 0, {.fill = t.accent});
+}
+
+void draw_fold_button(Surface& s, const scene::Box& box, bool& folded) {
+  const std::string tip =
+      tr(folded ? "Give the inspector its room back" : "Fold the inspector: more room for this");
+  if (touch_tab_button(s, "pane.fold", box, tip)) folded = !folded;
+  const float x = box.x + box.w / 2, y = box.y + box.h / 2, up = folded ? 3.0f : -3.0f;
+  s.list().path({{x - 5, y - up}, {x, y + up}, {x + 5, y - up}}, false,
+                {.stroke = s.t().ink2, .width = 1.8f, .round = true});
+}
+
+}  // namespace
+
+TabBar::TabBar(PanelContext& c, std::vector<PageTab> all, const scene::Box& room)
+    : c_(c), width_(room.w), size_(c.layout.tabbed ? 13 : 14) {
+  constexpr float kLeastForTwoRows = 120;
+  const bool cramped = gap_for(all) < kLeastTabGap;
+  if (cramped && room.h < kLeastForTwoRows) {
+    size_ = 12;
+  } else if (cramped) {
+    const auto middle = all.end() - static_cast<std::ptrdiff_t>(all.size() / 2);
+    rows_.emplace_back(all.begin(), middle);
+    all.erase(all.begin(), middle);
+  }
+  rows_.push_back(std::move(all));
+}
+
+float TabBar::gap_for(const std::vector<PageTab>& row) const {
+  // The button stands half in the margin.
+  float spare = width_ - 2 * pane_margin(c_.layout) - kTabButton / 2;
+  for (const PageTab& tab : row) {
+    spare -= c_.gui.fonts->width(tr(tab.title), size_, scene::Face::kSans, 600);
+    if (tab.page == Page::kChecks) spare -= check_mark_room(c_);
+  }
+  return std::clamp(spare / static_cast<float>(row.size()), 2.0f, 22.0f);
+}
+
+float TabBar::height() const { return 12 + kTabRowStep * static_cast<float>(rows_.size()); }
+
+void TabBar::draw(const scene::Box& box, Page& chosen) const {
+  Pane s(c_.gui, "###pane_tabs", box, c_.gui.theme->panel);
+  const float x = pane_margin(c_.layout);
+  float y = 13;
+  for (const std::vector<PageTab>& row : rows_) {
+    TabsLook look{.gap = gap_for(row), .size = size_, .room = check_mark_room(c_)};
+    std::vector<std::string> titles;
+    int before = -1;
+    for (const PageTab& tab : row) {
+      if (tab.page == chosen) before = static_cast<int>(titles.size());
+      if (tab.page == Page::kChecks) look.marked = static_cast<int>(titles.size());
+      titles.emplace_back(tab.title);
+    }
+    const int now = tabs(s, "tab", x, y, titles, before, look);
+    if (now != before) chosen = row[static_cast<std::size_t>(now)].page;
+    if (look.marked >= 0) draw_check_mark(c_, s, look.at, y + 7);
+    y += kTabRowStep;
+  }
+  const scene::Box last{s.w() - x - kTabButton / 2, y - kTabRowStep - 7, kTabButton, kTabRowStep};
+  if (c_.layout.tabbed) {
+    draw_faults_tab(s, last, chosen);
+  } else {
+    draw_fold_button(s, last, c_.state.inspector_folded);
+  }
+  // The line separates the tabs from the inspector above them, or else from the page.
+  const float edge = c_.layout.tabbed ? s.h() - 1.5f : 0.5f;
+  s.list().line({0, edge}, {s.w(), edge}, {.stroke = s.t().divider, .width = 1});
+}
+
+}  // namespace ui

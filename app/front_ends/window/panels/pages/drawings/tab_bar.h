@@ -1,0 +1,35 @@
+// The tabs of the right pane, with the button at their right.
+#pragma once
+
+#include <vector>
+
+#include "app/front_ends/window/panels/panels.h"
+
+namespace ui {
+
+struct PageTab {
+  Page page;
+  const char* title;  // in English: it is translated, and is part of the widget's name
+};
+
+// Takes a second row if the tabs would be cramped in one. If `room` is too low for that, the
+// letters get smaller.
+class TabBar {
+ public:
+  TabBar(PanelContext& c, std::vector<PageTab> all, const scene::Box& room);
+
+  float height() const;
+  // A click changes `chosen`.
+  void draw(const scene::Box& box, Page& chosen) const;
+
+ private:
+  // The widest gap with which the tabs fit into one row.
+  float gap_for(const std::vector<PageTab>& row) const;
+
+  PanelContext& c_;
+  float width_;
+  float size_;  // of the letters
+  std::vector<std::vector<PageTab>> rows_;
+};
+
+}  // namespace ui

@@ -1,0 +1,90 @@
+// Blocks and texts that several pages show.
+#include <algorithm>
+
+#include "app/front_ends/window/panels/pages/drawings/drawings.h"
+#include "app/front_ends/window/panels/pages/pane.h"
+#include "app/front_ends/window/panels/pages/parts.h"
+
+namespace ui {
+
+void draw_covered_note(Column& page) {
+  page.gap(Gap::kSmall);
+  page.between({drawing::cover()}, [](Column& beside) {
+    beside.text(tr("Covered until the next answer"), beside.type().soft);
+  });
+  page.gap(Gap::kMedium);
+}
+
+bool draw_why_missing(const PanelContext& c, Column& page, Part part) {
+  const std::string why = c.run.why_untold(part);
+  page.paragraph(why, page.type().soft);
+  return !why.empty();
+}
+
+void draw_put_hint(Column& page, const std::string& empty, const std::string& effect) {
+  const Type& type = page.type();
+  page.flow({piece::text(empty, type.soft),
+             part::joined({piece::label("put x 1", type.code), piece::text(effect, type.soft),
+                           piece::key(key_of(info(Action::kPropose)), page.theme().ink3)})});
+}
+
+scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<Figure>& figures,
+                        bool large) {
+  constexpr std::size_t kInRow = 4;
+  const Type& type = page.type();
+  scene::Style plain = type.code;
+  if (large || !c.layout.tabbed) plain.size = type.subtitle.size;
+  if (large && !c.layout.tabbed) plain = type.figure;
+  const scene::Style changed = bold(colored(plain, page.theme().accent));
+  std::vector<Pieces> rows;
+  for (const Figure& figure : figures) {
+    if (rows.empty() || rows.back().size() == kInRow) rows.emplace_back();
+    Piece value =
+        piece::text(figure.value, with_face(figure.changed ? changed : plain, figure.value));
+    if (figure.changed) value = drawing::underlined(std::move(value));
+    // With a least width, the columns stand still while the values change.
+    rows.back().push_back(part::at_least(
+        part::Share::kFifth, part::stacked(piece::text(figure.label, type.faint), value)));
+  }
+  rows.back().resize(kInRow, part::at_least(part::Share::kFifth, piece::none()));
+  page.gap(Gap::kMedium);
+  const std::vector<scene::Box> boxes = page.table(std::vector<TableColumn>(kInRow), rows);
+  scene::Box all = boxes.front();
+  all.h = boxes.back().bottom() - all.y;
+  return all;
+}
+
+const sim::NodeView* shown_node(const PanelContext& c) {
+  const raft::NodeId chosen = c.state.selected.node;
+  const sim::NodeView* node = c.view.node(chosen != raft::kNoNode ? chosen : c.view.leader);
+  if (node != nullptr || c.view.nodes.empty()) return node;
+  return &c.view.nodes.front();
+}
+
+const sim::LinkView* link_between(const sim::ClusterView& view, raft::NodeId from,
+                                  raft::NodeId to) {
+  const auto found = std::find_if(view.links.begin(), view.links.end(), [&](const auto& link) {
+    return link.from == sim::Endpoint{.node = from} && link.to == sim::Endpoint{.node = to};
+  });
+  return found == view.links.end() ? nullptr : &*found;
+}
+
+std::string count_text(std::uint64_t count, const char* one, const char* many) {
+  return tr(count == 1 ? one : many, count);
+}
+
+std::string ratio_text(const sim::Ratio& ratio) {
+  if (ratio.numerator == 0) return "0";
+  return std::to_string(ratio.numerator) + "/" + std::to_string(ratio.denominator);
+}
+
+std::string bytes_text(std::uint64_t bytes) {
+  constexpr std::uint64_t kKibi = 1024, kMebi = kKibi * kKibi, kTenths = 10;
+  if (bytes < kKibi) return std::to_string(bytes) + " B";
+  const std::uint64_t unit = bytes < kMebi ? kKibi : kMebi;
+  const std::uint64_t tenths = (bytes * kTenths + unit / 2) / unit;
+  return std::to_string(tenths / kTenths) + "." + std::to_string(tenths % kTenths) +
+         (unit == kMebi ? " MiB" : " KiB");
+}
+
+}  // namespace ui
