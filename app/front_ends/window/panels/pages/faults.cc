@@ -1,6 +1,7 @@
 // The page "Faults": cut links, change the network, crash nodes and break disks.
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/learning/puzzle_run.h"
@@ -32,7 +33,7 @@ std::optional<sim::Partition> split_of(const PanelContext& c) {
 
 void draw_link_faults(PanelContext& c, Column& page) {
   page.heading(tr("Links"), tr("row sends, column receives"));
-  page.flow({drawing::link_matrix(c)});
+  page.line({drawing::link_matrix(c)});
   const auto split = split_of(c);
   const bool one = c.state.selected.kind == scene::Target::Kind::kNode;
   ButtonOptions cut{
@@ -42,14 +43,15 @@ void draw_link_faults(PanelContext& c, Column& page) {
     cut.tip = {"> " + scenario::print(sim::Command{*split}),
                tr("Choose a node to part that one alone, or draw a line across the ring"), ""};
   const std::string why = c.why_off(Action::kHeal);
-  const ButtonOptions heal{.label = tr("Heal all"),
-                           .key = key_of(info(Action::kHeal)),
-                           .enabled = why.empty(),
-                           .tip = {why.empty() ? "> heal" : why, "", ""}};
-  const Callback sends_split = c.sends(sim::Command{split.value_or(sim::Partition{})});
-  page.flow({part::at_least(part::Share::kHalf, piece::button("faults.split", cut, sends_split)),
-             part::at_least(part::Share::kHalf,
-                            piece::button("faults.heal", heal, c.sends(Action::kHeal)))});
+  ButtonOptions heal{.label = tr("Heal all"),
+                     .key = key_of(info(Action::kHeal)),
+                     .enabled = why.empty(),
+                     .tip = {why.empty() ? "> heal" : why, "", ""}};
+  Callback sends_split = c.sends(sim::Command{split.value_or(sim::Partition{})});
+  page.flow({part::at_least(part::Share::kHalf,
+                            piece::button("faults.split", std::move(cut), std::move(sends_split))),
+             part::at_least(part::Share::kHalf, piece::button("faults.heal", std::move(heal),
+                                                              c.sends(Action::kHeal)))});
 }
 
 void draw_network_faults(PanelContext& c, Column& page) {
@@ -59,7 +61,7 @@ void draw_network_faults(PanelContext& c, Column& page) {
   std::vector<piece::Option> options;
   for (const char* name : {"perfect", "lan", "wan", "lossy", "adversarial"})
     options.push_back({name, preset == name, c.sends(sim::Command{sim::SetNetwork{name}})});
-  page.line({piece::choice("network", options)});
+  page.line({piece::choice("network", std::move(options))});
   const auto quality = sim::network_preset(preset);
   if (!quality) return;
   const auto row = [&](const std::string& label, const std::string& value) {
@@ -82,24 +84,25 @@ void draw_node_faults(PanelContext& c, Column& page, const sim::NodeView& node) 
       stopped ? sim::Command{sim::Restart{node.id}} : sim::Command{sim::Crash{node.id}};
   const sim::Command second =
       paused ? sim::Command{sim::Resume{node.id}} : sim::Command{sim::Pause{node.id}};
-  const ButtonOptions crash{
+  ButtonOptions crash{
       .label = tr(stopped ? "Restart" : "Crash"),
       .kind = stopped ? ButtonKind::kPlain : ButtonKind::kDanger,
       .tip = {"> " + scenario::print(first),
               tr(stopped ? "It comes back with what its disk kept" : "What is not synced is lost"),
               ""}};
-  const ButtonOptions pause{
+  ButtonOptions pause{
       .label = tr(paused ? "Resume" : "Pause"),
       .enabled = !stopped,
       .tip = stopped ? Tip{tr("{1} does not run", name), "", ""}
                      : Tip{"> " + scenario::print(second), tr("A pause loses nothing"), ""}};
   page.gap(Gap::kSmall);
-  page.line({drawing::node_sign(node), piece::label(name, page.type().heading),
-             piece::text(scene::role_label(node), page.type().small), piece::fill(),
-             part::at_least(part::Share::kQuarter,
-                            drawing::chip("faults.crash:" + name, crash, c.sends(first))),
-             part::at_least(part::Share::kQuarter,
-                            drawing::chip("faults.pause:" + name, pause, c.sends(second)))});
+  page.line(
+      {drawing::node_sign(node), piece::label(name, page.type().heading),
+       piece::text(scene::role_label(node), page.type().small), piece::fill(),
+       part::at_least(part::Share::kQuarter,
+                      drawing::chip("faults.crash:" + name, std::move(crash), c.sends(first))),
+       part::at_least(part::Share::kQuarter,
+                      drawing::chip("faults.pause:" + name, std::move(pause), c.sends(second)))});
 }
 
 // A click on a disk opens the node's menu at its page for disks.
@@ -113,9 +116,9 @@ void draw_disk_faults(PanelContext& c, Column& page) {
     std::string faults;
     for (const std::string& fault : node.disk_faults)
       faults += (faults.empty() ? "" : ", ") + fault;
-    const Tip tip{faults.empty() ? tr("The disk of {1} works", name)
-                                 : tr("The disk of {1}: {2}", name, faults),
-                  tr("Click to let it fail, lie or rot, or to mend it"), ""};
+    Tip tip{faults.empty() ? tr("The disk of {1} works", name)
+                           : tr("The disk of {1}: {2}", name, faults),
+            tr("Click to let it fail, lie or rot, or to mend it"), ""};
     const auto open_menu = [&, id = node.id] {
       c.state.selected = {};
       c.state.selected.kind = scene::Target::Kind::kNode;
@@ -125,9 +128,9 @@ void draw_disk_faults(PanelContext& c, Column& page) {
       c.state.menu_page = NodePage::kDisk;
       c.state.context_asked = c.state.menu_turns = true;
     };
-    disks.push_back(part::located(
-        place,
-        piece::touchable("faults.disk:" + name, drawing::named_cylinder(node), tip, open_menu)));
+    disks.push_back(
+        part::located(place, piece::touchable("faults.disk:" + name, drawing::named_cylinder(node),
+                                              std::move(tip), open_menu)));
   }
   page.flow(disks);
 }
@@ -152,13 +155,12 @@ void draw_faults(PanelContext& c, Column& page) {
   for (const sim::NodeView& node : c.view.nodes) draw_node_faults(c, page, node);
   draw_disk_faults(c, page);
   const std::string why = c.why_off(Action::kAddNode);
-  const ButtonOptions add{
-      .label = tr("Add a node"),
-      .enabled = why.empty(),
-      .tip = {why.empty() ? "> " + c.line_of(Action::kAddNode) : why,
-              tr("Other changes of the members are in the menu of a node"), ""}};
-  page.flow({part::at_least(part::Share::kHalf,
-                            piece::button("faults.add_node", add, c.sends(Action::kAddNode)))});
+  ButtonOptions add{.label = tr("Add a node"),
+                    .enabled = why.empty(),
+                    .tip = {why.empty() ? "> " + c.line_of(Action::kAddNode) : why,
+                            tr("Other changes of the members are in the menu of a node"), ""}};
+  page.flow({part::at_least(part::Share::kHalf, piece::button("faults.add_node", std::move(add),
+                                                              c.sends(Action::kAddNode)))});
   // A lesson or a puzzle may ask which rule is wrong.
   if (c.lesson != nullptr && c.lesson->hides_mistakes()) return;
   if (c.puzzle != nullptr && c.puzzle->hides_mistakes()) return;

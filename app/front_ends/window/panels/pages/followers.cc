@@ -46,6 +46,7 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
                     own ? piece::label("–", type.soft) : progress_cell(progress.state, type),
                     own ? piece::label("–", type.code) : number(progress.inflights.count()),
                     answered_cell(c, page, node, row)});
+    for (Piece& cell : rows.back()) cell = part::measured(page, std::move(cell));
   }
   // A narrow pane needs the room of this word for the state.
   const std::string first_head = c.layout.tabbed ? "" : tr("node");
@@ -123,9 +124,10 @@ void draw_commit_box(Column& page, const sim::NodeView& node) {
   for (const VoterIndex& voter : held) {
     const bool counts = counted && &voter == &held[middle];
     const scene::Style style = counts ? bold(colored(type.code, page.theme().accent)) : type.code;
-    const Piece pair = part::joined({piece::label(scene::node_name(voter.node), type.faint),
-                                     piece::label(std::to_string(voter.index.value), style)});
-    voters.push_back(piece::grown(drawing::framed(pair, counts)));
+    Piece pair = part::joined({piece::label(scene::node_name(voter.node), type.faint),
+                               piece::label(std::to_string(voter.index.value), style)});
+    voters.push_back(piece::grown(
+        part::measured(page, drawing::framed(part::measured(page, std::move(pair)), counts))));
   }
   const scene::Box box = page.card({.fill = page.theme().sunken}, [&](Column& card) {
     card.text(commit_rule(node, held, middle), type.small);

@@ -116,6 +116,8 @@ void draw_decisions(PanelContext& c, Column& page, raft::NodeId node) {
     page.text(tr("Nothing decided within the facts still kept."), page.type().small);
   for (std::size_t i = 0; i < decisions.size(); ++i) {
     const explain::Reasoned& decision = decisions[i];
+    const float reason = decision.why.empty() ? 0 : line_height(page.type().small);
+    if (part::skip_dense_item(page, line_height(page.type().body) + reason)) continue;
     const Touch touch = part::dense_item(
         page, "inspector.why." + std::to_string(i),
         {.focusable = false, .tip = {decision.what.text(), decision.why.text(), decision.rule}},

@@ -1,6 +1,7 @@
 #include "app/front_ends/window/panels/pages/parts.h"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 namespace ui::part {
@@ -12,33 +13,40 @@ float share_of(float room, Share share) { return room / static_cast<float>(share
 
 void draw_alone(Surface& s, const Piece& piece, const scene::Box& box) { piece.draw(s, box, 0); }
 
+// Gives the piece the width `width(s, room, own_width)`. Copies of the result share the piece, so
+// they are cheap.
+template <class Width>
+Piece resized(Piece piece, Piece::Stretch stretch, Width width) {
+  const auto shared = std::make_shared<const Piece>(std::move(piece));
+  Piece out{.text = shared->text, .style = shared->style, .stretch = stretch};
+  out.measure = [shared, width = std::move(width)](Surface& s, float room) {
+    const scene::Point size = shared->size(s, room);
+    return scene::Point{width(s, room, size.x), size.y};
+  };
+  if (shared->paint)
+    out.paint = [shared](Surface& s, const scene::Box& box) { shared->paint(s, box); };
+  return out;
+}
+
 }  // namespace
 
 Piece exactly(Share share, Piece piece) {
-  Piece out = piece;
-  out.stretch = Piece::Stretch::kFixed;
-  out.measure = [share, piece = std::move(piece)](Surface& s, float room) {
-    return scene::Point{share_of(room, share), piece.size(s, room).y};
-  };
-  return out;
+  return resized(std::move(piece), Piece::Stretch::kFixed,
+                 [share](Surface&, float room, float) { return share_of(room, share); });
 }
 
 Piece at_least(Share share, Piece piece) {
-  Piece out = piece;
-  out.measure = [share, piece = std::move(piece)](Surface& s, float room) {
-    const scene::Point size = piece.size(s, room);
-    return scene::Point{std::max(size.x, share_of(room, share)), size.y};
-  };
-  return out;
+  const Piece::Stretch stretch = piece.stretch;
+  return resized(std::move(piece), stretch, [share](Surface&, float room, float own) {
+    return std::max(own, share_of(room, share));
+  });
 }
 
 Piece as_wide_as(Piece sample, Piece piece) {
-  Piece out = piece;
-  out.stretch = Piece::Stretch::kFixed;
-  out.measure = [sample = std::move(sample), piece = std::move(piece)](Surface& s, float room) {
-    return scene::Point{sample.size(s, room).x, piece.size(s, room).y};
-  };
-  return out;
+  return resized(std::move(piece), Piece::Stretch::kFixed,
+                 [sample = std::move(sample)](Surface& s, float room, float) {
+                   return sample.size(s, room).x;
+                 });
 }
 
 Piece blank(Piece piece) {
@@ -58,17 +66,18 @@ Piece right_aligned(std::string text, scene::Style style, std::string sample) {
 Piece joined(Pieces pieces) {
   std::erase_if(pieces, [](const Piece& piece) { return !piece.measure && piece.text.empty(); });
   Piece out{.stretch = Piece::Stretch::kShrinks};
-  out.measure = [pieces](Surface& s, float room) {
+  const auto shared = std::make_shared<const Pieces>(std::move(pieces));
+  out.measure = [shared](Surface& s, float room) {
     scene::Point all{.x = -kSmallGap};
-    for (const Piece& piece : pieces) {
+    for (const Piece& piece : *shared) {
       const scene::Point size = piece.size(s, room);
       all = {all.x + kSmallGap + size.x, std::max(all.y, size.y)};
     }
     return all;
   };
-  out.paint = [pieces = std::move(pieces)](Surface& s, const scene::Box& box) {
+  out.paint = [shared](Surface& s, const scene::Box& box) {
     float x = box.x;
-    for (const Piece& piece : pieces) {
+    for (const Piece& piece : *shared) {
       const scene::Point size = piece.size(s, box.w);
       const float left = box.right() - x;
       if (piece.paint && size.x > left + kSmallGap) return;
@@ -79,26 +88,33 @@ Piece joined(Pieces pieces) {
   return out;
 }
 
-Piece stacked(Piece upper, Piece lower) {
-  Piece out;
-  out.measure = [upper, lower](Surface& s, float room) {
-    const scene::Point above = upper.size(s, room), below = lower.size(s, room);
-    return scene::Point{std::max(above.x, below.x), above.y + below.y};
+Piece stacked(const Column& column, Share least, Piece upper, Piece lower) {
+  const scene::Point above = upper.size(column.surface(), column.width());
+  const scene::Point below = lower.size(column.surface(), column.width());
+  const scene::Point size{std::max({above.x, below.x, share_of(column.width(), least)}),
+                          above.y + below.y};
+  return {
+      .measure = [size](Surface&, float) { return size; },
+      .paint =
+          [above, upper = std::move(upper), lower = std::move(lower)](Surface& s, scene::Box box) {
+            draw_alone(s, upper, cut_top(box, above.y));
+            draw_alone(s, lower, box);
+          }};
+}
+
+Piece measured(const Column& column, Piece piece) {
+  piece.measure = [size = piece.size(column.surface(), column.width())](Surface&, float) {
+    return size;
   };
-  out.paint = [upper = std::move(upper), lower = std::move(lower)](Surface& s, scene::Box box) {
-    draw_alone(s, upper, cut_top(box, upper.size(s, box.w).y));
-    draw_alone(s, lower, box);
-  };
-  return out;
+  return piece;
 }
 
 Piece located(scene::Box& box, Piece piece) {
-  Piece out = piece;
-  out.paint = [&box, piece = std::move(piece)](Surface& s, const scene::Box& place) {
+  piece.paint = [&box, paint = std::move(piece.paint)](Surface& s, const scene::Box& place) {
     box = place;
-    draw_alone(s, piece, place);
+    paint(s, place);
   };
-  return out;
+  return piece;
 }
 
 void hanging(Column& column, const Piece& label, const std::string& text,
@@ -109,6 +125,14 @@ void hanging(Column& column, const Piece& label, const std::string& text,
 }
 
 void end_row(Column& row, Gap gap) { row.picture(static_cast<float>(gap)); }
+
+bool skip_dense_item(Column& column, float content_height) {
+  const scene::Box used = column.used();
+  const scene::Box box{used.x, used.bottom(), used.w, content_height + kSmallGap};
+  if (column.surface().visible(box)) return false;
+  column.picture(box.h);
+  return true;
+}
 
 Touch dense_item(Column& column, const std::string& name, const ItemOptions& options,
                  const Column::Content& content) {

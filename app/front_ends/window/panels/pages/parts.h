@@ -21,8 +21,11 @@ Piece space(Gap gap);
 Piece right_aligned(std::string text, scene::Style style, std::string sample);
 // The pieces side by side as one. If room is short, a text shrinks and other pieces are left out.
 Piece joined(Pieces pieces);
-Piece stacked(Piece upper, Piece lower);
+Piece stacked(const Column& column, Share least, Piece upper, Piece lower);
+// Measures the piece once. A table asks each cell for its size several times.
+Piece measured(const Column& column, Piece piece);
 // Stores the piece's box in `box` before drawing it, so that its callback can open a menu there.
+// REQUIRES: the piece is not plain text.
 Piece located(scene::Box& box, Piece piece);
 
 // Wrapped text, with a label before its first line.
@@ -33,6 +36,8 @@ void end_row(Column& row, Gap gap);
 // Like Column::item(), with half as much room above and below.
 Touch dense_item(Column& column, const std::string& name, const ItemOptions& options,
                  const Column::Content& content);
+// If the next dense item would be out of sight, reserves its room and returns true.
+bool skip_dense_item(Column& column, float content_height);
 // Reserves room for an item with `lines` lines of body text. For lists of uneven rows.
 scene::Box reserve_item(Column& column, std::size_t lines);
 // Scrolls to the box if its first lines are out of sight.

@@ -38,13 +38,13 @@ scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<F
   const scene::Style changed = bold(colored(plain, page.theme().accent));
   std::vector<Pieces> rows;
   for (const Figure& figure : figures) {
-    if (rows.empty() || rows.back().size() == kInRow) rows.emplace_back();
+    if (rows.empty() || rows.back().size() == kInRow) rows.emplace_back().reserve(kInRow);
     Piece value =
         piece::text(figure.value, with_face(figure.changed ? changed : plain, figure.value));
     if (figure.changed) value = drawing::underlined(std::move(value));
     // With a least width, the columns stand still while the values change.
-    rows.back().push_back(part::at_least(
-        part::Share::kFifth, part::stacked(piece::text(figure.label, type.faint), value)));
+    rows.back().push_back(part::stacked(page, part::Share::kFifth,
+                                        piece::text(figure.label, type.faint), std::move(value)));
   }
   rows.back().resize(kInRow, part::at_least(part::Share::kFifth, piece::none()));
   page.gap(Gap::kMedium);

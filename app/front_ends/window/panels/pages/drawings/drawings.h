@@ -43,7 +43,7 @@ Piece dash_underlined(Piece text);
 // The frame takes its room even if it is not shown.
 Piece framed(Piece piece, bool shown);
 // A button that is hardly wider than its label.
-Piece chip(const std::string& name, const ButtonOptions& options, Callback on_click);
+Piece chip(std::string name, ButtonOptions options, Callback on_click);
 // A line along the right edge of a pane that scrolls.
 void draw_right_border(Surface& s);
 

@@ -231,9 +231,10 @@ Piece framed(Piece piece, bool shown) {
   return out;
 }
 
-Piece chip(const std::string& name, const ButtonOptions& options, Callback on_click) {
-  Piece out = piece::button(name, options, std::move(on_click));
-  out.measure = [label = options.label](Surface& s, float) {
+Piece chip(std::string name, ButtonOptions options, Callback on_click) {
+  std::string label = options.label;
+  Piece out = piece::button(std::move(name), std::move(options), std::move(on_click));
+  out.measure = [label = std::move(label)](Surface& s, float) {
     return scene::Point{button_width(s, label, "") - 14, 26};
   };
   return out;
