@@ -30,6 +30,7 @@ raftarium_test(ui_test
   movement_test.cc
   open_test.cc
   own_core_test.cc
+  pages_fit_test.cc
   quick_row_test.cc
   rasteriser_test.cc
   sequence_test.cc

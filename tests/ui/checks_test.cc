@@ -48,15 +48,12 @@ TEST(Checks, AHealthyRunHoldsAndSaysWhatItDoesNotCheck) {
   Harness h(with_leader());
   const explain::ChecksView checks = explain::checks_of(h.session(), std::nullopt);
   EXPECT_EQ(checks.broken, 0u);
-  std::size_t covered = 0;
   for (const explain::CheckRow& row : checks.rows) {
-    const bool covers = check::CheckerSet::covers(row.property);
-    covered += covers;
     EXPECT_EQ(row.state, explain::CheckState::kHeld) << check::property_name(row.property);
     EXPECT_TRUE(row.why.empty());
   }
   // What clients heard is checked all along.
-  EXPECT_EQ(checks.held, covered + 1);
+  EXPECT_EQ(checks.held, check::kProperties);
   EXPECT_EQ(h.state().lower_page, Page::kStore);
   ASSERT_TRUE(h.click("verdict"));
   EXPECT_EQ(h.state().lower_page, Page::kChecks);
@@ -66,7 +63,7 @@ TEST(Checks, AHealthyRunHoldsAndSaysWhatItDoesNotCheck) {
   // What happens before the next frame it does not speak of.
   h.session().tick(sim::ticks(1));
   const explain::ChecksView later = explain::checks_of(h.session(), std::nullopt);
-  EXPECT_EQ(later.held, covered);
+  EXPECT_EQ(later.held, check::kProperties - 1);
   EXPECT_TRUE(later.checking);
   EXPECT_EQ(explain::held_words(later, false).english(), "checking what clients heard …");
 }

@@ -36,7 +36,7 @@ TEST(Differences, TellOfTimersButMarkNoNodeForThem) {
   ASSERT_TRUE(b.act(sim::SetTimer{follower, 3}));
   const explain::Differences all = explain::differences(a.view(), b.view());
   ASSERT_EQ(all.fields.size(), 1u);
-  EXPECT_EQ(all.fields.front().what.english(), scene::node_name(follower) + " timer");
+  EXPECT_EQ(all.fields.front().what.english(), scene::node_label(follower) + " timer");
   EXPECT_FALSE(all.fields.front().a == all.fields.front().b);
   EXPECT_FALSE(all.at(follower));
 }

@@ -72,9 +72,9 @@ TEST_F(CoverTest, WhatBrokeIsNotToldUntilTheAnswer) {
   open("mistake term-lost-on-restart on\ncrash n2\nrestart n2\n", "checks");
   EXPECT_FALSE(h.session().violations().empty());
   EXPECT_EQ(h.state().alarm, 0);
-  EXPECT_TRUE(h.draws("checks are covered"));
+  EXPECT_TRUE(h.draws("checks are hidden"));
   answer();
-  EXPECT_FALSE(h.draws("checks are covered"));
+  EXPECT_FALSE(h.draws("checks are hidden"));
   EXPECT_GT(h.state().alarm, 0) << "now it is news";
 }
 
@@ -90,8 +90,8 @@ TEST_F(CoverTest, NobodyForetellsWhatWillComeOfAMessage) {
     h.frame(2);
   };
   choose_append();
-  EXPECT_TRUE(h.draws("What n2 will make of it"));
-  EXPECT_TRUE(h.draws("Covered until the next answer"));
+  EXPECT_TRUE(h.draws("What n2 will do with it"));
+  EXPECT_TRUE(h.draws("Hidden until you answer"));
   EXPECT_FALSE(h.draws("as things stand"));
   answer();
   choose_append();
@@ -104,7 +104,7 @@ TEST_F(CoverTest, ALogIsCoveredWhereverItStands) {
   EXPECT_GE(count("?"), 2) << "its row and its figures";
   h.state().lower_page = Page::kDisk;
   h.frame(2);
-  EXPECT_TRUE(h.draws("Covered until the next answer"));
+  EXPECT_TRUE(h.draws("Hidden until you answer"));
   h.show_details();
   EXPECT_GE(count("?"), 2);
   h.state().details = false;

@@ -180,7 +180,7 @@ TEST_F(LearningTest, BehindAFinishedLessonComesTheFollowing) {
   h.frame(3);
   const lesson::Loaded following = lesson::load_lesson(path_of("04-leader-dies"));
   EXPECT_TRUE(h.draws("Next: " + following.parsed.lesson->title));
-  EXPECT_EQ(h.app().why_off(Action::kLessonGoOn), "No lesson is begun and unfinished");
+  EXPECT_EQ(h.app().why_off(Action::kLessonGoOn), "There is no unfinished lesson");
 }
 
 TEST_F(LearningTest, WrongAnswersAreAskedAgainAfterDays) {
@@ -231,7 +231,7 @@ TEST_F(LearningTest, AQuestionThatWasRewrittenIsNotAskedAgain) {
   std::ofstream(file()) << progress::print_learnt(all);
   h.app().learning().memory().refresh();
   EXPECT_TRUE(h.app().learning().to_ask_again().empty());
-  EXPECT_EQ(h.app().why_off(Action::kAskAgain), "Nothing is to be asked again today");
+  EXPECT_EQ(h.app().why_off(Action::kAskAgain), "No questions are due today");
 }
 
 TEST_F(LearningTest, ASolvedPuzzleIsRememberedWithItsFewestMoves) {
@@ -256,7 +256,7 @@ TEST_F(LearningTest, ASolvedPuzzleIsRememberedWithItsFewestMoves) {
 }
 
 TEST_F(LearningTest, IsHandedInWithANameOnlyIfOneWasTyped) {
-  EXPECT_EQ(h.app().why_off(Action::kHandIn), "No lesson was begun so far");
+  EXPECT_EQ(h.app().why_off(Action::kHandIn), "You have not started a lesson yet");
   remember_wrong(kFirst, {0});
   const std::string out = folder + "/out.json";
   for (const std::string name : {"", "Ana"}) {

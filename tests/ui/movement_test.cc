@@ -104,12 +104,12 @@ TEST_F(MovingLesson, TheVerdictComesBehindTheExperiment) {
   h.frame(5);
   ASSERT_TRUE(run().movement);
   EXPECT_TRUE(h.draws("your answer"));
-  EXPECT_FALSE(h.draws("answered, not so"));
+  EXPECT_FALSE(h.draws("answered, wrong"));
   EXPECT_FALSE(h.draws("no")) << "that is the comment";
   EXPECT_FALSE(h.draws("Whatfollows."));
   watched();
   EXPECT_TRUE(h.draws("your answer"));
-  EXPECT_TRUE(h.draws("answered, not so"));
+  EXPECT_TRUE(h.draws("answered, wrong"));
   EXPECT_TRUE(h.draws("no"));
   EXPECT_TRUE(h.draws("Whatfollows."));
 }
@@ -121,13 +121,13 @@ TEST_F(MovingLesson, AVerdictWaitsForTheLearnersTask) {
   h.frame(3);
   ASSERT_EQ(walk().waits(), lesson::Waits::kGoal);
   EXPECT_TRUE(h.draws("your answer"));
-  EXPECT_FALSE(h.draws("answered, not so"));
+  EXPECT_FALSE(h.draws("answered, wrong"));
   h.key(key::kPageDown);  // show me
   h.frame(3);
-  EXPECT_FALSE(h.draws("answered, not so"));
+  EXPECT_FALSE(h.draws("answered, wrong"));
   EXPECT_FALSE(h.draws("shown"));
   watched();
-  EXPECT_TRUE(h.draws("answered, not so"));
+  EXPECT_TRUE(h.draws("answered, wrong"));
   EXPECT_TRUE(h.draws("shown"));
 }
 

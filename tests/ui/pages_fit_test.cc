@@ -53,15 +53,7 @@ campaign n3
 tick 5
 )";
 
-// At 390x664 the pane has room for its tabs only, so the pages get a phone that is taller.
-void make_room_for_page(Harness& h) {
-  ImVec2& size = ImGui::GetIO().DisplaySize;
-  if (size.x < size.y) size.y = 1000;
-  h.frame();
-}
-
 void show_page(Harness& h, Page page) {
-  make_room_for_page(h);
   h.state().pane_open = true;
   h.state().page = page;
   h.state().inspector_folded = page != Page::kInspector;

@@ -176,7 +176,7 @@ TEST_F(PuzzlePaneTest, TheLastHintTellsHowFarItIs) {
       h.frames_until(2000, [this] { return h.draws("It takes 3 moves from here, at least."); }));
   make("campaign n2");
   EXPECT_TRUE(h.frames_until(
-      2000, [this] { return h.draws("From here no move leads to the end any more."); }));
+      2000, [this] { return h.draws("The goal can no longer be reached from here."); }));
 }
 
 TEST_F(PuzzlePaneTest, AllAreInTheListAndOpen) {

@@ -28,14 +28,14 @@ class QuickRow : public testing::Test {
     h.key(key::kEnter);
     h.frame(4);
   }
-  std::string leader() { return scene::node_name(h.view().leader); }
+  std::string leader() { return scene::node_label(h.view().leader); }
   raft::NodeId follower() { return {h.view().leader.value % 5 + 1}; }
   // The two texts after the name in the row of a node's log.
   std::string indexes_of(raft::NodeId node) {
     std::vector<Fonts::Drawn> row = h.drawn();
     std::erase_if(row, [](const Fonts::Drawn& one) { return one.pane != "###logs"; });
     const float y = std::find_if(row.begin(), row.end(), [&](const Fonts::Drawn& one) {
-                      return one.text == scene::node_name(node);
+                      return one.text == scene::node_label(node);
                     })->bottom;
     std::erase_if(row, [y](const Fonts::Drawn& one) { return std::abs(one.bottom - y) > 4; });
     std::sort(row.begin(), row.end(), [](const auto& a, const auto& b) { return a.left < b.left; });
@@ -64,7 +64,7 @@ TEST_F(QuickRow, CrashTakesTheLeaderAndTheNextClickBringsItBack) {
 }
 
 TEST_F(QuickRow, TheChosenNodeComesBeforeTheLeader) {
-  const std::string name = scene::node_name(follower());
+  const std::string name = scene::node_label(follower());
   ASSERT_TRUE(h.click("node:" + name));
   EXPECT_EQ(press("quick.partition"), "partition {" + name + "}");
   EXPECT_EQ(press("quick.partition"), "heal");

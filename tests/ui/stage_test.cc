@@ -331,7 +331,7 @@ TEST(Caption, TellsWhatSomebodyDidToTheNetwork) {
   EXPECT_EQ(told("cut n3->n4"), "The link n3→n4 is cut");
   EXPECT_EQ(told("mend n3->n4"), "The link n3→n4 is whole again");
   EXPECT_EQ(told("links only n1-n2 n2-n3"), "All links are cut but n1–n2, n2–n3");
-  EXPECT_EQ(told("heal"), "All links are whole again");
+  EXPECT_EQ(told("heal"), "All links restored");
   EXPECT_EQ(h.state().told.event, h.session().position().events);
   // What happens later is told in its turn, and before it time knows nothing of it.
   EXPECT_EQ(told("crash n2"), "n2 crashes");

@@ -206,6 +206,8 @@ void App::draw_panels() {
   const bool list = state_.lessons_open || state_.puzzles_open;
   wishes.pane = state_.pane_open && !(list && guide_.shares_pane());
   wishes.logs = state_.logs_open;
+  wishes.page =
+      state_.page != Page::kInspector || state_.selected.kind != scene::Target::Kind::kNone;
   wishes.story = !state_.details;
   wishes.faults = state_.faults_open;
   wishes.lesson = lesson != nullptr || puzzling_.puzzle() != nullptr || list;

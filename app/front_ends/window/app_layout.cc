@@ -101,8 +101,10 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   if (l.narrow) logs_h = std::min(logs_h, body_h * 0.44f);
   const float logs_y = l.logs_aside ? time_y : time_y - logs_h;
   l.stage = {left, kHead, stage_w, std::max(1.0f, logs_y - kHead)};
-  // A lesson needs the room more than the caption does.
-  if (l.narrow && is_upright(w, h) && !instead) {
+  // On a short phone the caption would leave the pane only its tabs.
+  constexpr float kShortPhone = 560;
+  const bool pane_first = instead || (wishes.page && body_h < kShortPhone);
+  if (l.narrow && is_upright(w, h) && !pane_first) {
     // The caption and the pages get the height that the ring does not need.
     constexpr float kCaption = 100, kBelow = 176, kTabs = 36;
     l.has_caption = true;

@@ -36,6 +36,7 @@ struct LayoutWishes {
   bool story = false;  // the logs hide details, and use taller cards
   bool faults = false;
   bool lesson = false;
+  bool page = false;      // the user has chosen something to see in the pane
   std::size_t lanes = 0;  // number of other branches shown below the tape
   bool both = false;      // show ring and sequence together
   bool demo = false;      // show only stage, caption and tape

@@ -105,7 +105,9 @@ void Column::paragraph(std::string_view text, const scene::Style& style) {
 }
 
 // Draws one line from the corner of `room` on. The line is at least as high as `room`.
-scene::Box Column::place(const Piece* pieces, std::size_t count, const scene::Box& room) {
+scene::Box Column::place(std::span<const Piece> pieces, const scene::Box& room) {
+  const std::size_t count = pieces.size();
+  if (count == 0) return room;
   std::vector<scene::Point> sizes(count);
   float height = room.h, largest_text = 0;
   for (std::size_t i = 0; i < count; ++i) {
@@ -113,7 +115,7 @@ scene::Box Column::place(const Piece* pieces, std::size_t count, const scene::Bo
     height = std::max(height, sizes[i].y);
     if (!pieces[i].text.empty()) largest_text = std::max(largest_text, pieces[i].style.size);
   }
-  fit_widths(pieces, sizes, room.w);
+  fit_widths(pieces.data(), sizes, room.w);
   float x = room.x;
   for (std::size_t i = 0; i < count; ++i) {
     pieces[i].draw(s_, {x, room.y + (height - sizes[i].y) / 2, sizes[i].x, sizes[i].y},
@@ -123,7 +125,7 @@ scene::Box Column::place(const Piece* pieces, std::size_t count, const scene::Bo
   return {room.x, room.y, room.w, height};
 }
 
-float Column::width_of(const Pieces& pieces) {
+float Column::width_of(PieceList pieces) {
   float sum = 0;
   for (const Piece& piece : pieces) {
     if (takes_room(piece)) sum += piece.size(s_, width_).x + kBetweenPieces;
@@ -131,11 +133,11 @@ float Column::width_of(const Pieces& pieces) {
   return std::max(0.0f, sum - kBetweenPieces);
 }
 
-scene::Box Column::line(const Pieces& pieces) {
-  return picture(place(pieces.data(), pieces.size(), {x_, begin(), width_, 0}).h);
+scene::Box Column::line(PieceList pieces) {
+  return picture(place(pieces, {x_, begin(), width_, 0}).h);
 }
 
-void Column::flow(const Pieces& pieces) {
+void Column::flow(PieceList pieces) {
   gap(Gap::kMedium);
   for (std::size_t first = 0, end = 0; first < pieces.size(); first = end) {
     std::size_t fill = first;
@@ -149,13 +151,13 @@ void Column::flow(const Pieces& pieces) {
       sum += wide + kBetweenPieces;
     }
     if (end < pieces.size() && fill > first) end = fill;
-    picture(place(&pieces[first], end - first, {x_, begin(), width_, 0}).h);
+    picture(place(pieces.subspan(first, end - first), {x_, begin(), width_, 0}).h);
     gap(Gap::kSmall);
   }
   gap(Gap::kMedium);
 }
 
-void Column::row(const std::string& label, const std::string& hint, const Pieces& controls) {
+void Column::row(const std::string& label, const std::string& hint, PieceList controls) {
   const float beside = width_ - width_of(controls) - units(Gap::kLarge);
   gap(Gap::kMedium);
   if (s_.list().width(label, type_.body) > beside) {
@@ -177,7 +179,7 @@ void Column::row(const std::string& label, const std::string& hint, const Pieces
   gap(Gap::kMedium);
 }
 
-void Column::field(const std::string& label, const Pieces& controls) {
+void Column::field(const std::string& label, PieceList controls) {
   gap(Gap::kMedium);
   paragraph(label, type_.small);
   line(controls);
@@ -192,20 +194,20 @@ void Column::fields(const std::vector<std::pair<std::string, Piece>>& fields) {
   });
 }
 
-void Column::between(const Pieces& left, const Content& middle, const Pieces& right) {
+void Column::between(PieceList left, const Content& middle, PieceList right) {
   float band = line_height(type_.body);
-  for (const Pieces* side : {&left, &right}) {
-    for (const Piece& piece : *side) band = std::max(band, piece.size(s_, width_).y);
+  for (const PieceList side : {left, right}) {
+    for (const Piece& piece : side) band = std::max(band, piece.size(s_, width_).y);
   }
   const auto with_gap = [](float wide) { return wide > 0 ? wide + units(Gap::kMedium) : 0; };
   const float left_width = width_of(left);
   const float right_width = std::min(width_of(right), width_ - with_gap(left_width));
   const float top = begin();
-  place(left.data(), left.size(), {x_, top, left_width, band});
+  place(left, {x_, top, left_width, band});
   Column column =
       inner(with_gap(left_width), with_gap(right_width), (band - line_height(type_.body)) / 2);
   middle(column);
-  place(right.data(), right.size(), {x_ + width_ - right_width, top, right_width, band});
+  place(right, {x_ + width_ - right_width, top, right_width, band});
   y_ = std::max(top + band, column.y_);
 }
 
@@ -225,11 +227,12 @@ scene::Box Column::card(const scene::Paint& paint, const Content& content) {
 
 Touch Column::item(const std::string& name, const ItemOptions& options, const Content& content) {
   // The background reaches into the margin, so the text lines up with the rest of the column.
-  constexpr float kAbove = units(Gap::kSmall), kBeside = 10;
+  constexpr float kBeside = 10;
+  const float above = units(Gap::kSmall) / (options.dense ? 2.0f : 1.0f);
   const std::size_t first_shape = s_.list().shapes().size();
-  Column column = inner(0, 0, kAbove);
+  Column column = inner(0, 0, above);
   content(column);
-  const scene::Box text = picture(column.used().h + 2 * kAbove);
+  const scene::Box text = picture(column.used().h + 2 * above);
   const scene::Box box{text.x - kBeside, text.y, text.w + 2 * kBeside, text.h};
   const Touch touch = s_.touch(name, box, true, options.focusable);
   if (!options.tip.what.empty()) s_.tip(name, touch, options.tip);
@@ -290,7 +293,7 @@ std::vector<scene::Box> Column::table(const std::vector<TableColumn>& columns,
     for (std::size_t i = 0; i < columns.size(); x += widths[i++] + apart) {
       const float wide = std::min(widths[i], row[i].size(s_, width_).x);
       const float indent = columns[i].align == scene::Anchor::kEnd ? widths[i] - wide : 0;
-      place(&row[i], 1, {x + indent, box.y, wide, box.h});
+      place({&row[i], 1}, {x + indent, box.y, wide, box.h});
     }
     return box;
   };

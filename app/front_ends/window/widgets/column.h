@@ -22,6 +22,7 @@ struct ItemOptions {
   bool focusable = true;  // Tab reaches it
   Tip tip{};
   scene::Color fill{};  // while the mouse is elsewhere
+  bool dense = false;   // half as much room above and below
 };
 
 struct TableColumn {
@@ -60,17 +61,17 @@ class Column {
   void text(std::string_view text, const scene::Style& style);
 
   // One line without a gap around it. Texts shrink when room is short.
-  scene::Box line(const Pieces& pieces);
+  scene::Box line(PieceList pieces);
   // A row of buttons or words. It breaks into more lines when room is short, at a fill() if it can.
-  void flow(const Pieces& pieces);
+  void flow(PieceList pieces);
   // A label with a hint below it, and controls at the right. They move below when room is short.
-  void row(const std::string& label, const std::string& hint, const Pieces& controls);
+  void row(const std::string& label, const std::string& hint, PieceList controls);
   // A label with a line of controls below it.
-  void field(const std::string& label, const Pieces& controls);
+  void field(const std::string& label, PieceList controls);
   // Several of them side by side.
   void fields(const std::vector<std::pair<std::string, Piece>>& fields);
   // A narrower column, with pieces beside its first line.
-  void between(const Pieces& left, const Content& middle, const Pieces& right = {});
+  void between(PieceList left, const Content& middle, PieceList right = {});
 
   // Cards and items paint their background last, so they cannot hold a text field or an image.
   scene::Box card(const scene::Paint& paint, const Content& content);
@@ -91,8 +92,8 @@ class Column {
   // Ends the gap, and returns where the next block begins.
   float begin();
   Column inner(float left, float right, float down);
-  scene::Box place(const Piece* pieces, std::size_t count, const scene::Box& room);
-  float width_of(const Pieces& pieces);
+  scene::Box place(std::span<const Piece> pieces, const scene::Box& room);
+  float width_of(PieceList pieces);
 
   Surface& s_;
   Type type_;

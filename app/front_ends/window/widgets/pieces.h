@@ -3,6 +3,8 @@
 #pragma once
 
 #include <functional>
+#include <initializer_list>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -41,6 +43,13 @@ struct Piece {
   std::function<void(Surface&, const scene::Box&)> paint{};
 };
 using Pieces = std::vector<Piece>;
+// A parameter that takes Pieces, or pieces in braces, without copying them. Do not store it.
+struct PieceList : std::span<const Piece> {
+  PieceList() = default;
+  PieceList(std::initializer_list<Piece> pieces) : span(pieces.begin(), pieces.size()) {}
+  PieceList(const Pieces& pieces)
+      : span(pieces.data(), pieces.size()) {}  // NOLINT: meant to convert
+};
 using Callback = std::function<void()>;
 
 namespace piece {

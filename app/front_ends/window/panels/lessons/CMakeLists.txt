@@ -1,5 +1,4 @@
 target_sources(ui PRIVATE
-  arrange.cc
   asked_again.cc
   drawings/lesson_focus.cc
   drawings/marks.cc

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/window/panels/lessons/arrange.h"
+#include "app/front_ends/window/widgets/arrange.h"
 
 namespace ui {
 namespace {

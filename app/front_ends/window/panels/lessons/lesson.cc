@@ -4,12 +4,12 @@
 #include <variant>
 
 #include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/panels/lessons/arrange.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/lessons/prediction.h"
+#include "app/front_ends/window/widgets/arrange.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/lesson.h"
@@ -155,15 +155,15 @@ class LessonPane {
     const scene::Style danger = colored(type_.body, t_.danger);
     column_.gap(Gap::kLarge);
     if (run_.own_run) {
-      column_.paragraph(tr("The file of this lesson is at fault: {1}", run_.error), danger);
-      column_.paragraph(tr("It is read again as soon as it is changed."), type_.soft);
+      column_.paragraph(tr("This lesson's file has an error: {1}", run_.error), danger);
+      column_.paragraph(tr("It is reloaded as soon as it changes."), type_.soft);
       return;
     }
     column_.paragraph(tr("The lesson cannot go on from your run: {1}", run_.error), danger);
     column_.flow({piece::button("lesson.own_run",
                                 {.label = tr("Go on with the lesson's own run"),
                                  .tip = {tr("Play the lesson up to here with its own answers"),
-                                         tr("Your run stays, as a branch."), ""}},
+                                         tr("Your run is kept as a branch."), ""}},
                                 c_.sends(Action::kLessonOwnRun))});
   }
 
@@ -181,7 +181,7 @@ class LessonPane {
       if (commands->doing == lesson::Doing::kHidden) hidden += commands->source;
     }
     if (hidden.empty()) return;
-    column_.paragraph(tr("Hidden so far was"), type_.soft);
+    column_.paragraph(tr("Now revealed"), type_.soft);
     for (const std::string_view line : lesson::lines_of(hidden))
       column_.line({piece::text(std::string(line), colored(type_.small_code, t_.ink))});
   }
@@ -206,7 +206,7 @@ GuideStrip lesson_notice(const char* id, scene::Color background, const std::str
 GuideStrip page_notice(PanelContext& c, Page page) {
   const ButtonOptions options{
       .label = tr(info(page).title),
-      .tip = {tr("Show it in the lesson's place"), tr("Page Down brings the lesson back."), ""}};
+      .tip = {tr("Show it in place of the lesson"), tr("Page Down brings the lesson back."), ""}};
   return lesson_notice("###lesson_page", c.gui.theme->sunken, tr("This step looks at"),
                        piece::button("lesson.page", options, [&c, page] {
                          c.state.page = page;
@@ -219,10 +219,10 @@ GuideStrip way_back_notice(const PanelContext& c, const LessonRun& run) {
   const bool task = run.walk().waits() == Waits::kGoal;
   const ButtonOptions options{
       .label = task ? tr("Begin the task again") : tr("Back to the lesson"),
-      .tip = {task ? tr("To where the task began") : tr("To where the lesson stands"),
-              tr("What you did stays, as a branch."), ""}};
+      .tip = {task ? tr("To where the task began") : tr("Go to the lesson's current step"),
+              tr("What you did is kept as a branch."), ""}};
   return lesson_notice("###lesson_back", c.gui.theme->select,
-                       task ? tr("Not there yet") : tr("You are on your own way"),
+                       task ? tr("Not there yet") : tr("You have left the lesson's run"),
                        piece::button("lesson.return", options, c.sends(Action::kLessonReturn)));
 }
 
@@ -236,7 +236,7 @@ Piece lesson_next_button(const PanelContext& c, const LessonRun& run) {
   };
   if (run.moves) {
     return next(ButtonKind::kPlain, Action::kLessonNext, tr("To the end"),
-                tr("Show at once how this ends"), tr("Space stops it and lets it go on."));
+                tr("Show at once how this ends"), tr("Space stops and starts it."));
   }
   if (walk.waits() == Waits::kAnswer) {
     return next(ButtonKind::kPlain, Action::kLessonNext, tr("Skip"),
@@ -245,15 +245,15 @@ Piece lesson_next_button(const PanelContext& c, const LessonRun& run) {
   if (walk.waits() == Waits::kStuck) {
     return next(ButtonKind::kPlain, Action::kLessonOwnRun, tr("Go on"),
                 tr("Play the lesson up to here with its own answers"),
-                tr("Your run stays, as a branch."));
+                tr("Your run is kept as a branch."));
   }
   if (walk.waits() == Waits::kGoal) {
     return next(ButtonKind::kPlain, Action::kLessonNext, tr("Show me"), tr("Play the model answer"),
-                tr("From where the task began; what you did stays, as a branch."));
+                tr("From the start of the task. What you did is kept as a branch."));
   }
   if (!walk.at_last_step()) {
     return next(ButtonKind::kPrimary, Action::kLessonNext, tr("Next"), tr("To the next step"),
-                tr("From where the lesson stands, wherever you are now."));
+                tr("Continues from the lesson's current step."));
   }
   if (!run.next_path().empty()) {
     return next(ButtonKind::kPrimary, Action::kLessonFollowing, tr("Next lesson"),
@@ -270,7 +270,7 @@ GuideStrip lesson_footer(const PanelContext& c, const LessonRun& run) {
       .label = tr("Back"),
       .kind = ButtonKind::kQuiet,
       .enabled = !first,
-      .tip = {first ? tr("This is the first step") : tr("To the step before [Page Up]"),
+      .tip = {first ? tr("This is the first step") : tr("To the previous step [Page Up]"),
               first ? "" : tr("Time goes back with it."), ""}};
   const ButtonOptions hint{
       .label = tr("Hint"),

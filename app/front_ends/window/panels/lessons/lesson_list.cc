@@ -5,9 +5,9 @@
 #include "app/front_ends/window/learning/learning.h"
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/learning/puzzle_run.h"
-#include "app/front_ends/window/panels/lessons/arrange.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/widgets/arrange.h"
 
 namespace ui {
 namespace {
@@ -102,10 +102,9 @@ void draw_lesson_list(PanelContext& c) {
   show_guide_pane(c, "###lessons", [&](Column& column) {
     add_list_head(c, column, "lessons", tr("Lessons"), Action::kLessons);
     if (entries.empty()) {
-      column.paragraph(
-          tr("None are found, neither beside the source tree nor in share/raftarium/lessons. A "
-             "lesson is a file: File, Open… takes it."),
-          column.type().soft);
+      column.paragraph(tr("No lessons were found in the source tree or in share/raftarium/lessons. "
+                          "A lesson is a file: open one with File, Open…"),
+                       column.type().soft);
     }
     add_suggestions(c, column);
     column.long_list(entries.size(),

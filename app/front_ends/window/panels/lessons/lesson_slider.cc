@@ -76,7 +76,7 @@ class SliderView {
     // Once the learner has moved the slider, the tooltip would only cover the results.
     if (s_.gui().focus == name_) return touch;
     s_.tip(name, touch,
-           {tr("Move it, and see what comes of it"),
+           {tr("Move it and see what happens"),
             tr("With the mouse, or with the arrow keys. Each value was tried in {1} runs.",
                slider_.runs),
             ""});

@@ -7,10 +7,10 @@
 #include "app/front_ends/window/learning/hands.h"
 #include "app/front_ends/window/learning/lecture.h"
 #include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/panels/lessons/arrange.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/widgets/arrange.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/teaching/lesson/lesson.h"
 
@@ -124,7 +124,7 @@ class Notes {
   }
 
   void ways_back() {
-    column_.heading(tr("Back to a safe state"), tr("what you leave stays, as a branch"));
+    column_.heading(tr("Back to a safe state"), tr("the current run is kept as a branch"));
     const auto add = [&](Action action, const std::string& text) {
       add_way("notes." + std::string(info(action).name), text, key_of(info(action)),
               action == Action::kSceneStart, action);

@@ -4,9 +4,9 @@
 #include <optional>
 
 #include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/panels/lessons/arrange.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
+#include "app/front_ends/window/widgets/arrange.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 
 namespace ui {
@@ -43,9 +43,9 @@ class PredictionCard {
     const bool right = answer_ && predict_.choices[*answer_].right;
     const std::string verdict = open_       ? ""
                                 : !answer_  ? tr("not answered")
-                                : !decided_ ? tr("the run will tell")
+                                : !decided_ ? tr("the run will decide")
                                 : right     ? tr("answered, right")
-                                            : tr("answered, not so");
+                                            : tr("answered, wrong");
     const scene::Icon icon = right ? scene::Icon::kCheck : scene::Icon::kCross;
     card.line({piece::label(tr("Predict"), card.type().small), piece::fill(),
                answer_ && decided_ ? piece::icon(icon, t_.ink2) : piece::none(),

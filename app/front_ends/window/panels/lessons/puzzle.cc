@@ -5,10 +5,10 @@
 #include <variant>
 
 #include "app/front_ends/window/learning/puzzle_run.h"
-#include "app/front_ends/window/panels/lessons/arrange.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/widgets/arrange.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/ring.h"
@@ -17,7 +17,7 @@
 namespace ui {
 namespace {
 
-std::string name(raft::NodeId node) { return scene::node_name(node); }
+std::string name(raft::NodeId node) { return scene::node_label(node); }
 
 std::string move_count_text(std::uint64_t count) {
   return tr(count == 1 ? "{1} move" : "{1} moves", count);
@@ -149,7 +149,7 @@ class PuzzlePane {
     }
     const PuzzleRun::Outlook& outlook = run_.outlook();
     if (run_.hints <= puzzle_.hints.size() || is_dead_end(run_)) return;
-    column_.paragraph(!outlook.known       ? tr("looking how far it is from here…")
+    column_.paragraph(!outlook.known       ? tr("counting the moves from here…")
                       : outlook.moves == 1 ? tr("It takes one more move from here.")
                                            : tr("It takes {1} moves from here, at least.",
                                                 std::to_string(outlook.moves)),
@@ -164,7 +164,7 @@ class PuzzlePane {
     const auto moves = game_.moves(*session);
     column_.long_list(moves.size(),
                       [&](Column& row, std::size_t i) { add_move(row, moves[i], i); });
-    if (moves.empty()) column_.paragraph(tr("Nothing is left that could happen."), type_.soft);
+    if (moves.empty()) column_.paragraph(tr("No moves are left."), type_.soft);
   }
 
   void add_move(Column& row, const puzzle::Move& move, std::size_t number) {
@@ -191,7 +191,7 @@ class PuzzlePane {
   }
 
   void add_solution() {
-    const std::string verdict = puzzle_.holds()          ? tr("It holds: one cannot.")
+    const std::string verdict = puzzle_.holds()          ? tr("Raft holds: it cannot be broken.")
                                 : puzzle_.goal.violation ? tr("Done. It is broken.")
                                                          : tr("Done.");
     arrange::beside(column_, piece::icon(scene::Icon::kCheck, column_.theme().accent),
@@ -199,7 +199,7 @@ class PuzzlePane {
     column_.paragraph(score_text(), colored(guide_.row, column_.theme().ink2));
     if (puzzle_.holds()) add_rule_that_holds();
     for (const raft::Mistake mistake : puzzle_.bounds.mistakes.list())
-      column_.paragraph(tr("Broken was: {1}", tr(raft::mistake_rule(mistake))), guide_.row);
+      column_.paragraph(tr("The broken rule: {1}", tr(raft::mistake_rule(mistake))), guide_.row);
     column_.gap(Gap::kMedium);
     add_prose(column_, puzzle_.behind, guide_.prose, run_.path());
     column_.rule();
@@ -207,12 +207,12 @@ class PuzzlePane {
   }
 
   std::string score_text() const {
-    if (puzzle_.holds()) return tr("You have met the rule that holds it.");
+    if (puzzle_.holds()) return tr("You have met the rule that protects it.");
     const std::string moves = move_count_text(game_.count());
     if (game_.count() > puzzle_.fewest)
       return tr("{1}; it can be done with {2}.", moves, std::to_string(puzzle_.fewest));
     return puzzle_.proven ? tr("{1}: fewer are not possible, every way was tried.", moves)
-                          : tr("{1}: nobody knows fewer.", moves);
+                          : tr("{1}: no shorter solution is known.", moves);
   }
 
   void add_rule_that_holds() {
@@ -252,9 +252,9 @@ void add_puzzle_news(const PanelContext& c, Column& column, const PuzzleRun& run
       column.text(rule.empty() ? reason : reason + " (" + rule + ")", column.type().soft);
   }
   if (is_dead_end(run)) {
-    column.text(tr("From here no move leads to the end any more."), strong);
+    column.text(tr("The goal can no longer be reached from here."), strong);
   } else if (run.outlook().known) {
-    column.text(tr("The end can still be reached from here."), column.type().soft);
+    column.text(tr("The goal can still be reached from here."), column.type().soft);
   }
   if (run.game().count() == 0) return;
   column.flow(
@@ -283,7 +283,8 @@ GuideStrip puzzle_footer(const PanelContext& c, const PuzzleRun& run) {
              tr("Take the last move back [Page Up]")),
        solved ? piece::none()
               : quiet("puzzle.hint", tr("Hint"), run.hints <= run.game().puzzle().hints.size(),
-                      Action::kPuzzleHint, tr("Show the next hint; the last tells how far it is")),
+                      Action::kPuzzleHint,
+                      tr("Show the next hint. The last one says how many moves are left")),
        quiet("puzzle.again", tr("Start again"), begun, Action::kPuzzleAgain,
              tr("Take all moves back")),
        solved ? quiet("puzzle.copy", tr("Copy the moves"), true, Action::kPuzzleCopy,

@@ -44,14 +44,13 @@ void draw_puzzle_list(PanelContext& c) {
   const auto done = std::count_if(puzzles.begin(), puzzles.end(), solved);
   show_guide_pane(c, "###puzzles", [&](Column& column) {
     add_list_head(c, column, "puzzles", tr("Puzzles"), Action::kPuzzles);
-    column.paragraph(tr("You are the fault: you hold network, crashes and timers of a small "
-                        "cluster. In most of them one rule is broken. In some none is."),
+    column.paragraph(tr("You are the fault: you control the network, crashes and timers of a small "
+                        "cluster. Most puzzles have one broken rule. Some have none."),
                      column.type().soft);
     if (puzzles.empty()) {
-      column.paragraph(
-          tr("None are found, neither beside the source tree nor in share/raftarium/puzzles. A "
-             "puzzle is a file: File, Open… takes it."),
-          column.type().soft);
+      column.paragraph(tr("No puzzles were found in the source tree or in share/raftarium/puzzles. "
+                          "A puzzle is a file: open one with File, Open…"),
+                       column.type().soft);
     }
     if (done > 0) column.heading(tr("{1} of {2} solved", std::to_string(done), puzzles.size()));
     column.long_list(puzzles.size(), [&](Column& row, std::size_t i) {

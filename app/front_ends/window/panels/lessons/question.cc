@@ -4,9 +4,9 @@
 
 #include "app/front_ends/window/learning/hands.h"
 #include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/panels/lessons/arrange.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/widgets/arrange.h"
 #include "app/teaching/lesson/lesson.h"
 
 namespace ui {

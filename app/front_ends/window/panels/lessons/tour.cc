@@ -3,9 +3,9 @@
 #include <iterator>
 #include <optional>
 
-#include "app/front_ends/window/panels/lessons/arrange.h"
 #include "app/front_ends/window/panels/lessons/drawings/spotlight.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/widgets/arrange.h"
 
 namespace ui {
 namespace {
@@ -31,10 +31,9 @@ struct TourStep {
 };
 constexpr TourStep kTour[] = {
     {tr_later("The ring"),
-     tr_later(
-         "Each disc is a node with its own log and disk. Its colour is the term it believes in, a "
-         "crown marks the leader, the arc is its timer. Messages fly between them; what is lost "
-         "breaks where it is lost."),
+     tr_later("Each circle is a node with its own log and disk. Its colour shows its term, a crown "
+              "marks the leader, and the arc is its timer. Messages fly between the nodes, and a "
+              "lost message breaks apart."),
      [](const PanelContext& c) { return c.layout.stage; }},
     {tr_later("The logs"),
      tr_later(
@@ -42,9 +41,9 @@ constexpr TourStep kTour[] = {
          "Filled: committed, it never changes."),
      [](const PanelContext& c) { return c.layout.logs; }},
     {tr_later("Time"),
-     tr_later(
-         "Space stops and starts it, Right takes one event, Left takes it back. Drag on the tape "
-         "to go to any moment. Acting in the past makes a branch, and the other future stays."),
+     tr_later("Space starts and stops time. Right steps one event forward, Left one back. Drag on "
+              "the tape to go to any moment. Acting in the past makes a new branch, and the old "
+              "future is kept."),
      [](const PanelContext& c) { return c.layout.time; }},
     {tr_later("The console"),
      tr_later(
@@ -52,9 +51,8 @@ constexpr TourStep kTour[] = {
          "its line here, and the same line works in a file."),
      [](const PanelContext& c) { return around_widget(c, "console", c.layout.time); }},
     {tr_later("The inspector"),
-     tr_later(
-         "Click a node, a link or a message: here stands everything about it, and why it did what "
-         "it did. Below are the store, the disk, the clients, the checks and all events."),
+     tr_later("Click a node, a link or a message to see its state and its reasons here. The other "
+              "pages show the store, the disk, the clients, the checks and all events."),
      [](const PanelContext& c) { return c.layout.has_pane ? c.layout.pane : c.layout.stage; }},
     {tr_later("Faults"),
      tr_later(
@@ -62,9 +60,8 @@ constexpr TourStep kTour[] = {
          "you see."),
      faults_box},
     {tr_later("The checks"),
-     tr_later(
-         "The properties of Raft are checked along the run. When one breaks, the run goes on, and "
-         "here stands which, by what, and why. Now try this: choose the leader and press C."),
+     tr_later("Raft's properties are checked during the run. If one breaks, the run continues, and "
+              "you see here which one and why. Now try this: choose the leader and press C."),
      [](const PanelContext& c) { return around_widget(c, "verdict", c.layout.stage); }}};
 
 void add_tour_step(PanelContext& c, Column& column, std::size_t step) {

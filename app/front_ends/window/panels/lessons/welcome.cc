@@ -3,9 +3,9 @@
 #include <vector>
 
 #include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/panels/lessons/arrange.h"
 #include "app/front_ends/window/panels/lessons/drawings/spotlight.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/widgets/arrange.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/ring.h"
 
@@ -33,7 +33,7 @@ std::vector<WelcomeRow> welcome_rows(PanelContext& c) {
                   tr("break a small cluster, or find that you cannot"),
                   key_of(info(Action::kPuzzles)), c.sends(Action::kPuzzles)});
   rows.push_back({scene::Icon::kHand, "welcome.play", tr("Play freely"),
-                  tr("right-click whatever you see to act on it"), "Esc",
+                  tr("right-click anything to act on it"), "Esc",
                   [&c] { c.state.welcome_open = false; }});
   rows.push_back({scene::Icon::kOpen, "welcome.open", tr("Open…"), tr("a recording or a scenario"),
                   "Ctrl+O", c.sends(Action::kOpen)});
@@ -67,15 +67,15 @@ void add_welcome_text(const PanelContext& c, Column& column) {
   const Type& type = column.type();
   const bool led = scene::leadership_of(c.view) == scene::Leadership::kLeads;
   column.text(
-      led ? tr("{1} leads term {2}", scene::node_name(c.view.leader), c.view.led_term().value)
+      led ? tr("{1} leads term {2}", scene::node_label(c.view.leader), c.view.led_term().value)
           : tr("Five nodes choose a leader"),
       type.title);
   scene::Style style = type.soft;
   if (!c.layout.tabbed) style.size = type.subtitle.size;
-  column.paragraph(tr("A whole Raft cluster runs here, with its logs, disks, messages and clients. "
-                      "Do to it what "
-                      "you like: it is all recorded, and the same seed makes the same run."),
-                   style);
+  column.paragraph(
+      tr("A whole Raft cluster runs here, with its logs, disks, messages and clients. Try "
+         "anything: everything is recorded, and the same seed gives the same run."),
+      style);
   column.gap(Gap::kMedium);
 }
 

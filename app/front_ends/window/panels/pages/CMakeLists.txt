@@ -2,7 +2,6 @@ target_sources(ui PRIVATE
   checks.cc
   clients.cc
   disk.cc
-  drawings/by_hand.cc
   drawings/byte_dump.cc
   drawings/disk_pictures.cc
   drawings/matrices.cc
@@ -18,7 +17,6 @@ target_sources(ui PRIVATE
   mistakes.cc
   moments.cc
   own_core.cc
-  parts.cc
   right_pane.cc
   shared.cc
   store.cc

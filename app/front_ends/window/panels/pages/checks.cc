@@ -3,7 +3,7 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/answers.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
@@ -149,7 +149,7 @@ void draw_violation_causes(PanelContext& c, Column& page, const check::Violation
   const auto line = c.run.line_of(violation);
   const bool ahead = line && *line > c.run.lines()->now;
   page.text(
-      tr(ahead ? "It lies ahead in the trace." : "The facts that led there are no longer kept."),
+      tr(ahead ? "It comes later in the trace." : "The facts that led there are no longer kept."),
       page.type().small);
 }
 
@@ -166,14 +166,14 @@ void draw_violation(PanelContext& c, Column& page, const check::Violation& viola
              piece::fill(),
              line ? piece::button("check.go",
                                   {.label = tr("Go there"),
-                                   .tip = {tr("Right behind the line that shows it"), "", ""}},
+                                   .tip = {tr("Just after the line that shows it"), "", ""}},
                                   c.sends(GoToLine{*line}))
                   : piece::none()});
   draw_evidence(c, page, "check.earlier", violation.earlier);
   draw_evidence(c, page, "check.later", violation.later);
   if (violation.property == Property::kElectionSafety) draw_two_majorities(c, page, violation);
   page.paragraph(violation.text.text(), colored(type.body, page.theme().danger));
-  if (violation.expected) page.paragraph(tr("The run was told to expect this."), type.faint);
+  if (violation.expected) page.paragraph(tr("The scenario expects this."), type.faint);
   draw_violation_causes(c, page, violation);
 }
 

@@ -2,7 +2,7 @@
 #include "app/front_ends/window/panels/answer_look.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/answers.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/session/history_known.h"
@@ -21,7 +21,7 @@ std::string asked_words(const sim::RequestView& request, const Answer& answer) {
   if (asked.operation == sim::Operation::kPut) what = "put " + asked.key + " " + asked.value;
   std::string words = what;
   if (answer.node != raft::kNoNode) {
-    const std::string node = scene::node_name(answer.node);
+    const std::string node = scene::node_label(answer.node);
     const bool reads = sim::is_read(asked.operation);
     words = reads ? tr("{1} from {2}", what, node) : tr("{1} to {2}", what, node);
   }

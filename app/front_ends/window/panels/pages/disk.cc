@@ -4,7 +4,7 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"
 #include "kv/command.h"
@@ -64,7 +64,7 @@ void draw_crash_menu(PanelContext& c, const sim::NodeView& node) {
       {"crash.now", tr_later("now: what is not synced is lost"), CrashPoint::kNow, Lose::kUnsynced},
       {"crash.before_sync", tr_later("before the next sync: the write is lost"),
        CrashPoint::kBeforeSync, Lose::kUnsynced},
-      {"crash.after_sync", tr_later("after the next sync: kept, and nobody is told"),
+      {"crash.after_sync", tr_later("after the next sync: the write is kept, but not acknowledged"),
        CrashPoint::kAfterSync, Lose::kUnsynced},
       {"crash.mid_apply", tr_later("while applying: the rows are behind the log"),
        CrashPoint::kMidApply, Lose::kUnsynced},
@@ -79,8 +79,8 @@ void draw_crash_menu(PanelContext& c, const sim::NodeView& node) {
     item.line = scenario::print(sim::Command{sim::Crash{node.id, point.lose, point.at}});
     items.push_back(std::move(item));
   }
-  const int chosen =
-      menu(c.gui, "menu.crash", c.state.menu_at, tr("Crash {1}", scene::node_name(node.id)), items);
+  const int chosen = menu(c.gui, "menu.crash", c.state.menu_at,
+                          tr("Crash {1}", scene::node_label(node.id)), items);
   if (chosen < 0) return;
   const auto& point = points[chosen];
   c.out.emplace_back(sim::Command{sim::Crash{node.id, point.lose, point.at}});
@@ -88,9 +88,9 @@ void draw_crash_menu(PanelContext& c, const sim::NodeView& node) {
 
 void draw_disk_title(PanelContext& c, Column& page, const sim::NodeView& node) {
   const bool can = c.run.why_not(Needs::kActing).empty() && runs(node);
-  const std::string name = scene::node_name(node.id);
+  const std::string name = scene::node_label(node.id);
   const std::string tip =
-      can ? tr("Choose the moment, and what the disk loses") : tr("{1} does not run", name);
+      can ? tr("Choose the moment, and what the disk loses") : tr("{1} is not running", name);
   scene::Box place;
   const Piece crash = piece::button(
       "disk.crash",
@@ -128,11 +128,12 @@ void draw_unsynced(Column& page, const sim::NodeView& node) {
   page.line({drawing::pending_epochs(node)});
   // With a wrong rule switched on, the node may not wait for the disk.
   if (!node.mistakes.list().empty()) return;
-  page.paragraph(node.durable < node.last
-                     ? tr("Entries behind {1} do not count as stored here before they are durable.",
-                          index_text(node.durable))
-                     : tr("What waits for these writes leaves when the last is durable."),
-                 page.type().small);
+  page.paragraph(
+      node.durable < node.last
+          ? tr("Entries after {1} count as stored only once they are durable.",
+               index_text(node.durable))
+          : tr("Messages that wait for these writes are sent when the last one is durable."),
+      page.type().small);
 }
 
 struct SyncedState {
@@ -174,11 +175,11 @@ void draw_crash_now(const PanelContext& c, Column& page, const sim::NodeView& no
   const raft::Index kept = std::min(node.durable, node.last);
   say(tr("keeps"), kept >= node.first && kept.value > 0
                        ? tr("term {1}, vote {2}, entries {3} to {4}", term.value,
-                            scene::node_name(vote), index_text(node.first), kept.value)
-                       : tr("term {1}, vote {2}", term.value, scene::node_name(vote)));
+                            scene::node_label(vote), index_text(node.first), kept.value)
+                       : tr("term {1}, vote {2}", term.value, scene::node_label(vote)));
   say("", tr("and the keys as entry {1} left them", index_text(applied)));
   if (applied < node.applied)
-    say("", tr("Later ones come back when a leader tells again what is committed."));
+    say("", tr("Later ones come back when a leader sends its commit index."));
   if (node.durable < node.last) {
     const raft::Index lost = raft::next_index(node.durable);
     say(tr("may lose"),

@@ -3,7 +3,7 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/explain/event_log.h"
 #include "app/pictures/scene/fact_sign.h"
@@ -22,7 +22,7 @@ Piece event_group_button(explain::EventGroup& group) {
       "events.group",
       {.label = tr(kGroups[now]),
        .kind = group == explain::EventGroup::kAll ? ButtonKind::kPlain : ButtonKind::kChosen,
-       .tip = {tr("Which kinds are listed; a click takes the next"),
+       .tip = {tr("The kinds of event in the list. Click to change"),
                tr("Decisions, messages, disk, clients"), ""}},
       [&group, now] { group = static_cast<explain::EventGroup>((now + 1) % std::size(kGroups)); });
 }
@@ -37,7 +37,7 @@ void draw_event_filter(PanelContext& c, const scene::Box& box) {
                                  "000 000")});
   Pieces nodes;
   for (const sim::NodeView& node : c.view.nodes) {
-    const std::string name = scene::node_name(node.id);
+    const std::string name = scene::node_label(node.id);
     const bool on = explain::names_node(filter.text, node.id);
     nodes.push_back(drawing::chip(
         "events.node:" + name,
@@ -76,7 +76,7 @@ void draw_event_list(PanelContext& c, Column& page) {
   const auto& lines = c.events.lines();
   if (lines.empty()) {
     return page.paragraph(tr(c.state.event_filter == explain::EventFilter{}
-                                 ? "Nothing has happened yet. Space lets time pass."
+                                 ? "Nothing has happened yet. Press Space to run."
                                  : "No event matches. Clear the filter."),
                           page.type().soft);
   }

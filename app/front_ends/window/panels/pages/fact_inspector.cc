@@ -14,7 +14,7 @@ std::vector<Figure> fact_figures(const sim::Fact& fact) {
   std::vector<Figure> figures = {{tr("event"), scene::grouped(fact.event)},
                                  {tr("tick"), sim::screen_text(fact.at)}};
   if (fact.node != raft::kNoNode) {
-    figures.push_back({tr("node"), scene::node_name(fact.node)});
+    figures.push_back({tr("node"), scene::node_label(fact.node)});
     figures.push_back({tr("its term"), std::to_string(fact.term.value)});
   } else if (fact.message != 0) {
     figures.push_back({tr("message"), "m" + std::to_string(fact.message)});
@@ -60,8 +60,7 @@ void draw_fact_inspector(PanelContext& c, Column& page) {
   const Type& type = page.type();
   const sim::Fact* fact = scene::find_fact(c.run.facts(), c.state.selected.fact);
   if (fact == nullptr) {
-    return page.paragraph(
-        tr("This lies further back than the facts that are kept around the present."), type.soft);
+    return page.paragraph(tr("This is older than the facts that are kept."), type.soft);
   }
   const words::Narration words = c.run.words(*fact);
   page.between({drawing::fact_sign(c, fact, true)}, [&](Column& beside) {
@@ -76,12 +75,13 @@ void draw_fact_inspector(PanelContext& c, Column& page) {
   page.heading(tr("Because"), causes.empty() ? "" : tr("newest first"));
   draw_chain(c, page, "cause", causes, {});
   if (causes.empty())
-    page.text(tr(fact->cause == 0 ? "Nothing led to it: time passed, or somebody acted."
-                                  : "Its cause lies further back than what is kept."),
-              type.small);
+    page.text(
+        tr(fact->cause == 0 ? "No earlier fact caused it: time passed, or a command was given."
+                            : "Its cause is older than the facts that are kept."),
+        type.small);
   const auto effects = explain::effects_of(c.run.facts(), fact->id, kMostEffects);
   if (effects.empty()) return;
-  page.heading(tr("What came of it"), tr("oldest first"));
+  page.heading(tr("What it caused"), tr("oldest first"));
   draw_chain(c, page, "effect", effects, {});
 }
 

@@ -7,7 +7,7 @@
 #include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"
@@ -37,11 +37,11 @@ void draw_link_faults(PanelContext& c, Column& page) {
   const auto split = split_of(c);
   const bool one = c.state.selected.kind == scene::Target::Kind::kNode;
   ButtonOptions cut{
-      .label = one ? tr("Cut off {1}", scene::node_name(c.state.selected.node)) : tr("Split"),
+      .label = one ? tr("Cut off {1}", scene::node_label(c.state.selected.node)) : tr("Split"),
       .enabled = split.has_value()};
   if (split)
     cut.tip = {"> " + scenario::print(sim::Command{*split}),
-               tr("Choose a node to part that one alone, or draw a line across the ring"), ""};
+               tr("Choose a node to cut off only that one, or draw a line across the ring"), ""};
   const std::string why = c.why_off(Action::kHeal);
   ButtonOptions heal{.label = tr("Heal all"),
                      .key = key_of(info(Action::kHeal)),
@@ -77,7 +77,7 @@ void draw_network_faults(PanelContext& c, Column& page) {
 }
 
 void draw_node_faults(PanelContext& c, Column& page, const sim::NodeView& node) {
-  const std::string name = scene::node_name(node.id);
+  const std::string name = scene::node_label(node.id);
   const bool stopped = node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted;
   const bool paused = node.state == sim::NodeState::kPaused;
   const sim::Command first =
@@ -88,12 +88,11 @@ void draw_node_faults(PanelContext& c, Column& page, const sim::NodeView& node) 
       .label = tr(stopped ? "Restart" : "Crash"),
       .kind = stopped ? ButtonKind::kPlain : ButtonKind::kDanger,
       .tip = {"> " + scenario::print(first),
-              tr(stopped ? "It comes back with what its disk kept" : "What is not synced is lost"),
-              ""}};
+              tr(stopped ? "It restarts from its disk" : "Unsynced writes are lost"), ""}};
   ButtonOptions pause{
       .label = tr(paused ? "Resume" : "Pause"),
       .enabled = !stopped,
-      .tip = stopped ? Tip{tr("{1} does not run", name), "", ""}
+      .tip = stopped ? Tip{tr("{1} is not running", name), "", ""}
                      : Tip{"> " + scenario::print(second), tr("A pause loses nothing"), ""}};
   page.gap(Gap::kSmall);
   page.line(
@@ -112,7 +111,7 @@ void draw_disk_faults(PanelContext& c, Column& page) {
   scene::Box place;
   Pieces disks;
   for (const sim::NodeView& node : c.view.nodes) {
-    const std::string name = scene::node_name(node.id);
+    const std::string name = scene::node_label(node.id);
     std::string faults;
     for (const std::string& fault : node.disk_faults)
       faults += (faults.empty() ? "" : ", ") + fault;
@@ -158,7 +157,7 @@ void draw_faults(PanelContext& c, Column& page) {
   ButtonOptions add{.label = tr("Add a node"),
                     .enabled = why.empty(),
                     .tip = {why.empty() ? "> " + c.line_of(Action::kAddNode) : why,
-                            tr("Other changes of the members are in the menu of a node"), ""}};
+                            tr("A node's menu has the other membership changes"), ""}};
   page.flow({part::at_least(part::Share::kHalf, piece::button("faults.add_node", std::move(add),
                                                               c.sends(Action::kAddNode)))});
   // A lesson or a puzzle may ask which rule is wrong.

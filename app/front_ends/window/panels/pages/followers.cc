@@ -4,7 +4,7 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {
@@ -41,7 +41,7 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
   std::vector<Pieces> rows;
   for (const sim::ProgressView& row : node.progress) {
     const raft::Progress& progress = row.progress;
-    rows.push_back({piece::label(scene::node_name(row.node), type.heading),
+    rows.push_back({piece::label(scene::node_label(row.node), type.heading),
                     number(progress.match.value), number(progress.next.value),
                     own ? piece::label("–", type.soft) : progress_cell(progress.state, type),
                     own ? piece::label("–", type.code) : number(progress.inflights.count()),
@@ -60,12 +60,12 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
                                                    rows);
   auto box = boxes.begin();
   for (const sim::ProgressView& row : node.progress) {
-    const std::string follower = scene::node_name(row.node);
+    const std::string follower = scene::node_label(row.node);
     part::add_tip(
         page.surface(), "inspector.progress." + follower, *box++,
         {tr("Match {1}: what {2} knows that {3} holds", std::to_string(row.progress.match.value),
-            scene::node_name(node.id), follower),
-         tr("A fact; next is a guess. Answered: ticks since its last answer"), "§5.3"});
+            scene::node_label(node.id), follower),
+         tr("Match is certain, next is a guess. Answered: ticks since its last answer"), "§5.3"});
   }
 }
 
@@ -124,7 +124,7 @@ void draw_commit_box(Column& page, const sim::NodeView& node) {
   for (const VoterIndex& voter : held) {
     const bool counts = counted && &voter == &held[middle];
     const scene::Style style = counts ? bold(colored(type.code, page.theme().accent)) : type.code;
-    Piece pair = part::joined({piece::label(scene::node_name(voter.node), type.faint),
+    Piece pair = part::joined({piece::label(scene::node_label(voter.node), type.faint),
                                piece::label(std::to_string(voter.index.value), style)});
     voters.push_back(piece::grown(
         part::measured(page, drawing::framed(part::measured(page, std::move(pair)), counts))));
@@ -145,7 +145,7 @@ void draw_followers(PanelContext& c, Column& page, const sim::NodeView& node) {
   const bool known = node.role == sim::RoleName::kLeader && !node.progress.empty();
   if (!known && !node.unknown.match) return;
   page.rule();
-  page.heading(tr("Followers as {1} knows them", scene::node_name(node.id)));
+  page.heading(tr("Followers as {1} knows them", scene::node_label(node.id)));
   if (node.unknown.match) draw_covered_note(page);
   if (!known) return;
   draw_progress_table(c, page, node);

@@ -3,8 +3,8 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
 #include "app/front_ends/window/state/changes.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/fact_sign.h"
@@ -23,7 +23,7 @@ Piece disk_state(const PanelContext& c, const Type& type, const sim::NodeView& n
   sign.stretch = Piece::Stretch::kFixed;
   return piece::touchable(
       "inspector.disk", sign,
-      {tr("Disk of {1}: {2} used", scene::node_name(node.id), bytes_text(node.disk_bytes)),
+      {tr("Disk of {1}: {2} used", scene::node_label(node.id), bytes_text(node.disk_bytes)),
        syncing ? tr("{1} writes are not durable yet", node.pending_epochs)
                : tr("Everything written is durable"),
        ""});
@@ -34,7 +34,7 @@ void draw_node_title(const PanelContext& c, Column& page, const sim::NodeView& n
   // `role_since` says nothing about when a node was paused or crashed.
   const bool running = node.state == sim::NodeState::kUp && !node.unknown.role;
   const std::string role = scene::role_label(node);
-  page.line({drawing::large_term_badge(node), piece::label(scene::node_name(node.id), type.title),
+  page.line({drawing::large_term_badge(node), piece::label(scene::node_label(node.id), type.title),
              piece::text(running ? tr("{1} since tick", role) : role, type.soft),
              piece::label(running ? sim::screen_text(node.role_since) : "",
                           colored(type.code, type.soft.color)),
@@ -67,7 +67,7 @@ std::vector<Figure> node_figures(const PanelContext& c, const sim::NodeView& nod
   const sim::Unknown& unknown = node.unknown;
   using scene::figure_text;
   return {{tr("term"), figure_text(node.term.value, unknown.term)},
-          {tr("vote"), unknown.vote ? figure_text(0, unknown.vote) : scene::node_name(node.vote)},
+          {tr("vote"), unknown.vote ? figure_text(0, unknown.vote) : scene::node_label(node.vote)},
           {tr("first"), figure_text(node.first.value, unknown.last)},
           {tr("last"), figure_text(node.last.value, unknown.last)},
           {tr("durable"), figure_text(node.durable.value, unknown.durable), durable},
@@ -112,8 +112,7 @@ void draw_decisions(PanelContext& c, Column& page, raft::NodeId node) {
   }
   page.rule();
   page.heading(tr("Why"), tr("newest first"));
-  if (decisions.empty())
-    page.text(tr("Nothing decided within the facts still kept."), page.type().small);
+  if (decisions.empty()) page.text(tr("No recent decisions."), page.type().small);
   for (std::size_t i = 0; i < decisions.size(); ++i) {
     const explain::Reasoned& decision = decisions[i];
     const float reason = decision.why.empty() ? 0 : line_height(page.type().small);
@@ -135,7 +134,7 @@ void draw_node_inspector(PanelContext& c, Column& page, const sim::NodeView& nod
   const scene::Box figures = draw_figures(c, page, node_figures(c, node), true);
   if (c.run.covers().any() && node.unknown != sim::Unknown{})
     part::add_tip(page.surface(), "inspector.covered", figures,
-                  {tr("Covered until the next answer"), "", ""});
+                  {tr("Hidden until you answer"), "", ""});
   draw_followers(c, page, node);
   draw_node_votes(page, node);
   draw_decisions(c, page, node.id);

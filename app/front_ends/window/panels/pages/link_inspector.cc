@@ -10,7 +10,7 @@ void draw_link_inspector(PanelContext& c, Column& page) {
   const Type& type = page.type();
   const raft::NodeId from = c.state.selected.from, to = c.state.selected.to;
   const Piece title =
-      piece::label(tr("{1} to {2}", scene::node_name(from), scene::node_name(to)), type.title);
+      piece::label(tr("{1} to {2}", scene::node_label(from), scene::node_label(to)), type.title);
   const sim::LinkView* link = link_between(c.view, from, to);
   if (link == nullptr) {
     page.line({title});

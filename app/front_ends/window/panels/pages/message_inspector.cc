@@ -3,7 +3,7 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/forecast.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
@@ -82,7 +82,7 @@ void draw_forecast(const PanelContext& c, Column& page, const sim::MessageView& 
   const explain::Forecast& forecast = c.run.forecast(message);
   if (forecast.steps.empty() && !covered) return;
   page.rule();
-  page.heading(tr("What {1} will make of it", scene::endpoint_name(message.to)),
+  page.heading(tr("What {1} will do with it", scene::endpoint_name(message.to)),
                covered ? "" : tr("as things stand"));
   if (covered) return draw_covered_note(page);
   std::size_t number = 0;
@@ -121,9 +121,10 @@ void draw_message_inspector(PanelContext& c, Column& page) {
   const Type& type = page.type();
   const sim::MessageView* message = find_message(c.view, c.state.selected.message);
   if (message == nullptr) {
-    return page.paragraph(tr("m{1} is no longer under way. The event list tells what became of it.",
-                             c.state.selected.message),
-                          type.soft);
+    return page.paragraph(
+        tr("m{1} is no longer in flight. The event list shows what happened to it.",
+           c.state.selected.message),
+        type.soft);
   }
   page.line({drawing::message_sign(*message),
              piece::label("m" + std::to_string(message->id), type.figure),

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 
 namespace ui {
 

@@ -5,7 +5,7 @@
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/moments.h"
 #include "app/pictures/explain/printed_log.h"
 #include "app/pictures/scene/ring.h"
@@ -38,13 +38,14 @@ void draw_first_difference(PanelContext& c, Column& page, const session::Milesto
 void draw_try_again(PanelContext& c, Column& page, const session::Session& session) {
   const std::string event = scene::grouped(again_at(session).events);
   bool pressed = false;
-  page.flow({piece::button("core.again",
-                           {.label = tr("Build it again and try event {1}", event),
-                            .key = "Enter",
-                            .kind = ButtonKind::kPrimary,
-                            .tip = {tr("Plays the same run into your program as it is by now"),
-                                    tr("Build it yourself first, where it has to be built"), ""}},
-                           [&] { pressed = true; })});
+  page.flow(
+      {piece::button("core.again",
+                     {.label = tr("Build it again and try event {1}", event),
+                      .key = "Enter",
+                      .kind = ButtonKind::kPrimary,
+                      .tip = {tr("Replays the same run with the current version of your program"),
+                              tr("Compile it first, if it needs that"), ""}},
+                     [&] { pressed = true; })});
   const bool enter_is_taken = c.state.selected.kind == scene::Target::Kind::kMessage ||
                               c.state.dialog.open != Dialog::kNone || c.gui.menu_open ||
                               c.state.welcome_open || c.state.tour;
@@ -96,7 +97,7 @@ void draw_printed(PanelContext& c, Column& page, const std::vector<session::Prin
   CoreState& core = c.state.core;
   const bool one = c.state.selected.kind == scene::Target::Kind::kNode;
   const raft::NodeId node = one ? c.state.selected.node : raft::kNoNode;
-  page.heading(one ? tr("What {1} printed", scene::node_name(node)) : tr("What they printed"),
+  page.heading(one ? tr("What {1} printed", scene::node_label(node)) : tr("What they printed"),
                tr("newest first"));
   page.line({piece::input("core.find", core.find,
                           {.hint = tr("find in what was printed"), .mono = false})});
@@ -107,12 +108,10 @@ void draw_printed(PanelContext& c, Column& page, const std::vector<session::Prin
   c.printed.update(printed, {node, core.find, core.unfolded, letters});
   const auto& rows = c.printed.rows();
   if (rows.empty()) {
-    return page.text(
-        core.find.empty()
-            ? tr("Nothing so far. Each line that your program writes to standard error stands "
-                 "here, at the event that it came of.")
-            : tr("No printed line has this."),
-        page.type().soft);
+    return page.text(core.find.empty() ? tr("Nothing yet. Each line that your program writes to "
+                                            "standard error appears here, at its event.")
+                                       : tr("No printed line matches."),
+                     page.type().soft);
   }
   const std::uint64_t now = c.view.position.events;
   // The current row is the newest one that the run has reached.

@@ -61,9 +61,4 @@ std::string ratio_text(const sim::Ratio& ratio);
 // Returns null if the two nodes have no link.
 const sim::LinkView* link_between(const sim::ClusterView& view, raft::NodeId from, raft::NodeId to);
 
-// For panels that place things by hand: `y` is the rule's height, or the title's baseline.
-void draw_rule(Surface& s, float x, float y, float w);
-void draw_section(Surface& s, float x, float y, float w, const std::string& title,
-                  const std::string& right = "");
-
 }  // namespace ui

@@ -5,7 +5,7 @@
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/tab_bar.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 
@@ -45,8 +45,8 @@ std::vector<PageTab> page_tabs(const PanelContext& c) {
 std::string node_summary(const sim::NodeView& node) {
   std::string words = scene::role_label(node);
   if (node.role == sim::RoleName::kFollower && node.leader != raft::kNoNode)
-    words = tr("{1} of {2}", words, scene::node_name(node.leader));
-  if (node.vote != raft::kNoNode) words = tr("{1}, voted {2}", words, scene::node_name(node.vote));
+    words = tr("{1} of {2}", words, scene::node_label(node.leader));
+  if (node.vote != raft::kNoNode) words = tr("{1}, voted {2}", words, scene::node_label(node.vote));
   return words;
 }
 
@@ -58,7 +58,7 @@ void draw_folded_inspector(PanelContext& c, const scene::Box& box) {
   Pieces pieces{drawing::folded_arrow(), piece::text(tr("Inspector"), type.soft)};
   if (const sim::NodeView* node = c.view.node(c.state.selected.node)) {
     pieces = {drawing::folded_arrow(), drawing::term_badge(node->term),
-              piece::label(scene::node_name(node->id), type.subtitle),
+              piece::label(scene::node_label(node->id), type.subtitle),
               piece::text(node_summary(*node), type.soft)};
   }
   const Touch touch =

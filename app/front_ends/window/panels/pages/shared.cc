@@ -3,14 +3,14 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 
 namespace ui {
 
 void draw_covered_note(Column& page) {
   page.gap(Gap::kSmall);
   page.between({drawing::cover()}, [](Column& beside) {
-    beside.text(tr("Covered until the next answer"), beside.type().soft);
+    beside.text(tr("Hidden until you answer"), beside.type().soft);
   });
   page.gap(Gap::kMedium);
 }

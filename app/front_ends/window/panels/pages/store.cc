@@ -1,6 +1,6 @@
 // The page "Store": the keys and values that one node has applied.
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {
@@ -27,8 +27,7 @@ void draw_store(PanelContext& c, Column& page) {
   if (node == nullptr || node->rows == nullptr) return;
   if (node->unknown.store) return draw_covered_note(page);
   const bool down = node->state == sim::NodeState::kDown;
-  const std::string whose =
-      tr(down ? "on {1}, as its disk has it" : "on {1}", scene::node_name(node->id));
+  const std::string whose = tr(down ? "on the disk of {1}" : "on {1}", scene::node_label(node->id));
   const std::string keys =
       count_text(node->rows->size(), tr_later("{1} key"), tr_later("{1} keys"));
   page.line({piece::text(whose, page.type().faint), piece::fill(),

@@ -4,7 +4,7 @@
 
 #include "app/front_ends/window/panels/pages/drawings/byte_dump.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/entry_words.h"
 #include "app/pictures/explain/wire_fields.h"
 #include "app/simulation/scenario/print.h"
@@ -110,13 +110,12 @@ const FieldRow* row_at(const FieldRows& rows, std::size_t byte) {
 }
 
 Tip field_tip(const WireField& field) {
-  return {
-      tr("{1} is field {2}", field.name, field.number),
-      field.type == WireType::kVarint
-          ? tr("A varint: seven bits of the number in each byte, the lowest first. The highest "
-               "bit says that more follow.")
-          : tr("Length-delimited: behind the number of the field stands how many bytes follow."),
-      ""};
+  return {tr("{1} is field {2}", field.name, field.number),
+          field.type == WireType::kVarint
+              ? tr("A varint: seven bits of the number in each byte, the lowest first. The highest "
+                   "bit says that more follow.")
+              : tr("Length-delimited: the field number is followed by the number of bytes."),
+          ""};
 }
 
 void draw_field_row(Column& item, const FieldRow& row) {
@@ -167,7 +166,8 @@ void draw_wire_bytes(Column& page, const sim::MessageView& message) {
   for (const std::string_view name : explain::fields_without_bytes(fields))
     without += (without.empty() ? "" : ", ") + std::string(name);
   if (!without.empty())
-    page.paragraph(tr("What is 0 or empty takes no bytes: {1}.", without), page.type().faint);
+    page.paragraph(tr("Fields that are 0 or empty take no bytes: {1}.", without),
+                   page.type().faint);
 }
 
 void draw_wire_choice(PanelContext& c, Column& page, const sim::MessageView& message) {
@@ -175,8 +175,8 @@ void draw_wire_choice(PanelContext& c, Column& page, const sim::MessageView& mes
   const bool on = message.wire != nullptr;
   const sim::Command command = sim::SetOption{{}, "wire", on ? "off" : "on"};
   const Tip tip{"> " + scenario::print(command),
-                tr("Whether their receiver reads bytes or gets the sender's value: all else that "
-                   "happens is the same."),
+                tr("The receiver decodes bytes, or gets the sender's value directly. The run is "
+                   "the same either way."),
                 ""};
   const std::string now =
       tr(on ? "Messages travel as bytes." : "Messages travel as values of the program.");

@@ -54,7 +54,7 @@ Piece named_cylinder(const sim::NodeView& node) {
                 const float x = box.x + box.w / 2;
                 scene::draw_cylinder(s.pen(), x - 9, box.y + 2, 18, 22, scene::disk_look(node),
                                      0.5f);
-                s.list().text(x, box.y + 39, scene::node_name(node.id),
+                s.list().text(x, box.y + 39, scene::node_label(node.id),
                               {.size = 13, .color = s.t().ink2, .anchor = scene::Anchor::kMiddle});
               }};
 }

@@ -60,8 +60,7 @@ void draw_faults_tab(Surface& s, const scene::Box& box, Page& chosen) {
 }
 
 void draw_fold_button(Surface& s, const scene::Box& box, bool& folded) {
-  const std::string tip =
-      tr(folded ? "Give the inspector its room back" : "Fold the inspector: more room for this");
+  const std::string tip = tr(folded ? "Unfold the inspector" : "Fold the inspector to make room");
   if (touch_tab_button(s, "pane.fold", box, tip)) folded = !folded;
   const float x = box.x + box.w / 2, y = box.y + box.h / 2, up = folded ? 3.0f : -3.0f;
   s.list().path({{x - 5, y - up}, {x, y + up}, {x + 5, y - up}}, false,

@@ -1,4 +1,4 @@
-#include "app/front_ends/window/panels/pages/parts.h"
+#include "app/front_ends/window/widgets/parts.h"
 
 #include <algorithm>
 #include <memory>
@@ -134,27 +134,10 @@ bool skip_dense_item(Column& column, float content_height) {
   return true;
 }
 
-Touch dense_item(Column& column, const std::string& name, const ItemOptions& options,
+Touch dense_item(Column& column, const std::string& name, ItemOptions options,
                  const Column::Content& content) {
-  constexpr float kAbove = kSmallGap / 2, kBeside = 10;
-  Surface& s = column.surface();
-  const std::size_t first_shape = s.list().shapes().size();
-  const scene::Box top = column.picture(kAbove);
-  Column inside(s, {top.x, top.bottom()}, top.w);
-  content(inside);
-  const scene::Box rest = column.picture(inside.used().h + kAbove);
-  const scene::Box box{top.x - kBeside, top.y, top.w + 2 * kBeside, top.h + rest.h};
-  const Touch touch = s.touch(name, box, true, options.focusable);
-  s.tip(name, touch, options.tip);
-  const scene::Color fill = options.chosen || touch.hovered ? s.t().select : options.fill;
-  if (!fill.visible()) return touch;
-  const std::size_t background = s.list().shapes().size();
-  s.list().rect(box, kSmallGap,
-                {.fill = fill,
-                 .stroke = options.chosen ? s.t().accent : scene::Color{},
-                 .width = 1.5f * s.t().line});
-  s.list().send_back(background, first_shape);
-  return touch;
+  options.dense = true;
+  return column.item(name, options, content);
 }
 
 scene::Box reserve_item(Column& column, std::size_t lines) {

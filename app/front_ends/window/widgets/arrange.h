@@ -1,4 +1,4 @@
-// More ways to arrange content in a Column, for the panels of this folder.
+// More ways to arrange content in a Column. Most of them measure it before they draw it.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,4 @@
-#include "app/front_ends/window/panels/lessons/arrange.h"
+#include "app/front_ends/window/widgets/arrange.h"
 
 #include <algorithm>
 #include <cmath>

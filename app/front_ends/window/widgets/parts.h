@@ -1,4 +1,4 @@
-// Layout that the pages need beyond Column and its pieces. Nothing here knows about Raft.
+// Pieces made of other pieces, and helpers for dense lists.
 #pragma once
 
 #include <cstdint>
@@ -34,7 +34,7 @@ void hanging(Column& column, const Piece& label, const std::string& text,
 // Ends a row of a long_list() with a gap, which counts as part of the row.
 void end_row(Column& row, Gap gap);
 // Like Column::item(), with half as much room above and below.
-Touch dense_item(Column& column, const std::string& name, const ItemOptions& options,
+Touch dense_item(Column& column, const std::string& name, ItemOptions options,
                  const Column::Content& content);
 // If the next dense item would be out of sight, reserves its room and returns true.
 bool skip_dense_item(Column& column, float content_height);
