@@ -97,7 +97,7 @@ def used(root):
 
 
 # What pictures and panels write past tr(): keys, the program's name, commands.
-BARE = {"Tab", "Enter", "Esc", "Ctrl+O", "Raftarium", "links only",
+BARE = {"Tab", "Enter", "Esc", "Ctrl+O", "Ctrl+Home", "Raftarium", "links only",
         "leader any    applied n3 >= 5    halted n2"}
 BARE_FOLDERS = ("app/pictures/scene/", "app/front_ends/window/panels/")
 SENTENCE = re.compile(r"^[A-Z][a-z]+|[a-z]{2,} [a-z]{2,}")

@@ -104,7 +104,7 @@ TEST_F(ExportDialog, AsksBeforeItOverwrites) {
   h.frame(2);
   ASSERT_TRUE(h.click("dialog.yes"));
   EXPECT_FALSE(h.state().exporting.running);
-  EXPECT_NE(h.state().dialog.error.find("is there already"), std::string::npos);
+  EXPECT_NE(h.state().dialog.error.find("already exists"), std::string::npos);
   EXPECT_EQ(*files::read_file(path("a.json"), 100), "mine");
   h.frame(2);
   ASSERT_TRUE(h.click("dialog.yes"));

@@ -472,7 +472,7 @@ TEST_F(LessonPaneTest, ABlockThatFailsInItsOwnRunIsTheFilesFault) {
   EXPECT_NE(run().error.find("at_fault.md:9:1: "), std::string::npos) << run().error;
   std::string all;
   for (const Fonts::Drawn& text : h.drawn()) all += text.text + " ";
-  EXPECT_NE(all.find("The file of this lesson is at fault"), std::string::npos) << all;
+  EXPECT_NE(all.find("This lesson's file has an error"), std::string::npos) << all;
   EXPECT_EQ(all.find("your run"), std::string::npos) << all;
   EXPECT_FALSE(h.has("lesson.own_run"));
   write("tick 2");

@@ -329,7 +329,7 @@ TEST(Caption, TellsWhatSomebodyDidToTheNetwork) {
   EXPECT_EQ(told("partition {n1 n2} {n3 n4 n5}"),
             "The network is cut into parts: n1 n2 | n3 n4 n5");
   EXPECT_EQ(told("cut n3->n4"), "The link n3→n4 is cut");
-  EXPECT_EQ(told("mend n3->n4"), "The link n3→n4 is whole again");
+  EXPECT_EQ(told("mend n3->n4"), "The link n3→n4 is restored");
   EXPECT_EQ(told("links only n1-n2 n2-n3"), "All links are cut but n1–n2, n2–n3");
   EXPECT_EQ(told("heal"), "All links restored");
   EXPECT_EQ(h.state().told.event, h.session().position().events);

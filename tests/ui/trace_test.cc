@@ -170,7 +170,7 @@ TEST_F(TraceWindow, IsPlayedSteppedAndCheckedButNotActedOn) {
   h.key('2');
   h.key('C');
   EXPECT_EQ(h.session().commands().size(), 0u);
-  EXPECT_NE(h.state().notice.find("not acted on"), std::string::npos);
+  EXPECT_NE(h.state().notice.find("read-only"), std::string::npos);
   for (const Action action : {Action::kHeal, Action::kUndo, Action::kBookmark, Action::kBranches})
     EXPECT_NE(h.app().why_off(action), "") << info(action).name;
   EXPECT_FALSE(h.has("console"));

@@ -1,11 +1,15 @@
 // Help > Keys: every key, grouped by what it acts on. One key can appear in several groups.
 #include <algorithm>
 #include <array>
+#include <span>
 
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
+#include "app/front_ends/window/widgets/arrange.h"
 
 namespace ui {
 namespace {
+
+constexpr const char* kWidestKeys = "Ctrl+Home";
 
 struct Line {
   std::string keys;  // empty: a heading
@@ -53,44 +57,55 @@ std::vector<Group> groups() {
   return out;
 }
 
-// Splits the groups into at most `count` columns, and keeps the longest column short.
-std::vector<Group> in_columns(const std::vector<Group>& groups, std::size_t count) {
-  for (std::size_t most = 1;; ++most) {
-    std::vector<Group> columns;
-    for (const Group& group : groups) {
-      if (columns.empty() || columns.back().size() + group.size() > most) columns.emplace_back();
-      columns.back().insert(columns.back().end(), group.begin(), group.end());
-    }
-    if (columns.size() <= count) return columns;
+void draw_key_group(Column& column, const Group& lines) {
+  const Type& type = column.type();
+  column.heading(lines.front().label);
+  for (const Line& line : std::span(lines).subspan(1)) {
+    column.between({piece::label(line.keys, type.code, kWidestKeys)},
+                   [&](Column& words) { words.text(line.label, type.soft); });
   }
 }
 
-void draw_key_lines(Column& column, const Group& lines) {
-  const Type& type = column.type();
-  const auto width = [&](const Line& line) {
-    return column.surface().list().width(line.keys, type.code);
-  };
-  const Line& widest =
-      *std::max_element(lines.begin(), lines.end(),
-                        [&](const Line& a, const Line& b) { return width(a) < width(b); });
-  for (const Line& line : lines) {
-    if (line.keys.empty()) {
-      column.heading(line.label);
-    } else {
-      column.between({piece::label(line.keys, type.code, widest.keys)},
-                     [&](Column& words) { words.text(line.label, type.soft); });
+// Gives each group a column, in order, so that the highest of `count` columns is as low as it can.
+std::vector<std::size_t> spread_over_columns(const std::vector<float>& heights, std::size_t count) {
+  for (float most = *std::max_element(heights.begin(), heights.end());;
+       most += arrange::length(Gap::kSmall)) {
+    std::vector<std::size_t> columns;
+    std::size_t column = 0;
+    float used = 0;
+    for (const float height : heights) {
+      if (used + height > most) {
+        ++column;
+        used = 0;
+      }
+      used += height;
+      columns.push_back(column);
     }
+    if (column < count) return columns;
   }
 }
 
 }  // namespace
 
-void draw_keys(PanelContext& /*c*/, DialogBox& box) {
+void draw_keys(PanelContext& c, DialogBox& box) {
   constexpr std::size_t kMostColumns = 3;
-  const std::vector<Group> columns =
-      in_columns(groups(), box.cells_in_row(kMostColumns, Cell::kText));
-  box.grid(columns.size(), kMostColumns, Cell::kText,
-           [&](Column& column, std::size_t i) { draw_key_lines(column, columns[i]); });
+  const std::size_t count = box.cells_in_row(kMostColumns, Cell::kText);
+  const std::vector<Group> all = groups();
+  std::vector<std::size_t> columns;
+  box.grid(count, count, Cell::kText, [&](Column& column, std::size_t number) {
+    if (columns.empty()) {
+      std::vector<float> heights;
+      heights.reserve(all.size());
+      for (const Group& group : all) {
+        heights.push_back(arrange::height_of(
+            c.gui, column.width(), [&](Column& hidden) { draw_key_group(hidden, group); }));
+      }
+      columns = spread_over_columns(heights, count);
+    }
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if (columns[i] == number) draw_key_group(column, all[i]);
+    }
+  });
   box.scroll_with_arrows();
   box.foot({.no = tr("Close")});
 }
