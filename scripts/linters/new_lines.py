@@ -63,9 +63,7 @@ def new_lines(root: Path, base: str = BASE) -> dict[str, set[int]]:
     diff = _git(root, "-c", "core.quotePath=false", "diff", "--unified=0", "--find-renames", "--no-color",
                 "--no-ext-diff", "--src-prefix=a/", "--dst-prefix=b/", base, "--", *CODE)
     for path, first, run in _added_runs(diff):
-        # Moving a folder changes these in every file, and no linter has anything to say about them.
-        includes = {number for number, line in enumerate(run, first) if line.startswith('#include "')}
-        numbers = set(_without_moved(first, run, old)) - includes
+        numbers = set(_without_moved(first, run, old))
         if numbers:
             found.setdefault(path, set()).update(numbers)
     for path in _git(root, "ls-files", "-z", "--others", "--exclude-standard", "--", *CODE).split("\0"):

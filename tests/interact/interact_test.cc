@@ -2,6 +2,8 @@
 // in tests/conformance are etcd's recordings, those in tests/interact our own.
 #include "app/checking/interact/run.h"
 
+#include <gtest/gtest.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
