@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs one check of the tree, or all: tidy.py [layers|listed|determinism|portable|places|length|literals|words|steps|cited|links|literature|manual]..."""
+"""Runs the named checks of the tree, or all: tidy.py [CHECK...]. CHECKS lists them."""
 
 import sys
 from pathlib import Path

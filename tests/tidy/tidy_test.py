@@ -174,7 +174,8 @@ raftarium walk
     def test_a_table_that_has_moved(self):
         self.assert_bad(manual, "app/front_ends/window/actions/actions.cc", "\n", "app/front_ends/window/actions/actions.cc:1", "no table")
         row = """    {Action::kOpen, Menu::kFile, "file.open", "Open…", "Ctrl+O", 'O', true, "Open a file", "", OnWindow{open}},\n"""
-        self.assert_bad(manual, "app/front_ends/window/actions/actions.cc", "\n" + row, "app/front_ends/window/actions/actions.cc:2", "cannot read this action")
+        self.assert_bad(manual, "app/front_ends/window/actions/actions.cc", "\n" + row,
+                        "app/front_ends/window/actions/actions.cc:2", "cannot read this action")
 
 
 class Layers(TreeTest):
@@ -182,7 +183,8 @@ class Layers(TreeTest):
         for path, name in [
                 ("raft/a.cc", "kv/server.h"), ("raft/a.cc", "app/simulation/cluster/view.h"), ("kv/a.h", "storage/sim_disk.h"),
                 ("storage/a.cc", "app/simulation/cluster/cluster.h"), ("app/simulation/cluster/a.cc", "app/checking/checks/check.h"),
-                ("app/simulation/scenario/a.cc", "app/simulation/session/session.h"), ("app/checking/checks/a.cc", "app/simulation/scenario/parser.h"),
+                ("app/simulation/scenario/a.cc", "app/simulation/session/session.h"),
+                ("app/checking/checks/a.cc", "app/simulation/scenario/parser.h"),
                 ("app/teaching/lesson/a.cc", "app/front_ends/window/window.h"), ("app/pictures/scene/a.cc", "app/simulation/session/session.h"),
                 ("app/pictures/export/a.cc", "app/front_ends/window/window.h"), ("app/front_ends/window/a.cc", "app/front_ends/cli/main.h"),
                 ("raft/a.cc", "tests/raft/cluster.h")]:
@@ -216,7 +218,8 @@ class Layers(TreeTest):
 
     def test_good_ones(self):
         for path, name in [("kv/a.cc", "raft/types.h"), ("storage/a.cc", "kv/store.h"), ("app/simulation/cluster/a.cc", "storage/sim_disk.h"),
-                           ("app/simulation/session/a.cc", "app/simulation/scenario/parser.h"), ("app/pictures/export/a.cc", "app/pictures/scene/display_list.h"),
+                           ("app/simulation/session/a.cc", "app/simulation/scenario/parser.h"),
+                           ("app/pictures/export/a.cc", "app/pictures/scene/display_list.h"),
                            ("tests/ui/a_test.cc", "app/simulation/cluster/cluster.h"), ("app/front_ends/cli/a.cc", "app/checking/fuzz/fuzz.h")]:
             with self.subTest(path=path, name=name):
                 self.assert_good(layers, path, f'#include "{name}"\n')

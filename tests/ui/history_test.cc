@@ -179,7 +179,7 @@ TEST(HistoryView, TermsHaveAChartWithTheirLeaders) {
   EXPECT_TRUE(wide.draws("Terms over time"));
   EXPECT_TRUE(wide.draws("Log length"));
   const raft::NodeId old = wide.view().leader;
-  play(wide.session(), {("crash " + scene::node_label(old)).c_str(), "tick 40"});
+  play(wide.session(), {"crash " + scene::node_label(old), "tick 40"});
   ASSERT_NE(wide.view().leader, old);
   wide.state().history.ticks = 80;
   EXPECT_TRUE(wide.draws(scene::node_label(wide.view().leader)));

@@ -44,4 +44,4 @@ raftarium_messages(recording_generated recording.proto .)
 
 target_link_libraries(session
   PUBLIC check files readers scenario sim
-  PRIVATE os recording_generated nlohmann_json::nlohmann_json)
+  PRIVATE os recording_generated ZLIB::ZLIB nlohmann_json::nlohmann_json)
