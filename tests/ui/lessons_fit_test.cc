@@ -211,6 +211,16 @@ TEST(GuideFits, Welcome) {
   expect_panel_fits("###welcome", [](Harness& h) { h.app().begin_first_start(); });
 }
 
+TEST(GuideFits, TheWelcomeCardLeavesTheButtonsFree) {
+  for (const ImVec2 size : {ImVec2{864, 540}, ImVec2{1024, 768}, ImVec2{1440, 900}}) {
+    Harness h(with_leader(), size.x, size.y);
+    h.state().welcome_open = true;
+    h.frame(2);
+    ASSERT_TRUE(h.click("quick.write"));
+    EXPECT_EQ(h.view().requests.size(), 1u) << size.x;
+  }
+}
+
 TEST(GuideFits, Tour) {
   expect_panel_fits("###tour", [](Harness& h) {
     h.app().perform(Action::kTour);

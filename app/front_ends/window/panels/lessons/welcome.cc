@@ -110,16 +110,16 @@ void add_welcome(PanelContext& c, Column& column) {
 
 // The room for the card is right of the ring, or below it in a small window.
 scene::Box welcome_room(const Layout& l) {
-  constexpr float kWidthBeside = 556, kWidthBelow = 940, kAround = 40;
+  constexpr float kWidthBeside = 556, kWidthBelow = 940, kAround = 40, kLeastRing = 140;
   constexpr float kEdge = arrange::length(Gap::kSmall);
   if (!l.tabbed) {
     const float right = l.has_pane ? l.pane.x : l.w,
                 top = l.stage.y + kEdge + (l.small ? 0 : kAround);
     return {right - kAround - kWidthBeside, top, kWidthBeside, l.h - top - kEdge};
   }
-  const float below_ring =
-      l.narrow || l.has_logs ? l.stage.bottom()
-                             : std::max(l.stage.bottom() - kWelcomeFoot, l.stage.y + kWelcomeFoot);
+  const float below_ring = l.narrow || l.has_logs
+                               ? l.stage.bottom()
+                               : std::max(l.stage.bottom() - kWelcomeFoot, l.stage.y + kLeastRing);
   const float top = std::min(below_ring, l.h - kWelcomeFoot - kEdge);
   const float width = std::min(kWidthBelow, l.w - 2 * kEdge);
   return {(l.w - width) / 2, top, width, l.h - top - kEdge};
