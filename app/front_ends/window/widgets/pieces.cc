@@ -8,7 +8,7 @@ namespace ui {
 namespace {
 
 constexpr float kControlHeight = 30, kFieldHeight = 32;
-constexpr float kLeastField = 96;  // the width of a field or a slider, before it grows
+constexpr float kLeastField = 96;  // the width of a field or a bar, before it grows
 
 Piece of_size(scene::Point size, std::function<void(Surface&, const scene::Box&)> paint,
               Piece::Stretch stretch = Piece::Stretch::kFixed) {
@@ -206,17 +206,6 @@ Piece choice(std::string name, std::vector<Option> options) {
 Piece either(std::string name, const char* first, const char* second, bool& is_first) {
   return choice(std::move(name), {{first, is_first, [&is_first] { is_first = true; }},
                                   {second, !is_first, [&is_first] { is_first = false; }}});
-}
-
-Piece slider(std::string name, float value, std::function<void(float)> on_change) {
-  const auto paint = [name = std::move(name), value, on_change = std::move(on_change)](
-                         Surface& s, const scene::Box& box) {
-    constexpr float kKnob = 8;
-    const float now =
-        ui::slider(s, name, box.x + kKnob, box.y + box.h / 2, box.w - 2 * kKnob, value);
-    if (now != value) on_change(now);
-  };
-  return of_size({kLeastField, 24}, paint, Piece::Stretch::kGrows);
 }
 
 Piece input(std::string name, std::string& text, InputOptions options, Callback on_enter) {

@@ -85,8 +85,6 @@ struct Option {
 Piece choice(std::string name, std::vector<Option> options);
 // A choice of two.
 Piece either(std::string name, const char* first, const char* second, bool& is_first);
-// `value` is from 0 to 1.
-Piece slider(std::string name, float value, std::function<void(float)> on_change);
 Piece input(std::string name, std::string& text, InputOptions options, Callback on_enter = {});
 
 }  // namespace piece
