@@ -68,7 +68,6 @@ raftarium_library(ui
   state/traced_run.cc
   state/ui_state.cc
   state/violations.cc
-  widgets/arrange.cc
   widgets/code_boxes.cc
   widgets/column.cc
   widgets/dialog_box.cc
@@ -77,7 +76,6 @@ raftarium_library(ui
   widgets/gui.cc
   widgets/imgui_back_end.cc
   widgets/kept_drawings.cc
-  widgets/parts.cc
   widgets/pictures.cc
   widgets/pieces.cc
   widgets/rich_text.cc

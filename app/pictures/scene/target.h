@@ -14,10 +14,10 @@ using raft::NodeId;
 struct Target {
   enum class Kind : std::uint8_t { kNone, kNode, kMessage, kLink, kFact };
   Kind kind = Kind::kNone;
-  NodeId node;  // of a fact: where it happened; 0: at a client or on the network
+  NodeId node{};  // of a fact: where it happened; 0: at a client or on the network
   std::uint64_t fact = 0;
   std::uint64_t message = 0;  // of a fact: which one it is about
-  NodeId from, to;            // of a link, directed
+  NodeId from{}, to{};        // of a link, directed
   bool operator==(const Target&) const = default;
 };
 

@@ -1,16 +1,15 @@
 #include "app/front_ends/window/widgets/column.h"
 
 #include <algorithm>
-#include <cmath>
+#include <limits>
 
 namespace ui {
 namespace {
 
 constexpr float kBetweenPieces = 8;
+constexpr float kItemReach = 10;  // of its background, at both sides of its text
 
-constexpr float units(Gap gap) { return static_cast<float>(gap); }
-
-bool takes_room(const Piece& piece) { return piece.measure || !piece.text.empty(); }
+float with_gap(float width) { return width > 0 ? width + length(Gap::kMedium) : 0; }
 
 // Shrinks the widest of the widths first, until together they are `excess` less.
 void shrink_widest(std::vector<float*> widths, float& excess) {
@@ -30,7 +29,7 @@ void shrink_widest(std::vector<float*> widths, float& excess) {
 void fit_widths(const Piece* pieces, std::vector<scene::Point>& sizes, float room) {
   float excess = -room - kBetweenPieces, growing = 0;
   for (std::size_t i = 0; i < sizes.size(); ++i) {
-    if (takes_room(pieces[i])) excess += sizes[i].x + kBetweenPieces;
+    if (pieces[i].takes_room()) excess += sizes[i].x + kBetweenPieces;
     if (pieces[i].stretch == Piece::Stretch::kGrows) ++growing;
   }
   for (std::size_t i = 0; i < sizes.size() && excess < 0; ++i) {
@@ -50,13 +49,13 @@ void fit_widths(const Piece* pieces, std::vector<scene::Point>& sizes, float roo
 }  // namespace
 
 Column::Column(Surface& s, float margin, Gap top)
-    : Column(s, {margin, units(top)}, s.w() - 2 * margin) {}
+    : Column(s, {margin, length(top)}, s.w() - 2 * margin) {}
 
 Column::Column(Surface& s, scene::Point corner, float width)
     : s_(s), type_(s.t()), x_(corner.x), top_(corner.y), width_(std::max(1.0f, width)), y_(top_) {}
 
 float Column::begin() {
-  if (y_ > top_) y_ += units(gap_);
+  if (y_ > top_) y_ += length(gap_);
   gap_ = Gap::kNone;
   return y_;
 }
@@ -66,10 +65,10 @@ Column Column::inner(float left, float right, float down) {
 }
 
 std::size_t Column::lines_left(float line, float reserved) const {
-  return static_cast<std::size_t>(std::max(0.0f, s_.h() - y_ - units(gap_) - reserved) / line);
+  return static_cast<std::size_t>(std::max(0.0f, s_.h() - y_ - length(gap_) - reserved) / line);
 }
 
-void Column::scroll_if_needed() { s_.content(y_ + units(Gap::kMedium)); }
+void Column::scroll_if_needed() { s_.content(y_ + length(Gap::kMedium)); }
 
 void Column::gap(Gap gap) { gap_ = std::max(gap_, gap); }
 
@@ -94,7 +93,7 @@ void Column::heading(const std::string& title, const std::string& aside) {
 
 void Column::text(std::string_view text, const scene::Style& style) {
   for (std::string& one : wrapped(s_.list().measure(), text, width_, style))
-    piece::label(std::move(one), style).draw(s_, picture(line_height(style)), 0);
+    piece::label(std::move(one), style).draw(s_, picture(line_height(style)));
 }
 
 void Column::paragraph(std::string_view text, const scene::Style& style) {
@@ -120,7 +119,7 @@ scene::Box Column::place(std::span<const Piece> pieces, const scene::Box& room) 
   for (std::size_t i = 0; i < count; ++i) {
     pieces[i].draw(s_, {x, room.y + (height - sizes[i].y) / 2, sizes[i].x, sizes[i].y},
                    largest_text);
-    x += sizes[i].x + (takes_room(pieces[i]) ? kBetweenPieces : 0);
+    x += sizes[i].x + (pieces[i].takes_room() ? kBetweenPieces : 0);
   }
   return {room.x, room.y, room.w, height};
 }
@@ -128,7 +127,7 @@ scene::Box Column::place(std::span<const Piece> pieces, const scene::Box& room) 
 float Column::width_of(PieceList pieces) {
   float sum = 0;
   for (const Piece& piece : pieces) {
-    if (takes_room(piece)) sum += piece.size(s_, width_).x + kBetweenPieces;
+    if (piece.takes_room()) sum += piece.size(s_, width_).x + kBetweenPieces;
   }
   return std::max(0.0f, sum - kBetweenPieces);
 }
@@ -137,12 +136,18 @@ scene::Box Column::line(PieceList pieces) {
   return picture(place(pieces, {x_, begin(), width_, 0}).h);
 }
 
+void Column::caption(std::string text, const scene::Style& style, std::string remark,
+                     const scene::Style& remark_style) {
+  line({piece::text(std::move(text), style), piece::fill(),
+        piece::label(std::move(remark), remark_style)});
+}
+
 void Column::flow(PieceList pieces) {
   gap(Gap::kMedium);
   for (std::size_t first = 0, end = 0; first < pieces.size(); first = end) {
     std::size_t fill = first;
     for (float sum = 0; end < pieces.size(); ++end) {
-      if (!takes_room(pieces[end])) {
+      if (!pieces[end].takes_room()) {
         if (sum > 0 && pieces[end].stretch == Piece::Stretch::kGrows) fill = end;
         continue;
       }
@@ -158,7 +163,7 @@ void Column::flow(PieceList pieces) {
 }
 
 void Column::row(const std::string& label, const std::string& hint, PieceList controls) {
-  const float beside = width_ - width_of(controls) - units(Gap::kLarge);
+  const float beside = width_ - width_of(controls) - length(Gap::kLarge);
   gap(Gap::kMedium);
   if (s_.list().width(label, type_.body) > beside) {
     text(label, type_.body);
@@ -199,7 +204,6 @@ void Column::between(PieceList left, const Content& middle, PieceList right) {
   for (const PieceList side : {left, right}) {
     for (const Piece& piece : side) band = std::max(band, piece.size(s_, width_).y);
   }
-  const auto with_gap = [](float wide) { return wide > 0 ? wide + units(Gap::kMedium) : 0; };
   const float left_width = width_of(left);
   const float right_width = std::min(width_of(right), width_ - with_gap(left_width));
   const float top = begin();
@@ -211,50 +215,76 @@ void Column::between(PieceList left, const Content& middle, PieceList right) {
   y_ = std::max(top + band, column.y_);
 }
 
-scene::Box Column::card(const scene::Paint& paint, const Content& content) {
-  constexpr float kPad = units(Gap::kMedium);
-  gap(Gap::kMedium);
-  const std::size_t first_shape = s_.list().shapes().size();
-  Column column = inner(kPad, kPad, kPad);
+void Column::beside(const Piece& left, const Content& middle, const Piece& right) {
+  const scene::Point first = left.size(s_, width_), last = right.size(s_, width_);
+  const float width = width_ - with_gap(first.x) - with_gap(last.x);
+  const float height = height_of(s_.gui(), width, middle);
+  const scene::Box box = picture(std::max({height, first.y, last.y}));
+  place({&left, 1}, {box.x, box.y, first.x, box.h});
+  Column column(s_, {box.x + with_gap(first.x), box.y + (box.h - height) / 2}, width);
+  middle(column);
+  place({&right, 1}, {box.right() - last.x, box.y, last.x, box.h});
+}
+
+scene::Box Column::padded(float sides, Gap ends, const Content& content) {
+  Column column = inner(sides, sides, length(ends));
   content(column);
-  const scene::Box box = picture(column.used().h + 2 * kPad);
+  return picture(column.used().h + 2 * length(ends));
+}
+
+void Column::accented(const Content& content) {
+  constexpr float kBar = 4;
+  Column column = inner(with_gap(kBar), 0, 0);
+  content(column);
+  const scene::Box box = picture(column.used().h);
+  s_.list().rect({box.x, box.y, kBar, box.h}, kBar / 2, {.fill = theme().accent});
+}
+
+void Column::underlay(std::size_t first_shape, const scene::Box& box, const scene::Paint& paint) {
+  if (!paint.fill.visible() && !paint.stroke.visible()) return;
   const std::size_t background = s_.list().shapes().size();
   s_.list().rect(box, 7, paint);
   s_.list().send_back(background, first_shape);
+}
+
+scene::Box Column::card(const scene::Paint& paint, const Content& content) {
+  gap(Gap::kMedium);
+  const std::size_t first_shape = s_.list().shapes().size();
+  const scene::Box box = padded(length(Gap::kMedium), Gap::kMedium, content);
+  underlay(first_shape, box, paint);
   gap(Gap::kMedium);
   return box;
 }
 
 Touch Column::item(const std::string& name, const ItemOptions& options, const Content& content) {
-  // The background reaches into the margin, so the text lines up with the rest of the column.
-  constexpr float kBeside = 10;
-  const float above = units(Gap::kSmall) / (options.dense ? 2.0f : 1.0f);
   const std::size_t first_shape = s_.list().shapes().size();
-  Column column = inner(0, 0, above);
-  content(column);
-  const scene::Box text = picture(column.used().h + 2 * above);
-  const scene::Box box{text.x - kBeside, text.y, text.w + 2 * kBeside, text.h};
-  const Touch touch = s_.touch(name, box, true, options.focusable);
+  const scene::Box text = padded(0, options.padding, content);
+  const scene::Box box{text.x - kItemReach, text.y, text.w + 2 * kItemReach, text.h};
+  const Touch touch =
+      name.empty() ? Touch{} : s_.touch(name, box, options.enabled, options.focusable);
   if (!options.tip.what.empty()) s_.tip(name, touch, options.tip);
-  const scene::Color fill = options.chosen || touch.hovered ? theme().select : options.fill;
-  if (!fill.visible()) return touch;
-  const std::size_t background = s_.list().shapes().size();
-  s_.list().rect(box, 6,
-                 {.fill = fill,
-                  .stroke = options.chosen ? theme().accent : scene::Color{},
-                  .width = 1.5f * theme().line});
-  s_.list().send_back(background, first_shape);
+  scene::Paint paint = options.paint;
+  if (options.chosen) paint = {.stroke = theme().accent, .width = 1.5f * theme().line};
+  if (options.chosen || (touch.hovered && options.enabled)) paint.fill = theme().select;
+  underlay(first_shape, box, paint);
+  return touch;
+}
+
+Touch Column::tile(const std::string& name, const ItemOptions& options, const Content& content) {
+  Touch touch;
+  padded(kItemReach, Gap::kNone,
+         [&](Column& inside) { touch = inside.item(name, options, content); });
   return touch;
 }
 
 std::size_t Column::cells_in_row(std::size_t most, Cell cell) const {
-  constexpr float kApart = units(Gap::kMedium);
+  constexpr float kApart = length(Gap::kMedium);
   const float fitting = (width_ + kApart) / (static_cast<float>(cell) + kApart);
   return std::max<std::size_t>(1, std::min(most, static_cast<std::size_t>(fitting)));
 }
 
 void Column::grid(std::size_t count, std::size_t most, Cell cell, const EachContent& content) {
-  constexpr float kApart = units(Gap::kMedium);
+  constexpr float kApart = length(Gap::kMedium);
   const std::size_t per_row = cells_in_row(most, cell);
   const float step = (width_ + kApart) / static_cast<float>(per_row);
   for (std::size_t first = 0; first < count; first += per_row) {
@@ -288,12 +318,13 @@ std::vector<scene::Box> Column::table(const std::vector<TableColumn>& columns,
   shrink_widest(std::move(shrinking), excess);
   const auto draw_row = [&](const Pieces& row) {
     float height = 0, x = x_;
-    for (const Piece& cell : row) height = std::max(height, cell.size(s_, width_).y);
-    const scene::Box box = picture(height > 0 ? height + units(Gap::kSmall) : 0);
+    for (const Piece& cell : row) height = std::max(height, cell.measured.y);
+    const scene::Box box = picture(height > 0 ? height + length(Gap::kSmall) : 0);
     for (std::size_t i = 0; i < columns.size(); x += widths[i++] + apart) {
-      const float wide = std::min(widths[i], row[i].size(s_, width_).x);
+      const float wide = std::min(widths[i], row[i].measured.x);
       const float indent = columns[i].align == scene::Anchor::kEnd ? widths[i] - wide : 0;
-      place({&row[i], 1}, {x + indent, box.y, wide, box.h});
+      const float high = row[i].measured.y;
+      row[i].draw(s_, {x + indent, box.y + (box.h - high) / 2, wide, high});
     }
     return box;
   };
@@ -317,6 +348,38 @@ void Column::long_list(std::size_t count, const EachContent& content) {
     content(column, i);
   }
   picture(step * static_cast<float>(count));
+}
+
+bool Column::skip(float height) {
+  if (s_.visible({x_, begin(), width_, height})) return false;
+  picture(height);
+  return true;
+}
+
+float height_of(Gui& gui, float width, const Column::Content& content) {
+  // Nothing is visible on this surface, and its shapes are never flushed.
+  Surface scratch(gui);
+  scratch.set_height(-std::numeric_limits<float>::infinity());
+  Column column(scratch, scene::Point{}, width);
+  content(column);
+  return column.used().h;
+}
+
+float height_of(Gui& gui, float width, float margin, Gap padding, const Column::Content& content) {
+  return height_of(gui, width - 2 * margin, content) + 2 * length(padding);
+}
+
+void draw_centred(Surface& s, float margin, const Column::Content& content) {
+  const float width = s.w() - 2 * margin;
+  Column column(s, {margin, (s.h() - height_of(s.gui(), width, content)) / 2}, width);
+  content(column);
+}
+
+scene::Box cut_top(scene::Box& rest, float height) {
+  const scene::Box top{rest.x, rest.y, rest.w, height};
+  rest.y += height;
+  rest.h = std::max(1.0f, rest.h - height);
+  return top;
 }
 
 }  // namespace ui

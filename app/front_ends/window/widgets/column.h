@@ -12,17 +12,16 @@
 
 namespace ui {
 
-// Neighbouring gaps do not add up: the largest wins. There is none before the first block.
-enum class Gap : std::uint8_t { kNone = 0, kSmall = 6, kMedium = 12, kLarge = 20 };
 // The least width of a cell in a grid.
-enum class Cell : std::uint16_t { kFigure = 64, kField = 96, kText = 280 };
+enum class Cell : std::uint16_t { kField = 96, kText = 280 };
 
 struct ItemOptions {
   bool chosen = false;    // has a frame
   bool focusable = true;  // Tab reaches it
   Tip tip{};
-  scene::Color fill{};  // while the mouse is elsewhere
-  bool dense = false;   // half as much room above and below
+  scene::Paint paint{};       // of the background, unless it is chosen
+  Gap padding = Gap::kSmall;  // above and below the content
+  bool enabled = true;
 };
 
 struct TableColumn {
@@ -62,6 +61,9 @@ class Column {
 
   // One line without a gap around it. Texts shrink when room is short.
   scene::Box line(PieceList pieces);
+  // A line with one text at its left and a remark at its right.
+  void caption(std::string text, const scene::Style& style, std::string remark,
+               const scene::Style& remark_style);
   // A row of buttons or words. It breaks into more lines when room is short, at a fill() if it can.
   void flow(PieceList pieces);
   // A label with a hint below it, and controls at the right. They move below when room is short.
@@ -72,11 +74,21 @@ class Column {
   void fields(const std::vector<std::pair<std::string, Piece>>& fields);
   // A narrower column, with pieces beside its first line.
   void between(PieceList left, const Content& middle, PieceList right = {});
+  // The same, but all three are centred vertically. The content is laid out twice.
+  void beside(const Piece& left, const Content& middle, const Piece& right = {});
+  // Adds the content with room around it, and returns the whole box. Negative room at the sides
+  // lets it reach into the margins.
+  scene::Box padded(float sides, Gap ends, const Content& content);
+  // Content with a coloured bar at its left.
+  void accented(const Content& content);
 
   // Cards and items paint their background last, so they cannot hold a text field or an image.
   scene::Box card(const scene::Paint& paint, const Content& content);
   // A block of a list that the user can point at and click. Buttons inside it come first.
+  // Its background reaches into the margins. Without a name it takes no clicks.
   Touch item(const std::string& name, const ItemOptions& options, const Content& content);
+  // An item whose background stays inside the column.
+  Touch tile(const std::string& name, const ItemOptions& options, const Content& content);
   std::size_t cells_in_row(std::size_t most, Cell cell) const;
   // Cells of equal width, at most `most` in a row.
   void grid(std::size_t count, std::size_t most, Cell cell, const EachContent& content);
@@ -85,6 +97,8 @@ class Column {
                                 const std::vector<Pieces>& rows);
   // Many rows of equal height. Only the first and those in sight are drawn.
   void long_list(std::size_t count, const EachContent& content);
+  // If a block of this height would be out of sight, reserves its room and returns true.
+  bool skip(float height);
   // Reserves the whole width for a picture that has coordinates of its own.
   scene::Box picture(float height);
 
@@ -92,6 +106,8 @@ class Column {
   // Ends the gap, and returns where the next block begins.
   float begin();
   Column inner(float left, float right, float down);
+  // Draws a rectangle below all shapes from `first_shape` on.
+  void underlay(std::size_t first_shape, const scene::Box& box, const scene::Paint& paint);
   scene::Box place(std::span<const Piece> pieces, const scene::Box& room);
   float width_of(PieceList pieces);
 
@@ -100,5 +116,14 @@ class Column {
   float x_, top_, width_, y_;
   Gap gap_ = Gap::kNone;
 };
+
+// Lays the content out without drawing it or taking clicks. It must not hold a text field.
+float height_of(Gui& gui, float width, const Column::Content& content);
+// The same with a margin at both sides, and with padding above and below.
+float height_of(Gui& gui, float width, float margin, Gap padding, const Column::Content& content);
+// Centres the content between the top and the bottom of the surface.
+void draw_centred(Surface& s, float margin, const Column::Content& content);
+// Takes `height` from the top of `rest`, and returns that strip.
+scene::Box cut_top(scene::Box& rest, float height);
 
 }  // namespace ui

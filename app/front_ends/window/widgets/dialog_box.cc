@@ -9,7 +9,7 @@ namespace {
 constexpr const char* kPopupId = "###dialog";
 constexpr float kAround = 8;    // between the dialog and the window's edge, at least
 constexpr float kPadding = 24;  // between the dialog's edge and its content, at the sides
-constexpr float kPaddingBelow = static_cast<float>(Gap::kLarge);
+constexpr float kPaddingBelow = length(Gap::kLarge);
 constexpr float kListRow = 32;
 constexpr int kRowsPerNotch = 3;
 
@@ -64,7 +64,7 @@ void DialogBox::show(PanelContext& c, DialogWidth width, const std::string& titl
     return;
   }
   {
-    // The frame's height is known last, but the frame lies below the content.
+    // The frame is drawn last, when its height is known, but must lie behind the content.
     enum Layer : std::uint8_t { kFrame, kContent, kLayers };
     ImDrawList* const drawing = ImGui::GetWindowDrawList();
     drawing->ChannelsSplit(kLayers);

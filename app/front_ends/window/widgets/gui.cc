@@ -14,7 +14,7 @@ constexpr double kTipDelay = 0.35;  // seconds
 
 // Begins the ImGui window. Returns `gui`, so that it can run in Pane's initialiser, before Surface
 // reads the window.
-Gui& begun(Gui& gui, const char* id, const scene::Box& box, bool scrolls) {
+Gui& begun(Gui& gui, const char* id, const scene::Box& box, bool scrolls, bool over_panes) {
   ImGui::SetNextWindowPos(
       {gui.origin.x + std::round(box.x * gui.k), gui.origin.y + std::round(box.y * gui.k)});
   ImGui::SetNextWindowSize(
@@ -22,8 +22,10 @@ Gui& begun(Gui& gui, const char* id, const scene::Box& box, bool scrolls) {
        std::max(1.0f, std::round(box.bottom() * gui.k) - std::round(box.y * gui.k))});
   ImGuiWindowFlags flags = ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove |
                            ImGuiWindowFlags_NoSavedSettings | ImGuiWindowFlags_NoBackground |
-                           ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoNav |
-                           ImGuiWindowFlags_NoFocusOnAppearing;  // do not interrupt typing
+                           ImGuiWindowFlags_NoNav;
+  // A pane that appears must not interrupt typing.
+  if (!over_panes)
+    flags |= ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoFocusOnAppearing;
   if (!scrolls) flags |= ImGuiWindowFlags_NoScrollWithMouse;
   ImGui::Begin(gui.picture ? (std::string(id) + "@wall").c_str() : id, nullptr, flags);
   return gui;
@@ -112,11 +114,15 @@ Touch Surface::touch(const std::string& name, const scene::Box& box, bool enable
   return touch;
 }
 
-void Surface::tip(const std::string& name, const Touch& touch, Tip tip) {
+void Surface::tip(const std::string& name, const Touch& touch, const Tip& tip) {
   if (!touch.hovered && !touch.focused) return;
   if (!touch.hovered && gui_.tip) return;
-  gui_.tip = std::move(tip);
-  if (gui_.tip_owner != name) gui_.tip_owner = name;
+  gui_.tip = tip;
+  gui_.tip_owner = name;
+}
+
+void Surface::tip(const std::string& name, const scene::Box& box, const Tip& tip) {
+  this->tip(name, touch(name, box, true, false), tip);
 }
 
 void Surface::flush() { gui_.kept.draw(list_, *ImGui::GetWindowDrawList(), origin_, *gui_.fonts); }
@@ -132,8 +138,9 @@ void Surface::content(float height) {
   ImGui::Dummy({1, 1});
 }
 
-Pane::Pane(Gui& gui, const char* id, const scene::Box& box, scene::Color background, bool scrolls)
-    : Surface(begun(gui, id, box, scrolls)), scrolls_(scrolls) {
+Pane::Pane(Gui& gui, const char* id, const scene::Box& box, scene::Color background, bool scrolls,
+           bool over_panes)
+    : Surface(begun(gui, id, box, scrolls, over_panes)), scrolls_(scrolls) {
   if (background.visible()) {
     const ImVec2 pos = ImGui::GetWindowPos();
     ImGui::GetWindowDrawList()->AddRectFilled(pos, {pos.x + size_.x, pos.y + size_.y},

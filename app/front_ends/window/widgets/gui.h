@@ -54,9 +54,9 @@ class WidgetRegistry {
 
 // A tooltip: what the thing is, a second line with more, and the paper's section at the right.
 struct Tip {
-  std::string what;
-  std::string more;
-  std::string rule;
+  std::string what{};
+  std::string more{};
+  std::string rule{};
 };
 
 class Pictures;
@@ -125,7 +125,9 @@ class Surface {
   Touch touch(const std::string& name, const scene::Box& box, bool enabled = true,
               bool focusable = true);
   // Shows `tip` while the widget just touched is hovered.
-  void tip(const std::string& name, const Touch& touch, Tip tip);
+  void tip(const std::string& name, const Touch& touch, const Tip& tip);
+  // Gives an area a tooltip. Tab does not stop there.
+  void tip(const std::string& name, const scene::Box& box, const Tip& tip);
   // Draws the list and clears it. Call it before an ImGui widget that draws itself.
   void flush();
   // Draws the list so far, and above it the image.
@@ -144,7 +146,7 @@ class Surface {
 class Pane : public Surface {
  public:
   Pane(Gui& gui, const char* id, const scene::Box& box, scene::Color background,
-       bool scrolls = false);
+       bool scrolls = false, bool over_panes = false);
   ~Pane();
 
  private:

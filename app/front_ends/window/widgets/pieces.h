@@ -12,6 +12,12 @@
 
 namespace ui {
 
+// Neighbouring gaps do not add up: the largest wins. There is none before a column's first block.
+enum class Gap : std::uint8_t { kNone = 0, kTight = 3, kSmall = 6, kMedium = 12, kLarge = 20 };
+constexpr float length(Gap gap) { return static_cast<float>(gap); }
+// A fraction of the line's width.
+enum class Share : std::uint8_t { kHalf = 2, kThird, kQuarter, kFifth };
+
 // The text styles of panels, in the colours of one theme.
 struct Type {
   explicit Type(const scene::Theme& t);
@@ -28,19 +34,24 @@ scene::Style bold(scene::Style style);
 float line_height(const scene::Style& style);
 
 struct Piece {
+  using Paint = std::function<void(Surface&, const scene::Box&)>;
   // What happens to its width when the line is too narrow, or has room left.
   enum class Stretch : std::uint8_t { kFixed, kShrinks, kGrows };
 
-  // `room` is the width of the whole line.
+  bool takes_room() const { return measure || !text.empty(); }
+  // `room` is the width of the whole line. A piece must not change once it is measured.
   scene::Point size(Surface& s, float room) const;
   // Plain text is shortened to its box, and shares the baseline of the largest text in the line.
-  void draw(Surface& s, const scene::Box& box, float largest_text) const;
+  void draw(Surface& s, const scene::Box& box, float largest_text = 0) const;
 
   std::string text{};  // plain text, if there is no `paint`
   scene::Style style{};
   Stretch stretch = Stretch::kFixed;
   std::function<scene::Point(Surface&, float room)> measure{};
-  std::function<void(Surface&, const scene::Box&)> paint{};
+  Paint paint{};
+  // The last result of size(), which a layout asks for several times.
+  mutable scene::Point measured{};
+  mutable float measured_in = -1;
 };
 using Pieces = std::vector<Piece>;
 // A parameter that takes Pieces, or pieces in braces, without copying them. Do not store it.
@@ -59,17 +70,33 @@ Piece text(std::string text, const scene::Style& style);
 Piece label(std::string text, const scene::Style& style);
 // As wide as `sample` at least, so that what follows lines up or stands still.
 Piece label(std::string text, const scene::Style& style, std::string sample);
+Piece right_aligned(std::string text, scene::Style style, std::string sample = "");
 // Empty space that pushes the following pieces to the right.
 Piece fill();
 // Takes no room. Use it as `shown ? piece : piece::none()`.
 Piece none();
+Piece space(Gap gap);
+// Empty room of the piece's size.
+Piece blank(Piece piece);
+
 Piece grown(Piece piece);
+Piece exactly(Share share, Piece piece);
+Piece at_least(Share share, Piece piece);
+Piece as_wide_as(Piece sample, Piece piece);
+// The pieces side by side as one. If room is short, a text shrinks and other pieces are left out.
+Piece joined(Pieces pieces);
+Piece stacked(Piece upper, Piece lower);
+// Stores the piece's box in `box` before drawing it, so that its callback can open a menu there.
+// REQUIRES: the piece is not plain text.
+Piece located(scene::Box& box, Piece piece);
 // The piece with a tooltip, and with a click if there is a callback.
 Piece touchable(std::string name, Piece piece, Tip tip, Callback on_click = {});
 
 Piece icon(scene::Icon icon, scene::Color color);
 Piece key(std::string key, scene::Color color);
-Piece picture(scene::Point size, std::function<void(const scene::Box&)> draw);
+Piece picture(scene::Point size, Piece::Paint paint);
+// A picture that takes the rest of its line.
+Piece strip(float height, Piece::Paint paint);
 // `share` is from 0 to 1.
 Piece progress(float share);
 

@@ -40,7 +40,7 @@ scene::Style span_style(const lesson::Span& span, scene::Style style, const scen
 
 // Returns the box of the content, with the indent.
 scene::Box add_indented(Column& column, float indent, const Column::Content& content) {
-  const scene::Box start = column.picture({});
+  const scene::Box start = column.picture(0);
   Column inner(column.surface(), {start.x + indent, start.y}, start.w - indent);
   content(inner);
   return column.picture(inner.used().h);

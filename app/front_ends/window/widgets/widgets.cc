@@ -104,10 +104,13 @@ bool button(Surface& s, const std::string& name, const Box& box, const ButtonOpt
   return touch.clicked;
 }
 
+float segment_width(Surface& s, const std::string& item) {
+  return s.list().width(words::translation(item), {.size = 13, .weight = 500}) + 24;
+}
+
 float segmented_width(Surface& s, const std::vector<std::string>& items) {
   float w = 0;
-  for (const std::string& item : items)
-    w += s.list().width(tr(item), {.size = 13, .weight = 500}) + 24;
+  for (const std::string& item : items) w += segment_width(s, item);
   return w;
 }
 
@@ -122,8 +125,7 @@ int segmented(Surface& s, const std::string& name, float x, float y,
                       .color = static_cast<int>(i) == chosen ? t.accent : t.ink2,
                       .weight = 500,
                       .anchor = Anchor::kMiddle};
-    const std::string word = tr(items[i]);
-    const float w = s.list().width(word, style) + 24;
+    const float w = segment_width(s, items[i]);
     const Touch touch = s.touch(name + ":" + items[i], {x, y, w, h});
     if (static_cast<int>(i) == chosen) {
       s.list().rect({x + 2, y + 2, w - 4, h - 4}, 5,
@@ -131,37 +133,9 @@ int segmented(Surface& s, const std::string& name, float x, float y,
     } else if (touch.hovered) {
       s.list().rect({x + 2, y + 2, w - 4, h - 4}, 5, {.fill = t.select});
     }
-    s.list().text(x + w / 2, y + h / 2 + 4.6f, word, style);
+    s.list().text(x + w / 2, y + h / 2 + 4.6f, words::translation(items[i]), style);
     if (touch.clicked) choice = static_cast<int>(i);
     x += w;
-  }
-  return choice;
-}
-
-int tabs(Surface& s, const std::string& name, float x, float y,
-         const std::vector<std::string>& items, int chosen, TabsLook& look) {
-  const scene::Theme& t = s.t();
-  int choice = chosen;
-  for (std::size_t i = 0; i < items.size(); ++i) {
-    const bool on = static_cast<int>(i) == chosen;
-    // Room for the bold word, so that tabs do not move when chosen.
-    const std::string word = tr(items[i]);
-    const float w = s.list().width(word, {.size = look.size, .weight = 600});
-    const Touch touch = s.touch(name + ":" + items[i], {x - 4, y - 8, w + 8, 32});
-    s.list().text(x, y + 12, word,
-                  {.size = look.size,
-                   .color = on              ? t.ink
-                            : touch.hovered ? t.ink2
-                                            : t.ink3,
-                   .weight = on ? 600 : 400});
-    if (on) s.list().rect({x, y + 20, w, 2 * t.line}, 0, {.fill = t.accent});
-    if (touch.clicked) choice = static_cast<int>(i);
-    x += w;
-    if (look.marked == static_cast<int>(i)) {
-      look.at = x;
-      x += look.room;
-    }
-    x += look.gap;
   }
   return choice;
 }

@@ -33,18 +33,8 @@ float button_width(Surface& s, const std::string& label, const std::string& key)
 // Returns the new choice, or `chosen`.
 int segmented(Surface& s, const std::string& name, float x, float y,
               const std::vector<std::string>& items, int chosen, float h = 28);
+float segment_width(Surface& s, const std::string& item);
 float segmented_width(Surface& s, const std::vector<std::string>& items);
-
-// Tabs are words, with a line under the chosen one. tabs() returns the new choice, or `chosen`.
-struct TabsLook {
-  float gap = 26;
-  float size = 14;
-  int marked = -1;  // the item that has a mark after it
-  float room = 0;   // the width of that mark
-  float at = 0;     // set by tabs(): where the mark starts
-};
-int tabs(Surface& s, const std::string& name, float x, float y,
-         const std::vector<std::string>& items, int chosen, TabsLook& look);
 
 bool toggle(Surface& s, const std::string& name, float x, float y, bool on);
 // `value` is from 0 to 1. Returns the new value.
@@ -84,13 +74,13 @@ float paragraph(Surface& s, float x, float y, std::string_view text, float room,
                 const scene::Style& style, float lead);
 
 struct MenuItem {
-  std::string name;  // of the widget; empty: a separator
-  std::string label;
-  std::string key;
+  std::string name{};  // of the widget; empty: a separator
+  std::string label{};
+  std::string key{};
   bool enabled = true;
   bool checked = false;
-  std::string why_off;  // tooltip when disabled
-  std::string line;     // the scenario line it makes, as tooltip
+  std::string why_off{};  // tooltip when disabled
+  std::string line{};     // the scenario line it makes, as tooltip
 };
 // Draws the popup `id` if it is open. Returns the index of the chosen item, or -1.
 int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,

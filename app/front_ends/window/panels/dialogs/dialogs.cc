@@ -36,7 +36,7 @@ void draw_dialogs(PanelContext& c) {
     if (row.dialog != dialog.open) continue;
     const bool was_fresh = dialog.fresh;
     if (was_fresh) {
-      c.gui.focus.clear();  // it was in the dialog before
+      c.gui.focus.clear();  // it belonged to the previous dialog
       dialog.scroll = 0;
     }
     DialogBox::show(c, row.width, row.title == nullptr ? choosing_title(dialog) : tr(row.title),

@@ -60,7 +60,7 @@ std::vector<FileRow> rows_of(DialogState& dialog) {
   return rows;
 }
 
-// What is typed replaces the name, and the folder stays. "/" or "~/" replaces both.
+// Typing replaces the file's name and keeps the folder. A leading "/" or "~/" replaces both.
 int follow_typing(ImGuiInputTextCallbackData* data) {
   DialogState& dialog = *static_cast<DialogState*>(data->UserData);
   const std::string_view shown(data->Buf, static_cast<std::size_t>(data->BufTextLen));
@@ -68,7 +68,8 @@ int follow_typing(ImGuiInputTextCallbackData* data) {
     dialog.proposed = split_path(std::string(shown)).folder;
     data->SelectionStart = static_cast<int>(dialog.proposed.size());
     data->SelectionEnd = data->BufTextLen;
-    // ImGui scrolls only to a caret that moves. One that is at the end goes there again next frame.
+    // ImGui scrolls only if the caret moves. So move it to the start, and to the end in the next
+    // frame.
     dialog.select_name = data->CursorPos == data->BufTextLen && data->BufTextLen > 0;
     data->CursorPos = dialog.select_name ? 0 : data->BufTextLen;
   } else if (!dialog.proposed.empty() && (shown.starts_with(dialog.proposed + "/") ||

@@ -4,7 +4,6 @@
 #include <span>
 
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
-#include "app/front_ends/window/widgets/arrange.h"
 
 namespace ui {
 namespace {
@@ -69,7 +68,7 @@ void draw_key_group(Column& column, const Group& lines) {
 // Gives each group a column, in order, so that the highest of `count` columns is as low as it can.
 std::vector<std::size_t> spread_over_columns(const std::vector<float>& heights, std::size_t count) {
   for (float most = *std::max_element(heights.begin(), heights.end());;
-       most += arrange::length(Gap::kSmall)) {
+       most += length(Gap::kSmall)) {
     std::vector<std::size_t> columns;
     std::size_t column = 0;
     float used = 0;
@@ -97,8 +96,8 @@ void draw_keys(PanelContext& c, DialogBox& box) {
       std::vector<float> heights;
       heights.reserve(all.size());
       for (const Group& group : all) {
-        heights.push_back(arrange::height_of(
-            c.gui, column.width(), [&](Column& hidden) { draw_key_group(hidden, group); }));
+        heights.push_back(height_of(c.gui, column.width(),
+                                    [&](Column& hidden) { draw_key_group(hidden, group); }));
       }
       columns = spread_over_columns(heights, count);
     }

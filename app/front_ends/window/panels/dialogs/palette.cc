@@ -12,12 +12,10 @@ namespace ui {
 namespace {
 
 struct Item {
-  std::string label, key, line, why_off;
-  std::optional<Action> action;
-  std::optional<sim::Command> command;
-  std::string typed;      // a line of the language as it was typed
-  std::string open;       // a file
-  std::string also = {};  // the English label, which is searched too
+  std::string label;
+  Request request;
+  std::string line{}, key{}, why_off{};
+  std::string also{};  // the English label, which is searched too
 };
 
 std::string lowered(std::string text) {
@@ -40,16 +38,8 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   std::vector<Item> all;
   for (const ActionInfo& row : action_table()) {
     if (row.action == Action::kPalette || row.action == Action::kEscape) continue;
-    Item item{tr(row.label),
-              key_of(row),
-              c.line_of(row.action),
-              c.why_off(row.action),
-              row.action,
-              std::nullopt,
-              "",
-              "",
-              std::string(row.label)};
-    all.push_back(std::move(item));
+    all.push_back({tr(row.label), row.action, c.line_of(row.action), key_of(row),
+                   c.why_off(row.action), std::string(row.label)});
   }
   const bool can_act = c.run.why_not(Needs::kActing).empty();
   for (const sim::NodeView& node : c.view.nodes) {
@@ -58,15 +48,13 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
       if (!can_act || action == nullptr || action->any_node) continue;
       if (!why_node_off(row.action, node, c.view).empty()) continue;
       const auto command = node_command(row.action, node, c.view);
-      if (!command) continue;
-      all.push_back({named_label(*action, node), "", scenario::print(*command), "", std::nullopt,
-                     *command, "", ""});
+      if (command) all.push_back({named_label(*action, node), *command, scenario::print(*command)});
     }
   }
   for (const LessonEntry& entry : c.lessons) {
     all.push_back({entry.number.empty() ? tr("Lesson: {1}", entry.title)
                                         : tr("Lesson {1}: {2}", entry.number, entry.title),
-                   "", "", "", std::nullopt, std::nullopt, "", entry.path});
+                   OpenFile{entry.path}});
   }
   const std::string query = lowered(text.substr(0, 200));
   std::vector<Item> out;
@@ -80,7 +68,7 @@ std::vector<Item> items_of(PanelContext& c, const std::string& text) {
   if (can_act && query.find_first_not_of(' ') != std::string::npos) {
     const scenario::ParsedLine parsed = scenario::parse_line(text, "palette");
     if (!parsed.error && parsed.statement)
-      out.push_back({tr("Run this line"), "", text, "", std::nullopt, std::nullopt, text, ""});
+      out.push_back({tr("Run this line"), RunLines{{text}}, text});
   }
   return out;
 }
@@ -91,10 +79,7 @@ void run(PanelContext& c, const Item& item) {
     return;
   }
   c.state.dialog.open = Dialog::kNone;
-  if (item.action) c.out.emplace_back(*item.action);
-  if (item.command) c.out.emplace_back(*item.command);
-  if (!item.typed.empty()) c.out.emplace_back(RunLines{{item.typed}});
-  if (!item.open.empty()) c.out.emplace_back(OpenFile{item.open});
+  c.out.push_back(item.request);
 }
 
 void draw_palette_row(Column& row, const Item& item) {

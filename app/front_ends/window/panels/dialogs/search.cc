@@ -7,9 +7,7 @@ void draw_search(PanelContext& c, DialogBox& box) {
   SearchState& state = c.state.search;
   const Type& type = box.type();
   if (state.running) {
-    box.paragraph(
-        tr("{1} states, {2} moves deep", std::to_string(state.states), std::to_string(state.depth)),
-        type.subtitle);
+    box.paragraph(tr("{1} states, {2} moves deep", state.states, state.depth), type.subtitle);
     box.paragraph(tr("The first result is the shortest one, and opens as a run."), type.small);
     return box.foot(Foot{});
   }

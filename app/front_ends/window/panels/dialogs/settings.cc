@@ -53,20 +53,25 @@ void draw_progress_row(PanelContext& c, Column& box) {
 
 }  // namespace
 
+Piece theme_choice(const PanelContext& c, std::string name) {
+  const std::string_view theme = c.state.theme->name;
+  return piece::choice(
+      std::move(name),
+      {{tr_later("Dark"), theme == "dark", c.sends(Action::kDark)},
+       {tr_later("Light"), theme == "light", c.sends(Action::kLight)},
+       {tr_later("Projector"), theme == "projector", c.sends(Action::kProjector)}});
+}
+
+Piece language_choice(const PanelContext& c, std::string name) {
+  const bool chinese = c.state.language == words::Language::kChinese;
+  return piece::choice(std::move(name), {{tr_later("English"), !chinese, c.sends(Action::kEnglish)},
+                                         {tr_later("中文"), chinese, c.sends(Action::kChinese)}});
+}
+
 void draw_settings(PanelContext& c, DialogBox& box) {
   UiState& state = c.state;
-  const std::string_view theme = state.theme->name;
-  box.row(tr("Theme"), "",
-          {piece::choice(
-              "settings.theme",
-              {{tr_later("Dark"), theme == "dark", c.sends(Action::kDark)},
-               {tr_later("Light"), theme == "light", c.sends(Action::kLight)},
-               {tr_later("Projector"), theme == "projector", c.sends(Action::kProjector)}})});
-  const bool chinese = state.language == words::Language::kChinese;
-  box.row(tr("Language"), "",
-          {piece::choice("settings.language",
-                         {{tr_later("English"), !chinese, c.sends(Action::kEnglish)},
-                          {tr_later("中文"), chinese, c.sends(Action::kChinese)}})});
+  box.row(tr("Theme"), "", {theme_choice(c, "settings.theme")});
+  box.row(tr("Language"), "", {language_choice(c, "settings.language")});
   draw_size_row(c, box);
   box.row(tr("Reduced motion"), tr("messages go in steps, nothing pulses"),
           {piece::toggle("settings.motion", state.reduced_motion)});

@@ -30,7 +30,7 @@ void draw_asked_again(PanelContext& c, const scene::Box& box) {
   const ButtonOptions next{
       .label = number == round.questions.size() ? tr("To the lessons") : tr("Next question"),
       .kind = answered ? ButtonKind::kPlain : ButtonKind::kQuiet,
-      .tip = {answered ? "" : tr("If you skip it, it is asked again later"), "", ""}};
+      .tip = {answered ? "" : tr("If you skip it, it is asked again later")}};
   const auto content = [&](Column& column) {
     column.line({piece::text(text, column.type().heading), piece::fill(),
                  piece::button("again.next", next, c.sends(Action::kAskAgain))});

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/window/widgets/arrange.h"
-
 namespace ui {
 namespace {
 
@@ -21,7 +19,7 @@ scene::Box pin_strips(PanelContext& c, std::vector<GuideStrip>& strips) {
   for (; !strips.empty(); strips.pop_back()) {
     const GuideStrip& strip = strips.back();
     const float height =
-        arrange::height_of(c.gui, box.w, guide_margin(c.layout), strip.padding, strip.content);
+        height_of(c.gui, box.w, guide_margin(c.layout), strip.padding, strip.content);
     if (height > box.h - height) break;
     box.h -= height;
     show_guide_strip(c, {box.x, box.bottom(), box.w, height}, strip);
@@ -43,7 +41,7 @@ GuideType::GuideType(const PanelContext& c)
 void show_guide_strip(PanelContext& c, const scene::Box& box, const GuideStrip& strip) {
   Pane s(c.gui, strip.id, box, strip.background);
   if (strip.ruled) draw_pane_edge(s, {.w = s.w(), .h = s.t().line});
-  arrange::centred(s, guide_margin(c.layout), strip.content);
+  draw_centred(s, guide_margin(c.layout), strip.content);
 }
 
 void show_guide_pane(PanelContext& c, const char* id, const Column::Content& text,
@@ -77,8 +75,8 @@ Piece footer_button(const PanelContext& c, std::string name, ButtonOptions optio
   out.measure = [quiet, usual = std::move(out.measure)](Surface& s, float room) {
     const float width = usual(s, room).x;
     // A quiet button has no frame, so it needs less padding.
-    return scene::Point{
-        quiet ? width - arrange::length(Gap::kMedium) : std::max(width, kLeastButton), kHeight};
+    return scene::Point{quiet ? width - length(Gap::kMedium) : std::max(width, kLeastButton),
+                        kHeight};
   };
   return out;
 }
@@ -97,14 +95,12 @@ void add_list_head(PanelContext& c, Column& column, const std::string& name,
   const std::string key = key_of(info(toggle));
   column.line({piece::text(title, column.type().title), piece::fill(),
                piece::touchable(name + ".close", piece::key(key, column.theme().ink3),
-                                {tr("Close the list [{1}]", key), "", ""}, c.sends(toggle))});
+                                {tr("Close the list [{1}]", key)}, c.sends(toggle))});
   column.gap(Gap::kMedium);
 }
 
 Piece list_number(const Column& column, const std::string& number) {
-  scene::Style style = colored(column.type().code, column.theme().ink2);
-  style.anchor = scene::Anchor::kEnd;
-  return piece::label(number, style, "00");
+  return piece::right_aligned(number, colored(column.type().code, column.theme().ink2), "00");
 }
 
 }  // namespace ui

@@ -9,7 +9,6 @@
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/lessons/prediction.h"
-#include "app/front_ends/window/widgets/arrange.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/lesson.h"
@@ -59,7 +58,7 @@ class LessonPane {
     }
     if (!run_.error.empty()) add_error();
     if (run_.finished()) add_summary();
-    run_.spare = column_.surface().h() - column_.used().bottom() - arrange::length(Gap::kMedium);
+    run_.spare = column_.surface().h() - column_.used().bottom() - length(Gap::kMedium);
     scroll(newest_top);
   }
 
@@ -119,8 +118,7 @@ class LessonPane {
         column_.item("lesson.lines:" + std::to_string(number), {.focusable = false, .tip = tip},
                      [&](Column& item) {
                        for (const std::string& line : lines) {
-                         item.line({piece::text(line, type_.small_code), piece::fill(),
-                                    piece::label(more, type_.small_code)});
+                         item.caption(line, type_.small_code, more, type_.small_code);
                        }
                      });
     if (touch.clicked) run_.lines_shown = !run_.lines_shown;
@@ -141,12 +139,18 @@ class LessonPane {
 
   void add_hint(const lesson::Hint& hint) {
     if (!run_.hint_shown) return;
+    const auto content = [&](Column& card) {
+      card.text(tr("Hint"), bold(type_.faint));
+      add_prose(card, hint.blocks, guide_.remark, run_.path());
+    };
+    // A card cannot hold an image, so this draws the background first.
+    constexpr float kInside = length(Gap::kMedium), kCorner = 7;
     column_.gap(Gap::kMedium);
-    arrange::widened(column_, [&](Column& wide) {
-      arrange::image_card(wide, {.fill = t_.sunken}, [&](Column& card) {
-        card.text(tr("Hint"), bold(type_.faint));
-        add_prose(card, hint.blocks, guide_.remark, run_.path());
-      });
+    column_.padded(-length(Gap::kSmall), Gap::kNone, [&](Column& wide) {
+      scene::Box box = wide.used();
+      box.h = height_of(c_.gui, box.w, kInside, Gap::kMedium, content);
+      wide.surface().list().rect(box, kCorner, {.fill = t_.sunken});
+      wide.padded(kInside, Gap::kMedium, content);
     });
     column_.gap(Gap::kMedium);
   }
@@ -272,10 +276,9 @@ GuideStrip lesson_footer(const PanelContext& c, const LessonRun& run) {
       .enabled = !first,
       .tip = {first ? tr("This is the first step") : tr("To the previous step [Page Up]"),
               first ? "" : tr("Time goes back with it."), ""}};
-  const ButtonOptions hint{
-      .label = tr("Hint"),
-      .kind = run.hint_shown ? ButtonKind::kChosen : ButtonKind::kPlain,
-      .tip = {run.hint_shown ? tr("Hide the hint") : tr("Show the hint"), "", ""}};
+  const ButtonOptions hint{.label = tr("Hint"),
+                           .kind = run.hint_shown ? ButtonKind::kChosen : ButtonKind::kPlain,
+                           .tip = {run.hint_shown ? tr("Hide the hint") : tr("Show the hint")}};
   const auto& parts = walk.shown_step().parts;
   const bool has_hint = std::any_of(parts.begin(), parts.end(), [](const lesson::Part& part) {
     return std::holds_alternative<lesson::Hint>(part);

@@ -7,7 +7,6 @@
 #include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/widgets/arrange.h"
 
 namespace ui {
 namespace {
@@ -21,7 +20,7 @@ struct LessonSuggestion {
 };
 
 void add_suggestion(PanelContext& c, Column& column, const LessonSuggestion& suggestion) {
-  const ItemOptions options{.tip = suggestion.tip, .fill = column.theme().raised};
+  const ItemOptions options{.tip = suggestion.tip, .paint = {column.theme().raised}};
   const Touch touch = column.item(suggestion.name, options, [&](Column& item) {
     item.line({piece::icon(suggestion.icon, item.theme().accent),
                piece::text(suggestion.text, bold(GuideType(c).row)), piece::fill(),
@@ -47,7 +46,7 @@ void add_suggestions(PanelContext& c, Column& column) {
                              : none ? tr("Begin here: {1}", next->title)
                                     : tr("Next: {1}", next->title);
     const std::string step = begun ? tr("step {1} of {2}", next->step, next->steps) : "";
-    const Tip tip{next->goal, "", ""};
+    const Tip tip{next->goal};
     const Request request = begun ? Request{Action::kLessonGoOn} : Request{OpenFile{next->path}};
     add_suggestion(c, column, {"lessons.next", scene::Icon::kPlay, text, step, tip, request});
   }
@@ -69,8 +68,7 @@ void add_lesson_lines(PanelContext& c, Column& column, const LessonEntry& entry)
                                 ? tr("{1} of {2} right", standing.right, standing.questions)
                                 : "";
   // A row without a goal is as high as the others.
-  column.line({piece::text(entry.goal.empty() ? " " : entry.goal, type.small), piece::fill(),
-               piece::label(score, type.small)});
+  column.caption(entry.goal.empty() ? " " : entry.goal, type.small, score, type.small);
 }
 
 void add_lesson_row(PanelContext& c, Column& column, const LessonEntry& entry) {
@@ -81,7 +79,7 @@ void add_lesson_row(PanelContext& c, Column& column, const LessonEntry& entry) {
               tr(entry.lecture ? "One lesson after the other, with notes and a clock"
                                : "Opening it starts a run of its own."),
               ""},
-      .fill = open ? t.select : scene::Color{}};
+      .paint = {open ? t.select : scene::Color{}}};
   const Touch touch = column.item("lesson.open:" + entry.name, options, [&](Column& item) {
     item.between(
         {entry.lecture ? piece::icon(scene::Icon::kPlay, t.ink2) : list_number(item, entry.number)},
@@ -124,10 +122,9 @@ void draw_lesson_bar(PanelContext& c) {
   Pane s(c.gui, "###lesson_bar", c.layout.lesson_bar, c.gui.theme->select);
   const Touch touch = s.touch("lesson.bar", {0, 0, s.w(), s.h()});
   s.tip("lesson.bar", touch,
-        {c.lesson != nullptr ? tr("Back to the text of the lesson") : tr("Back to the puzzle"), "",
-         ""});
+        {c.lesson != nullptr ? tr("Back to the text of the lesson") : tr("Back to the puzzle")});
   const scene::Color ink = touch.hovered ? s.t().accent : s.t().ink;
-  arrange::centred(s, pane_margin(c.layout), [&](Column& column) {
+  draw_centred(s, pane_margin(c.layout), [&](Column& column) {
     column.line({piece::icon(scene::Icon::kBook, ink),
                  piece::text(text, colored(column.type().heading, ink))});
   });

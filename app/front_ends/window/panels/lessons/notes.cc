@@ -10,7 +10,6 @@
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/platform/outside.h"
-#include "app/front_ends/window/widgets/arrange.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/teaching/lesson/lesson.h"
 
@@ -32,7 +31,7 @@ class Notes {
   static void show(PanelContext& c, const char* id, const scene::Box& box,
                    std::initializer_list<Section> sections) {
     Pane s(c.gui, id, box, c.gui.theme->panel, true);
-    Column column(s, arrange::length(Gap::kLarge), Gap::kSmall);
+    Column column(s, length(Gap::kLarge), Gap::kSmall);
     Notes notes(c, column);
     for (const Section section : sections) {
       (notes.*section)();
@@ -89,9 +88,8 @@ class Notes {
     figures.size = 36;
     const std::string planned =
         playlist_ == nullptr ? "" : tr("of {1}", clock_text(kMinuteSeconds * playlist_->minutes()));
-    const ButtonOptions restart{.label = tr("From 0"),
-                                .kind = ButtonKind::kQuiet,
-                                .tip = {tr("Start the clock again"), "", ""}};
+    const ButtonOptions restart{
+        .label = tr("From 0"), .kind = ButtonKind::kQuiet, .tip = {tr("Start the clock again")}};
     column_.heading(tr("Time"));
     column_.line({piece::label(clock_text(c_.lecture.seconds()), figures),
                   piece::text(planned, type_.soft), piece::fill(),
@@ -149,7 +147,7 @@ class Notes {
            "dragged there, or shared in a call");
     const ButtonOptions open{.label = tr("Open a window for the class"),
                              .enabled = why_not.empty(),
-                             .tip = {why_not.empty() ? where : why_not, "", ""}};
+                             .tip = {why_not.empty() ? where : why_not}};
     column_.flow({piece::button("notes.open_wall", open, open_or_close)});
   }
 
@@ -174,21 +172,19 @@ class Notes {
   void add_way(const std::string& name, const std::string& text, const std::string& aside,
                bool usual, const Request& request) {
     const auto content = [&](Column& row) {
-      row.line({piece::text(text, usual ? type_.heading : type_.body), piece::fill(),
-                piece::label(aside, colored(type_.small_code, t_.ink2))});
+      row.caption(text, usual ? type_.heading : type_.body, aside,
+                  colored(type_.small_code, t_.ink2));
     };
-    if (arrange::tile(column_, {name, arrange::framed(t_, t_.raised, usual)}, content))
-      c_.out.push_back(request);
+    const ItemOptions options{.chosen = usual, .paint = {.fill = t_.raised, .stroke = t_.divider}};
+    if (column_.tile(name, options, content).clicked) c_.out.push_back(request);
     column_.gap(Gap::kSmall);
   }
 
   static Piece switch_button(const char* name, const std::string& label, bool& on,
                              const std::string& tip = "") {
-    return piece::button(name,
-                         {.label = label,
-                          .kind = on ? ButtonKind::kChosen : ButtonKind::kPlain,
-                          .tip = {tip, "", ""}},
-                         [&on] { on = !on; });
+    return piece::button(
+        name, {.label = label, .kind = on ? ButtonKind::kChosen : ButtonKind::kPlain, .tip = {tip}},
+        [&on] { on = !on; });
   }
 
   std::string lateness_text() const {

@@ -6,7 +6,6 @@
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
-#include "app/front_ends/window/widgets/arrange.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 
 namespace ui {
@@ -31,7 +30,7 @@ class PredictionCard {
                   card.gap(Gap::kSmall);
                   add_text(card, predict_.question, bold(guide_.prose));
                   card.gap(Gap::kSmall);
-                  arrange::widened(card, [&](Column& wide) {
+                  card.padded(-length(Gap::kSmall), Gap::kNone, [&](Column& wide) {
                     for (std::size_t i = 0; i < predict_.choices.size(); ++i) add_choice(wide, i);
                   });
                   if (decided_) add_comment(card);
@@ -60,14 +59,12 @@ class PredictionCard {
     const Piece mark = chosen ? piece::label(tr("your answer"), column.type().small)
                        : decided_ && choice.right ? piece::icon(scene::Icon::kCheck, t_.ink)
                                                   : piece::none();
-    const arrange::Tile tile{
-        .name = clickable_ ? "lesson.choice:" + std::to_string(i + 1) : "",
-        .paint = chosen ? arrange::framed(t_, t_.select, true) : scene::Paint{}};
-    const bool clicked = arrange::tile(column, tile, [&](Column& row) {
+    const std::string name = clickable_ ? "lesson.choice:" + std::to_string(i + 1) : "";
+    const Touch touch = column.tile(name, {.chosen = chosen}, [&](Column& row) {
       row.between({drawing::radio_button(chosen)},
                   [&](Column& middle) { add_text(middle, choice.text, style); }, {mark});
     });
-    if (clicked) c_.out.emplace_back(AnswerLesson{i});
+    if (touch.clicked) c_.out.emplace_back(AnswerLesson{i});
   }
 
   // The comment on the learner's answer, or on the right one if the learner skipped the question.
@@ -96,7 +93,8 @@ class PredictionCard {
 void add_prediction(PanelContext& c, Column& column, const LessonRun& run,
                     const lesson::Predict& predict) {
   column.gap(Gap::kMedium);
-  arrange::widened(column, [&](Column& wide) { PredictionCard(c, run, predict).draw(wide); });
+  column.padded(-length(Gap::kSmall), Gap::kNone,
+                [&](Column& wide) { PredictionCard(c, run, predict).draw(wide); });
   column.gap(Gap::kMedium);
 }
 

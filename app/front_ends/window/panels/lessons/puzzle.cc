@@ -8,7 +8,6 @@
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/widgets/arrange.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/pictures/scene/entry_label.h"
 #include "app/pictures/scene/ring.h"
@@ -95,14 +94,14 @@ class PuzzlePane {
 
   void draw() {
     if (std::exchange(run_.to_top, false)) ImGui::SetScrollY(0);
-    const std::string progress = tr("{1}, the fewest are {2}", move_count_text(game_.count()),
-                                    std::to_string(puzzle_.fewest));
+    const std::string progress =
+        tr("{1}, the fewest are {2}", move_count_text(game_.count()), puzzle_.fewest);
     add_guide_head(column_, run_.number(), progress, puzzle_.title,
                    drawing::puzzle_steps(game_.count(), puzzle_.fewest));
     if (game_.solved()) return add_solution();
     add_prose(column_, puzzle_.story, guide_.prose, run_.path());
     column_.gap(Gap::kMedium);
-    arrange::accented(column_, [&](Column& task) {
+    column_.accented([&](Column& task) {
       task.text(tr("Your task"), type_.small);
       add_prose(task, puzzle_.task, guide_.lead, run_.path());
     });
@@ -149,10 +148,10 @@ class PuzzlePane {
     }
     const PuzzleRun::Outlook& outlook = run_.outlook();
     if (run_.hints <= puzzle_.hints.size() || is_dead_end(run_)) return;
-    column_.paragraph(!outlook.known       ? tr("counting the moves from here…")
-                      : outlook.moves == 1 ? tr("It takes one more move from here.")
-                                           : tr("It takes {1} moves from here, at least.",
-                                                std::to_string(outlook.moves)),
+    column_.paragraph(!outlook.known ? tr("counting the moves from here…")
+                      : outlook.moves == 1
+                          ? tr("It takes one more move from here.")
+                          : tr("It takes {1} moves from here, at least.", outlook.moves),
                       type_.soft);
   }
 
@@ -174,13 +173,10 @@ class PuzzlePane {
       item.line({drawing::move_sign(c_.view, message), piece::text(text, guide_.row), piece::fill(),
                  piece::label(message ? tr("term {1}", message->term.value) : "", type_.faint)});
     });
-    if (touch.hovered) {
-      scene::Target target;
-      const bool of_node = move.message == 0;
-      target.kind = of_node ? scene::Target::Kind::kNode : scene::Target::Kind::kMessage;
-      target.node = of_node ? move.node : raft::NodeId{};
-      target.message = move.message;
-      c_.state.hovered = target;
+    if (touch.hovered && move.message == 0) {
+      c_.state.hovered = {.kind = scene::Target::Kind::kNode, .node = move.node};
+    } else if (touch.hovered) {
+      c_.state.hovered = {.kind = scene::Target::Kind::kMessage, .message = move.message};
     }
     // A double click makes one move, not two.
     constexpr double kDoubleClickSeconds = 0.3;
@@ -194,8 +190,8 @@ class PuzzlePane {
     const std::string verdict = puzzle_.holds()          ? tr("Raft holds: it cannot be broken.")
                                 : puzzle_.goal.violation ? tr("Done. It is broken.")
                                                          : tr("Done.");
-    arrange::beside(column_, piece::icon(scene::Icon::kCheck, column_.theme().accent),
-                    [&](Column& text) { text.text(verdict, guide_.lead); });
+    column_.beside(piece::icon(scene::Icon::kCheck, column_.theme().accent),
+                   [&](Column& text) { text.text(verdict, guide_.lead); });
     column_.paragraph(score_text(), colored(guide_.row, column_.theme().ink2));
     if (puzzle_.holds()) add_rule_that_holds();
     for (const raft::Mistake mistake : puzzle_.bounds.mistakes.list())
@@ -210,7 +206,7 @@ class PuzzlePane {
     if (puzzle_.holds()) return tr("You have met the rule that protects it.");
     const std::string moves = move_count_text(game_.count());
     if (game_.count() > puzzle_.fewest)
-      return tr("{1}; it can be done with {2}.", moves, std::to_string(puzzle_.fewest));
+      return tr("{1}; it can be done with {2}.", moves, puzzle_.fewest);
     return puzzle_.proven ? tr("{1}: fewer are not possible, every way was tried.", moves)
                           : tr("{1}: no shorter solution is known.", moves);
   }
@@ -257,10 +253,9 @@ void add_puzzle_news(const PanelContext& c, Column& column, const PuzzleRun& run
     column.text(tr("The goal can still be reached from here."), column.type().soft);
   }
   if (run.game().count() == 0) return;
-  column.flow(
-      {piece::button("puzzle.back_here",
-                     {.label = tr("One move back"), .tip = {tr("Take the last move back"), "", ""}},
-                     c.sends(Action::kPuzzleBack))});
+  column.flow({piece::button("puzzle.back_here",
+                             {.label = tr("One move back"), .tip = {tr("Take the last move back")}},
+                             c.sends(Action::kPuzzleBack))});
 }
 
 GuideStrip puzzle_footer(const PanelContext& c, const PuzzleRun& run) {
@@ -269,14 +264,12 @@ GuideStrip puzzle_footer(const PanelContext& c, const PuzzleRun& run) {
   const auto quiet = [&](const char* id, const std::string& label, bool enabled, Action action,
                          const std::string& tip) {
     return footer_button(
-        c, id,
-        {.label = label, .kind = ButtonKind::kQuiet, .enabled = enabled, .tip = {tip, "", ""}},
+        c, id, {.label = label, .kind = ButtonKind::kQuiet, .enabled = enabled, .tip = {tip}},
         action);
   };
-  const ButtonOptions next{
-      .label = last ? tr("Puzzles") : tr("Next puzzle"),
-      .kind = solved ? ButtonKind::kPrimary : ButtonKind::kPlain,
-      .tip = {tr("All puzzles are open; this one can be solved later, too"), "", ""}};
+  const ButtonOptions next{.label = last ? tr("Puzzles") : tr("Next puzzle"),
+                           .kind = solved ? ButtonKind::kPrimary : ButtonKind::kPlain,
+                           .tip = {tr("All puzzles are open; this one can be solved later, too")}};
   return guide_footer(
       c, "###puzzle_footer",
       {quiet("puzzle.back", tr("Back"), begun, Action::kPuzzleBack,
@@ -298,7 +291,7 @@ GuideStrip puzzle_footer(const PanelContext& c, const PuzzleRun& run) {
 
 void draw_puzzle(PanelContext& c, PuzzleRun& run) {
   std::vector<GuideStrip> strips;
-  // The news stands below the moves, so that they stay in place when it appears.
+  // This strip is below the list of moves, so the moves stay in place when it appears.
   if (!run.game().solved() && (is_dead_end(run) || last_refusal(run.game()) != nullptr)) {
     strips.push_back({"###puzzle_news", c.gui.theme->sunken,
                       [&](Column& column) { add_puzzle_news(c, column, run); }, Gap::kMedium});

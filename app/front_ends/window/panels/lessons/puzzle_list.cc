@@ -15,10 +15,9 @@ void add_puzzle_row(PanelContext& c, Column& column, const PuzzleEntry& entry, b
   const scene::Style title = GuideType(c).row;
   const bool open = c.puzzle != nullptr && c.puzzle->path() == entry.path;
   const auto best = c.learning.memory().best(entry.name);
-  std::string moves =
-      tr(entry.fewest == 1 ? "{1} move" : "{1} moves", std::to_string(entry.fewest));
+  std::string moves = tr(entry.fewest == 1 ? "{1} move" : "{1} moves", entry.fewest);
   if (best && *best > entry.fewest) moves = tr("{1}, you took {2}", moves, *best);
-  const ItemOptions options{.fill = open ? t.select : scene::Color{}};
+  const ItemOptions options{.paint = {open ? t.select : scene::Color{}}};
   const Touch touch = column.item("puzzle.open:" + entry.name, options, [&](Column& item) {
     item.line({list_number(item, entry.number),
                piece::text(entry.title, is_next ? bold(title) : title), piece::fill(),
@@ -52,7 +51,7 @@ void draw_puzzle_list(PanelContext& c) {
                           "A puzzle is a file: open one with File, Open…"),
                        column.type().soft);
     }
-    if (done > 0) column.heading(tr("{1} of {2} solved", std::to_string(done), puzzles.size()));
+    if (done > 0) column.heading(tr("{1} of {2} solved", done, puzzles.size()));
     column.long_list(puzzles.size(), [&](Column& row, std::size_t i) {
       add_puzzle_row(c, row, puzzles[i], i == static_cast<std::size_t>(next));
     });

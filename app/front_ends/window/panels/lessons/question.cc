@@ -6,7 +6,6 @@
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/widgets/arrange.h"
 #include "app/teaching/lesson/lesson.h"
 
 namespace ui {
@@ -79,22 +78,20 @@ class Question {
     const Piece letter = drawing::letter_square(
         answer_letter(i), colored(answer_, right ? t_.accent : t_.on_accent), strong);
     const std::string count = hands.all > 0 ? std::to_string(hands.of[i]) : "";
-    const arrange::Tile tile{
-        .name = "question.answer:" + std::to_string(i + 1),
+    const ItemOptions options{
         .paint = {.fill = right ? t_.accent : t_.panel, .stroke = t_.control, .width = t_.line},
-        .enabled = open,
         .padding = gap_,
-        .behind = [&](const scene::Box& box) {
-          if (!count.empty()) drawing::draw_share(s, box, hands.share(i), strong);
-        }};
+        .enabled = open};
     if (wrong) s.list().push_alpha(kFaded);
-    const bool clicked = arrange::tile(column, tile, [&](Column& row) {
-      arrange::beside(
-          row, letter, [&](Column& text) { text.text(lesson::plain(choice.text), words); },
-          piece::label(count, words));
-    });
+    const Touch touch =
+        column.tile("question.answer:" + std::to_string(i + 1), options, [&](Column& row) {
+          row.beside(
+              letter, [&](Column& text) { text.text(lesson::plain(choice.text), words); },
+              piece::label(count, words));
+        });
+    if (!count.empty()) drawing::draw_share(s, column.used(), hands.share(i), strong);
     if (wrong) s.list().pop_alpha();
-    if (clicked) c_.out.emplace_back(AnswerLesson{i});
+    if (touch.clicked) c_.out.emplace_back(AnswerLesson{i});
     column.gap(gap_);
   }
 
@@ -102,7 +99,7 @@ class Question {
     const scene::Told& told = c_.state.told;
     if (told.what.empty()) return;
     column.gap(Gap::kLarge);
-    arrange::accented(column, [&](Column& event) {
+    column.accented([&](Column& event) {
       event.text(told.what.capitalised().text(), bold(sentence_));
       if (!told.why.empty()) event.text(told.why.capitalised().text(), head_);
     });
@@ -121,11 +118,10 @@ class Question {
 void draw_question(PanelContext& c, const scene::Box& box) {
   constexpr float kLeastScale = 0.6f, kScaleStep = 0.05f;
   Pane s(c.gui, "###question", box, c.gui.theme->canvas, true);
-  Column column(s, arrange::length(Gap::kSmall), Gap::kNone);
-  const float room = s.h() - arrange::length(Gap::kMedium);
+  Column column(s, length(Gap::kSmall), Gap::kNone);
+  const float room = s.h() - length(Gap::kMedium);
   float scale = 1.1f;
-  while (scale > kLeastScale &&
-         arrange::height_of(c.gui, column.width(), Question(c, scale)) > room)
+  while (scale > kLeastScale && height_of(c.gui, column.width(), Question(c, scale)) > room)
     scale -= kScaleStep;
   Question(c, scale)(column);
   column.scroll_if_needed();

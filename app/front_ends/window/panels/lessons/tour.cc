@@ -5,7 +5,6 @@
 
 #include "app/front_ends/window/panels/lessons/drawings/spotlight.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/widgets/arrange.h"
 
 namespace ui {
 namespace {
@@ -14,7 +13,7 @@ namespace {
 scene::Box around_widget(const PanelContext& c, const char* name, const scene::Box& otherwise) {
   const auto place = c.gui.widgets.find(name);
   if (!place) return otherwise;
-  const float k = c.gui.k, margin = arrange::length(Gap::kSmall);
+  const float k = c.gui.k, margin = length(Gap::kSmall);
   const float x = place->min.x / k - margin, y = place->min.y / k - margin;
   return {x, y, place->max.x / k + margin - x, place->max.y / k + margin - y};
 }
@@ -71,9 +70,8 @@ void add_tour_step(PanelContext& c, Column& column, std::size_t step) {
   const auto go_to = [&c](std::optional<std::size_t> to) {
     return [&c, to] { c.state.tour = to; };
   };
-  column.line(
-      {piece::text(tr(kTour[step].title), type.title), piece::fill(),
-       piece::label(std::to_string(next) + " / " + std::to_string(tour_steps()), type.small_code)});
+  column.caption(tr(kTour[step].title), type.title,
+                 std::to_string(next) + " / " + std::to_string(tour_steps()), type.small_code);
   column.paragraph(tr(kTour[step].text),
                    {.size = type.subtitle.size, .color = column.theme().ink2});
   column.gap(Gap::kLarge);
@@ -96,23 +94,17 @@ std::size_t tour_steps() { return std::size(kTour); }
 
 void draw_tour(PanelContext& c) {
   if (!c.state.tour || *c.state.tour >= tour_steps()) return;
-  constexpr float kCardWidth = 440, kPadding = arrange::length(Gap::kLarge);
+  constexpr float kCardWidth = 440, kPadding = length(Gap::kLarge);
   const std::size_t step = *c.state.tour;
   const scene::Box window{0, 0, c.layout.w, c.layout.h};
   const auto content = [&](Column& column) { add_tour_step(c, column, step); };
-  const float width = std::min(kCardWidth, window.w - arrange::length(Gap::kMedium));
-  const float height = arrange::height_of(c.gui, width, kPadding, Gap::kLarge, content);
+  const float width = std::min(kCardWidth, window.w - length(Gap::kMedium));
+  const float height = height_of(c.gui, width, kPadding, Gap::kLarge, content);
   const scene::Box part = kTour[step].part(c);
   c.gui.order.clear();
-  arrange::begin_overlay(c.gui, "###tour", window);
-  {
-    Surface s(c.gui);
-    const scene::Box card = drawing::draw_spotlight(s, part, {width, height});
-    Column column(s, {card.x + kPadding, card.y + kPadding}, card.w - 2 * kPadding);
-    content(column);
-    s.flush();
-  }
-  ImGui::End();
+  Pane s(c.gui, "###tour", window, {}, false, true);
+  const scene::Box card = drawing::draw_spotlight(s, part, {width, height});
+  Column(s, {card.x, card.y}, card.w).padded(kPadding, Gap::kLarge, content);
 }
 
 }  // namespace ui

@@ -3,9 +3,9 @@
 #include <vector>
 
 #include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/panels/lessons/drawings/spotlight.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/widgets/arrange.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/ring.h"
 
@@ -51,14 +51,12 @@ void add_welcome_rows(PanelContext& c, Column& column) {
       middle.line({piece::text(row.label, colored(type.subtitle, first ? t.accent : t.ink))});
       if (!small) middle.line({piece::text(row.hint, type.soft)});
     };
-    const arrange::Tile tile{.name = row.name,
-                             .paint = first ? arrange::framed(t, t.select, true) : scene::Paint{},
-                             .padding = small ? Gap::kSmall : Gap::kMedium};
-    const bool clicked = arrange::tile(column, tile, [&](Column& inside) {
-      arrange::beside(inside, piece::icon(row.icon, first ? t.accent : t.ink2), texts,
-                      piece::key(row.key, t.ink2));
+    const ItemOptions options{.chosen = first, .padding = small ? Gap::kSmall : Gap::kMedium};
+    const Touch touch = column.tile(row.name, options, [&](Column& inside) {
+      inside.beside(piece::icon(row.icon, first ? t.accent : t.ink2), texts,
+                    piece::key(row.key, t.ink2));
     });
-    if (clicked) row.on_click();
+    if (touch.clicked) row.on_click();
     first = false;
   }
 }
@@ -81,15 +79,7 @@ void add_welcome_text(const PanelContext& c, Column& column) {
 
 // A new user should not have to search for the language and the theme.
 void add_welcome_looks(const PanelContext& c, Column& column) {
-  const bool chinese = c.state.language == words::Language::kChinese;
-  const bool dark = column.theme().name == "dark", light = column.theme().name == "light";
-  column.flow({piece::choice("welcome.language",
-                             {{tr_later("English"), !chinese, c.sends(Action::kEnglish)},
-                              {tr_later("中文"), chinese, c.sends(Action::kChinese)}}),
-               piece::choice("welcome.theme", {{tr_later("Dark"), dark, c.sends(Action::kDark)},
-                                               {tr_later("Light"), light, c.sends(Action::kLight)},
-                                               {tr_later("Projector"), !dark && !light,
-                                                c.sends(Action::kProjector)}})});
+  column.flow({language_choice(c, "welcome.language"), theme_choice(c, "welcome.theme")});
 }
 
 // Below the ring, the card is low and has two columns if it is wide enough.
@@ -97,7 +87,7 @@ void add_welcome(PanelContext& c, Column& column) {
   if (c.layout.tabbed && !c.layout.narrow) {
     return column.grid(2, 2, Cell::kText, [&](Column& cell, std::size_t i) {
       if (i > 0) return add_welcome_rows(c, cell);
-      cell.picture(arrange::length(Gap::kLarge));
+      cell.picture(length(Gap::kLarge));
       add_welcome_text(c, cell);
       add_welcome_looks(c, cell);
     });
@@ -111,7 +101,7 @@ void add_welcome(PanelContext& c, Column& column) {
 // The room for the card is right of the ring, or below it in a small window.
 scene::Box welcome_room(const Layout& l) {
   constexpr float kWidthBeside = 556, kWidthBelow = 940, kAround = 40, kLeastRing = 140;
-  constexpr float kEdge = arrange::length(Gap::kSmall);
+  constexpr float kEdge = length(Gap::kSmall);
   if (!l.tabbed) {
     const float right = l.has_pane ? l.pane.x : l.w,
                 top = l.stage.y + kEdge + (l.small ? 0 : kAround);
@@ -128,18 +118,15 @@ scene::Box welcome_room(const Layout& l) {
 }  // namespace
 
 void draw_welcome(PanelContext& c) {
-  const float margin = arrange::length(Gap::kLarge);
+  const float margin = length(Gap::kLarge);
   const Gap ends = !c.layout.tabbed ? Gap::kLarge : c.layout.narrow ? Gap::kMedium : Gap::kSmall;
   const auto content = [&](Column& column) { add_welcome(c, column); };
   scene::Box box = welcome_room(c.layout);
-  const float height = arrange::height_of(c.gui, box.w, margin, ends, content);
+  const float height = height_of(c.gui, box.w, margin, ends, content);
   const bool scrolls = height > box.h;
   box.h = std::min(box.h, height);
-  arrange::begin_overlay(c.gui, "###welcome", box);
+  Pane s(c.gui, "###welcome", box, {}, true, true);
   drawing::draw_floating_frame(c.gui, box);
-  ImGui::End();
-  // The pane continues the window that was just begun, so it also lies over the other panes.
-  Pane s(c.gui, "###welcome", box, {}, true);
   Column column(s, margin, ends);
   content(column);
   if (scrolls) column.scroll_if_needed();

@@ -3,7 +3,6 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/answers.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
@@ -34,7 +33,7 @@ void draw_broken_check(PanelContext& c, Column& page, const CheckRow& row) {
             {drawing::warning(page.theme().danger, !row.expected),
              piece::text(name, chosen ? bold(type.code) : type.code), piece::fill(),
              piece::label(row.expected ? tr("expected") : event, type.faint),
-             part::right_aligned(sim::screen_text(violation.at), type.small_code, "000.000")});
+             piece::right_aligned(sim::screen_text(violation.at), type.small_code, "000.000")});
       });
   if (touch.clicked) c.state.check_chosen = row.property;
 }
@@ -72,8 +71,8 @@ void draw_unbroken_check(PanelContext& c, Column& page, const CheckRow& row) {
                          c.sends(CheckHistory{}))};
   }
   const auto texts = [&](Column& beside) {
-    beside.line({piece::text(tr(words.title), bold(held ? type.body : type.soft)), piece::fill(),
-                 piece::label(ask.empty() ? rule : "", type.faint)});
+    beside.caption(tr(words.title), bold(held ? type.body : type.soft), ask.empty() ? rule : "",
+                   type.faint);
     beside.text(tr(words.sentence), held ? type.small : type.faint);
     if (row.why.empty()) return;
     beside.text(tr(row.state == CheckState::kNotChecked ? "not checked: {1}"
@@ -84,10 +83,10 @@ void draw_unbroken_check(PanelContext& c, Column& page, const CheckRow& row) {
   };
   const Piece sign =
       held ? piece::icon(scene::Icon::kCheck, page.theme().ink) : drawing::undecided();
-  part::dense_item(
-      page, "check:" + std::string(check::property_name(row.property)),
-      {.tip = {tr(words.sentence), held ? tr("Holds up to now") : row.why.text(), rule}},
-      [&](Column& item) { item.between({sign}, texts, ask); });
+  page.item("check:" + std::string(check::property_name(row.property)),
+            {.tip = {tr(words.sentence), held ? tr("Holds up to now") : row.why.text(), rule},
+             .padding = Gap::kTight},
+            [&](Column& item) { item.between({sign}, texts, ask); });
 }
 
 // For a term with two leaders: who voted for each, if those votes are still kept.
@@ -126,9 +125,7 @@ void draw_evidence(PanelContext& c, Column& page, const char* name, const check:
   if (fact != nullptr) {
     selected = explain::target_of(*fact);
   } else if (note.node != raft::kNoNode) {
-    selected = {};
-    selected.kind = scene::Target::Kind::kNode;
-    selected.node = note.node;
+    selected = {.kind = scene::Target::Kind::kNode, .node = note.node};
   }
 }
 
@@ -157,17 +154,17 @@ void draw_violation(PanelContext& c, Column& page, const check::Violation& viola
   const Type& type = page.type();
   const explain::PropertyWords words = explain::words_of(violation.property);
   page.rule();
-  page.line({piece::text(tr(words.title), c.layout.tabbed ? type.subtitle : type.title),
-             piece::fill(), piece::label(std::string(words.rule), type.faint)});
+  page.caption(tr(words.title), c.layout.tabbed ? type.subtitle : type.title,
+               std::string(words.rule), type.faint);
   page.paragraph(tr(words.sentence), type.soft);
   const bool two = !violation.earlier.text.empty() && !violation.later.text.empty();
   const auto line = c.run.line_of(violation);
   page.line({piece::text(tr(two ? "These two contradict:" : "This shows it:"), type.faint),
              piece::fill(),
-             line ? piece::button("check.go",
-                                  {.label = tr("Go there"),
-                                   .tip = {tr("Just after the line that shows it"), "", ""}},
-                                  c.sends(GoToLine{*line}))
+             line ? piece::button(
+                        "check.go",
+                        {.label = tr("Go there"), .tip = {tr("Just after the line that shows it")}},
+                        c.sends(GoToLine{*line}))
                   : piece::none()});
   draw_evidence(c, page, "check.earlier", violation.earlier);
   draw_evidence(c, page, "check.later", violation.later);

@@ -2,7 +2,6 @@
 #include "app/front_ends/window/panels/answer_look.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/answers.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/session/history_known.h"
@@ -35,7 +34,7 @@ void draw_answer(Column& item, const sim::RequestView& request, const Answer& an
   const Type& type = item.type();
   const scene::Color color = color_of(item.theme(), answer.verdict);
   const std::string verdict = tr(explain::verdict_name(answer.verdict));
-  const Piece sign = drawing::answer_sign(answer.verdict), indent = part::blank(sign);
+  const Piece sign = drawing::answer_sign(answer.verdict), indent = piece::blank(sign);
   item.line({indent, piece::label("c" + std::to_string(request.client), type.heading),
              piece::text(asked_words(request, answer), type.soft), piece::fill(),
              piece::label("r" + std::to_string(request.id), type.small_code)});
@@ -66,7 +65,7 @@ void draw_request(PanelContext& c, Column& row, const sim::RequestView& request,
   const Touch touch =
       row.item("answer:r" + std::to_string(request.id), {.chosen = chosen, .tip = tip},
                [&](Column& item) { draw_answer(item, request, answer, brief); });
-  part::end_row(row, brief ? Gap::kSmall : Gap::kLarge);
+  row.picture(length(brief ? Gap::kSmall : Gap::kLarge));
   if (!touch.clicked) return;
   c.state.history.selected = chosen ? 0 : request.id;
   c.state.history.key = request.request.key;
@@ -82,8 +81,7 @@ void draw_clients(PanelContext& c, Column& page) {
     return draw_put_hint(page, tr("No client has asked anything."), tr("is a request"));
   const std::string count =
       count_text(requests.size(), tr_later("{1} request"), tr_later("{1} requests"));
-  page.line({piece::text(tr("Newest first"), page.type().faint), piece::fill(),
-             piece::label(count, page.type().faint)});
+  page.caption(tr("Newest first"), page.type().faint, count, page.type().faint);
   page.gap(Gap::kSmall);
   constexpr float kLeastForReasons = 400;
   const bool brief = c.layout.tabbed || page.surface().h() < kLeastForReasons;

@@ -4,7 +4,6 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"
 #include "kv/command.h"
@@ -71,19 +70,16 @@ void draw_crash_menu(PanelContext& c, const sim::NodeView& node) {
       {"", "", CrashPoint::kNow, Lose::kUnsynced},
       {"crash.nothing", tr_later("now, and the disk keeps all"), CrashPoint::kNow, Lose::kNothing},
       {"crash.disk", tr_later("now, and the disk is gone"), CrashPoint::kNow, Lose::kDisk}};
+  const auto crash = [&](const auto& point) {
+    return sim::Command{sim::Crash{node.id, point.lose, point.at}};
+  };
   std::vector<MenuItem> items;
-  for (const auto& point : points) {
-    MenuItem item;
-    item.name = point.name;
-    item.label = tr(point.label);
-    item.line = scenario::print(sim::Command{sim::Crash{node.id, point.lose, point.at}});
-    items.push_back(std::move(item));
-  }
+  for (const auto& point : points)
+    items.push_back(
+        {.name = point.name, .label = tr(point.label), .line = scenario::print(crash(point))});
   const int chosen = menu(c.gui, "menu.crash", c.state.menu_at,
                           tr("Crash {1}", scene::node_label(node.id)), items);
-  if (chosen < 0) return;
-  const auto& point = points[chosen];
-  c.out.emplace_back(sim::Command{sim::Crash{node.id, point.lose, point.at}});
+  if (chosen >= 0) c.out.emplace_back(crash(points[chosen]));
 }
 
 void draw_disk_title(PanelContext& c, Column& page, const sim::NodeView& node) {
@@ -101,7 +97,7 @@ void draw_disk_title(PanelContext& c, Column& page, const sim::NodeView& node) {
       });
   page.line({drawing::cylinder(node), piece::label(name, page.type().subtitle),
              piece::text(tr(node.pending_epochs > 0 ? "disk, syncing" : "disk"), page.type().soft),
-             piece::fill(), part::located(place, crash)});
+             piece::fill(), piece::located(place, crash)});
   draw_crash_menu(c, node);
 }
 
@@ -130,8 +126,7 @@ void draw_unsynced(Column& page, const sim::NodeView& node) {
   if (!node.mistakes.list().empty()) return;
   page.paragraph(
       node.durable < node.last
-          ? tr("Entries after {1} count as stored only once they are durable.",
-               index_text(node.durable))
+          ? tr("Entries after {1} count as stored only once they are durable.", node.durable.value)
           : tr("Messages that wait for these writes are sent when the last one is durable."),
       page.type().small);
 }
@@ -169,24 +164,27 @@ void draw_crash_now(const PanelContext& c, Column& page, const sim::NodeView& no
   const auto say = [&](const std::string& word, const std::string& text, bool danger = false) {
     const scene::Style style = bold(danger ? type.error : colored(type.small, type.body.color));
     const Piece above = piece::label(tr("after a crash"), type.small);
-    part::hanging(page, part::as_wide_as(above, piece::label(word, style)), text, type.small);
+    // The label must stand on the baseline of the small text, so it has a line of its own.
+    const Piece label = piece::as_wide_as(above, piece::label(word, style));
+    const scene::Box top = page.picture(0);
+    Column(page.surface(), {top.x, top.y}, top.w).line({label});
+    page.between({piece::blank(label)}, [&](Column& beside) { beside.text(text, type.small); });
   };
   const auto [term, vote, applied] = synced_state(c, node);
   const raft::Index kept = std::min(node.durable, node.last);
   say(tr("keeps"), kept >= node.first && kept.value > 0
                        ? tr("term {1}, vote {2}, entries {3} to {4}", term.value,
-                            scene::node_label(vote), index_text(node.first), kept.value)
+                            scene::node_label(vote), node.first.value, kept.value)
                        : tr("term {1}, vote {2}", term.value, scene::node_label(vote)));
-  say("", tr("and the keys as entry {1} left them", index_text(applied)));
+  say("", tr("and the keys as entry {1} left them", applied.value));
   if (applied < node.applied)
     say("", tr("Later ones come back when a leader sends its commit index."));
   if (node.durable < node.last) {
     const raft::Index lost = raft::next_index(node.durable);
     say(tr("may lose"),
-        lost == node.last
-            ? tr("entry {1}, which does not count as stored here yet", index_text(lost))
-            : tr("entries {1} to {2}, which do not count as stored here yet", index_text(lost),
-                 index_text(node.last)),
+        lost == node.last ? tr("entry {1}, which does not count as stored here yet", lost.value)
+                          : tr("entries {1} to {2}, which do not count as stored here yet",
+                               lost.value, node.last.value),
         true);
   }
   say(tr("rebuilds"), tr("role, leader, timer, commit index"));
@@ -212,12 +210,12 @@ void draw_log_table(Column& page, const sim::NodeView& node) {
   const auto draw_row =
       [&](Column& row, const scene::Style& style, const std::string& index, const std::string& term,
           const std::pair<std::string, std::string>& content, const std::string& bytes) {
-        row.line({part::as_wide_as(index_column, part::right_aligned(index, style, "")),
-                  part::as_wide_as(term_column, part::right_aligned(term, style, "")),
-                  part::space(Gap::kNone),
-                  part::as_wide_as(type_column, piece::text(content.first, style)),
+        row.line({piece::as_wide_as(index_column, piece::right_aligned(index, style)),
+                  piece::as_wide_as(term_column, piece::right_aligned(term, style)),
+                  piece::space(Gap::kNone),
+                  piece::as_wide_as(type_column, piece::text(content.first, style)),
                   piece::text(content.second, style), piece::fill(), piece::label(bytes, style)});
-        part::end_row(row, Gap::kSmall);
+        row.picture(length(Gap::kSmall));
       };
   draw_row(page, type.faint, tr("index"), tr("term"), {tr("type"), tr("data")}, tr("bytes"));
   const auto draw_entries = [&](std::uint64_t newest, std::uint64_t many, scene::Color color) {
@@ -237,19 +235,19 @@ void draw_log_table(Column& page, const sim::NodeView& node) {
                           {above.x, above.bottom(), above.w, page.used().h - above.h});
   draw_entries(node.last.value - unsynced, count - unsynced, type.body.color);
   if (node.snapshot_index.value > 0)
-    page.text(tr("up to {1}, term {2}: compacted", index_text(node.snapshot_index),
-                 node.snapshot_term.value),
-              type.faint);
+    page.text(
+        tr("up to {1}, term {2}: compacted", node.snapshot_index.value, node.snapshot_term.value),
+        type.faint);
 }
 
 void draw_keys_table(Column& page, const sim::NodeView& node) {
   const Type& type = page.type();
   draw_table_title(
       page, "keys",
-      tr("applied to {1}", index_text(node.applied)) + ", " +
+      tr("applied to {1}", node.applied.value) + ", " +
           count_text(node.sessions, tr_later("{1} session"), tr_later("{1} sessions")));
   if (node.rows->empty()) return page.text(tr("No key yet."), type.small);
-  page.line({part::exactly(part::Share::kThird, piece::text(tr("key"), type.faint)),
+  page.line({piece::exactly(Share::kThird, piece::text(tr("key"), type.faint)),
              piece::text(tr("value"), type.faint), piece::fill(),
              piece::label(tr("from"), type.faint)});
   page.gap(Gap::kSmall);

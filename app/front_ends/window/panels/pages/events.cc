@@ -3,7 +3,6 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/explain/event_log.h"
 #include "app/pictures/scene/fact_sign.h"
@@ -33,8 +32,8 @@ void draw_event_filter(PanelContext& c, const scene::Box& box) {
   Column head(s, pane_margin(c.layout), Gap::kSmall);
   head.line({piece::input("events.filter", filter.text,
                           {.hint = tr("n3, t2, vote, refused…"), .mono = false}),
-             part::right_aligned(scene::grouped(c.events.lines().size()), head.type().small_code,
-                                 "000 000")});
+             piece::right_aligned(scene::grouped(c.events.lines().size()), head.type().small_code,
+                                  "000 000")});
   Pieces nodes;
   for (const sim::NodeView& node : c.view.nodes) {
     const std::string name = scene::node_label(node.id);
@@ -43,12 +42,12 @@ void draw_event_filter(PanelContext& c, const scene::Box& box) {
         "events.node:" + name,
         {.label = name,
          .kind = on ? ButtonKind::kChosen : ButtonKind::kQuiet,
-         .tip = {tr("Only what happened at {1}", name), "", ""}},
+         .tip = {tr("Only what happened at {1}", name)}},
         [&filter, id = node.id] { filter.text = explain::with_node_toggled(filter.text, id); }));
   }
   head.gap(Gap::kSmall);
-  head.line({part::joined(nodes), piece::fill(),
-             part::at_least(part::Share::kQuarter, event_group_button(filter.group))});
+  head.line({piece::joined(nodes), piece::fill(),
+             piece::at_least(Share::kQuarter, event_group_button(filter.group))});
 }
 
 void draw_event(PanelContext& c, Column& row, const explain::EventLine& line) {
@@ -59,16 +58,15 @@ void draw_event(PanelContext& c, Column& row, const explain::EventLine& line) {
       .chosen =
           c.state.selected.kind == scene::Target::Kind::kFact && c.state.selected.fact == line.id,
       .focusable = false,
-      .tip = {line.what, line.why.empty() ? tr("event {1}", event) : line.why, line.rule}};
+      .tip = {line.what, line.why.empty() ? tr("event {1}", event) : line.why, line.rule},
+      .padding = Gap::kTight};
   const auto texts = [&](Column& beside) {
-    beside.line({piece::text(line.what, type.body), piece::fill(),
-                 piece::label(sim::screen_text(line.at), type.small_code)});
-    beside.line(
-        {piece::text(line.why, type.small), piece::fill(), piece::label(event, type.small_code)});
+    beside.caption(line.what, type.body, sim::screen_text(line.at), type.small_code);
+    beside.caption(line.why, type.small, event, type.small_code);
   };
-  const Touch touch =
-      part::dense_item(row, "event:" + std::to_string(line.id), options,
-                       [&](Column& item) { item.between({drawing::fact_sign(c, fact)}, texts); });
+  const Touch touch = row.item("event:" + std::to_string(line.id), options, [&](Column& item) {
+    item.between({drawing::fact_sign(c, fact)}, texts);
+  });
   if (touch.clicked && fact != nullptr) c.state.selected = explain::target_of(*fact);
 }
 
@@ -94,7 +92,7 @@ void draw_events(PanelContext& c, const scene::Box& box) {
       c.run.telling());
   constexpr float kFilterHeight = 74;
   scene::Box rest = box;
-  draw_event_filter(c, part::cut_top(rest, kFilterHeight));
+  draw_event_filter(c, cut_top(rest, kFilterHeight));
   draw_scrolling(c, "events_list", rest, draw_event_list);
 }
 

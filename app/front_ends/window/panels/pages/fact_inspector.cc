@@ -37,11 +37,9 @@ void draw_chain(PanelContext& c, Column& page, const std::string& name,
                                   ? "m" + std::to_string(fact.message)
                                   : scene::grouped(fact.event);
     const auto texts = [&](Column& beside) {
-      beside.line(
-          {piece::text(what, mark ? colored(type.heading, page.theme().danger) : type.heading),
-           piece::fill(), piece::label(sim::screen_text(fact.at), type.small_code)});
-      beside.line({piece::text(reason.empty() ? words.rule : reason, type.small), piece::fill(),
-                   piece::label(which, type.small_code)});
+      beside.caption(what, mark ? colored(type.heading, page.theme().danger) : type.heading,
+                     sim::screen_text(fact.at), type.small_code);
+      beside.caption(reason.empty() ? words.rule : reason, type.small, which, type.small_code);
     };
     const Piece sign = drawing::fact_sign(c, &fact);
     const Touch touch =

@@ -7,7 +7,6 @@
 #include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"
@@ -46,12 +45,12 @@ void draw_link_faults(PanelContext& c, Column& page) {
   ButtonOptions heal{.label = tr("Heal all"),
                      .key = key_of(info(Action::kHeal)),
                      .enabled = why.empty(),
-                     .tip = {why.empty() ? "> heal" : why, "", ""}};
+                     .tip = {why.empty() ? "> heal" : why}};
   Callback sends_split = c.sends(sim::Command{split.value_or(sim::Partition{})});
-  page.flow({part::at_least(part::Share::kHalf,
-                            piece::button("faults.split", std::move(cut), std::move(sends_split))),
-             part::at_least(part::Share::kHalf, piece::button("faults.heal", std::move(heal),
-                                                              c.sends(Action::kHeal)))});
+  page.flow({piece::at_least(Share::kHalf,
+                             piece::button("faults.split", std::move(cut), std::move(sends_split))),
+             piece::at_least(Share::kHalf, piece::button("faults.heal", std::move(heal),
+                                                         c.sends(Action::kHeal)))});
 }
 
 void draw_network_faults(PanelContext& c, Column& page) {
@@ -66,8 +65,7 @@ void draw_network_faults(PanelContext& c, Column& page) {
   if (!quality) return;
   const auto row = [&](const std::string& label, const std::string& value) {
     page.gap(Gap::kSmall);
-    page.line({piece::text(label, page.type().small), piece::fill(),
-               piece::label(value, page.type().code)});
+    page.caption(label, page.type().small, value, page.type().code);
   };
   const auto& delay = quality->delay;
   row(tr("delay in ticks"), sim::short_text(delay.low) +
@@ -95,13 +93,12 @@ void draw_node_faults(PanelContext& c, Column& page, const sim::NodeView& node) 
       .tip = stopped ? Tip{tr("{1} is not running", name), "", ""}
                      : Tip{"> " + scenario::print(second), tr("A pause loses nothing"), ""}};
   page.gap(Gap::kSmall);
-  page.line(
-      {drawing::node_sign(node), piece::label(name, page.type().heading),
-       piece::text(scene::role_label(node), page.type().small), piece::fill(),
-       part::at_least(part::Share::kQuarter,
-                      drawing::chip("faults.crash:" + name, std::move(crash), c.sends(first))),
-       part::at_least(part::Share::kQuarter,
-                      drawing::chip("faults.pause:" + name, std::move(pause), c.sends(second)))});
+  page.line({drawing::node_sign(node), piece::label(name, page.type().heading),
+             piece::text(scene::role_label(node), page.type().small), piece::fill(),
+             piece::at_least(Share::kQuarter, drawing::chip("faults.crash:" + name,
+                                                            std::move(crash), c.sends(first))),
+             piece::at_least(Share::kQuarter, drawing::chip("faults.pause:" + name,
+                                                            std::move(pause), c.sends(second)))});
 }
 
 // A click on a disk opens the node's menu at its page for disks.
@@ -119,17 +116,14 @@ void draw_disk_faults(PanelContext& c, Column& page) {
                            : tr("The disk of {1}: {2}", name, faults),
             tr("Click to let it fail, lie or rot, or to mend it"), ""};
     const auto open_menu = [&, id = node.id] {
-      c.state.selected = {};
-      c.state.selected.kind = scene::Target::Kind::kNode;
-      c.state.selected.node = id;
-      c.state.menu_target = c.state.selected;
+      c.state.menu_target = c.state.selected = {.kind = scene::Target::Kind::kNode, .node = id};
       c.state.menu_at = page.surface().at(place.x, place.bottom());
       c.state.menu_page = NodePage::kDisk;
       c.state.context_asked = c.state.menu_turns = true;
     };
     disks.push_back(
-        part::located(place, piece::touchable("faults.disk:" + name, drawing::named_cylinder(node),
-                                              std::move(tip), open_menu)));
+        piece::located(place, piece::touchable("faults.disk:" + name, drawing::named_cylinder(node),
+                                               std::move(tip), open_menu)));
   }
   page.flow(disks);
 }
@@ -138,7 +132,7 @@ void draw_titled_faults(PanelContext& c, Column& page) {
   page.line({piece::text(tr("Faults"), page.type().title), piece::fill(),
              piece::touchable("faults.close",
                               piece::key(key_of(info(Action::kFaults)), page.theme().ink3),
-                              {tr("Close this pane [F3]"), "", ""}, c.sends(Action::kFaults))});
+                              {tr("Close this pane [F3]")}, c.sends(Action::kFaults))});
   page.gap(Gap::kLarge);
   draw_faults(c, page);
   drawing::draw_right_border(page.surface());
@@ -158,8 +152,8 @@ void draw_faults(PanelContext& c, Column& page) {
                     .enabled = why.empty(),
                     .tip = {why.empty() ? "> " + c.line_of(Action::kAddNode) : why,
                             tr("A node's menu has the other membership changes"), ""}};
-  page.flow({part::at_least(part::Share::kHalf, piece::button("faults.add_node", std::move(add),
-                                                              c.sends(Action::kAddNode)))});
+  page.flow({piece::at_least(
+      Share::kHalf, piece::button("faults.add_node", std::move(add), c.sends(Action::kAddNode)))});
   // A lesson or a puzzle may ask which rule is wrong.
   if (c.lesson != nullptr && c.lesson->hides_mistakes()) return;
   if (c.puzzle != nullptr && c.puzzle->hides_mistakes()) return;

@@ -4,7 +4,6 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {
@@ -21,7 +20,7 @@ Piece answered_cell(const PanelContext& c, const Column& page, const sim::NodeVi
   const std::string text = std::to_string(ago / kTick) + "." + std::to_string(ago % kTick / kTenth);
   if (ago <= leader.options.election_tick * kTick) return piece::label(text, code);
   const scene::Color warn = page.theme().warn;
-  return part::joined({drawing::warning(warn, false), piece::label(text, colored(code, warn))});
+  return piece::joined({drawing::warning(warn, false), piece::label(text, colored(code, warn))});
 }
 
 Piece progress_cell(raft::ProgressState state, const Type& type) {
@@ -29,7 +28,7 @@ Piece progress_cell(raft::ProgressState state, const Type& type) {
                            : state == raft::ProgressState::kProbe   ? tr("probe")
                                                                     : tr("snapshot");
   // The sample keeps the columns still when the state changes.
-  return part::joined(
+  return piece::joined(
       {drawing::progress_sign(state), piece::label(word, type.small, tr("replicate"))});
 }
 
@@ -46,9 +45,8 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
                     own ? piece::label("–", type.soft) : progress_cell(progress.state, type),
                     own ? piece::label("–", type.code) : number(progress.inflights.count()),
                     answered_cell(c, page, node, row)});
-    for (Piece& cell : rows.back()) cell = part::measured(page, std::move(cell));
   }
-  // A narrow pane needs the room of this word for the state.
+  // A narrow pane drops this heading, to leave more room for the state.
   const std::string first_head = c.layout.tabbed ? "" : tr("node");
   constexpr scene::Anchor kRight = scene::Anchor::kEnd;
   const std::vector<scene::Box> boxes = page.table({{first_head},
@@ -61,9 +59,9 @@ void draw_progress_table(PanelContext& c, Column& page, const sim::NodeView& nod
   auto box = boxes.begin();
   for (const sim::ProgressView& row : node.progress) {
     const std::string follower = scene::node_label(row.node);
-    part::add_tip(
-        page.surface(), "inspector.progress." + follower, *box++,
-        {tr("Match {1}: what {2} knows that {3} holds", std::to_string(row.progress.match.value),
+    page.surface().tip(
+        "inspector.progress." + follower, *box++,
+        {tr("Match {1}: what {2} knows that {3} holds", row.progress.match.value,
             scene::node_label(node.id), follower),
          tr("Match is certain, next is a guess. Answered: ticks since its last answer"), "§5.3"});
   }
@@ -101,10 +99,8 @@ std::string commit_rule(const sim::NodeView& leader, const std::vector<VoterInde
                                        tr_later("commit = fifth largest of what {1} hold")};
   const raft::Index index = held[middle].index;
   if (!leader.config.outgoing.empty()) return tr("joint: a majority of the old voters, too");
-  if (index > leader.commit)
-    return tr("entry {1} is of an older term: not counted", std::to_string(index.value));
-  if (index < leader.commit)
-    return tr("commit {1} was known before it led", std::to_string(leader.commit.value));
+  if (index > leader.commit) return tr("entry {1} is of an older term: not counted", index.value);
+  if (index < leader.commit) return tr("commit {1} was known before it led", leader.commit.value);
   if (held.size() == 1) return tr("commit = what it holds itself");
   return tr(kOrdinals[std::min(middle, std::size(kOrdinals) - 1)], held.size());
 }
@@ -114,7 +110,7 @@ void draw_commit_box(Column& page, const sim::NodeView& node) {
   const Type& type = page.type();
   const std::vector<VoterIndex> held = voter_indexes(node);
   if (held.empty()) return;
-  // If a voter were missing, another index would stand in the middle.
+  // Without all voters, the index in the middle would be the wrong one.
   if (node.unknown.commit.is_covered() || node.unknown.majority ||
       held.size() != node.config.voters.size())
     return draw_covered_note(page);
@@ -124,17 +120,16 @@ void draw_commit_box(Column& page, const sim::NodeView& node) {
   for (const VoterIndex& voter : held) {
     const bool counts = counted && &voter == &held[middle];
     const scene::Style style = counts ? bold(colored(type.code, page.theme().accent)) : type.code;
-    Piece pair = part::joined({piece::label(scene::node_label(voter.node), type.faint),
-                               piece::label(std::to_string(voter.index.value), style)});
-    voters.push_back(piece::grown(
-        part::measured(page, drawing::framed(part::measured(page, std::move(pair)), counts))));
+    Piece pair = piece::joined({piece::label(scene::node_label(voter.node), type.faint),
+                                piece::label(std::to_string(voter.index.value), style)});
+    voters.push_back(piece::grown(drawing::framed(std::move(pair), counts)));
   }
   const scene::Box box = page.card({.fill = page.theme().sunken}, [&](Column& card) {
     card.text(commit_rule(node, held, middle), type.small);
     card.flow(voters);
   });
-  part::add_tip(
-      page.surface(), "inspector.commit_box", box,
+  page.surface().tip(
+      "inspector.commit_box", box,
       {tr("An entry is committed once a majority holds it durably"),
        tr("Only entries of the leader's own term are counted; older ones follow along"), "§5.4.2"});
 }

@@ -4,7 +4,6 @@
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/state/changes.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/fact_sign.h"
@@ -19,7 +18,7 @@ Piece disk_state(const PanelContext& c, const Type& type, const sim::NodeView& n
   if (node.unknown.disk) return piece::none();
   const bool syncing = node.pending_epochs > 0;
   const std::string word = c.layout.tabbed ? "" : tr(syncing ? "syncing" : "disk");
-  Piece sign = part::joined({piece::label(word, type.small), drawing::cylinder(node)});
+  Piece sign = piece::joined({piece::label(word, type.small), drawing::cylinder(node)});
   sign.stretch = Piece::Stretch::kFixed;
   return piece::touchable(
       "inspector.disk", sign,
@@ -86,17 +85,16 @@ void draw_node_votes(Column& page, const sim::NodeView& node) {
   page.line({drawing::vote_pips(votes)});
 }
 
-// A narrow pane has no column for the tick, and shows it in the place of the paper's section.
-void draw_decision(const PanelContext& c, Column& item, const explain::Reasoned& decision) {
+// A narrow pane shows the tick at the right, instead of the paper's section.
+void draw_decision(const PanelContext& c, Column& item, sim::Instant at, const Tip& words) {
   const Type& type = item.type();
-  const Piece tick = piece::label(sim::screen_text(decision.at), type.small_code,
-                                  sim::screen_text(c.view.position.at));
+  const Piece tick =
+      piece::label(sim::screen_text(at), type.small_code, sim::screen_text(c.view.position.at));
   const Piece left = c.layout.tabbed ? piece::none() : tick;
-  item.line({left, piece::text(decision.what.text(), type.body), piece::fill(),
-             c.layout.tabbed ? part::right_aligned(tick.text, tick.style, "")
-                             : piece::label(decision.rule, type.faint)});
-  if (!decision.why.empty())
-    item.line({part::blank(left), piece::text(decision.why.text(), type.small)});
+  item.line({left, piece::text(words.what, type.body), piece::fill(),
+             c.layout.tabbed ? piece::right_aligned(tick.text, tick.style)
+                             : piece::label(words.rule, type.faint)});
+  if (!words.more.empty()) item.line({piece::blank(left), piece::text(words.more, type.small)});
 }
 
 void draw_decisions(PanelContext& c, Column& page, raft::NodeId node) {
@@ -116,11 +114,11 @@ void draw_decisions(PanelContext& c, Column& page, raft::NodeId node) {
   for (std::size_t i = 0; i < decisions.size(); ++i) {
     const explain::Reasoned& decision = decisions[i];
     const float reason = decision.why.empty() ? 0 : line_height(page.type().small);
-    if (part::skip_dense_item(page, line_height(page.type().body) + reason)) continue;
-    const Touch touch = part::dense_item(
-        page, "inspector.why." + std::to_string(i),
-        {.focusable = false, .tip = {decision.what.text(), decision.why.text(), decision.rule}},
-        [&](Column& item) { draw_decision(c, item, decision); });
+    if (page.skip(line_height(page.type().body) + reason + 2 * length(Gap::kTight))) continue;
+    const Tip tip{decision.what.text(), decision.why.text(), decision.rule};
+    const Touch touch = page.item("inspector.why." + std::to_string(i),
+                                  {.focusable = false, .tip = tip, .padding = Gap::kTight},
+                                  [&](Column& item) { draw_decision(c, item, decision.at, tip); });
     if (!touch.clicked) continue;
     if (const sim::Fact* fact = scene::find_fact(c.run.facts(), decision.fact))
       c.state.selected = explain::target_of(*fact);
@@ -133,8 +131,7 @@ void draw_node_inspector(PanelContext& c, Column& page, const sim::NodeView& nod
     page.paragraph(words::trouble(node).text(), page.type().error);
   const scene::Box figures = draw_figures(c, page, node_figures(c, node), true);
   if (c.run.covers().any() && node.unknown != sim::Unknown{})
-    part::add_tip(page.surface(), "inspector.covered", figures,
-                  {tr("Hidden until you answer"), "", ""});
+    page.surface().tip("inspector.covered", figures, {tr("Hidden until you answer")});
   draw_followers(c, page, node);
   draw_node_votes(page, node);
   draw_decisions(c, page, node.id);

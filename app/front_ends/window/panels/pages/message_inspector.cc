@@ -3,7 +3,6 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/forecast.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
@@ -56,15 +55,15 @@ void draw_message_entries(Column& page, const raft::Message& message) {
     const std::string what = entry.type != raft::EntryType::kNormal ? tr("changes members")
                              : entry.data.empty()                   ? tr("opens the term")
                                                                     : bytes_text(entry.data.size());
-    page.line({part::at_least(part::Share::kFifth,
-                              piece::label(index_and_term(entry.index, entry.term), type.code)),
+    page.line({piece::at_least(Share::kFifth,
+                               piece::label(index_and_term(entry.index, entry.term), type.code)),
                piece::text(what, type.small)});
     page.gap(Gap::kSmall);
   }
   if (entries.size() > kMost) page.text(tr("and {1} more", entries.size() - kMost), type.small);
 }
 
-// A message's own cause only says that it was sent, so this shows the fact before that.
+// The direct cause of a message is the fact that it was sent. This shows the cause of that fact.
 void draw_message_cause(const PanelContext& c, Column& page, const sim::MessageView& message) {
   const sim::Fact* cause = scene::find_fact(c.run.facts(), message.cause);
   if (cause == nullptr) return;
@@ -89,8 +88,7 @@ void draw_forecast(const PanelContext& c, Column& page, const sim::MessageView& 
   for (const words::Narration& step : forecast.steps) {
     const words::Phrase what = step.did.empty() ? step.what : step.did.capitalised();
     page.between({drawing::step_number(++number)}, [&](Column& beside) {
-      beside.line({piece::text(what.text(), type.heading), piece::fill(),
-                   piece::label(step.rule, type.faint)});
+      beside.caption(what.text(), type.heading, step.rule, type.faint);
       beside.text(step.reason.text(), type.small);
     });
     page.gap(Gap::kMedium);
@@ -103,7 +101,7 @@ void draw_message_actions(PanelContext& c, Column& page, const sim::MessageView&
   selector.id = message.id;
   const auto act = [&](const char* name, std::string label, ButtonKind kind, sim::Command command,
                        const std::string& word) {
-    const Tip tip{"> " + word + " m" + std::to_string(message.id), "", ""};
+    const Tip tip{"> " + word + " m" + std::to_string(message.id)};
     return piece::button(name, {.label = std::move(label), .kind = kind, .tip = tip},
                          c.sends(std::move(command)));
   };

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 
 namespace ui {
 
@@ -17,8 +16,8 @@ void draw_mistake_switches(PanelContext& c, Column& page) {
   }
   bool& open = c.state.mistakes_open;
   page.heading(tr("Wrong rules"), tr("to see what each is for"));
-  page.line({part::at_least(
-      part::Share::kHalf,
+  page.line({piece::at_least(
+      Share::kHalf,
       piece::button("faults.mistakes", {.label = tr(open ? "Hide them" : "Switch some on…")},
                     [&] { open = !open; }))});
   for (std::uint64_t i = 0; open && i < raft::kMistakes; ++i) {

@@ -26,8 +26,8 @@ void draw_moments(PanelContext& c, Column& page) {
     const scene::Style when =
         colored(type.small_code, chosen ? type.small.color : type.faint.color);
     const auto texts = [&](Column& beside) {
-      beside.line({piece::text(words.what, bold(ahead ? type.soft : type.body)), piece::fill(),
-                   piece::label(sim::screen_text(moment.at.at), when)});
+      beside.caption(words.what, bold(ahead ? type.soft : type.body),
+                     sim::screen_text(moment.at.at), when);
       // With a sample, an empty label keeps its height.
       beside.line({piece::label(words.more, type.small, "")});
     };

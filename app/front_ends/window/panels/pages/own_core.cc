@@ -5,7 +5,6 @@
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/moments.h"
 #include "app/pictures/explain/printed_log.h"
 #include "app/pictures/scene/ring.h"
@@ -19,8 +18,8 @@ namespace {
 // What the program did, and why the built-in core does something else.
 void draw_first_difference(PanelContext& c, Column& page, const session::Milestone& first) {
   const Type& type = page.type();
-  const Touch touch = part::dense_item(
-      page, "core.first", {.tip = {tr("Go to this event"), "", ""}}, [&](Column& item) {
+  const Touch touch = page.item(
+      "core.first", {.tip = {tr("Go to this event")}, .padding = Gap::kTight}, [&](Column& item) {
         item.heading(tr("The first difference"), tr("event {1}", scene::grouped(first.at.events)));
       });
   if (touch.clicked) c.out.emplace_back(GoToPosition{first.at});
@@ -77,8 +76,8 @@ void draw_printed_event(PanelContext& c, Column& row, const session::Printed& pr
       "printed." + std::to_string(printed.at.events) + "." + std::to_string(printed.node.value);
   const scene::Style& plain = printed.at.events > c.view.position.events ? type.soft : type.body;
   const Touch touch = row.item(name, {.chosen = current}, [&](Column& item) {
-    item.line({piece::text(explain::occasion_words(printed).text(), bold(plain)), piece::fill(),
-               piece::label(sim::screen_text(printed.at.at), type.small_code)});
+    item.caption(explain::occasion_words(printed).text(), bold(plain),
+                 sim::screen_text(printed.at.at), type.small_code);
     for (const Piece& line :
          printed_lines(c, name, printed, letters, lines, colored(type.code, plain.color)))
       item.line({drawing::quote_bar(), line});
@@ -93,6 +92,13 @@ void draw_printed_event(PanelContext& c, Column& row, const session::Printed& pr
   if (touch.clicked) c.out.emplace_back(GoToPosition{printed.at});
 }
 
+// Scrolls to the box if its first lines are out of sight.
+void scroll_to(Surface& s, const scene::Box& box) {
+  constexpr float kFirstLines = 40, kKeptAbove = 80;
+  if (!s.visible({.x = box.x, .y = box.y + kFirstLines, .w = box.w}))
+    ImGui::SetScrollY((box.y - kKeptAbove) * s.gui().k);
+}
+
 void draw_printed(PanelContext& c, Column& page, const std::vector<session::Printed>& printed) {
   CoreState& core = c.state.core;
   const bool one = c.state.selected.kind == scene::Target::Kind::kNode;
@@ -102,9 +108,8 @@ void draw_printed(PanelContext& c, Column& page, const std::vector<session::Prin
   page.line({piece::input("core.find", core.find,
                           {.hint = tr("find in what was printed"), .mono = false})});
   page.gap(Gap::kMedium);
-  const auto letters =
-      static_cast<std::size_t>(std::max(0.0f, page.width() - static_cast<float>(Gap::kLarge)) /
-                               page.surface().list().width("0", page.type().code));
+  const auto letters = static_cast<std::size_t>(std::max(0.0f, page.width() - length(Gap::kLarge)) /
+                                                page.surface().list().width("0", page.type().code));
   c.printed.update(printed, {node, core.find, core.unfolded, letters});
   const auto& rows = c.printed.rows();
   if (rows.empty()) {
@@ -119,14 +124,14 @@ void draw_printed(PanelContext& c, Column& page, const std::vector<session::Prin
     return printed[row.place].at.events <= now;
   });
   for (auto row = rows.rbegin(); row != rows.rend(); ++row) {
-    const scene::Box box = part::reserve_item(page, 1 + row->lines);
+    const scene::Box box = page.picture(
+        static_cast<float>(1 + row->lines) * line_height(page.type().body) + length(Gap::kLarge));
     if (page.surface().visible(box)) {
       Column inside(page.surface(), {box.x, box.y}, box.w);
       draw_printed_event(c, inside, printed[row->place], letters, row->lines, row == current);
     }
     // After a jump in time, show what was printed there.
-    if (row == current && core.shown != now && !c.state.playing)
-      part::scroll_to(page.surface(), box);
+    if (row == current && core.shown != now && !c.state.playing) scroll_to(page.surface(), box);
   }
   core.shown = now;
 }

@@ -36,7 +36,7 @@ void draw_wire_choice(PanelContext& c, Column& page, const sim::MessageView& mes
 void draw_covered_note(Column& page);
 // If the run has no data for this part, says why and returns true.
 bool draw_why_missing(const PanelContext& c, Column& page, Part part);
-// Says that the page is empty, and what `put x 1` would do about it.
+// Says that the page is empty, and suggests `put x 1`.
 void draw_put_hint(Column& page, const std::string& empty, const std::string& effect);
 
 struct Figure {

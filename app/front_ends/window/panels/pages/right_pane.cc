@@ -5,7 +5,6 @@
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/tab_bar.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 
@@ -32,7 +31,7 @@ std::vector<PageTab> page_tabs(const PanelContext& c) {
   std::vector<PageTab> all;
   if (program) all.push_back({Page::kProgram, tab_title(c, Page::kProgram)});
   for (const PageInfo& row : kPages) {
-    // The program's tab takes the room of the disk's.
+    // There is no room for both, so the tab "Your program" replaces "Disk".
     if (program && row.page == Page::kDisk) continue;
     if (row.tab == Tab::kAlways || (c.layout.tabbed && row.tab == Tab::kInSmallWindow) ||
         (logs && row.tab == Tab::kWithLogsAside))
@@ -61,19 +60,18 @@ void draw_folded_inspector(PanelContext& c, const scene::Box& box) {
               piece::label(scene::node_label(node->id), type.subtitle),
               piece::text(node_summary(*node), type.soft)};
   }
-  const Touch touch =
-      column.item("inspector.unfold", {.tip = {tr("Show the inspector again"), "", ""}},
-                  [&](Column& item) { item.line(pieces); });
+  const Touch touch = column.item("inspector.unfold", {.tip = {tr("Show the inspector again")}},
+                                  [&](Column& item) { item.line(pieces); });
   if (touch.clicked) c.state.inspector_folded = false;
 }
 
 // Draws the inspector at the top of `rest`, and takes its room from `rest`.
 void draw_upper_part(PanelContext& c, scene::Box& rest) {
   constexpr float kFolded = 47;
-  if (c.state.inspector_folded) return draw_folded_inspector(c, part::cut_top(rest, kFolded));
+  if (c.state.inspector_folded) return draw_folded_inspector(c, cut_top(rest, kFolded));
   // All pages get the same height, so the tabs stay under the mouse.
   const float below = std::clamp(rest.h * 0.34f, 180.0f, 480.0f);
-  draw_page(c, Page::kInspector, part::cut_top(rest, std::max(kFolded, rest.h - below)));
+  draw_page(c, Page::kInspector, cut_top(rest, std::max(kFolded, rest.h - below)));
 }
 
 }  // namespace
@@ -97,7 +95,7 @@ void draw_right_pane(PanelContext& c) {
     if (std::none_of(all.begin(), all.end(), is_chosen)) chosen = all.front().page;
   }
   const TabBar bar(c, all, rest);
-  bar.draw(part::cut_top(rest, bar.height()), chosen);
+  bar.draw(cut_top(rest, bar.height()), chosen);
   draw_page(c, chosen, rest);
   Pane edge(c.gui, "###pane_edge", {pane.x, pane.y, kBorder, pane.h}, c.gui.theme->divider);
 }

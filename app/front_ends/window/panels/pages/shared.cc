@@ -3,7 +3,6 @@
 
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 
 namespace ui {
 
@@ -24,8 +23,8 @@ bool draw_why_missing(const PanelContext& c, Column& page, Part part) {
 void draw_put_hint(Column& page, const std::string& empty, const std::string& effect) {
   const Type& type = page.type();
   page.flow({piece::text(empty, type.soft),
-             part::joined({piece::label("put x 1", type.code), piece::text(effect, type.soft),
-                           piece::key(key_of(info(Action::kPropose)), page.theme().ink3)})});
+             piece::joined({piece::label("put x 1", type.code), piece::text(effect, type.soft),
+                            piece::key(key_of(info(Action::kPropose)), page.theme().ink3)})});
 }
 
 scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<Figure>& figures,
@@ -43,10 +42,10 @@ scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<F
         piece::text(figure.value, with_face(figure.changed ? changed : plain, figure.value));
     if (figure.changed) value = drawing::underlined(std::move(value));
     // With a least width, the columns stand still while the values change.
-    rows.back().push_back(part::stacked(page, part::Share::kFifth,
-                                        piece::text(figure.label, type.faint), std::move(value)));
+    rows.back().push_back(piece::at_least(
+        Share::kFifth, piece::stacked(piece::text(figure.label, type.faint), std::move(value))));
   }
-  rows.back().resize(kInRow, part::at_least(part::Share::kFifth, piece::none()));
+  rows.back().resize(kInRow, piece::at_least(Share::kFifth, piece::none()));
   page.gap(Gap::kMedium);
   const std::vector<scene::Box> boxes = page.table(std::vector<TableColumn>(kInRow), rows);
   scene::Box all = boxes.front();

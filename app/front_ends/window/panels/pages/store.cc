@@ -1,6 +1,5 @@
 // The page "Store": the keys and values that one node has applied.
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {
@@ -13,11 +12,10 @@ void draw_keys(Column& page, const sim::NodeView& node, const std::string& from)
   page.long_list(node.rows->size(), [&](Column& line, std::size_t i) {
     for (; place < i; ++place) ++next;
     const auto& [key, row] = *next;
-    line.line(
-        {part::exactly(part::Share::kThird, piece::text(key.empty() ? "\"\"" : key, type.code)),
-         piece::text(row.value, type.code), piece::fill(), piece::label(from, type.faint),
-         piece::label(std::to_string(row.index.value), type.code)});
-    part::end_row(line, Gap::kSmall);
+    line.line({piece::exactly(Share::kThird, piece::text(key.empty() ? "\"\"" : key, type.code)),
+               piece::text(row.value, type.code), piece::fill(), piece::label(from, type.faint),
+               piece::label(std::to_string(row.index.value), type.code)});
+    line.picture(length(Gap::kSmall));
   });
 }
 
@@ -30,8 +28,7 @@ void draw_store(PanelContext& c, Column& page) {
   const std::string whose = tr(down ? "on the disk of {1}" : "on {1}", scene::node_label(node->id));
   const std::string keys =
       count_text(node->rows->size(), tr_later("{1} key"), tr_later("{1} keys"));
-  page.line({piece::text(whose, page.type().faint), piece::fill(),
-             piece::label(keys, page.type().faint)});
+  page.caption(whose, page.type().faint, keys, page.type().faint);
   page.gap(Gap::kSmall);
   if (node->rows->empty()) return draw_put_hint(page, tr("No key yet."), tr("writes one"));
   draw_keys(page, *node, tr("from"));

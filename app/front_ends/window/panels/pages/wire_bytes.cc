@@ -4,7 +4,6 @@
 
 #include "app/front_ends/window/panels/pages/drawings/byte_dump.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/widgets/parts.h"
 #include "app/pictures/explain/entry_words.h"
 #include "app/pictures/explain/wire_fields.h"
 #include "app/simulation/scenario/print.h"
@@ -121,14 +120,14 @@ Tip field_tip(const WireField& field) {
 void draw_field_row(Column& item, const FieldRow& row) {
   const Type& type = item.type();
   const WireField& field = row.field;
-  Pieces name(static_cast<std::size_t>(row.depth), part::space(Gap::kSmall));
+  Pieces name(static_cast<std::size_t>(row.depth), piece::space(Gap::kSmall));
   name.push_back(piece::label(std::string(field.name), colored(type.small_code, type.small.color)));
   const scene::Style value = with_face(colored(type.small_code, type.body.color), row.value);
   const std::string kind = row.folded > 0 ? bytes_text(field.end - field.begin)
                            : field.type == WireType::kVarint
                                ? "varint"
                                : tr("length {1}", field.end - field.value);
-  item.line({part::at_least(part::Share::kThird, part::joined(name)), piece::text(row.value, value),
+  item.line({piece::at_least(Share::kThird, piece::joined(name)), piece::text(row.value, value),
              piece::fill(), piece::label(kind, type.faint)});
 }
 
@@ -154,10 +153,11 @@ void draw_wire_bytes(Column& page, const sim::MessageView& message) {
   }
   page.gap(Gap::kMedium);
   for (const FieldRow& row : rows) {
-    const Touch touch = part::dense_item(
-        page, "wire:" + std::to_string(row.field.begin),
-        {.tip = field_tip(row.field), .fill = &row == marked ? s.t().select : scene::Color{}},
-        [&](Column& item) { draw_field_row(item, row); });
+    const Touch touch = page.item("wire:" + std::to_string(row.field.begin),
+                                  {.tip = field_tip(row.field),
+                                   .paint = {&row == marked ? s.t().select : scene::Color{}},
+                                   .padding = Gap::kTight},
+                                  [&](Column& item) { draw_field_row(item, row); });
     if (touch.hovered || touch.focused) marked = &row;
     if (touch.clicked) choice.toggle(row.field.begin);
   }

@@ -10,14 +10,6 @@ namespace {
 
 using scene::Box;
 
-Piece mark_of_size(scene::Point size, std::function<void(Surface&, const Box&)> paint) {
-  return {.measure = [size](Surface&, float) { return size; }, .paint = std::move(paint)};
-}
-
-Piece full_width(float height, std::function<void(Surface&, const Box&)> paint) {
-  return piece::grown(mark_of_size({0, height}, std::move(paint)));
-}
-
 // The box of one of `count` bars in a row. Its width is negative if there are too many.
 Box step_bar(const Box& row, std::uint64_t i, std::uint64_t count) {
   const float gap = count > 20 ? 2.0f : 6.0f, step = (row.w + gap) / static_cast<float>(count);
@@ -27,7 +19,7 @@ Box step_bar(const Box& row, std::uint64_t i, std::uint64_t count) {
 }  // namespace
 
 Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size_t)> go_to) {
-  return full_width(8, [&walk, go_to = std::move(go_to)](Surface& s, const Box& row) {
+  return piece::strip(8, [&walk, go_to = std::move(go_to)](Surface& s, const Box& row) {
     const scene::Theme& t = s.t();
     const std::size_t count = walk.lesson().steps.size();
     if (step_bar(row, 0, count).w < 3) {
@@ -42,7 +34,7 @@ Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size
       const bool reached = i <= walk.reached_step(), here = i == walk.step();
       const std::string name = "lesson.step:" + std::to_string(i + 1);
       const Touch touch = s.touch(name, {bar.x, bar.y - 8, bar.w, 20}, reached, false);
-      s.tip(name, touch, {reached ? walk.lesson().steps[i].title : tr("not reached yet"), "", ""});
+      s.tip(name, touch, {reached ? walk.lesson().steps[i].title : tr("not reached yet")});
       if (here || (touch.hovered && reached)) bar = {bar.x, bar.y - 1, bar.w, bar.h + 2};
       const scene::Color ahead = reached ? t.control : t.divider;
       s.list().rect(bar, bar.h / 2, {.fill = i <= walk.step() ? t.accent : ahead});
@@ -52,7 +44,7 @@ Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size
 }
 
 Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest) {
-  return full_width(8, [made, fewest](Surface& s, const Box& row) {
+  return piece::strip(8, [made, fewest](Surface& s, const Box& row) {
     const std::uint64_t count = std::max(made, fewest);
     for (std::uint64_t i = 0; i < count; ++i) {
       Box bar = step_bar(row, i, count);
@@ -64,7 +56,7 @@ Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest) {
 }
 
 Piece lecture_plan(const lesson::Playlist& playlist, std::size_t current, std::uint64_t seconds) {
-  return full_width(28, [&playlist, current, seconds](Surface& s, const Box& box) {
+  return piece::strip(28, [&playlist, current, seconds](Surface& s, const Box& box) {
     const scene::Theme& t = s.t();
     const float minute = box.w / static_cast<float>(std::max<std::uint64_t>(1, playlist.minutes()));
     float x = box.x;
@@ -89,7 +81,7 @@ Piece lecture_plan(const lesson::Playlist& playlist, std::size_t current, std::u
 }
 
 Piece radio_button(bool chosen) {
-  return mark_of_size({14, 14}, [chosen](Surface& s, const Box& box) {
+  return piece::picture({14, 14}, [chosen](Surface& s, const Box& box) {
     const scene::Theme& t = s.t();
     const float x = box.x + 7, y = box.y + 8;
     s.list().circle(x, y, 7, {.stroke = chosen ? t.accent : t.control, .width = 1.5f * t.line});
@@ -98,7 +90,7 @@ Piece radio_button(bool chosen) {
 }
 
 Piece move_sign(const sim::ClusterView& view, const sim::MessageView* message) {
-  return mark_of_size({16, 16}, [&view, message](Surface& s, const Box& box) {
+  return piece::picture({16, 16}, [&view, message](Surface& s, const Box& box) {
     const float x = box.x + 6, y = box.y + 8;
     if (message == nullptr) return s.list().circle(x, y, 3.5f, {.fill = s.t().accent});
     scene::MessageGlyph glyph = scene::glyph_of(view, *message);
@@ -111,7 +103,7 @@ Piece letter_square(std::string letter, const scene::Style& style, scene::Color 
   const float side = 1.9f * style.size;
   scene::Style centred = style;
   centred.anchor = scene::Anchor::kMiddle;
-  return mark_of_size(
+  return piece::picture(
       {side, side}, [letter = std::move(letter), centred, fill](Surface& s, const Box& box) {
         s.list().rect(box, 5, {.fill = fill});
         s.list().text(box.x + box.w / 2, box.y + box.h / 2 + 0.36f * centred.size, letter, centred);

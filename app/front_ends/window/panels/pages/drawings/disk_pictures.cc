@@ -8,15 +8,6 @@
 namespace ui::drawing {
 namespace {
 
-// A picture as wide as its line.
-Piece strip(float height, std::function<void(Surface&, const scene::Box&)> paint) {
-  return {.measure =
-              [height](Surface&, float room) {
-                return scene::Point{room, height};
-              },
-          .paint = std::move(paint)};
-}
-
 void draw_dashed_outline(Surface& s, const scene::Box& box) {
   s.list().path(
       {{box.x, box.y}, {box.right(), box.y}, {box.right(), box.bottom()}, {box.x, box.bottom()}},
@@ -32,35 +23,24 @@ void draw_lost_cell(Surface& s, float x, float y) {
 }  // namespace
 
 Piece cylinder(const sim::NodeView& node) {
-  return {.measure =
-              [](Surface&, float) {
-                return scene::Point{16, 20};
-              },
-          .paint =
-              [&node](Surface& s, const scene::Box& box) {
-                const float level = 0.25f + static_cast<float>(node.disk_bytes) / 4194304.0f;
-                scene::draw_cylinder(s.pen(), box.x, box.y, box.w, box.h, scene::disk_look(node),
-                                     std::min(0.9f, level));
-              }};
+  return piece::picture({16, 20}, [&node](Surface& s, const scene::Box& box) {
+    const float level = 0.25f + static_cast<float>(node.disk_bytes) / 4194304.0f;
+    scene::draw_cylinder(s.pen(), box.x, box.y, box.w, box.h, scene::disk_look(node),
+                         std::min(0.9f, level));
+  });
 }
 
 Piece named_cylinder(const sim::NodeView& node) {
-  return {.measure =
-              [](Surface&, float) {
-                return scene::Point{40, 42};
-              },
-          .paint =
-              [&node](Surface& s, const scene::Box& box) {
-                const float x = box.x + box.w / 2;
-                scene::draw_cylinder(s.pen(), x - 9, box.y + 2, 18, 22, scene::disk_look(node),
-                                     0.5f);
-                s.list().text(x, box.y + 39, scene::node_label(node.id),
-                              {.size = 13, .color = s.t().ink2, .anchor = scene::Anchor::kMiddle});
-              }};
+  return piece::picture({40, 42}, [&node](Surface& s, const scene::Box& box) {
+    const float x = box.x + box.w / 2;
+    scene::draw_cylinder(s.pen(), x - 9, box.y + 2, 18, 22, scene::disk_look(node), 0.5f);
+    s.list().text(x, box.y + 39, scene::node_label(node.id),
+                  {.size = 13, .color = s.t().ink2, .anchor = scene::Anchor::kMiddle});
+  });
 }
 
 Piece torn_pieces(const sim::NodeView& node) {
-  return strip(16, [&node](Surface& s, const scene::Box& room) {
+  return piece::strip(16, [&node](Surface& s, const scene::Box& room) {
     constexpr float kStep = 16;
     const scene::Theme& t = s.t();
     const auto& [stored, lost, torn] = node.crashed;
@@ -78,7 +58,7 @@ Piece torn_pieces(const sim::NodeView& node) {
 }
 
 Piece pending_epochs(const sim::NodeView& node) {
-  return strip(16, [&node](Surface& s, const scene::Box& room) {
+  return piece::strip(16, [&node](Surface& s, const scene::Box& room) {
     const auto shown = std::min<std::uint64_t>(node.pending_epochs, 8);
     const float step = (room.w + 6) / static_cast<float>(shown);
     for (std::uint64_t i = 0; i < shown; ++i) {
@@ -91,7 +71,7 @@ Piece pending_epochs(const sim::NodeView& node) {
 }
 
 Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader) {
-  return strip(70, [&node, leader](Surface& s, const scene::Box& box) {
+  return piece::strip(70, [&node, leader](Surface& s, const scene::Box& box) {
     constexpr float kStep = 36, kWide = 32;
     const scene::Style side{.size = 13, .color = s.t().ink2};
     const scene::Style head{.size = 13,

@@ -21,11 +21,9 @@ constexpr scene::Point kSign{18, 18}, kLargeSign{28, 26};
 // Calls draw(pen, x, y) with the centre of the piece.
 template <class Draw>
 Piece centred(scene::Point size, Draw draw) {
-  return {.measure = [size](Surface&, float) { return size; },
-          .paint =
-              [draw](Surface& s, const scene::Box& box) {
-                if (s.visible(box)) draw(s.pen(), box.x + box.w / 2, box.y + box.h / 2);
-              }};
+  return piece::picture(size, [draw](Surface& s, const scene::Box& box) {
+    if (s.visible(box)) draw(s.pen(), box.x + box.w / 2, box.y + box.h / 2);
+  });
 }
 
 // Calls draw(pen, box) after the piece is drawn. The box is no wider than the piece.
@@ -34,7 +32,7 @@ Piece marked(Piece piece, Draw draw) {
   Piece out = piece;
   out.paint = [piece = std::move(piece), draw](Surface& s, scene::Box box) {
     box.w = std::min(box.w, piece.size(s, box.w).x);
-    piece.draw(s, box, 0);
+    piece.draw(s, box);
     draw(s.pen(), box);
   };
   return out;
@@ -223,7 +221,7 @@ Piece framed(Piece piece, bool shown) {
   };
   out.paint = [piece = std::move(piece), shown](Surface& s, const scene::Box& box) {
     const scene::Point size = piece.size(s, box.w);
-    piece.draw(s, {box.x + kBeside, box.y + kAbove, size.x, size.y}, 0);
+    piece.draw(s, {box.x + kBeside, box.y + kAbove, size.x, size.y});
     if (!shown) return;
     s.list().rect({box.x, box.y, size.x + 2 * kBeside, box.h}, 5,
                   {.stroke = s.t().accent, .width = 2 * std::min(s.t().line, 1.3f)});

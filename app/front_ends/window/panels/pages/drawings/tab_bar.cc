@@ -42,9 +42,24 @@ void draw_check_mark(const PanelContext& c, Surface& s, float x, float y) {
   }
 }
 
+// A word, with a line under it if it is chosen. Returns its right end.
+float draw_tab(Surface& s, scene::Point at, float size, const PageTab& tab, Page& chosen) {
+  const scene::Theme& t = s.t();
+  const std::string word = tr(tab.title);
+  const bool on = tab.page == chosen;
+  // Room for the bold word, so that tabs do not move when chosen.
+  const float w = s.list().width(word, {.size = size, .weight = 600});
+  const Touch touch = s.touch(std::string("tab:") + tab.title, {at.x - 4, at.y - 8, w + 8, 32});
+  const scene::Color ink = on ? t.ink : touch.hovered ? t.ink2 : t.ink3;
+  s.list().text(at.x, at.y + 12, word, {.size = size, .color = ink, .weight = on ? 600 : 400});
+  if (on) s.list().rect({at.x, at.y + 20, w, 2 * t.line}, 0, {.fill = t.accent});
+  if (touch.clicked) chosen = tab.page;
+  return at.x + w;
+}
+
 bool touch_tab_button(Surface& s, const std::string& name, const scene::Box& box, std::string tip) {
   const Touch touch = s.touch(name, box);
-  s.tip(name, touch, {std::move(tip), "", ""});
+  s.tip(name, touch, {std::move(tip)});
   if (touch.hovered) s.list().rect(box, 5, {.fill = s.t().select});
   return touch.clicked;
 }
@@ -100,17 +115,16 @@ void TabBar::draw(const scene::Box& box, Page& chosen) const {
   const float x = pane_margin(c_.layout);
   float y = 13;
   for (const std::vector<PageTab>& row : rows_) {
-    TabsLook look{.gap = gap_for(row), .size = size_, .room = check_mark_room(c_)};
-    std::vector<std::string> titles;
-    int before = -1;
+    const float gap = gap_for(row);
+    float left = x;
     for (const PageTab& tab : row) {
-      if (tab.page == chosen) before = static_cast<int>(titles.size());
-      if (tab.page == Page::kChecks) look.marked = static_cast<int>(titles.size());
-      titles.emplace_back(tab.title);
+      left = draw_tab(s, {left, y}, size_, tab, chosen);
+      if (tab.page == Page::kChecks) {
+        draw_check_mark(c_, s, left, y + 7);
+        left += check_mark_room(c_);
+      }
+      left += gap;
     }
-    const int now = tabs(s, "tab", x, y, titles, before, look);
-    if (now != before) chosen = row[static_cast<std::size_t>(now)].page;
-    if (look.marked >= 0) draw_check_mark(c_, s, look.at, y + 7);
     y += kTabRowStep;
   }
   const scene::Box last{s.w() - x - kTabButton / 2, y - kTabRowStep - 7, kTabButton, kTabRowStep};
