@@ -246,6 +246,10 @@ std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_
   const auto wide = [&](const std::string& part) {
     return measure.width(part, style.size, style.face, style.weight);
   };
+  // Most texts fit into one line, and have no spaces to drop.
+  const bool tidy = !clean.empty() && clean.front() != ' ' && clean.back() != ' ' &&
+                    clean.find("  ") == std::string::npos;
+  if (tidy && wide(clean) <= room) return {clean};
   const auto without_end = [](const std::string& part) {
     return part.substr(0, part.find_last_not_of(' ') + 1);
   };
