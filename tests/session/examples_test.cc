@@ -1,6 +1,6 @@
 // tests/scenarios/commands and predicates have a file for each: it shows what the word does, and in
 // lines `#fails EXIT COLUMN LINE` what is an error. liveness: topologies in which plain Raft stands
-// still (docs/testing.md).
+// still (tests/scenarios/README.md).
 #include "app/simulation/scenario/parser.h"
 #include "tests/session/scenario_files.h"
 

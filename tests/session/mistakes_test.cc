@@ -1,5 +1,5 @@
 // Each file of tests/scenarios/mistakes shows what a mistake breaks, and that nothing breaks
-// without it (docs/testing.md, "Scenarios of mistakes").
+// without it (tests/scenarios/README.md).
 #include "raft/mistakes.h"
 
 #include "tests/session/scenario_files.h"

@@ -1,4 +1,4 @@
-// The scenarios of a folder, and the ways in which tests vary them (docs/testing.md).
+// The scenarios of a folder, and the ways in which tests vary them (tests/scenarios/README.md).
 #pragma once
 
 #include <algorithm>
