@@ -102,12 +102,12 @@ TEST_F(WalkthroughTest, GoingBackIsASeek) {
 TEST_F(WalkthroughTest, WhoWandersOffComesBack) {
   ASSERT_TRUE(walk_.begin(session_));
   ASSERT_TRUE(walk_.next(session_));
-  EXPECT_FALSE(walk_.strayed(session_));
+  EXPECT_EQ(moment_of(session_), walk_.here());
   type("crash n1");
   type("tick 5");
-  EXPECT_TRUE(walk_.strayed(session_));
+  EXPECT_NE(moment_of(session_), walk_.here());
   ASSERT_TRUE(walk_.return_to(session_));
-  EXPECT_FALSE(walk_.strayed(session_));
+  EXPECT_EQ(moment_of(session_), walk_.here());
   EXPECT_EQ(session_.view().nodes[0].state, sim::NodeState::kUp);
   // And so does the next step by itself.
   type("crash n1");

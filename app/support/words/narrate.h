@@ -26,7 +26,7 @@ Narration subject_and_deed(const Phrase& who, Phrase did);
 
 // True if the fact reports that a user's request was not carried out.
 bool is_refusal(const sim::Fact& fact);
-// A refusal that the same process of the user's program has given before.
+// True if the same process of the user's program has given this refusal before.
 bool is_repeated(const sim::Fact& fact);
 
 // The text that a trace stores with a fact: "forgets nobody: …", "put x=1", "lie".

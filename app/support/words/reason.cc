@@ -8,7 +8,6 @@ using raft::Event;
 using raft::EventKind;
 using raft::Index;
 using raft::kNoNode;
-using raft::NodeId;
 using raft::Reason;
 using raft::Role;
 using raft::Term;
@@ -37,7 +36,7 @@ Phrase not_promotable(const Event& event) {
 Phrase log_up_to_date(const Event& event) {
   const Phrase theirs = entry(event.term, event.index);
   const Phrase mine = own_entry(event.other_term, event.other_index);
-  // A wrong rule is on that accepts any log.
+  // Only a core with a deliberate mistake votes for an older log.
   if (std::pair(event.term, event.index) < std::pair(event.other_term, event.other_index))
     return phrase("its last entry ({1}) is older than mine ({2}), and I did not look", theirs,
                   mine);
@@ -91,23 +90,9 @@ Phrase without_reason(const Event& event) {
       return phrase("a majority still follows me, so entry {1} is recent enough", event.index);
     case EventKind::kConfigChanged:
       return phrase("the voters are now {1}", names(event.members));
-    case EventKind::kTermChanged:
-    case EventKind::kRoleChanged:
-    case EventKind::kVoteGranted:
-    case EventKind::kVoteRefused:
-    case EventKind::kAppendRefused:
-    case EventKind::kTruncated:
-    case EventKind::kCommitAdvanced:
-    case EventKind::kCommitHeld:
-    case EventKind::kSnapshotSent:
-    case EventKind::kMessageIgnored:
-    case EventKind::kProposalDropped:
-    case EventKind::kTransferStarted:
-    case EventKind::kTransferAborted:
-    case EventKind::kHalted:
+    default:
       return {};
   }
-  return {};
 }
 
 Phrase won_election(const Event& event) {
@@ -116,7 +101,7 @@ Phrase won_election(const Event& event) {
   return phrase("it has {1} votes, {2} are a majority", event.votes.granted, event.votes.needed);
 }
 
-// A message that the paper rejects and this core, like etcd's, ignores.
+// True for a request that the paper rejects, but that this core ignores, as etcd does.
 bool differs_from_paper(const Event& event) {
   return event.kind == EventKind::kMessageIgnored && event.request;
 }
@@ -136,7 +121,7 @@ Phrase term_older(const Event& event) {
 }
 
 Phrase conflict(const Event& event) {
-  // Only a wrong rule truncates entries that do not conflict.
+  // Only a core with a deliberate mistake truncates entries that do not conflict.
   if (event.other_term.value == 0)
     return phrase("entries from {1} on stand behind those that were sent", event.index);
   return phrase("entry {1} is of term {2} here and of term {3} on the leader", event.index,
@@ -266,20 +251,9 @@ std::string_view rule(const Event& event) {
         case EventKind::kTransferStarted:
         case EventKind::kTransferAborted:
           return "thesis §3.10";
-        case EventKind::kTermChanged:
-        case EventKind::kRoleChanged:
-        case EventKind::kVoteGranted:
-        case EventKind::kVoteRefused:
-        case EventKind::kAppendRefused:
-        case EventKind::kTruncated:
-        case EventKind::kCommitAdvanced:
-        case EventKind::kCommitHeld:
-        case EventKind::kMessageIgnored:
-        case EventKind::kProposalDropped:
-        case EventKind::kHalted:
+        default:
           return "";
       }
-      return "";
     case Reason::kElectionTimeout:
     case Reason::kAskedToCampaign:
     case Reason::kWonElection:

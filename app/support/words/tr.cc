@@ -55,15 +55,7 @@ std::optional<Language> find_language(std::string_view name) {
   return std::nullopt;
 }
 
-std::string_view language_name(Language which) {
-  switch (which) {
-    case Language::kEnglish:
-      return "en";
-    case Language::kChinese:
-      return "zh";
-  }
-  return "en";
-}
+std::string_view language_name(Language which) { return which == Language::kChinese ? "zh" : "en"; }
 
 Language language() { return chosen; }
 void use_language(Language wanted) { chosen = wanted; }

@@ -17,13 +17,7 @@ constexpr std::array<std::string_view, 13> kPanels = {
     "ring",   "sequence", "logs",    "inspector", "disk",   "store", "clients",
     "checks", "events",   "console", "tape",      "faults", "lesson"};
 
-std::size_t characters(std::string_view text) {
-  return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) {
-    return (static_cast<unsigned char>(c) & 0xC0) != 0x80;
-  }));
-}
-
-// A predicate that stands in a line, `column` characters from its head.
+// Parses a predicate. `column` is the number of characters before it in its line.
 std::optional<scenario::Predicate> read_predicate(std::string_view text, std::size_t line,
                                                   std::size_t column,
                                                   std::vector<Complaint>& complaints) {
@@ -49,10 +43,10 @@ std::optional<scenario::Predicate> read_predicate(std::string_view text, std::si
 
 struct Piece {
   std::string text;
-  std::size_t begin = 0;  // where in the line
+  std::size_t begin = 0;  // byte offset in the line
 };
 
-// At each '|' that no backslash stands before.
+// Splits the line at each '|' that is not escaped with a backslash.
 std::vector<Piece> split_at_bars(std::string_view line) {
   std::vector<Piece> out(1);
   for (std::size_t i = 0; i < line.size(); ++i) {
@@ -110,43 +104,36 @@ class PredictReader {
   void take(std::size_t number, std::string_view line) {
     const std::string_view text = trimmed(line);
     if (text.empty()) return;
-    const bool item = text.substr(0, 2) == "- " || text == "-";
-    if (!item && characters::as_meant(text).starts_with("- [")) {
-      complain(number, characters::first_meant_otherwise(line) + ", and an option begins with -");
-      return;
-    }
+    const bool item = text.starts_with("- ") || text == "-";
+    if (!item && characters::as_meant(text).starts_with("- ["))
+      return complain(number,
+                      characters::first_meant_otherwise(line) + ", and an option begins with -");
     if (!in_choice_ && !item) {
       std::string_view question = text;
       const bool begins = text.front() == 'Q' && characters::take_label(question, "q");
       if (question_.empty() != begins) {
-        complain(number, begins ? "a predict asks one question"
-                                : "expected the question, Q: …, before this");
-        return;
+        return complain(number, begins ? "a predict asks one question"
+                                       : "expected the question, Q: …, before this");
       }
       if (begins) question_line_ = number;
       join(question_, begins ? trimmed(question) : text);
       if (question_.empty()) complain(number, "the question says nothing");
       return;
     }
-    if (!item) {
-      // A long option goes on in the next line.
-      join(choice_, line.substr(0, line.find_last_not_of(" \t\r") + 1));
-      return;
-    }
+    // A long option continues in the next line.
+    if (!item) return join(choice_, line.substr(0, line.find_last_not_of(" \t\r") + 1));
     finish_choice();
-    const bool right = text.substr(0, 5) == "- [x]" || text.substr(0, 5) == "- [X]";
-    if (!right && text.substr(0, 5) != "- [ ]") {
-      complain(number, "expected an option: - [ ] or, if it is right, - [x]");
-      return;
-    }
+    const bool right = text.starts_with("- [x]") || text.starts_with("- [X]");
+    if (!right && !text.starts_with("- [ ]"))
+      return complain(number, "expected an option: - [ ] or, if it is right, - [x]");
     in_choice_ = true;
     current_ = Choice{};
     current_.right = right;
     current_.line = number;
-    // Columns count from the head of the line.
-    choice_ = std::string(line.substr(0, static_cast<std::size_t>(text.data() - line.data()) + 5));
-    prefix_ = choice_.size();
-    choice_ += text.substr(5);
+    // Keep the indentation and the mark, so that columns in errors count from the line's start.
+    const auto indent = static_cast<std::size_t>(text.data() - line.data());
+    choice_ = line.substr(0, indent + text.size());
+    prefix_ = indent + 5;
   }
 
   static void join(std::string& to, std::string_view more) {
@@ -178,7 +165,7 @@ class PredictReader {
     out_.choices.push_back(std::move(current_));
   }
 
-  // In other letters it may be the beginning of a comment, if what follows is no predicate.
+  // "Holds:" in other letters may begin a comment. It is a label only if a predicate follows.
   static bool take_holds_label(std::string_view& text) {
     const bool exact = text.starts_with("holds");
     std::string_view behind = text;
@@ -188,17 +175,15 @@ class PredictReader {
     return true;
   }
 
-  // The predicate stands in the piece from `begin` on.
+  // Reads the predicate that starts at `begin` in the piece.
   void take_holds(const Piece& piece, std::size_t begin) {
     std::string text = piece.text;
     std::replace(text.begin(), text.end(), '\n', ' ');
-    std::size_t first = text.find_first_not_of(" \t", begin);
-    if (first == std::string::npos) first = text.size();
-    // A long option goes on in further lines: the place is that of the predicate.
+    const std::size_t first = std::min(text.find_first_not_of(" \t", begin), text.size());
+    // An option may have several lines. Errors name the line in which the predicate starts.
     const std::string_view before = std::string_view(choice_).substr(0, piece.begin + first);
-    const auto lines = static_cast<std::size_t>(std::count(before.begin(), before.end(), '\n'));
-    const std::size_t line = current_.line + lines;
-    const std::size_t column = characters(before.substr(before.rfind('\n') + 1));
+    const std::size_t line = current_.line + line_of(before, before.size()) - 1;
+    const std::size_t column = column_of(before.substr(before.rfind('\n') + 1), before.size()) - 1;
     current_.place = {file_, line, column + 1};
     current_.holds =
         read_predicate(std::string_view(text).substr(first), line, column, complaints_);
@@ -211,29 +196,27 @@ class PredictReader {
   std::size_t question_line_ = 1;
   bool in_choice_ = false;
   Choice current_;
-  std::string choice_;
-  std::size_t prefix_ = 0;
+  std::string choice_;      // the lines of the current option
+  std::size_t prefix_ = 0;  // bytes in `choice_` up to the end of "- [ ]"
 };
 
 // Focus
 
-std::optional<FocusItem> read_focus_item(std::string_view text, std::string& wrong) {
-  const std::size_t blank = text.find_first_of(" \t");
-  const std::string_view word = text.substr(0, blank);
-  const std::string_view rest =
-      blank == std::string_view::npos ? std::string_view() : trimmed(text.substr(blank));
+Result<FocusItem> read_focus_item(std::string_view text) {
+  std::string_view rest = text;
+  const std::string_view word = take_word(rest);
   FocusItem item;
   const auto node_of = [](std::string_view name) {
     return scenario::to_node(name).value_or(sim::NodeId{});
   };
+  std::string wrong;
   if (word == "node") {
     item.node = node_of(rest);
     if (item.node.value != 0) return item;
     wrong = "node expects a node, such as n3";
   } else if (word == "link") {
     item.kind = FocusKind::kLink;
-    const std::size_t arrow = rest.find("->");
-    if (arrow != std::string_view::npos) {
+    if (const std::size_t arrow = rest.find("->"); arrow != std::string_view::npos) {
       item.node = node_of(rest.substr(0, arrow));
       item.to = node_of(rest.substr(arrow + 2));
     }
@@ -241,10 +224,8 @@ std::optional<FocusItem> read_focus_item(std::string_view text, std::string& wro
     wrong = "link expects two nodes, such as n3->n1";
   } else if (word == "log") {
     item.kind = FocusKind::kLog;
-    if (const auto index = scenario::to_number(rest); index && *index != 0) {
-      item.index = *index;
-      return item;
-    }
+    item.index = scenario::to_number(rest).value_or(0);
+    if (item.index != 0) return item;
     wrong = "log expects an index, such as 4";
   } else if (word == "panel") {
     item.kind = FocusKind::kPanel;
@@ -256,12 +237,10 @@ std::optional<FocusItem> read_focus_item(std::string_view text, std::string& wro
     wrong = "expected node nX, link nX->nY, log INDEX or panel NAME, found '" +
             std::string(text.substr(0, 40)) + "'";
   }
-  return std::nullopt;
+  return Error{Code::kInvalidArgument, wrong};
 }
 
 }  // namespace
-
-std::span<const std::string_view> panel_names() { return kPanels; }
 
 bool is_special(std::string_view word) {
   return word == "raft" || word == "goal" || word == "hint" || word == "predict" ||
@@ -278,9 +257,7 @@ std::string_view likely_meant(std::string_view info) {
 }
 
 Goal read_goal(const Block& block, const std::string& file, std::vector<Complaint>& complaints) {
-  Goal goal;
-  goal.line = block.line;
-  goal.source = block.code;
+  Goal goal{block.line, block.code, {}, {}};
   bool found = false;
   std::size_t number = block.line;
   for (const std::string_view line : lines_of(goal.source)) {
@@ -292,7 +269,7 @@ Goal read_goal(const Block& block, const std::string& file, std::vector<Complain
       break;
     }
     const std::size_t column =
-        characters(line.substr(0, static_cast<std::size_t>(text.data() - line.data())));
+        column_of(line, static_cast<std::size_t>(text.data() - line.data())) - 1;
     goal.place = {file, number, column + 1};
     if (auto predicate = read_predicate(text, number, column, complaints)) {
       goal.predicate = *std::move(predicate);
@@ -310,24 +287,17 @@ Predict read_predict(const Block& block, const std::string& file,
 }
 
 Focus read_focus(const Block& block, std::vector<Complaint>& complaints) {
-  Focus focus;
-  focus.line = block.line;
-  focus.source = characters::with_plain_blanks(block.code);
+  Focus focus{block.line, characters::with_plain_blanks(block.code), {}};
   std::size_t number = block.line;
-  for (std::string_view line : lines_of(focus.source)) {
+  for (const std::string_view line : lines_of(focus.source)) {
     ++number;
-    while (true) {
-      const std::size_t comma = line.find(',');
-      if (const std::string_view text = trimmed(line.substr(0, comma)); !text.empty()) {
-        std::string wrong;
-        if (auto item = read_focus_item(text, wrong)) {
-          focus.items.push_back(*std::move(item));
-        } else {
-          complaints.emplace_back(number, wrong);
-        }
+    for (const std::string_view text : split_at_commas(line)) {
+      if (text.empty()) continue;
+      if (auto item = read_focus_item(text)) {
+        focus.items.push_back(*std::move(item));
+      } else {
+        complaints.emplace_back(number, item.error().message);
       }
-      if (comma == std::string_view::npos) break;
-      line.remove_prefix(comma + 1);
     }
   }
   if (focus.source.find_first_not_of(" \t\n,") == std::string::npos) {
@@ -338,10 +308,8 @@ Focus read_focus(const Block& block, std::vector<Complaint>& complaints) {
 }
 
 Hint read_hint(const Block& block, const std::string& file, std::vector<Complaint>& complaints) {
-  Hint hint;
-  hint.line = block.line;
-  auto blocks = parse_markdown(block.code, file, block.line + 1);
-  if (blocks) {
+  Hint hint{block.line, {}};
+  if (auto blocks = parse_markdown(block.code, file, block.line + 1)) {
     hint.blocks = *std::move(blocks);
   } else {
     complaints.emplace_back(block.line, "lists and quotes lie too deep in this hint");

@@ -1,4 +1,4 @@
-// The blocks of a lesson that are more than prose, read from their lines.
+// Reads the fenced blocks that have a special meaning in a lesson.
 #pragma once
 
 #include <string>
@@ -10,13 +10,13 @@
 
 namespace lesson {
 
-// The first word behind a fence: raft, goal, hint, predict, focus, slider, cover.
+// True if `word`, the first word after a fence, names such a block.
 bool is_special(std::string_view word);
-// "raft" of `raft;`, `{raft}` and the like, which are plain code; empty: nothing else is likely.
+// Returns "raft" for near misses such as `raft;` or `{raft}`, which count as plain code. Returns an
+// empty string for anything else.
 std::string_view likely_meant(std::string_view info);
 
-// Each takes a fenced block, and appends what is wrong to `complaints`. A complaint may begin with
-// its column: "7: …".
+// Each reads one fenced block, and appends its mistakes to `complaints`.
 Goal read_goal(const Block& block, const std::string& file, std::vector<Complaint>& complaints);
 Predict read_predict(const Block& block, const std::string& file,
                      std::vector<Complaint>& complaints);

@@ -1,4 +1,4 @@
-// A lesson and its translation.
+// Compares a lesson with its translation.
 #include "app/simulation/scenario/predicate.h"
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/lines.h"
@@ -6,33 +6,25 @@
 namespace lesson {
 namespace {
 
-// A block that both must have.
+// A block that the lesson and its translation must both have.
 struct Shared {
-  std::string name;  // as its fence says
+  std::string name;  // the words after its fence
   std::size_t line = 1;
   std::size_t step = 1;
   std::string_view source;
   const Predict* predict = nullptr;
 };
 
-std::string name_of(Doing doing) {
-  switch (doing) {
-    case Doing::kShown:
-      return "raft";
-    case Doing::kByHand:
-      return "raft do";
-    case Doing::kHidden:
-      return "raft hidden";
-  }
-  return "raft";
-}
+// In the order of Doing.
+constexpr const char* kFences[] = {"raft", "raft do", "raft hidden"};
 
 std::vector<Shared> shared_blocks(const Lesson& lesson) {
   std::vector<Shared> out;
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     for (const Part& part : lesson.steps[i].parts) {
       if (const auto* commands = std::get_if<Commands>(&part)) {
-        out.push_back({name_of(commands->doing), commands->line, i, commands->source, nullptr});
+        const char* name = kFences[static_cast<std::size_t>(commands->doing)];
+        out.push_back({name, commands->line, i, commands->source, nullptr});
       } else if (const auto* goal = std::get_if<Goal>(&part)) {
         out.push_back({"goal", goal->line, i, goal->source, nullptr});
       } else if (const auto* focus = std::get_if<Focus>(&part)) {
@@ -58,7 +50,7 @@ class Comparison {
     const std::vector<Shared> ours = shared_blocks(translation_);
     const std::vector<Shared> theirs = shared_blocks(original_);
     for (std::size_t i = 0; i < ours.size() && i < theirs.size(); ++i) {
-      // Where blocks have moved, all that follow differ, which says nothing more.
+      // After a block that has moved, all later blocks differ too, so stop here.
       if (!compare(theirs[i], ours[i])) return std::move(errors_);
     }
     if (ours.size() > theirs.size()) {
@@ -82,10 +74,10 @@ class Comparison {
   std::string place(std::size_t line) const { return original_.file + ":" + std::to_string(line); }
 
   void complain(std::size_t line, const std::string& what) {
-    errors_.push_back(translation_.file + ":" + std::to_string(line) + ": " + what);
+    errors_.push_back(at_line(translation_.file, line, what));
   }
 
-  // False: they are not the same block at all.
+  // Returns false if the two are different blocks altogether.
   bool compare(const Shared& theirs, const Shared& ours) {
     if (theirs.name != ours.name) {
       complain(ours.line, "the block `" + ours.name + "` stands where " + place(theirs.line) +

@@ -12,28 +12,25 @@ using sim::NodeId;
 
 const kv::Rows kNoRows;
 
-bool is_vote_reply(std::string_view type) {
-  return type == "vote-reply" || type == "pre-vote-reply";
-}
-
-// The next question from `part` on, with its step.
+// What lies between a part of the lesson and the next question.
 struct Coming {
-  const Predict* question = nullptr;
-  std::size_t step = 0;
-  bool now = false;  // nothing is played before it
+  const Predict* question = nullptr;  // null: no question follows
+  bool now = true;                    // nothing is played before the question
+  Covers covers;                      // from the blocks `cover` before anything is played
 };
-Coming coming(const Lesson& lesson, std::size_t step, std::size_t part, Covers* covers) {
-  Coming out{nullptr, step, true};
-  for (; out.step < lesson.steps.size(); ++out.step, part = 0) {
-    const std::vector<Part>& parts = lesson.steps[out.step].parts;
+
+Coming coming(const Lesson& lesson, std::size_t step, std::size_t part) {
+  Coming out;
+  for (; step < lesson.steps.size(); ++step, part = 0) {
+    const std::vector<Part>& parts = lesson.steps[step].parts;
     for (; part < parts.size(); ++part) {
       if ((out.question = std::get_if<Predict>(&parts[part]))) return out;
       const auto* commands = std::get_if<Commands>(&parts[part]);
       out.now = out.now && !(commands && !commands->statements.empty()) &&
                 !std::holds_alternative<Goal>(parts[part]);
       const auto* cover = std::get_if<Cover>(&parts[part]);
-      if (!covers || !cover || !out.now) continue;
-      for (const CoverItem& item : cover->items) covers->add(item);
+      if (!cover || !out.now) continue;
+      for (const CoverItem& item : cover->items) out.covers.add(item);
     }
   }
   return out;
@@ -54,7 +51,7 @@ bool Covers::hides(Coverable what, NodeId node) const {
 
 bool Covers::hides_answer(std::string_view type, NodeId from) const {
   if (from.value == 0) return false;
-  return (is_vote_reply(type) && hides(Coverable::kVote, from)) ||
+  return ((type == "vote-reply" || type == "pre-vote-reply") && hides(Coverable::kVote, from)) ||
          ((type == "append" || type == "append-reply") && hides(Coverable::kLog, from));
 }
 
@@ -65,13 +62,13 @@ bool Covers::hides(const sim::Fact& fact) const {
   if (node.value == 0) return false;
   switch (fact.kind) {
     case FactKind::kRole:
-      // Its reason says how many are a majority.
+      // A new leader's reason gives the size of the majority.
       if (fact.core.role == raft::Role::kLeader && hides(Coverable::kMajority)) return true;
       return hides(Coverable::kTerm, node);
     case FactKind::kTerm:
       return hides(Coverable::kTerm, node);
     case FactKind::kVote:
-      // Its reason compares the last entries of both.
+      // The reason for a vote compares the last entries of both nodes.
       return hides(Coverable::kVote, node) || hides(Coverable::kLog, node) ||
              hides(Coverable::kLog, fact.core.peer);
     case FactKind::kAppend:
@@ -81,7 +78,7 @@ bool Covers::hides(const sim::Fact& fact) const {
     case FactKind::kDurable:
       return hides(Coverable::kLog, node) || hides(Coverable::kVote, node);
     case FactKind::kCommit:
-      // Its reason names who holds the entry.
+      // The reason for a commit names the nodes that hold the entry.
       return hides(Coverable::kCommit, node) || hides(Coverable::kMajority);
     case FactKind::kApply:
       return hides(Coverable::kCommit, node) || hides(Coverable::kStore, node);
@@ -142,7 +139,7 @@ void Covers::cover(sim::NodeView& node) const {
     node.unknown.match = covered;
   }
   if (hides(Coverable::kMajority)) node.unknown.majority = covered;
-  // What the others have answered is told by those who count it, too.
+  // A candidate's vote count and a leader's progress reveal the other nodes' votes and logs.
   const auto hidden = [this](NodeId voter) { return hides(Coverable::kVote, voter); };
   std::erase_if(node.votes.granted, hidden);
   std::erase_if(node.votes.rejected, hidden);
@@ -172,7 +169,7 @@ sim::ClusterView Covers::seen(const sim::ClusterView& view) const {
     out.term = std::max(out.term, node.term);
     if (node.state != sim::NodeState::kDown) out.commit = std::max(out.commit, node.commit);
   }
-  // What is committed would give away a covered commit index or log.
+  // The committed entries would reveal a hidden commit index or log.
   const bool gives_away = std::any_of(out.nodes.begin(), out.nodes.end(), [](const auto& node) {
     return node.unknown.commit.is_covered() || node.unknown.last.is_covered();
   });
@@ -184,31 +181,33 @@ sim::ClusterView Covers::seen(const sim::ClusterView& view) const {
   return out;
 }
 
-Covers covers_at(const Lesson& lesson, std::size_t step, std::size_t part) {
-  Covers out;
-  const Coming next = coming(lesson, step, part, &out);
-  if (!next.question) return {};
-  if (next.now) out.add({Coverable::kForecast, {}});
-  // Blocks that were shown already, back to the question before.
+std::vector<const Cover*> covers_before(const Lesson& lesson, std::size_t step, std::size_t part) {
+  std::vector<const Cover*> out;
   for (std::size_t i = step + 1; i-- > 0;) {
     const std::vector<Part>& parts = lesson.steps[i].parts;
     for (std::size_t k = i == step ? part : parts.size(); k-- > 0;) {
       if (std::holds_alternative<Predict>(parts[k])) return out;
-      if (const auto* cover = std::get_if<Cover>(&parts[k])) {
-        for (const CoverItem& item : cover->items) out.add(item);
-      }
+      if (const auto* cover = std::get_if<Cover>(&parts[k])) out.push_back(cover);
     }
   }
   return out;
 }
 
+Covers covers_at(const Lesson& lesson, std::size_t step, std::size_t part) {
+  Coming next = coming(lesson, step, part);
+  if (!next.question) return {};
+  if (next.now) next.covers.add({Coverable::kForecast, {}});
+  for (const Cover* cover : covers_before(lesson, step, part)) {
+    for (const CoverItem& item : cover->items) next.covers.add(item);
+  }
+  return next.covers;
+}
+
 Covers covers_of(const Walkthrough& walk) {
-  const std::size_t part = walk.done_parts();
-  const Coming next = coming(walk.lesson(), walk.step(), part, nullptr);
-  if (!next.question || walk.answer_to(*next.question)) return {};
-  // It was skipped, and somebody has come back from behind it.
-  if (walk.decided(*next.question)) return {};
-  return covers_at(walk.lesson(), walk.step(), part);
+  const Predict* question = coming(walk.lesson(), walk.step(), walk.done_parts()).question;
+  // A skipped question has no answer, but it is decided once the learner has seen the outcome.
+  if (!question || walk.answer_to(*question) || walk.decided(*question)) return {};
+  return covers_at(walk.lesson(), walk.step(), walk.done_parts());
 }
 
 }  // namespace lesson

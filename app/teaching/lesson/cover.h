@@ -1,5 +1,5 @@
-// What a lesson keeps covered until its next question is answered, and how a run looks then. The
-// window reads a run through this, so that nothing on the screen gives an answer away.
+// Hides values of a run until the lesson's next question is answered. The window reads the run
+// through Covers, so that nothing on the screen gives the answer away.
 #pragma once
 
 #include <array>
@@ -7,6 +7,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/cluster/view.h"
@@ -16,20 +17,18 @@ namespace lesson {
 
 class Walkthrough;
 
-// As a block `cover` says it: "vote", "checks".
-std::string_view cover_word(Coverable what);
-std::string print(const CoverItem& item);  // "vote n2"
-bool is_of_node(Coverable what);
+// Prints the item as a block `cover` has it: "vote n2", "checks".
+std::string print(const CoverItem& item);
 
 class Covers {
  public:
   void add(const CoverItem& item);
   bool any() const { return *this != Covers(); }
-  // Node 0: of some node, or of the run.
+  // With node 0, returns true if `what` is hidden for any node or for the run.
   bool hides(Coverable what, sim::NodeId node = {}) const;
-  // A sentence about it would tell what is covered.
+  // True if a sentence about the fact would reveal a hidden value.
   bool hides(const sim::Fact& fact) const;
-  // The moment as one sees it: figures that are covered are 0 and marked as such, logs are empty.
+  // Returns the learner's view. Hidden numbers are 0 and marked as covered; hidden logs are empty.
   sim::ClusterView seen(const sim::ClusterView& view) const;
   bool operator==(const Covers&) const = default;
 
@@ -38,14 +37,16 @@ class Covers {
   void cover(sim::NodeView& node) const;
   void cover(sim::MessageView& message) const;
 
-  std::array<std::uint16_t, kCoverables> nodes_{};  // bit i: of n(i), bit 0: of all, or of the run
+  std::array<std::uint16_t, kCoverables> nodes_{};  // bit i: node i; bit 0: all nodes, or the run
 };
 
-// What is covered while `part` is the next of its step: what the blocks before it say for the
-// question that comes. A question also covers the steps before it, as far back as nothing is played
-// between: there one sees what it asks about. Then forecasts are covered, whatever it says.
+// Returns the blocks `cover` between the previous question and the given part of the step.
+std::vector<const Cover*> covers_before(const Lesson& lesson, std::size_t step, std::size_t part);
+// Returns what is hidden for the next question when `part` is the step's next part. Later blocks
+// `cover` apply too if nothing is played before them, because the screen will look the same.
+// Forecasts are always hidden if nothing is played before the question.
 Covers covers_at(const Lesson& lesson, std::size_t step, std::size_t part);
-// Where the learner is; nothing once the question was answered or passed.
+// The same at the learner's position. Nothing is hidden once the question is answered or skipped.
 Covers covers_of(const Walkthrough& walk);
 
 }  // namespace lesson

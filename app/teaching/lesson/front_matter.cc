@@ -1,5 +1,6 @@
 #include "app/teaching/lesson/front_matter.h"
 
+#include <algorithm>
 #include <array>
 #include <set>
 
@@ -14,7 +15,7 @@ namespace {
 constexpr std::uint64_t kMostMinutes = 600;
 constexpr std::array<std::string_view, 4> kKeys = {"title", "goal", "minutes", "needs"};
 
-// "; line 6 has a dash — (U+2014)": a word processor makes one of three.
+// Returns a hint if a line has only look-alike dashes. Word processors turn `---` into one.
 std::string other_dashes(const std::vector<std::string_view>& lines, std::size_t begin) {
   for (std::size_t i = begin; i < lines.size(); ++i) {
     const std::string other = characters::first_meant_otherwise(lines[i]);
@@ -35,25 +36,17 @@ struct Reader {
   }
 
   void needs(std::size_t line, std::string_view value) {
-    const std::string expected =
-        "needs expects numbers of lessons, such as [01, 03], or []; found '" +
-        std::string(characters::beginning(value, 40)) + "'";
-    if (value.size() < 2 || value.front() != '[' || value.back() != ']') {
-      complain(line, expected);
-      return;
-    }
-    value = value.substr(1, value.size() - 2);
-    if (trimmed(value).empty()) return;
-    while (true) {
-      const std::size_t comma = value.find(',');
-      const auto number = scenario::to_number(trimmed(value.substr(0, comma)));
-      if (!number) {
-        complain(line, expected);
-        return;
-      }
+    const auto fail = [&] {
+      complain(line, "needs expects numbers of lessons, such as [01, 03], or []; found '" +
+                         std::string(characters::beginning(value, 40)) + "'");
+    };
+    if (!value.starts_with('[') || !value.ends_with(']')) return fail();
+    const std::string_view list = trimmed(value.substr(1, value.size() - 2));
+    if (list.empty()) return;
+    for (const std::string_view item : split_at_commas(list)) {
+      const auto number = scenario::to_number(item);
+      if (!number) return fail();
       out.needs.push_back(*number);
-      if (comma == std::string_view::npos) return;
-      value.remove_prefix(comma + 1);
     }
   }
 
@@ -66,12 +59,10 @@ struct Reader {
     for (const std::string_view known : kKeys) {
       if (key.empty() && characters::take_label(behind, known)) key = known;
     }
-    const std::size_t colon = text.find(':');
-    if (key.empty() && colon == std::string_view::npos) {
-      complain(number, "expected KEY: VALUE with the key title, goal, minutes or needs");
-      return;
-    }
     if (key.empty()) {
+      const std::size_t colon = text.find(':');
+      if (colon == std::string_view::npos)
+        return complain(number, "expected KEY: VALUE with the key title, goal, minutes or needs");
       key = characters::in_small_letters(trimmed(text.substr(0, colon)));
       behind = text.substr(colon + 1);
     }
@@ -85,9 +76,9 @@ struct Reader {
     } else if (key == "minutes") {
       const auto minutes = scenario::to_number(value);
       if (!minutes || *minutes == 0 || *minutes > kMostMinutes) {
-        complain(number, "minutes expects a number from 1 to " + std::to_string(kMostMinutes) +
-                             ", found '" + value.substr(0, 40) + "'");
-        return;
+        return complain(number, "minutes expects a number from 1 to " +
+                                    std::to_string(kMostMinutes) + ", found '" +
+                                    value.substr(0, 40) + "'");
       }
       out.minutes = *minutes;
     } else if (key == "needs") {
@@ -97,14 +88,25 @@ struct Reader {
           "there is no key '" + key.substr(0, 40) + "'; there is title, goal, minutes, needs";
       const std::string_view near = scenario::nearest_word(key, {kKeys.begin(), kKeys.end()});
       if (!near.empty()) what += "; did you mean " + std::string(near) + "?";
-      complain(number, what);
-      return;
+      return complain(number, what);
     }
     if (value.empty()) complain(number, key + " says nothing");
   }
 };
 
 }  // namespace
+
+std::vector<std::string> errors_of(const std::string& file, std::vector<Complaint> complaints) {
+  std::stable_sort(complaints.begin(), complaints.end(),
+                   [](const Complaint& a, const Complaint& b) { return a.first < b.first; });
+  std::vector<std::string> out;
+  for (const auto& [line, what] : complaints) {
+    const bool column = !what.empty() && what[0] >= '0' && what[0] <= '9';
+    out.push_back(file + ":" + std::to_string(line) + (column ? ":" : ": ") +
+                  characters::explained(what));
+  }
+  return out;
+}
 
 FrontMatter read_front_matter(std::string_view text, std::vector<Complaint>& complaints) {
   Reader reader{complaints, {}, {}};

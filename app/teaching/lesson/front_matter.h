@@ -1,4 +1,4 @@
-// What stands between the two `---` lines at the head of a lesson.
+// Reads the front matter, which stands between two `---` lines at the top of a lesson or puzzle.
 #pragma once
 
 #include <cstdint>
@@ -14,13 +14,15 @@ struct FrontMatter {
   std::string goal;
   std::uint64_t minutes = 0;
   std::vector<std::uint64_t> needs;
-  std::size_t lines = 0;  // that it takes, with both `---`
+  std::size_t lines = 0;  // how many it has, including both `---`
 };
 
-// An error for the line; `file` and number are put before it.
+// A line number and the mistake in that line. The text may begin with a column: "7: …".
 using Complaint = std::pair<std::size_t, std::string>;
+// Returns the complaints as "FILE:LINE: …" or "FILE:LINE:COL: …", sorted by line.
+std::vector<std::string> errors_of(const std::string& file, std::vector<Complaint> complaints);
 
-// Appends what is wrong to `complaints`.
+// Appends the mistakes to `complaints`.
 FrontMatter read_front_matter(std::string_view text, std::vector<Complaint>& complaints);
 
 }  // namespace lesson

@@ -2,57 +2,37 @@
 
 #include <algorithm>
 #include <cctype>
-#include <set>
 #include <utility>
 
-#include "app/teaching/lesson/markdown.h"
+#include "app/teaching/lesson/lines.h"
 
 namespace lesson {
 namespace {
 
-using scenario::Number;
+// Returns the values that must all be hidden to hide the result of a simple predicate. The list is
+// empty if the result cannot be hidden.
+std::vector<CoverItem> places_of(const scenario::Predicate::What& what) {
+  using scenario::Number;
+  if (const auto* p = std::get_if<scenario::NumberIs>(&what)) {
+    if (p->number == Number::kTerm) return {{Coverable::kTerm, p->node}};
+    const bool commit = p->number == Number::kCommit || p->number == Number::kApplied;
+    return {{commit ? Coverable::kCommit : Coverable::kLog, p->node}};
+  }
+  if (const auto* p = std::get_if<scenario::VoteIs>(&what)) return {{Coverable::kVote, p->node}};
+  if (const auto* p = std::get_if<scenario::LogIs>(&what)) return {{Coverable::kLog, p->node}};
+  // A learner who sees which entries are applied can work out the store.
+  if (const auto* p = std::get_if<scenario::ValueIs>(&what))
+    return {{Coverable::kStore, p->node}, {Coverable::kCommit, p->node}};
+  if (std::holds_alternative<scenario::ResultIs>(what)) return {{Coverable::kClients, {}}};
+  if (const auto* p = std::get_if<scenario::ProgressIs>(&what))
+    return {{Coverable::kMatch, p->leader}};
+  if (const auto* p = std::get_if<scenario::MatchIs>(&what))
+    return {{Coverable::kMatch, p->leader}};
+  return {};
+}
 
-// Where the answer to a simple predicate stands. All of it must be covered; none: it always shows.
-struct Places {
-  std::vector<CoverItem> operator()(const scenario::NumberIs& p) const {
-    switch (p.number) {
-      case Number::kTerm:
-        return {{Coverable::kTerm, p.node}};
-      case Number::kCommit:
-      case Number::kApplied:
-        return {{Coverable::kCommit, p.node}};
-      case Number::kFirst:
-      case Number::kLast:
-      case Number::kDurable:
-      case Number::kLength:
-        return {{Coverable::kLog, p.node}};
-    }
-    return {};
-  }
-  std::vector<CoverItem> operator()(const scenario::VoteIs& p) const {
-    return {{Coverable::kVote, p.node}};
-  }
-  std::vector<CoverItem> operator()(const scenario::LogIs& p) const {
-    return {{Coverable::kLog, p.node}};
-  }
-  // Who sees which entries are applied knows the store.
-  std::vector<CoverItem> operator()(const scenario::ValueIs& p) const {
-    return {{Coverable::kStore, p.node}, {Coverable::kCommit, p.node}};
-  }
-  std::vector<CoverItem> operator()(const scenario::ResultIs&) const {
-    return {{Coverable::kClients, {}}};
-  }
-  std::vector<CoverItem> operator()(const scenario::ProgressIs& p) const {
-    return {{Coverable::kMatch, p.leader}};
-  }
-  std::vector<CoverItem> operator()(const scenario::MatchIs& p) const {
-    return {{Coverable::kMatch, p.leader}};
-  }
-  template <class Other>
-  std::vector<CoverItem> operator()(const Other&) const {
-    return {};
-  }
-};
+// What the screen shows about a predicate.
+enum class Visible : std::uint8_t { kFalse, kTrue, kCovered };
 
 Visible inverse(Visible value) {
   return value == Visible::kCovered ? value
@@ -60,16 +40,29 @@ Visible inverse(Visible value) {
                                     : Visible::kTrue;
 }
 
-// Of a list in which one operand that is `decisive` decides.
-Visible joined(const std::vector<scenario::PredicatePtr>& operands, Visible decisive,
-               const sim::ClusterView& view, const Covers& covers) {
-  Visible out = inverse(decisive);
-  for (const scenario::PredicatePtr& operand : operands) {
-    const Visible one = visible(*operand, view, covers);
-    if (one == decisive) return decisive;
-    if (one == Visible::kCovered) out = one;
-  }
-  return out;
+Visible visible(const scenario::Predicate& predicate, const sim::ClusterView& view,
+                const Covers& covers) {
+  // One false operand decides an `and`, and one true operand decides an `or`.
+  const auto joined = [&](const std::vector<scenario::PredicatePtr>& operands, Visible decisive) {
+    Visible out = inverse(decisive);
+    for (const scenario::PredicatePtr& operand : operands) {
+      const Visible one = visible(*operand, view, covers);
+      if (one == decisive) return decisive;
+      if (one == Visible::kCovered) out = one;
+    }
+    return out;
+  };
+  if (const auto* all = std::get_if<scenario::And>(&predicate.what))
+    return joined(all->operands, Visible::kFalse);
+  if (const auto* any = std::get_if<scenario::Or>(&predicate.what))
+    return joined(any->operands, Visible::kTrue);
+  if (const auto* no = std::get_if<scenario::Not>(&predicate.what))
+    return inverse(visible(*no->operand, view, covers));
+  const std::vector<CoverItem> places = places_of(predicate.what);
+  const auto hidden = [&](const CoverItem& item) { return covers.hides(item.what, item.node); };
+  if (!places.empty() && std::all_of(places.begin(), places.end(), hidden))
+    return Visible::kCovered;
+  return scenario::evaluate(predicate, view) ? Visible::kTrue : Visible::kFalse;
 }
 
 void collect_places(const scenario::Predicate& predicate, std::vector<CoverItem>& out) {
@@ -79,10 +72,10 @@ void collect_places(const scenario::Predicate& predicate, std::vector<CoverItem>
   if (const auto* all = std::get_if<scenario::And>(&predicate.what)) return each(all->operands);
   if (const auto* any = std::get_if<scenario::Or>(&predicate.what)) return each(any->operands);
   if (const auto* no = std::get_if<scenario::Not>(&predicate.what)) return each({no->operand});
-  for (const CoverItem& item : std::visit(Places{}, predicate.what)) out.push_back(item);
+  for (const CoverItem& item : places_of(predicate.what)) out.push_back(item);
 }
 
-// Small letters, figures and characters of other scripts, each word behind one blank.
+// Returns the words in lower case, without punctuation, and with one blank on each side.
 std::string only_words(std::string_view text) {
   std::string out = " ";
   for (const char c : text) {
@@ -97,18 +90,14 @@ std::string only_words(std::string_view text) {
   return out;
 }
 
-std::string words_of(const std::vector<Block>& blocks) {
-  std::string out;
-  for (const Block& block : blocks) out += " " + plain(block.text);
-  return out;
-}
-
-// The right option, if the step says it before it asks, and no wrong one.
+// Returns the right option if the step's prose before the question contains it, but no wrong one.
 std::string told_by_prose(const Step& step, std::size_t part, const Predict& predict) {
-  constexpr std::size_t kSaysSomething = 14;  // bytes; "Yes" and "n3" stand everywhere
+  constexpr std::size_t kSaysSomething = 14;  // bytes; short options such as "Yes" occur by chance
   std::string prose = step.title;
   for (std::size_t i = 0; i < part; ++i) {
-    if (const auto* text = std::get_if<Prose>(&step.parts[i])) prose += words_of(text->blocks);
+    const auto* text = std::get_if<Prose>(&step.parts[i]);
+    if (!text) continue;
+    for (const Block& block : text->blocks) prose += " " + plain(block.text);
   }
   prose = only_words(prose);
   std::string right;
@@ -121,20 +110,8 @@ std::string told_by_prose(const Step& step, std::size_t part, const Predict& pre
   return right;
 }
 
-// The screen is what is asked about: a `cover` before the question says `nothing`.
-bool is_read_off(const Lesson& lesson, std::size_t step, std::size_t part) {
-  for (std::size_t i = step + 1; i-- > 0;) {
-    const std::vector<Part>& parts = lesson.steps[i].parts;
-    for (std::size_t k = i == step ? part : parts.size(); k-- > 0;) {
-      if (std::holds_alternative<Predict>(parts[k])) return false;
-      const auto* cover = std::get_if<Cover>(&parts[k]);
-      if (cover && cover->items.empty()) return true;
-    }
-  }
-  return false;
-}
-
-// By what is to be seen: the right ones are true and no wrong one is, or all wrong ones are out.
+// True if the screen shows that all right options hold and no wrong one does, or that all wrong
+// options fail and no right one does.
 bool told_apart(const Predict& predict, const sim::ClusterView& view, const Covers& covers) {
   bool right_true = true, right_false = false, wrong_true = false, wrong_false = true;
   for (const Choice& choice : predict.choices) {
@@ -151,40 +128,19 @@ bool told_apart(const Predict& predict, const sim::ClusterView& view, const Cove
   return (right_true && !wrong_true) || (wrong_false && !right_false);
 }
 
-// Nobody acts by it: time passes, somebody looks, or a node starts with what its disk holds.
-bool only_waits(const scenario::Statement& statement) {
+// A restart does not count as acting, because the node only loads what its disk holds.
+bool acts(const scenario::Statement& statement) {
   const auto* command = std::get_if<sim::Command>(&statement.what);
-  return !command || std::holds_alternative<sim::Restart>(*command);
-}
-
-std::string joined_words(const std::vector<std::string>& words) {
-  std::string out;
-  for (const std::string& word : words) out += (out.empty() ? "" : ", ") + word;
-  return out;
+  return command && !std::holds_alternative<sim::Restart>(*command);
 }
 
 }  // namespace
 
-Visible visible(const scenario::Predicate& predicate, const sim::ClusterView& view,
-                const Covers& covers) {
-  if (const auto* all = std::get_if<scenario::And>(&predicate.what))
-    return joined(all->operands, Visible::kFalse, view, covers);
-  if (const auto* any = std::get_if<scenario::Or>(&predicate.what))
-    return joined(any->operands, Visible::kTrue, view, covers);
-  if (const auto* no = std::get_if<scenario::Not>(&predicate.what))
-    return inverse(visible(*no->operand, view, covers));
-  const std::vector<CoverItem> places = std::visit(Places{}, predicate.what);
-  const bool covered =
-      !places.empty() && std::all_of(places.begin(), places.end(), [&](const CoverItem& item) {
-        return covers.hides(item.what, item.node);
-      });
-  if (covered) return Visible::kCovered;
-  return scenario::evaluate(predicate, view) ? Visible::kTrue : Visible::kFalse;
-}
-
 void GivenAway::ask(session::Session& session, std::size_t step, std::size_t part) {
   const auto& predict = std::get<Predict>(lesson_.steps[step].parts[part]);
-  if (is_read_off(lesson_, step, part)) return;
+  for (const Cover* cover : covers_before(lesson_, step, part)) {
+    if (cover->items.empty()) return;  // `nothing`: the answer is meant to be on the screen
+  }
   const Covers covers = covers_at(lesson_, step, part);
   Asked asked;
   asked.predict = &predict;
@@ -201,10 +157,10 @@ void GivenAway::ask(session::Session& session, std::size_t step, std::size_t par
     if (choice.right) asked.holds = scenario::print(*choice.holds);
     collect_places(*choice.holds, places);
   }
-  std::set<std::string> seen;
-  for (const CoverItem& item : places) {
-    if (!covers.hides(item.what, item.node) && seen.insert(print(item)).second)
-      asked.to_cover.push_back(print(item));
+  for (auto item = places.begin(); item != places.end(); ++item) {
+    const bool repeated = std::find(places.begin(), item, *item) != item;
+    if (repeated || covers.hides(item->what, item->node)) continue;
+    asked.to_cover += (asked.to_cover.empty() ? "" : ", ") + print(*item);
   }
   asked_.push_back(std::move(asked));
 }
@@ -212,7 +168,7 @@ void GivenAway::ask(session::Session& session, std::size_t step, std::size_t par
 void GivenAway::act(const Commands& commands) {
   for (Asked& asked : asked_) {
     for (const scenario::Statement& statement : commands.statements) {
-      asked.acted = asked.acted || !only_waits(statement);
+      asked.acted = asked.acted || acts(statement);
       if (const auto* expect = std::get_if<scenario::ExpectViolation>(&statement.what))
         asked.expected.push_back(expect->property);
     }
@@ -220,7 +176,7 @@ void GivenAway::act(const Commands& commands) {
 }
 
 std::string GivenAway::verdict(const Asked& asked, const session::Session& session) const {
-  const std::string place = lesson_.file + ":" + std::to_string(asked.predict->line) + ": ";
+  const std::string place = at_line(lesson_.file, asked.predict->line, "");
   if (!asked.told.empty())
     return place + "the answer stands in the prose before the question: " + asked.told;
   if (!asked.decided) return "";
@@ -242,10 +198,10 @@ std::string GivenAway::verdict(const Asked& asked, const session::Session& sessi
       });
   const bool at_once = session.position().at.millis < asked.at.millis + 1000;
   if (asked.acted || arrived || !at_once) return "";
-  const std::string what = asked.to_cover.empty()
-                               ? "with `nothing` if it is to be read off; it cannot be covered"
-                               : "with `" + joined_words(asked.to_cover) +
-                                     "`, or with `nothing` if it is to be read off";
+  const std::string what =
+      asked.to_cover.empty()
+          ? "with `nothing` if it is to be read off; it cannot be covered"
+          : "with `" + asked.to_cover + "`, or with `nothing` if it is to be read off";
   return place + "the answer stands on the screen while this is asked: " + asked.holds +
          " holds already, and no other option does. Put a block `cover` before the question, " +
          what;

@@ -1,4 +1,4 @@
-// Finds questions whose answer stands on the screen while they are asked.
+// Finds questions whose answer is already on the screen when they are asked.
 #pragma once
 
 #include <string>
@@ -10,39 +10,34 @@
 
 namespace lesson {
 
-// Whether a predicate can be told from what is to be seen.
-enum class Visible : std::uint8_t { kFalse, kTrue, kCovered };
-Visible visible(const scenario::Predicate& predicate, const sim::ClusterView& view,
-                const Covers& covers);
-
-// Follows a lesson that is being played. A question is given away if its options can be told apart
-// by what stands there when it is asked, and what it asks for is there already: until they are
-// tested less than a tick passes, nobody acts but to start a node, and no message arrives. Or if
-// Checks names already what the next commands expect to break. Or if a right option stands word by
-// word in the prose before the question.
+// Watches a lesson while it is played. A question is given away in any of these cases:
+// - The prose before it contains the right option word for word.
+// - The screen already shows which option holds, and nothing happens until the options are tested:
+//   less than a tick passes, the only commands are restarts, and only heartbeats arrive.
+// - The screen shows which option holds, and Checks lists the violation that is expected next.
 class GivenAway {
  public:
   explicit GivenAway(const Lesson& lesson) : lesson_(lesson) {}
 
-  // The part is a question, and is asked now.
+  // Call when the question in this part is asked.
   void ask(session::Session& session, std::size_t step, std::size_t part);
-  // These commands are played next.
+  // Call before these commands are played.
   void act(const Commands& commands);
-  // The options are tested now. What is wrong, each with its place.
+  // Call when the options are tested. Returns the errors, each with its file and line.
   std::vector<std::string> test(const session::Session& session);
 
  private:
   struct Asked {
     const Predict* predict = nullptr;
-    bool decided = false;       // by what is to be seen
-    bool checks_shown = false;  // they are not covered
-    std::string told;           // by the prose; empty: it does not tell the answer
-    std::string holds;          // of the right option
-    std::vector<std::string> to_cover;
+    bool decided = false;       // the screen shows which option is right
+    bool checks_shown = false;  // the panel Checks is not hidden
+    std::string told;           // the right option, if the prose contains it
+    std::string holds;          // the predicate of the right option
+    std::string to_cover;       // the items to suggest for a block `cover`
     sim::Instant at;
-    std::uint64_t fact = 0;                 // the newest
-    std::vector<check::Property> broken;    // already
-    std::vector<check::Property> expected;  // to break, by what is played next
+    std::uint64_t fact = 0;                 // id of the newest fact
+    std::vector<check::Property> broken;    // before the question
+    std::vector<check::Property> expected;  // by the commands after the question
     bool acted = false;
   };
   std::string verdict(const Asked& asked, const session::Session& session) const;

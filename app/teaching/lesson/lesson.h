@@ -1,5 +1,5 @@
-// A lesson as it is read from its file: steps with prose, commands, goals, predictions. Plain
-// values; docs/lessons.md describes the file.
+// The data of a lesson file: steps with prose, commands, goals and predictions. docs/lessons.md
+// describes the format.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@
 
 namespace lesson {
 
-// A goal is reached at the latest so long after the model answer.
+// After the model answer, the goal must hold within this time.
 inline constexpr sim::Duration kGoalPatience{200'000};
 
 struct Prose {
@@ -27,14 +27,14 @@ struct Prose {
 
 enum class Doing : std::uint8_t {
   kShown,   // `raft`
-  kByHand,  // `raft do`: by the learner; what stands there is the model answer
+  kByHand,  // `raft do`: the learner does it, and the block holds the model answer
   kHidden,  // `raft hidden`
 };
 
 struct Commands {
   Doing doing = Doing::kShown;
   std::size_t line = 1;  // of the fence
-  std::string source;    // as written, for the eye and for comparison
+  std::string source;    // as written; it is shown, and compared with translations
   std::vector<scenario::Statement> statements;
 };
 
@@ -54,13 +54,15 @@ struct Choice {
   std::size_t line = 1;
   bool right = false;
   Text text;
-  Text comment;  // shown once it was chosen; may be empty
+  Text comment;  // shown after the learner chooses this option; may be empty
   std::optional<scenario::Predicate> holds;
   scenario::Place place;  // of the predicate
 };
 
 struct Predict {
   std::size_t line = 1;
+  std::size_t step = 0;   // index of its step
+  std::size_t index = 0;  // among all predicts of the lesson; the same in a translation
   std::string source;
   Text question;
   std::vector<Choice> choices;  // two or more, one or more of them right
@@ -69,10 +71,10 @@ struct Predict {
 enum class FocusKind : std::uint8_t { kNode, kLink, kLog, kPanel };
 struct FocusItem {
   FocusKind kind = FocusKind::kNode;
-  sim::NodeId node;         // kNode; kLink: from
+  sim::NodeId node;         // kNode, and the sender of a kLink
   sim::NodeId to;           // kLink
   std::uint64_t index = 0;  // kLog
-  std::string panel;        // kPanel, one of panel_names()
+  std::string panel;        // kPanel: ring, sequence, logs, …
   bool operator==(const FocusItem&) const = default;
 };
 struct Focus {
@@ -81,20 +83,20 @@ struct Focus {
   std::vector<FocusItem> items;
 };
 
-// What can be kept covered while a question is open.
+// The values that a lesson can hide while a question is open.
 enum class Coverable : std::uint8_t {
-  // Of a node.
+  // These belong to one node.
   kTerm,
   kVote,
-  kLog,     // with how far it is durable, committed and applied
-  kCommit,  // with how far it is applied
+  kLog,     // includes the durable, commit and applied indexes
+  kCommit,  // includes the applied index
   kStore,
   kMatch,  // what a leader knows of its followers
-  // Of the run.
+  // These belong to the whole run.
   kClients,
-  kMessages,  // what they say
-  kForecast,  // what will come of a message
-  kMajority,  // how many it takes, and which part of a cut network has them
+  kMessages,  // their contents
+  kForecast,  // what will happen when a message arrives
+  kMajority,  // its size, and which side of a partition has it
   kChecks,
 };
 inline constexpr std::size_t kCoverables = 11;
@@ -104,11 +106,11 @@ struct CoverItem {
   sim::NodeId node;  // 0: all nodes, or the run
   bool operator==(const CoverItem&) const = default;
 };
-// For the next question. docs/lessons.md says from when on.
+// Hides values until the next question is answered. docs/lessons.md says when the hiding begins.
 struct Cover {
   std::size_t line = 1;
   std::string source;
-  std::vector<CoverItem> items;  // none: the answer is to be read off the screen
+  std::vector<CoverItem> items;  // empty: the learner should read the answer off the screen
 };
 
 using Part = std::variant<Prose, Commands, Goal, Hint, Predict, Focus, Slider, Cover>;
@@ -117,10 +119,10 @@ struct Step {
   std::size_t line = 1;
   std::string title;
   std::vector<Part> parts;
-  std::vector<Block> notes;  // `raft notes`: for whoever gives the lesson, never for the learner
+  std::vector<Block> notes;  // `raft notes`: shown to the lecturer, never to the learner
 
   const Goal* goal() const;
-  // The model answer; null: the learner has nothing to do.
+  // Returns the model answer, or null if the step has no block `raft do`.
   const Commands* by_hand() const;
 };
 
@@ -132,14 +134,27 @@ struct Lesson {
   std::vector<std::uint64_t> needs;
   std::vector<Step> steps;  // one or more
 
-  // What the first block's header says.
+  // These come from the header lines of the first block of commands.
   sim::ClusterConfig config;
   bool nodes_given = false;
   std::optional<std::string> disk_images;  // the folder, relative to the lesson's
 };
 
-// What may be highlighted: ring, sequence, logs, …
-std::span<const std::string_view> panel_names();
+// Returns the parts of one kind in their order: parts_of<Hint>(step).
+template <class Kind>
+std::vector<const Kind*> parts_of(std::span<const Step> steps) {
+  std::vector<const Kind*> out;
+  for (const Step& step : steps) {
+    for (const Part& part : step.parts) {
+      if (const auto* found = std::get_if<Kind>(&part)) out.push_back(found);
+    }
+  }
+  return out;
+}
+template <class Kind>
+std::vector<const Kind*> parts_of(const Step& step) {
+  return parts_of<Kind>(std::span(&step, 1));
+}
 
 struct Parsed {
   std::optional<Lesson> lesson;     // none if there are errors
@@ -148,8 +163,8 @@ struct Parsed {
 
 Parsed parse_lesson(std::string_view text, const std::string& file);
 
-// What must be the same in a lesson and its translation and is not; errors name `translation`'s
-// file and line.
+// Returns an error for each place where the translation differs in more than wording. The errors
+// name the translation's file and line.
 std::vector<std::string> differences(const Lesson& original, const Lesson& translation);
 
 }  // namespace lesson

@@ -14,10 +14,6 @@ namespace fs = std::filesystem;
 
 constexpr std::string_view kTranslations = "zh";
 
-bool is_lesson_file(const fs::path& path) {
-  return files::names_lesson(path.string()) && path.stem() != "README";
-}
-
 }  // namespace
 
 std::string lessons_folder() { return files::program_file("lessons", "lessons"); }
@@ -34,15 +30,25 @@ Result<std::vector<std::string>> lessons_in(const std::string& folder) {
   std::error_code error;
   fs::recursive_directory_iterator entry(folder, error);
   for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error)) {
-    if (entry->is_regular_file(error) && is_lesson_file(entry->path())) {
-      out.push_back(entry->path().string());
-    }
+    const std::string path = entry->path().string();
+    if (entry->is_regular_file(error) && files::names_lesson(path) && name_of(path) != "README")
+      out.push_back(path);
   }
   if (error) return Error{Code::kNotFound, folder + ": cannot be read: " + error.message()};
   if (out.empty()) {
     return Error{Code::kNotFound, folder + ": there is no lesson in it, no NN-name.md"};
   }
   std::sort(out.begin(), out.end());
+  return out;
+}
+
+Result<std::vector<std::string>> lessons_in(const std::string& folder, bool chinese) {
+  RAFT_TRY_ASSIGN(std::vector<std::string> out, lessons_in(folder));
+  std::erase_if(out, is_translation);
+  std::error_code ignored;
+  for (std::string& path : out) {
+    if (chinese && fs::exists(translation_path(path), ignored)) path = translation_path(path);
+  }
   return out;
 }
 
@@ -98,11 +104,10 @@ Result<std::string> find_lesson(const std::string& name, const std::string& fold
   if (folder.empty()) {
     return Error{Code::kNotFound, "the program's lessons are not found; name a lesson by its path"};
   }
-  RAFT_TRY_ASSIGN(const std::vector<std::string> all, lessons_in(folder));
+  RAFT_TRY_ASSIGN(const std::vector<std::string> all, lessons_in(folder, false));
   const auto number = scenario::to_number(name);
   std::vector<std::string> names;
   for (const std::string& path : all) {
-    if (is_translation(path)) continue;
     if (name_of(path) == name || (number && number_of(path) == number)) return path;
     names.push_back(name_of(path));
   }
@@ -113,9 +118,19 @@ Result<std::string> find_lesson(const std::string& name, const std::string& fold
   return Error{Code::kNotFound, what};
 }
 
+Result<std::string> read_lesson_file(const std::string& path) {
+  // The file may be larger than the text in it, for example in UTF-16.
+  return files::read_text_file(path, 16 * kMaxLessonBytes, kMaxLessonBytes);
+}
+
+FrontMatter front_matter_of(const std::string& path) {
+  const auto text = read_lesson_file(path);
+  std::vector<Complaint> ignored;
+  return read_front_matter(text ? *text : "", ignored);
+}
+
 Loaded load_lesson(const std::string& path) {
-  // One byte more than is taken, so that what is too large is told as such.
-  const auto text = files::read_text_file(path, 16 * kMaxLessonBytes, kMaxLessonBytes);
+  const auto text = read_lesson_file(path);
   if (!text) return {{}, text.error()};
   return {parse_lesson(*text, path), std::nullopt};
 }

@@ -1,4 +1,4 @@
-// Where lessons lie, and what they are called.
+// Finds and loads lesson files.
 #pragma once
 
 #include <optional>
@@ -9,33 +9,40 @@
 
 namespace lesson {
 
-// The folder of the lessons that come with the program: beside the source tree of a build, else
-// share/raftarium/lessons of where it is installed. Empty: there is none.
+// Returns the folder of the bundled lessons, in the source tree or in share/raftarium/lessons.
+// Returns an empty string if there is none.
 std::string lessons_folder();
 
-// "01-first-election" of lessons/01-first-election.md; its number, if it begins with one.
+// For lessons/01-first-election.md, these return "01-first-election" and 1.
 std::string name_of(const std::string& path);
 std::optional<std::uint64_t> number_of(const std::string& path);
 
-// The lessons in a folder and in those below it, by name; a README.md is none. Errors: kNotFound.
+// Lists the lessons in a folder and its subfolders, sorted, without README.md. Errors: kNotFound.
 Result<std::vector<std::string>> lessons_in(const std::string& folder);
+// The same, but lists each lesson once. With `chinese`, a translation replaces its original.
+Result<std::vector<std::string>> lessons_in(const std::string& folder, bool chinese);
 
-// The one that follows in its folder, by name; empty: there is none.
+// Returns the next lesson by name in the same folder, or an empty string.
 std::string next_beside(const std::string& path);
 
-// lessons/zh/NN-name.md for lessons/NN-name.md, and the other way round; whether or not it is
-// there.
+// These convert between lessons/NN-name.md and lessons/zh/NN-name.md. The file need not exist.
 std::string translation_path(const std::string& path);
 std::string original_path(const std::string& path);
 bool is_translation(const std::string& path);
-// Where a picture of this lesson lies: beside it, or else beside its original. Errors: it is
-// nowhere there, or is meant to lie elsewhere.
+// Finds a picture beside the lesson, or else beside its original. Fails if the picture is missing,
+// or if its path leaves the lesson's folder.
 Result<std::string> picture_path(const std::string& lesson, const std::string& picture);
 
-// A path, a number, or a name of `folder`'s lessons, as a path. Errors: kNotFound.
+// Returns the path of a lesson, given its path, or its number or name in `folder`. Errors:
+// kNotFound, or kIo for a path that does not exist.
 Result<std::string> find_lesson(const std::string& name, const std::string& folder);
 
-// A file read and parsed. `error`: it cannot be read.
+// Reads the text of a lesson or puzzle.
+Result<std::string> read_lesson_file(const std::string& path);
+// Reads only the front matter. It ignores mistakes, which are reported when the lesson is opened.
+FrontMatter front_matter_of(const std::string& path);
+
+// `error` is set if the file cannot be read.
 struct Loaded {
   Parsed parsed;
   std::optional<Error> error;

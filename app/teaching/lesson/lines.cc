@@ -8,8 +8,8 @@
 namespace lesson {
 namespace {
 
-// Line ends as '\n', without a byte order mark. Word processors hand on Unicode's own line ends,
-// which are none for Markdown.
+// Turns all line ends into '\n', and removes the byte order mark. Word processors write Unicode's
+// own line ends, which Markdown does not know.
 std::string with_one_line_end(std::string_view text) {
   constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
   if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
@@ -59,6 +59,52 @@ std::string normalised(std::string_view text) {
     text.remove_prefix(std::min(end + 1, text.size()));
   }
   return out;
+}
+
+std::vector<std::string_view> lines_of(std::string_view text) {
+  std::vector<std::string_view> out;
+  for (; !text.empty(); text = after_lines(text, 1)) out.push_back(text.substr(0, text.find('\n')));
+  return out;
+}
+
+std::string_view after_lines(std::string_view text, std::size_t count) {
+  for (std::size_t i = 0; i < count; ++i) {
+    const std::size_t end = text.find('\n');
+    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
+  }
+  return text;
+}
+
+std::vector<std::string_view> split_at_commas(std::string_view text) {
+  std::vector<std::string_view> out;
+  while (true) {
+    const std::size_t comma = text.find(',');
+    out.push_back(trimmed(text.substr(0, comma)));
+    if (comma == std::string_view::npos) return out;
+    text.remove_prefix(comma + 1);
+  }
+}
+
+std::string_view take_word(std::string_view& text) {
+  text = trimmed(text);
+  const std::string_view word = text.substr(0, text.find_first_of(" \t"));
+  text = trimmed(text.substr(word.size()));
+  return word;
+}
+
+std::size_t line_of(std::string_view text, std::size_t offset) {
+  const std::string_view before = text.substr(0, offset);
+  return 1 + static_cast<std::size_t>(std::count(before.begin(), before.end(), '\n'));
+}
+
+std::size_t column_of(std::string_view line, std::size_t offset) {
+  const std::string_view before = line.substr(0, offset);
+  const auto begins = [](char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; };
+  return 1 + static_cast<std::size_t>(std::count_if(before.begin(), before.end(), begins));
+}
+
+std::string at_line(std::string_view file, std::size_t line, const std::string& what) {
+  return std::string(file) + ":" + std::to_string(line) + ": " + what;
 }
 
 }  // namespace lesson

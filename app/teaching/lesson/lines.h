@@ -1,4 +1,4 @@
-// Lines of a text.
+// Splits a text into lines and words, and names places in it.
 #pragma once
 
 #include <string>
@@ -7,10 +7,9 @@
 
 namespace lesson {
 
-// A text for people as md4c is to see it: with '\n' behind each line, without a byte order mark,
-// and with plain marks at the heads of lines. Markdown sees no heading, list or fence behind
-// characters that do not show, as pages have them, nor where a no-break space follows the mark, as
-// some keyboards make it. md4c sees no end of a block in a fence with a tab behind it.
+// Prepares a text for md4c, which would otherwise miss some headings, lists and fences. Line ends
+// become '\n'. The byte order mark is removed, and so are trailing tabs. Among the marks that begin
+// a line, invisible characters are removed and no-break spaces become blanks.
 std::string normalised(std::string_view text);
 
 inline std::string_view trimmed(std::string_view text) {
@@ -20,15 +19,19 @@ inline std::string_view trimmed(std::string_view text) {
   return text.substr(begin, text.find_last_not_of(kBlanks) - begin + 1);
 }
 
-// Without their ends; what follows the last end is a line if it is not empty.
-inline std::vector<std::string_view> lines_of(std::string_view text) {
-  std::vector<std::string_view> out;
-  while (!text.empty()) {
-    const std::size_t end = text.find('\n');
-    out.push_back(text.substr(0, end));
-    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-  }
-  return out;
-}
+// Returns the lines without their '\n'. A final '\n' does not begin another line.
+std::vector<std::string_view> lines_of(std::string_view text);
+// Returns what follows the first `count` lines.
+std::string_view after_lines(std::string_view text, std::size_t count);
+// Returns the trimmed pieces between the commas, including the empty ones.
+std::vector<std::string_view> split_at_commas(std::string_view text);
+// Removes the first word and the blanks around it from `text`, and returns the word.
+std::string_view take_word(std::string_view& text);
+
+// These return the line or the column of the byte at `offset`. Columns count characters, from 1.
+std::size_t line_of(std::string_view text, std::size_t offset);
+std::size_t column_of(std::string_view line, std::size_t offset);
+// "FILE:LINE: WHAT".
+std::string at_line(std::string_view file, std::size_t line, const std::string& what);
 
 }  // namespace lesson

@@ -4,15 +4,17 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <functional>
 #include <utility>
 
 #include "app/support/characters/unicode.h"
+#include "app/teaching/lesson/lines.h"
 
 namespace lesson {
 namespace {
 
-// "&amp;", "&#8212;", "&#x2014;"; what is not known stays as it is.
+// Decodes "&amp;", "&#8212;" or "&#x2014;". Unknown names stay as they are.
 std::string entity(std::string_view text) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 10> kNames = {
       {{"&amp;", "&"},
@@ -31,13 +33,8 @@ std::string entity(std::string_view text) {
   if (text.size() < 4 || text[1] != '#') return std::string(text);
   const bool hex = text[2] == 'x' || text[2] == 'X';
   std::uint32_t code = 0;
-  for (const char c : text.substr(hex ? 3 : 2, text.size() - (hex ? 4 : 3))) {
-    const bool digit = c >= '0' && c <= '9';
-    const auto value = static_cast<std::uint32_t>(
-        digit ? c - '0' : (static_cast<unsigned char>(c) | 0x20) - 'a' + 10);
-    code = std::min<std::uint32_t>(code * (hex ? 16 : 10) + value, 0x110000);
-  }
-  // As CommonMark has it.
+  std::from_chars(text.data() + (hex ? 3 : 2), text.data() + text.size(), code, hex ? 16 : 10);
+  // CommonMark replaces invalid code points with U+FFFD.
   if (code == 0 || code > 0x10FFFF || (code >= 0xD800 && code < 0xE000)) code = 0xFFFD;
   std::string out;
   characters::append_utf8(out, code);
@@ -54,9 +51,7 @@ std::string attribute(const MD_ATTRIBUTE& text) {
   return out;
 }
 
-std::size_t line_ends(std::string_view text) {
-  return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
-}
+std::size_t line_ends(std::string_view text) { return line_of(text, text.size()) - 1; }
 
 struct List {
   bool ordered = false;
@@ -64,8 +59,8 @@ struct List {
   char delimiter = '.';
 };
 
-// Takes what md4c tells. md4c knows no lines: they are found from where in the source its texts
-// lie.
+// Receives md4c's callbacks. md4c gives no line numbers, so they are computed from where its texts
+// lie in the source.
 class MarkdownReader {
  public:
   MarkdownReader(std::string_view source, std::size_t first_line)
@@ -73,6 +68,7 @@ class MarkdownReader {
 
   int enter(MD_BLOCKTYPE type, void* detail) {
     finish_implied();
+    in_html_ = type == MD_BLOCK_HTML;
     switch (type) {
       case MD_BLOCK_UL:
         lists_.push_back({});
@@ -108,96 +104,67 @@ class MarkdownReader {
         return 0;
       }
       case MD_BLOCK_P:
-        begin(BlockKind::kParagraph);
-        return 0;
       case MD_BLOCK_HTML:
-        html_.clear();
         begin(BlockKind::kParagraph);
         return 0;
-      case MD_BLOCK_DOC:
-      case MD_BLOCK_TABLE:
-      case MD_BLOCK_THEAD:
-      case MD_BLOCK_TBODY:
-      case MD_BLOCK_TR:
-      case MD_BLOCK_TH:
-      case MD_BLOCK_TD:
+      default:  // the document, and extensions that are switched off
         return 0;
     }
-    return 0;
   }
 
   int leave(MD_BLOCKTYPE type) {
+    in_html_ = false;
     switch (type) {
       case MD_BLOCK_UL:
       case MD_BLOCK_OL:
         lists_.pop_back();
         --depth_;
-        return 0;
+        break;
       case MD_BLOCK_LI:
         finish_implied();
-        // An item that has nothing.
+        // An empty item still gets a block.
         if (!marker_.empty()) {
           begin(BlockKind::kParagraph);
           finish();
         }
-        return 0;
+        break;
       case MD_BLOCK_QUOTE:
         --quotes_;
         --depth_;
-        return 0;
+        break;
       case MD_BLOCK_HTML:
-        // Comments are the author's own.
-        if (html_.rfind("<!--", 0) == 0) {
+        // HTML comments are not shown.
+        if (html_.starts_with("<!--")) {
           open_ = false;
         } else {
           add(html_);
           finish();
         }
-        return 0;
+        html_.clear();
+        break;
       case MD_BLOCK_H:
       case MD_BLOCK_CODE:
       case MD_BLOCK_P:
         finish();
-        return 0;
-      case MD_BLOCK_DOC:
-      case MD_BLOCK_HR:
-      case MD_BLOCK_TABLE:
-      case MD_BLOCK_THEAD:
-      case MD_BLOCK_TBODY:
-      case MD_BLOCK_TR:
-      case MD_BLOCK_TH:
-      case MD_BLOCK_TD:
-        return 0;
+        break;
+      default:
+        break;
     }
     return 0;
   }
 
   int span(MD_SPANTYPE type, void* detail, bool enters) {
-    switch (type) {
-      case MD_SPAN_EM:
-        emphasis_ += enters ? 1 : -1;
-        break;
-      case MD_SPAN_STRONG:
-        strong_ += enters ? 1 : -1;
-        break;
-      case MD_SPAN_CODE:
-        code_ += enters ? 1 : -1;
-        break;
-      case MD_SPAN_A:
-        link_ = enters ? attribute(static_cast<const MD_SPAN_A_DETAIL*>(detail)->href) : "";
-        break;
-      case MD_SPAN_IMG:
-        // A paragraph that is a picture; one among words is told by its text.
-        begin_implied();
-        if (enters) picture_ = attribute(static_cast<const MD_SPAN_IMG_DETAIL*>(detail)->src);
-        in_picture_ += enters ? 1 : -1;
-        break;
-      case MD_SPAN_DEL:
-      case MD_SPAN_LATEXMATH:
-      case MD_SPAN_LATEXMATH_DISPLAY:
-      case MD_SPAN_WIKILINK:
-      case MD_SPAN_U:
-        break;
+    const int change = enters ? 1 : -1;
+    if (type == MD_SPAN_EM) emphasis_ += change;
+    if (type == MD_SPAN_STRONG) strong_ += change;
+    if (type == MD_SPAN_CODE) code_ += change;
+    if (type == MD_SPAN_A)
+      link_ = enters ? attribute(static_cast<const MD_SPAN_A_DETAIL*>(detail)->href) : "";
+    if (type == MD_SPAN_IMG) {
+      // A picture alone in its paragraph is shown. Among words, only its description is.
+      begin_implied();
+      if (enters) picture_ = attribute(static_cast<const MD_SPAN_IMG_DETAIL*>(detail)->src);
+      in_picture_ += change;
     }
     return 0;
   }
@@ -205,34 +172,20 @@ class MarkdownReader {
   int text(MD_TEXTTYPE type, std::string_view text) {
     begin_implied();
     found_at(text.data());
-    switch (type) {
-      case MD_TEXT_NULLCHAR:
-        add("\uFFFD");
-        break;
-      case MD_TEXT_BR:
-        add("\n");
-        break;
-      case MD_TEXT_SOFTBR:
-        add_soft_break();
-        break;
-      case MD_TEXT_ENTITY:
-        add(entity(text));
-        break;
-      case MD_TEXT_HTML:
-        html_ += text;
-        if (block_is_html_span()) add(text);
-        break;
-      case MD_TEXT_CODE:
-        if (block_.kind == BlockKind::kCode) {
-          block_.code += text;
-        } else {
-          add(text);
-        }
-        break;
-      case MD_TEXT_NORMAL:
-      case MD_TEXT_LATEXMATH:
-        add(text);
-        break;
+    if (type == MD_TEXT_NULLCHAR) {
+      add("\uFFFD");
+    } else if (type == MD_TEXT_BR) {
+      add("\n");
+    } else if (type == MD_TEXT_SOFTBR) {
+      add_soft_break();
+    } else if (type == MD_TEXT_ENTITY) {
+      add(entity(text));
+    } else if (type == MD_TEXT_HTML && in_html_) {
+      html_ += text;
+    } else if (type == MD_TEXT_CODE && block_.kind == BlockKind::kCode) {
+      block_.code += text;
+    } else {
+      add(text);
     }
     return 0;
   }
@@ -240,13 +193,11 @@ class MarkdownReader {
   std::vector<Block> take() { return std::move(blocks_); }
   std::size_t line() const { return line_; }
 
-  bool html_block = false;
-
  private:
-  // md4c stops at a negative answer.
+  // A negative result makes md4c stop.
   int deeper() { return ++depth_ > kMaxDepth ? -1 : 0; }
 
-  // Texts that md4c makes itself, such as line ends, lie elsewhere.
+  // Advances the line number to `at`. Skips texts that md4c makes itself, such as line ends.
   void found_at(const char* at) {
     const std::less<const char*> before{};
     const char* const begin = source_.data();
@@ -258,15 +209,13 @@ class MarkdownReader {
       block_.line = line_;
       placed_ = true;
       if (block_.kind == BlockKind::kCode && block_.fenced && block_.info.empty()) {
-        // Found in its first line that is not blank; blank ones lie nowhere.
+        // `at` is in the first line that is not blank. Go back over the blank lines to the fence.
         block_.line -= 1 + line_ends(block_.code);
       }
     }
   }
 
-  bool block_is_html_span() const { return !html_block; }
-
-  // The paragraph of an item of a tight list is not told by itself.
+  // In a tight list, md4c does not report the paragraph of an item.
   void begin_implied() {
     if (open_) return;
     begin(BlockKind::kParagraph);
@@ -305,30 +254,18 @@ class MarkdownReader {
     block_ = {};
   }
 
-  // Behind its lines a fenced block has a fence, or the text ends without it.
+  // Checks whether a closing fence follows the block's lines.
   void close_fence() {
-    std::size_t at = counted_;
-    const auto skip_line = [&] {
-      at = source_.find('\n', at);
-      if (at != std::string_view::npos) ++at;
-      return at != std::string_view::npos;
-    };
-    // `counted_` is in the line of the last text that lies in the source; blank lines have none.
     if (!placed_) return;
+    // `counted_` lies in line `line_`, which is the block's last line that is not blank.
     const std::size_t end = block_.line + line_ends(block_.code) + 1;
-    for (std::size_t line = line_; line < end; ++line) {
-      if (!skip_line()) {
-        block_.closed = false;
-        return;
-      }
-    }
-    const std::string_view line = source_.substr(at, source_.find('\n', at) - at);
-    const std::size_t first = line.find_first_not_of(" \t>");
-    block_.closed = first != std::string_view::npos && line[first] == fence_;
+    const std::string_view rest = after_lines(source_.substr(counted_), end - std::min(end, line_));
+    const std::size_t first = rest.find_first_not_of(" \t>");
+    block_.closed = first != std::string_view::npos && rest[first] == fence_;
   }
 
   void add_soft_break() {
-    // A line break between two characters that take no blanks, as in Chinese, is none.
+    // A line break between two non-ASCII characters, as in Chinese, does not become a blank.
     Text& text = block_.text;
     if (!text.empty() && !text.back().text.empty() &&
         static_cast<unsigned char>(text.back().text.back()) >= 0x80) {
@@ -345,16 +282,14 @@ class MarkdownReader {
       add(" ");
     Span span{std::string(piece), emphasis_ > 0, strong_ > 0, code_ > 0, link_};
     Text& text = block_.text;
-    if (!text.empty()) {
-      Span& last = text.back();
-      const bool same = last.emphasis == span.emphasis && last.strong == span.strong &&
-                        last.code == span.code && last.link == span.link;
-      if (same) {
-        last.text += span.text;
-        return;
-      }
+    const bool same_style = !text.empty() && text.back().emphasis == span.emphasis &&
+                            text.back().strong == span.strong && text.back().code == span.code &&
+                            text.back().link == span.link;
+    if (same_style) {
+      text.back().text += piece;
+    } else {
+      text.push_back(std::move(span));
     }
-    text.push_back(std::move(span));
   }
 
   std::string_view source_;
@@ -363,11 +298,12 @@ class MarkdownReader {
   std::vector<Block> blocks_;
   Block block_;
   bool open_ = false;
-  bool placed_ = false;
-  bool implied_ = false;  // the open block
+  bool placed_ = false;   // the open block's line is known
+  bool implied_ = false;  // md4c did not report the open block
   bool pending_break_ = false;
   std::vector<List> lists_;
   std::string marker_;
+  bool in_html_ = false;
   std::string html_;
   std::string picture_;
   std::string link_;
@@ -393,15 +329,10 @@ Result<std::vector<Block>> parse_markdown(std::string_view text, std::string_vie
                                           std::size_t first_line) {
   MD_PARSER parser = {};
   parser.enter_block = [](MD_BLOCKTYPE type, void* detail, void* reader) {
-    auto& self = *static_cast<MarkdownReader*>(reader);
-    self.html_block = type == MD_BLOCK_HTML;
-    return self.enter(type, detail);
+    return static_cast<MarkdownReader*>(reader)->enter(type, detail);
   };
   parser.leave_block = [](MD_BLOCKTYPE type, void*, void* reader) {
-    auto& self = *static_cast<MarkdownReader*>(reader);
-    const int result = self.leave(type);
-    self.html_block = false;
-    return result;
+    return static_cast<MarkdownReader*>(reader)->leave(type);
   };
   parser.enter_span = [](MD_SPANTYPE type, void* detail, void* reader) {
     return static_cast<MarkdownReader*>(reader)->span(type, detail, true);
@@ -414,9 +345,9 @@ Result<std::vector<Block>> parse_markdown(std::string_view text, std::string_vie
   };
   MarkdownReader reader(text, first_line);
   if (md_parse(text.data(), static_cast<MD_SIZE>(text.size()), &parser, &reader) != 0) {
-    return Error{Code::kInvalidArgument, std::string(file) + ":" + std::to_string(reader.line()) +
-                                             ": lists and quotes lie in one another more than " +
-                                             std::to_string(kMaxDepth) + " deep"};
+    const std::string what =
+        "lists and quotes lie in one another more than " + std::to_string(kMaxDepth) + " deep";
+    return Error{Code::kInvalidArgument, at_line(file, reader.line(), what)};
   }
   return reader.take();
 }

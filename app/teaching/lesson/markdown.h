@@ -1,4 +1,4 @@
-// Markdown as a flat list of blocks with their lines, parsed by md4c. Plain values.
+// Parses Markdown with md4c into a flat list of blocks with their line numbers.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace lesson {
 
-// Nothing that a person writes is longer or deeper.
+// Limits on the input, far above what a lesson needs.
 inline constexpr std::size_t kMaxLessonBytes = 256u << 10;
 inline constexpr std::size_t kMaxDepth = 20;
 
@@ -20,43 +20,43 @@ struct Span {
   bool emphasis = false;
   bool strong = false;
   bool code = false;
-  std::string link;  // where it leads; empty: it is no link
+  std::string link;  // the link's target; empty if the span is not a link
   bool operator==(const Span&) const = default;
 };
 using Text = std::vector<Span>;
 
-// Without styles.
+// Returns the text without its styles.
 std::string plain(const Text& text);
 
 enum class BlockKind : std::uint8_t {
   kParagraph,
-  kHeading,  // `level`
-  kItem,     // of a list: `marker` and its first paragraph
-  kCode,     // `code`, with `info` behind the fence
-  kPicture,  // `code` is the file, `text` what it shows
-  kRule,     // a line across
+  kHeading,  // has a `level`
+  kItem,     // a list item: its `marker` and its first paragraph
+  kCode,     // has `code`; `info` is the text after the fence
+  kPicture,  // `code` is the file, and `text` its description
+  kRule,     // a horizontal line
 };
 
 struct Block {
   BlockKind kind = BlockKind::kParagraph;
-  std::size_t line = 1;   // where it begins; of a fenced block the fence's
-  std::size_t depth = 0;  // lists and quotes around it; an item's own list counts
+  std::size_t line = 1;   // its first line; for a fenced block, the line of the fence
+  std::size_t depth = 0;  // how many lists and quotes enclose it; an item's own list counts
   bool quote = false;     // inside a quote
   unsigned level = 0;
   std::string marker;  // "•", "3."
   Text text;
   std::string info;
   std::string code;     // lines, each with its '\n'
-  bool fenced = false;  // kCode: by a fence, not by indentation
-  bool closed = true;   // kCode: the fence is
+  bool fenced = false;  // kCode: marked by a fence, not by indentation
+  bool closed = true;   // kCode: false if the closing fence is missing
   bool operator==(const Block&) const = default;
 };
 
-// `text` begins at `first_line` of `file`. Errors: kInvalidArgument, "FILE:LINE: …", for what is
-// too deep.
+// `text` begins at `first_line` of `file`. Fails with kInvalidArgument, "FILE:LINE: …", if lists
+// and quotes are nested too deeply.
 Result<std::vector<Block>> parse_markdown(std::string_view text, std::string_view file,
                                           std::size_t first_line = 1);
-// One paragraph, whatever it looks like.
+// Parses the text and joins all its blocks into one paragraph.
 Result<Text> parse_inline(std::string_view text, std::string_view file, std::size_t line);
 
 }  // namespace lesson

@@ -1,9 +1,8 @@
-// A lesson's file from front matter to its last block.
+// Parses a lesson file.
 #include <algorithm>
 #include <iterator>
 
 #include "app/simulation/scenario/parser.h"
-#include "app/simulation/scenario/text.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/blocks.h"
@@ -12,28 +11,23 @@
 namespace lesson {
 namespace {
 
-std::size_t line_at(std::string_view text, std::size_t offset) {
-  return 1 + static_cast<std::size_t>(std::count(
-                 text.begin(), text.begin() + static_cast<std::ptrdiff_t>(offset), '\n'));
-}
-
-// What no text for people holds: NUL and other control characters, bytes outside UTF-8.
+// Finds the first control character or invalid UTF-8 byte.
 std::optional<Complaint> not_text(std::string_view text) {
   for (std::size_t i = 0; i < text.size();) {
     const auto byte = static_cast<unsigned char>(text[i]);
     if ((byte < 0x20 && byte != '\n' && byte != '\t') || byte == 0x7F) {
-      return Complaint{line_at(text, i),
+      return Complaint{line_of(text, i),
                        "a control character, which is no text: byte " + std::to_string(byte)};
     }
     const std::size_t length = characters::character_at(text, i).bytes;
-    if (length == 0) return Complaint{line_at(text, i), "a byte that is not UTF-8"};
+    if (length == 0) return Complaint{line_of(text, i), "a byte that is not UTF-8"};
     i += length;
   }
   return std::nullopt;
 }
 
-// The lines of all blocks of commands in their places, so that the language is read as one script.
-// Behind the first block stands a line that ends its header.
+// All blocks of commands are parsed as one script, with each line at its number in the file. This
+// statement is inserted after the first block, to end the script's header there.
 constexpr std::string_view kEndOfHeader = "say \".\"";
 
 class LessonReader {
@@ -44,17 +38,10 @@ class LessonReader {
 
   Parsed read() && {
     read_structure();
-    if (complaints_.empty() && script_errors_.empty()) read_script();
-    if (complaints_.empty() && script_errors_.empty()) check_steps();
-    Parsed out;
-    std::stable_sort(complaints_.begin(), complaints_.end(),
-                     [](const Complaint& a, const Complaint& b) { return a.first < b.first; });
-    for (const auto& [line, what] : complaints_) {
-      const bool column = !what.empty() && what[0] >= '0' && what[0] <= '9';
-      out.errors.push_back(file_ + ":" + std::to_string(line) + (column ? ":" : ": ") +
-                           characters::explained(what));
-    }
-    for (std::string& error : script_errors_) out.errors.push_back(std::move(error));
+    if (complaints_.empty() && error_.empty()) read_script();
+    if (complaints_.empty() && error_.empty()) check_steps();
+    Parsed out{std::nullopt, errors_of(file_, complaints_)};
+    if (!error_.empty()) out.errors.push_back(error_);
     if (out.errors.empty()) out.lesson = std::move(lesson_);
     return out;
   }
@@ -66,27 +53,18 @@ class LessonReader {
 
   void read_structure() {
     if (text_.size() > kMaxLessonBytes) {
-      complain(1, "is larger than " + std::to_string(kMaxLessonBytes >> 10) +
-                      " KiB, which no lesson is");
-      return;
+      return complain(1, "is larger than " + std::to_string(kMaxLessonBytes >> 10) +
+                             " KiB, which no lesson is");
     }
-    if (const auto wrong = not_text(text_)) {
-      complaints_.push_back(*wrong);
-      return;
-    }
+    if (const auto wrong = not_text(text_)) return complaints_.push_back(*wrong);
     FrontMatter front = read_front_matter(text_, complaints_);
     lesson_.title = std::move(front.title);
     lesson_.goal = std::move(front.goal);
     lesson_.minutes = front.minutes;
     lesson_.needs = std::move(front.needs);
-    std::string_view body = text_;
-    for (std::size_t i = 0; i < front.lines; ++i) {
-      const std::size_t end = body.find('\n');
-      body.remove_prefix(end == std::string_view::npos ? body.size() : end + 1);
-    }
-    auto blocks = parse_markdown(body, file_, front.lines + 1);
+    auto blocks = parse_markdown(after_lines(text_, front.lines), file_, front.lines + 1);
     if (!blocks) {
-      script_errors_.push_back(blocks.error().message);
+      error_ = blocks.error().message;
       return;
     }
     for (Block& block : *blocks) take(std::move(block));
@@ -95,7 +73,7 @@ class LessonReader {
   }
 
   Step& step(std::size_t line) {
-    // What stands before the first heading is a step with the lesson's title.
+    // Text before the first heading becomes a step with the lesson's title.
     if (lesson_.steps.empty()) lesson_.steps.push_back({line, lesson_.title, {}, {}});
     return lesson_.steps.back();
   }
@@ -109,7 +87,7 @@ class LessonReader {
         complain(block.line, "the heading of a step says nothing");
       return;
     }
-    // The title again, for those who read the file as a page.
+    // Skip a top heading. It repeats the title for people who read the file as a web page.
     if (heading && block.level == 1 && lesson_.steps.empty()) return;
     if (block.kind == BlockKind::kCode && block.fenced && take_code(block)) return;
     std::vector<Part>& parts = step(block.line).parts;
@@ -117,7 +95,7 @@ class LessonReader {
     std::get<Prose>(parts.back()).blocks.push_back(std::move(block));
   }
 
-  // False: it is plain code.
+  // Returns false if the block is plain code.
   bool take_code(const Block& block) {
     if (!block.closed) {
       complain(block.line, "no fence ends the block that begins here");
@@ -145,7 +123,10 @@ class LessonReader {
     } else if (word == "hint") {
       to.parts.emplace_back(read_hint(block, file_, complaints_));
     } else if (word == "predict") {
-      to.parts.emplace_back(read_predict(block, file_, complaints_));
+      Predict predict = read_predict(block, file_, complaints_);
+      predict.step = lesson_.steps.size() - 1;
+      predict.index = predicts_++;
+      to.parts.emplace_back(std::move(predict));
     } else if (word == "slider") {
       to.parts.emplace_back(read_slider(block, file_, complaints_));
     } else if (word == "cover") {
@@ -162,27 +143,22 @@ class LessonReader {
       std::move(notes.begin(), notes.end(), std::back_inserter(to.notes));
       return;
     }
-    Commands commands;
-    commands.line = block.line;
-    commands.source = block.code;
+    Commands commands{Doing::kShown, block.line, block.code, {}};
     if (how == "do") {
       commands.doing = Doing::kByHand;
     } else if (how == "hidden") {
       commands.doing = Doing::kHidden;
     } else if (!how.empty()) {
-      complain(block.line, "expected nothing, do, hidden or notes behind raft, found '" +
-                               std::string(how.substr(0, 40)) + "'");
-      return;
+      return complain(block.line, "expected nothing, do, hidden or notes behind raft, found '" +
+                                      std::string(how.substr(0, 40)) + "'");
     }
     const bool by_hand = commands.doing == Doing::kByHand;
-    if (by_hand && to.by_hand()) {
-      complain(block.line, "the step has a block `raft do` already; begin another step");
-      return;
-    }
+    if (by_hand && to.by_hand())
+      return complain(block.line, "the step has a block `raft do` already; begin another step");
     const std::vector<std::string_view> lines = lines_of(block.code);
     script_.resize(std::max(script_.size(), block.line + lines.size() + 1));
     for (std::size_t i = 0; i < lines.size(); ++i) {
-      script_[block.line + i] = lines[i];  // lines count from 1, and the fence is one
+      script_[block.line + i] = lines[i];  // this is line block.line + 1 + i
       const auto parsed = scenario::parse_line(lines[i]);
       if (parsed.error) {
         complain(block.line + 1 + i,
@@ -198,13 +174,10 @@ class LessonReader {
 
   void read_script() {
     std::string script;
-    for (const std::string& line : script_) {
-      script += line;
-      script += '\n';
-    }
+    for (const std::string& line : script_) script += line + '\n';
     auto parsed = scenario::parse_script(script, file_);
     if (!parsed) {
-      script_errors_.push_back(parsed.error().message);
+      error_ = parsed.error().message;
       return;
     }
     lesson_.config = parsed->config;
@@ -224,8 +197,8 @@ class LessonReader {
   }
 
   void check_steps() {
-    const Predict* open = nullptr;  // the first that nothing has followed so far
-    const Cover* cover = nullptr;   // that no question has followed so far
+    const Predict* open = nullptr;  // the first question that no commands have followed yet
+    const Cover* cover = nullptr;   // the last cover that no question has followed yet
     for (const Step& step : lesson_.steps) {
       for (const Part& part : step.parts) {
         if (const auto* covers = std::get_if<Cover>(&part)) cover = covers;
@@ -246,9 +219,9 @@ class LessonReader {
     if (cover) complain(cover->line, "a cover is for the next question, and none follows");
     if (!open) return;
     for (const Choice& choice : open->choices) {
-      if (!choice.holds) continue;
-      complain(choice.line, "holds: is tested behind the next block of commands, and none follows");
-      return;
+      if (choice.holds)
+        return complain(choice.line,
+                        "holds: is tested behind the next block of commands, and none follows");
     }
   }
 
@@ -256,9 +229,10 @@ class LessonReader {
   const std::string& file_;
   Lesson lesson_;
   std::vector<Complaint> complaints_;
-  std::vector<std::string> script_errors_;
+  std::string error_;  // from the Markdown or script parser; it already names its place
   std::vector<std::string> script_;  // [i] is line i + 1
-  std::size_t end_of_header_ = 0;    // its line; 0: no commands so far
+  std::size_t end_of_header_ = 0;    // the line of kEndOfHeader; 0: no commands yet
+  std::size_t predicts_ = 0;
   bool headed_ = false;
 };
 

@@ -6,6 +6,7 @@
 #include "app/simulation/session/disk_images.h"
 #include "app/teaching/lesson/blocks.h"
 #include "app/teaching/lesson/given_away.h"
+#include "app/teaching/lesson/lines.h"
 
 namespace lesson {
 namespace {
@@ -26,7 +27,7 @@ class Check {
   }
 
  private:
-  // False: something failed, and what follows would fail for that reason alone.
+  // Returns false after a failure, because the later steps would fail for the same reason.
   bool run(std::size_t number) {
     const Step& step = lesson_.steps[number];
     const Part* goal_at = last_of_goal(step);
@@ -63,14 +64,14 @@ class Check {
     return status.has_value();
   }
 
-  // What was meant to be played would only be read.
+  // Warns about a misspelt fence, whose block would be shown instead of played.
   void look_at(const Prose& prose) {
     for (const Block& block : prose.blocks) {
       const std::string_view meant = likely_meant(block.info);
       if (block.kind != BlockKind::kCode || meant.empty()) continue;
-      out_.notes.push_back(lesson_.file + ":" + std::to_string(block.line) + ": the block `" +
-                           block.info + "` is shown as text; `" + std::string(meant) +
-                           "` alone would be carried out");
+      out_.notes.push_back(at_line(lesson_.file, block.line,
+                                   "the block `" + block.info + "` is shown as text; `" +
+                                       std::string(meant) + "` alone would be carried out"));
     }
   }
 
@@ -78,8 +79,9 @@ class Check {
     covers_ = true;
     for (const CoverItem& item : cover.items) {
       if (item.node.value == 0 || session_.view().node(item.node)) continue;
-      out_.errors.push_back(lesson_.file + ":" + std::to_string(cover.line) +
-                            ": there is no node n" + std::to_string(item.node.value) + " to cover");
+      out_.errors.push_back(
+          at_line(lesson_.file, cover.line,
+                  "there is no node n" + std::to_string(item.node.value) + " to cover"));
     }
   }
 
@@ -93,24 +95,21 @@ class Check {
     for (const Predict* predict : std::exchange(asked_, {})) {
       for (const Choice& choice : predict->choices) {
         if (!choice.holds || session_.holds(*choice.holds) == choice.right) continue;
-        const std::string place =
-            choice.place.text() + ": the option '" + plain(choice.text) + "' is ";
-        const std::string tick = " at tick " + sim::short_text({session_.position().at.millis}) +
-                                 ": " + scenario::explain(*choice.holds, session_.view());
-        out_.errors.push_back(choice.right
-                                  ? place + "marked right, but " + scenario::print(*choice.holds) +
-                                        " is false" + tick
-                                  : place + "marked wrong, but " + scenario::print(*choice.holds) +
-                                        " is true" + tick);
+        out_.errors.push_back(choice.place.text() + ": the option '" + plain(choice.text) +
+                              "' is marked " + (choice.right ? "right" : "wrong") + ", but " +
+                              scenario::print(*choice.holds) +
+                              (choice.right ? " is false" : " is true") + " at tick " +
+                              sim::short_text({session_.position().at.millis}) + ": " +
+                              scenario::explain(*choice.holds, session_.view()));
       }
     }
   }
 
   session::Session session_;
   const Lesson& lesson_;
-  std::vector<const Predict*> asked_;  // whose holds: are to be tested
+  std::vector<const Predict*> asked_;  // questions whose options are not tested yet
   GivenAway given_away_;
-  std::vector<std::string> shown_;  // answers that are
+  std::vector<std::string> shown_;  // messages about answers that are on the screen
   bool covers_ = false;             // the lesson has a block `cover`
   Checked out_;
 };

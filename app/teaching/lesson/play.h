@@ -1,4 +1,4 @@
-// Playing the blocks of a lesson on a session.
+// Plays the blocks of a lesson on a session.
 #pragma once
 
 #include <string>
@@ -9,28 +9,27 @@
 
 namespace lesson {
 
-// A cluster as the lesson's header wants it. Errors name the lesson's file.
+// Starts the cluster that the lesson's header describes. Errors name the lesson's file.
 Result<session::Session> boot(const Lesson& lesson);
 
-// The last part of a step that its goal waits for: the goal is tested behind it. Null: it has none.
+// Returns the step's goal or model answer, whichever is later, or null. The goal is tested there.
 const Part* last_of_goal(const Step& step);
 
-// The commands, up to the first that fails; the error begins with its place.
+// Runs the commands until one fails. The error begins with that command's place.
 Status play(session::Session& session, const Commands& commands);
-// Carries out what a learner typed. Time that a tick lets pass stops where the goal holds.
+// Runs a statement that the learner typed. A `tick` stops early when the goal holds.
 Status execute_up_to(session::Session& session, const scenario::Statement& statement,
                      const Goal& goal);
-// Lets time pass until the goal holds. Error: it did not within kGoalPatience; begins with its
-// place.
+// Lets time pass until the goal holds. Fails after kGoalPatience, with the goal's place.
 Status reach(session::Session& session, const Goal& goal);
 
-// Plays the whole lesson with its model answers. Errors name file and line: what failed, goals that
-// were not reached, predictions that are not true of the run. Answers that stand on the screen
-// already are errors where the lesson covers something, and notes where it never does: whoever
-// wrote it need not know that one can.
+// Plays the whole lesson with its model answers. Errors name file and line: failed commands, goals
+// that were not reached, and options that are marked wrongly. An answer that is already on the
+// screen is an error if the lesson has a block `cover`. Otherwise it is only a note, because the
+// author may not know that block.
 struct Checked {
   std::vector<std::string> errors;
-  std::vector<std::string> notes;  // what is odd, but not wrong
+  std::vector<std::string> notes;  // warnings
 };
 Checked check_run(const Lesson& lesson);
 

@@ -8,9 +8,8 @@
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
-#include "app/teaching/lesson/front_matter.h"
+#include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/lines.h"
-#include "app/teaching/lesson/markdown.h"
 
 namespace lesson {
 namespace {
@@ -25,21 +24,12 @@ bool is_file(std::string_view word) {
          ending == ".jsonl";
 }
 
-// The first word, which is taken off.
-std::string_view next_word(std::string_view& line) {
-  line = trimmed(line);
-  const std::size_t end = std::min(line.find_first_of(" \t"), line.size());
-  const std::string_view word = line.substr(0, end);
-  line = trimmed(line.substr(end));
-  return word;
-}
-
 Result<Scene> parse_scene(std::string_view line) {
   const auto wrong = [](std::string what) {
     return Error{Code::kInvalidArgument, std::move(what)};
   };
   Scene scene;
-  std::string_view minutes = next_word(line);
+  std::string_view minutes = take_word(line);
   scene.optional = minutes.ends_with('?');
   if (scene.optional) minutes.remove_suffix(1);
   const auto count = scenario::to_number(minutes);
@@ -52,15 +42,15 @@ Result<Scene> parse_scene(std::string_view line) {
   std::string_view file = characters::take_quoted(rest);
   if (!is_file(file)) {
     rest = line;
-    file = next_word(rest);
+    file = take_word(rest);
   }
   if (is_file(file)) {
     scene.file = file;
     line = rest;
-    const std::string_view how = next_word(rest);
+    const std::string_view how = take_word(rest);
     const bool lesson = files::names_lesson(file);
     if (lesson && how == "step") {
-      const std::string_view number = next_word(rest);
+      const std::string_view number = take_word(rest);
       const auto step = scenario::to_number(number);
       if (!step || *step == 0) {
         const bool meant = scenario::to_number(characters::as_meant(number)).has_value();
@@ -70,7 +60,7 @@ Result<Scene> parse_scene(std::string_view line) {
       scene.step = static_cast<std::size_t>(*step);
       line = rest;
     } else if (!lesson && how == "at") {
-      // A bookmark's name may have blanks: it goes on to the end of the line.
+      // A bookmark's name may contain blanks, so the target takes the rest of the line.
       if (rest.empty()) return wrong("behind at stands a moment: tick:30, event:7, bookmark:NAME");
       scene.at = rest;
       line = {};
@@ -92,8 +82,7 @@ std::uint64_t Playlist::minutes() const {
 
 Result<Playlist> parse_playlist(std::string_view text, const std::string& file) {
   const auto wrong = [&](std::size_t line, const std::string& what) {
-    return Error{Code::kInvalidArgument,
-                 file + ":" + std::to_string(line) + ": " + characters::explained(what)};
+    return Error{Code::kInvalidArgument, at_line(file, line, characters::explained(what))};
   };
   if (text.size() > kMaxPlaylistBytes) {
     return wrong(1, "is larger than " + std::to_string(kMaxPlaylistBytes >> 10) +
@@ -122,7 +111,7 @@ Result<Playlist> parse_playlist(std::string_view text, const std::string& file) 
   if (out.scenes.empty())
     return wrong(std::max<std::size_t>(1, number),
                  "no scene is in it: a line such as 8 01-first-election.md");
-  if (out.title.empty()) out.title = fs::path(file).stem().string();
+  if (out.title.empty()) out.title = name_of(file);
   return out;
 }
 
@@ -138,17 +127,10 @@ Result<Playlist> load_playlist(const std::string& path) {
     if (scene.file.empty()) continue;
     const std::string file = path_of(playlist, scene);
     std::error_code ignored;
-    if (!fs::is_regular_file(file, ignored)) {
-      return Error{Code::kNotFound,
-                   path + ":" + std::to_string(scene.line) + ": there is no file " + file};
-    }
-    if (!scene.title.empty()) continue;
-    scene.title = fs::path(file).stem().string();
-    if (!files::names_lesson(file)) continue;
-    const auto lesson = files::read_text_file(file, 16 * kMaxLessonBytes);
-    std::vector<Complaint> told_when_opened;
-    const FrontMatter front = read_front_matter(lesson ? *lesson : "", told_when_opened);
-    if (!front.title.empty()) scene.title = front.title;
+    if (!fs::is_regular_file(file, ignored))
+      return Error{Code::kNotFound, at_line(path, scene.line, "there is no file " + file)};
+    if (scene.title.empty() && files::names_lesson(file)) scene.title = front_matter_of(file).title;
+    if (scene.title.empty()) scene.title = name_of(file);
   }
   return playlist;
 }

@@ -1,4 +1,4 @@
-// A lecture as a file: what is shown one after the other, a line a scene, each with its minutes.
+// A playlist describes a lecture. Each line is one scene, and begins with its length in minutes.
 //
 //   title: A first lecture
 //   3  What may be lost when a server burns?
@@ -22,11 +22,11 @@ inline constexpr std::size_t kMostScenes = 200;
 struct Scene {
   std::size_t line = 0;
   std::uint64_t minutes = 0;
-  bool optional = false;  // `?`: to be left out when time runs short
-  std::string file;       // relative to the playlist's folder; empty: only something to say
+  bool optional = false;  // `?`: the lecturer may skip it when time runs short
+  std::string file;       // relative to the playlist's folder; empty: the lecturer only talks
   std::size_t step = 0;   // `step N` of a lesson; 0: its first
   std::string at;         // `at TARGET` of a run; empty: its beginning
-  std::string title;      // as the line has it; empty: that of the lesson
+  std::string title;      // as written; if empty, load_playlist() fills it in
 };
 
 struct Playlist {
@@ -38,9 +38,9 @@ struct Playlist {
 
 // Errors: kInvalidArgument, "FILE:LINE: …".
 Result<Playlist> parse_playlist(std::string_view text, const std::string& file);
-// Reads it, looks whether all of its files are there, and gives each scene a title.
+// Reads a playlist, checks that all its files exist, and gives each scene a title.
 Result<Playlist> load_playlist(const std::string& path);
-// Where a scene's file lies. REQUIRES: it has one.
+// Returns the path of a scene's file. REQUIRES: the scene has a file.
 std::string path_of(const Playlist& playlist, const Scene& scene);
 
 }  // namespace lesson

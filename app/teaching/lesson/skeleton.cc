@@ -1,11 +1,13 @@
 #include "app/teaching/lesson/skeleton.h"
 
+#include <algorithm>
 #include <filesystem>
-#include <vector>
+#include <utility>
 
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/scenario_text.h"
+#include "app/support/characters/unicode.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/lines.h"
@@ -14,7 +16,7 @@
 namespace lesson {
 namespace {
 
-// Text of a person as prose: nothing in it is Markdown.
+// Escapes a user's text, so that none of it is read as Markdown.
 std::string as_prose(std::string_view text) {
   constexpr std::string_view kSpecial = "\\`*_[]<>&#~|";
   std::string out;
@@ -25,7 +27,7 @@ std::string as_prose(std::string_view text) {
       continue;
     }
     if (!out.empty() && out.back() != '\n') out += '\n';
-    // At the head of a line more than that begins a list, a rule or a heading.
+    // At the start of a line, these characters also begin a list, a rule or a heading.
     const std::size_t digits = clean.find_first_not_of("0123456789");
     for (std::size_t i = 0; i < clean.size(); ++i) {
       const bool head = (i == 0 && (clean[i] == '-' || clean[i] == '+' || clean[i] == '=')) ||
@@ -37,7 +39,7 @@ std::string as_prose(std::string_view text) {
   return out;
 }
 
-// One line for front matter; quotes that are its own stay.
+// Returns the text as a quoted value for the front matter. Quotes inside it need no escape.
 std::string as_value(std::string_view text, std::string_view instead) {
   std::string out;
   for (const char c : trimmed(text)) {
@@ -49,17 +51,11 @@ std::string as_value(std::string_view text, std::string_view instead) {
   return "\"" + out + "\"";
 }
 
-// A command as a heading: no backtick may end its code.
+// Returns a command as a heading. Backticks are replaced, because they would end the code span.
 std::string as_heading(std::string line) {
   constexpr std::size_t kMost = 60;
-  for (char& c : line) {
-    if (c == '`') c = '\'';
-  }
-  if (line.size() > kMost) {
-    std::size_t end = kMost;
-    while (end > 0 && (static_cast<unsigned char>(line[end]) & 0xC0) == 0x80) --end;
-    line = line.substr(0, end) + "…";
-  }
+  std::replace(line.begin(), line.end(), '`', '\'');
+  if (line.size() > kMost) line = std::string(characters::beginning(line, kMost)) + "…";
   return "`" + line + "`";
 }
 
@@ -80,10 +76,8 @@ class SkeletonWriter {
       block_ += std::string(line) + "\n";
       return ok();
     }
-    if (in_header_) {
-      in_header_ = false;
-      out_ += "\n## The cluster\n";
-      end_block();
+    if (std::exchange(in_header_, false)) {
+      end_step("The cluster");
       out_ += "\nSay here what is to be seen.\n";
     }
     if (const auto* bookmark = std::get_if<scenario::Bookmark>(&statement.what)) {
@@ -101,9 +95,8 @@ class SkeletonWriter {
   }
 
   std::string finish() {
-    if (in_header_) out_ += "\n## The cluster\n";
     if (in_header_) {
-      end_block();
+      end_step("The cluster");
     } else if (!block_.empty() || !prose_.empty()) {
       end_step("What it caused");
     }
@@ -113,14 +106,10 @@ class SkeletonWriter {
  private:
   void end_step(const std::string& heading) {
     out_ += "\n## " + heading + "\n";
-    end_block();
+    if (!block_.empty()) out_ += "\n```raft\n" + block_ + "```\n";
     out_ += prose_;
-    prose_.clear();
-  }
-  void end_block() {
-    if (block_.empty()) return;
-    out_ += "\n```raft\n" + block_ + "```\n";
     block_.clear();
+    prose_.clear();
   }
 
   bool in_header_ = true;

@@ -1,4 +1,4 @@
-// A run as the beginning of a lesson, for its author to go on with.
+// Turns a run into the first draft of a lesson.
 #pragma once
 
 #include <string>
@@ -7,13 +7,13 @@
 
 namespace lesson {
 
-// The active branch as a lesson: a step per command, with the time before it; bookmarks and notes
-// as prose. It passes `lesson check`. `images_folder` is what `disk-images` names if the run booted
-// from databases. Errors: those of session::scenario_text(); kInvalidArgument for what is larger
-// than a lesson may be.
+// Writes the active branch as a lesson that passes `lesson check`. Each command becomes a step,
+// together with the time before it. Bookmarks and notes become prose. If the run booted from
+// databases, `disk-images` names `images_folder`. Errors: those of session::scenario_text(), and
+// kInvalidArgument if the text is too large for a lesson.
 Result<std::string> skeleton(const session::Recording& recording, const std::string& images_folder);
 
-// The same into a file, the databases into a folder beside it. Errors: also those of writing.
+// Saves the skeleton to a file, and the databases to a folder beside it.
 Status save_skeleton(const session::Recording& recording, const std::string& path);
 
 }  // namespace lesson

@@ -1,6 +1,6 @@
-// A sentence of a lesson with a number in it that the reader moves, and with what becomes of it:
-// each value is tried in many short runs of the real cluster, and what they come to is counted. No
-// result is written by the lesson's author. Plain values.
+// A slider is a sentence with a number that the reader can move. Each value is tried in many short
+// runs of the real cluster, and the sentence shows the measured result. The author writes no
+// results.
 #pragma once
 
 #include <cstdint>
@@ -19,28 +19,28 @@
 
 namespace lesson {
 
-// Somebody waits for the result: a second or two is what a slider may take.
+// The reader waits for the results, so these limits keep a slider to a second or two.
 inline constexpr std::size_t kMostValues = 40;
 inline constexpr std::uint64_t kMostRuns = 1000;  // of each value
-// Of all runs together, with each `until` at its longest.
+// The limit for all runs together. Each `until` counts with its longest wait.
 inline constexpr std::uint64_t kMostTicks = 1'000'000;
 
-// What is read off the runs. In whole numbers a thousandth is the unit, as in times.
+// One result that is measured in the runs. Results are stored in thousandths, like times.
 struct Measure {
   std::string name;
-  bool counts = false;  // runs in which something holds; else the average of a number
-  std::string source;   // its line, with the value's place
+  bool counts = false;  // true: count the runs in which a predicate holds; false: average
+  std::string source;   // its line, with the {name} of the value still in it
   std::size_t line = 1;
 };
 
-// "split at 2", or a number.
+// One side of a claim: a result such as "split at 2", or a number.
 struct Operand {
   std::optional<std::size_t> measure;
-  std::size_t value = 0;  // of the slider, by its place
+  std::size_t value = 0;  // index into Slider::values
   std::uint64_t thousandths = 0;
 };
 
-// What the lesson says of the results.
+// A line `expect` that compares results. `lesson check` tests it.
 struct Claim {
   Operand left, right;
   scenario::Comparison comparison = scenario::Comparison::kEqual;
@@ -52,54 +52,54 @@ struct Claim {
 struct SentencePart {
   enum class Kind : std::uint8_t { kText, kValue, kResult };
   Kind kind = Kind::kText;
-  Span span;                // kText; the style of the others, too
+  Span span;                // the text of a kText; for other kinds, only the style
   std::size_t measure = 0;  // kResult
 };
 
 struct Slider {
   std::string file;
   std::size_t line = 1;                // of the fence
-  std::vector<SentencePart> sentence;  // the only thing that a translation has in its own words
-  std::string rules;                   // what stands below it, as written
-  std::size_t rules_line = 1;          // where that begins
+  std::vector<SentencePart> sentence;  // the only part that a translation changes
+  std::string rules;                   // the lines below the sentence, as written
+  std::size_t rules_line = 1;          // the first line of `rules`
   std::string name;                    // of the value
-  std::vector<sim::Duration> values;   // two or more, ascending; whatever they mean
-  std::size_t at = 0;                  // where it stands at first
-  std::uint64_t runs = 100;            // of each value, with the seeds from 1 on
+  std::vector<sim::Duration> values;   // two or more, ascending; they need not be times
+  std::size_t at = 0;                  // index of the initial value
+  std::uint64_t runs = 100;            // for each value, with the seeds 1, 2, …
   std::vector<Measure> measures;       // one or more
   std::vector<Claim> claims;
-  std::string script;  // the commands, each in its line of the rules
+  std::string script;  // `rules` with all lines emptied except the commands
 };
 
-// Takes a fenced block, and appends what is wrong to `complaints`.
+// Reads a fenced block, and appends its mistakes to `complaints`.
 Slider read_slider(const Block& block, const std::string& file, std::vector<Complaint>& complaints);
 
-// What the runs of one value come to, in thousandths, by measure.
+// The results for one value, in thousandths, indexed by measure.
 using Totals = std::vector<std::uint64_t>;
-// By value; nullopt: not known yet.
+// The results indexed by value; nullopt: not known yet.
 using Curve = std::vector<std::optional<Totals>>;
 
-// Adds to `sums` what some runs of a value come to, from a seed on. `more` is asked before each;
-// once it says no, the result is kUnavailable. Errors: a command that cannot be done, or an
-// `expect` that does not hold; begins with its place.
+// Plays `runs` runs of one value and adds their results to `sums`. Calls `more` before each run,
+// and fails with kUnavailable if it returns false. Also fails if a command or an `expect` fails;
+// that error begins with its place.
 Status play_runs(const Slider& slider, std::size_t value, std::uint64_t first_seed,
                  std::uint64_t runs, Totals& sums, const std::function<bool()>& more = {});
-// What the sums of all runs of a value come to.
+// Turns the sums over all runs of a value into counts and averages.
 Totals totals_of(const Slider& slider, Totals sums);
 Result<Totals> play_value(const Slider& slider, std::size_t value);
-// What is known of the results, for as long as the program runs: the same rules come to the same,
-// in each language of the lesson.
+// Returns the cached results, which last until the program exits. The key is the slider's rules, so
+// translations share them.
 Curve& known_results(const Slider& slider);
-// Plays what is not known yet.
+// Plays the values whose results are not cached yet.
 Result<Curve> play_all(const Slider& slider);
 
-// What the runs do not bear out, and what is odd but not wrong; each begins with its place.
+// Appends an error for each false claim, and a note if the slider has no claims.
 void check_slider(const Slider& slider, std::vector<std::string>& errors,
                   std::vector<std::string>& notes);
 
-// "7", "12.5": with one decimal where there is one.
+// Rounds to one decimal and omits ".0": "7", "12.5".
 std::string result_text(std::uint64_t thousandths);
-// For a terminal: the sentence as it begins, and a row for each value. Plays all runs.
+// Plays all runs. Returns the sentence at its initial value, and a table of all values.
 std::vector<std::string> for_terminal(const Slider& slider, std::size_t width);
 
 }  // namespace lesson

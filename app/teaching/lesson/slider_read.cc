@@ -13,7 +13,7 @@ namespace {
 
 using scenario::Cursor;
 
-// More would not fit beside one another.
+// More plots would not fit side by side.
 constexpr std::size_t kMostMeasures = 2;
 constexpr std::size_t kLongestLine = 1000;
 constexpr std::string_view kExample =
@@ -55,40 +55,32 @@ class SliderReader {
     if (error) complain(line, std::to_string(error->column) + ": " + error->message);
   }
 
-  // Up to the first empty line; the rules are what stands below.
+  // Returns the first paragraph, and stores the lines below it as the rules.
   std::string take_sentence() {
     std::string sentence;
-    std::string_view rest = source_;
-    std::size_t number = out_.line + 1;
-    while (!rest.empty()) {
-      const std::size_t end = std::min(rest.find('\n'), rest.size());
-      const std::string_view line = rest.substr(0, end);
-      if (trimmed(line).empty() && !sentence.empty()) break;
-      if (!trimmed(line).empty()) {
-        sentence += sentence.empty() ? "" : "\n";
-        sentence += trimmed(line);
-      }
-      rest.remove_prefix(std::min(end + 1, rest.size()));
-      ++number;
+    std::size_t lines = 0;
+    for (const std::string_view line : lines_of(source_)) {
+      const std::string text(trimmed(line));
+      if (text.empty() && !sentence.empty()) break;
+      sentence += (sentence.empty() ? "" : "\n") + text;
+      ++lines;
     }
-    out_.rules = rest;
-    out_.rules_line = number;
+    out_.rules = after_lines(source_, lines);
+    out_.rules_line = out_.line + 1 + lines;
     return sentence;
   }
 
   void take(std::size_t number, std::string_view line) {
     const std::string_view text = trimmed(line);
-    std::string_view command;
     if (line.size() > kLongestLine) {
       complain(number, "a line of a slider has at most " + std::to_string(kLongestLine) + " bytes");
     } else if (!text.empty() && text.front() != '#' && !take_rule(number, line)) {
-      command = line;
+      out_.script += line;
     }
-    out_.script += command;
     out_.script += '\n';
   }
 
-  // False: it is a command.
+  // Returns false if the line is a command.
   bool take_rule(std::size_t number, std::string_view line) {
     const scenario::LexedLine lexed = scenario::lex(line);
     if (lexed.error || lexed.tokens.empty()) {
@@ -139,10 +131,11 @@ class SliderReader {
     const std::uint64_t column = cursor.column();
     std::string name = cursor.word("a name that the sentence has between braces, such as nodes");
     const std::string slot = "{" + name + "}";
+    const std::vector<Slot> slots = slots_in(slot);
     const bool taken = name == "runs" || (name == out_.name && !name.empty()) ||
                        std::any_of(out_.measures.begin(), out_.measures.end(),
                                    [&](const Measure& measure) { return measure.name == name; });
-    if (!cursor.failed() && next_slot(slot, 0).name != name) {
+    if (slots.empty() || slots.front().name != name) {
       cursor.fail_at(column, "a name has letters, figures and -, and is no node's or client's");
     }
     if (taken) cursor.fail_at(column, "the name " + name + " is taken");
@@ -176,22 +169,24 @@ class SliderReader {
       }
     }
     out_.at = out_.values.size() / 2;
-    if (cursor.take("at")) {
-      const std::uint64_t column = cursor.column();
-      const sim::Duration at = cursor.duration("the value at which it stands first");
-      const auto found = std::find(out_.values.begin(), out_.values.end(), at);
-      if (found == out_.values.end()) {
-        cursor.fail_at(column, sim::short_text(at) + " is none of the values");
-      }
-      out_.at = static_cast<std::size_t>(found - out_.values.begin());
-    }
+    if (cursor.take("at")) out_.at = take_value_index(cursor, "the value at which it stands first");
     cursor.finish();
     if (out_.values.size() < 2) {
       cursor.fail_here("two values or more, such as 3..9 or 1 2 5 10");
     }
   }
 
-  // count NAME PREDICATE, average NAME WHAT: what stands behind the name is read with each value.
+  // Reads one of the slider's values, and returns its index.
+  std::size_t take_value_index(Cursor& cursor, std::string_view what) const {
+    const std::uint64_t column = cursor.column();
+    const sim::Duration value = cursor.duration(what);
+    const auto found = std::find(out_.values.begin(), out_.values.end(), value);
+    if (found == out_.values.end())
+      cursor.fail_at(column, sim::short_text(value) + " is none of the values");
+    return static_cast<std::size_t>(found - out_.values.begin());
+  }
+
+  // count NAME PREDICATE, average NAME WHAT. read_trial() parses what follows the name.
   void take_measure(Cursor& cursor, std::size_t number, std::string_view line) {
     const bool counts = cursor.take("count");
     if (!counts) cursor.take("average");
@@ -206,7 +201,7 @@ class SliderReader {
     out_.measures.push_back({std::move(name), counts, std::string(line), number});
   }
 
-  // Each name stands in it, and no other.
+  // The sentence must use the value and each measure, and no unknown name.
   void read_sentence(const std::string& sentence) {
     const std::size_t line = out_.line + 1;
     for (const std::string_view brace : {"｛", "｝"}) {
@@ -225,8 +220,7 @@ class SliderReader {
         part.span.text = span.text.substr(at, end - at) + more;
         if (!part.span.text.empty()) out_.sentence.push_back(std::move(part));
       };
-      for (Slot slot = next_slot(span.text, 0); slot.begin != std::string::npos;
-           slot = next_slot(span.text, at)) {
+      for (const Slot& slot : slots_in(span.text)) {
         std::erase(missing, slot.name);
         const auto measure =
             std::find_if(out_.measures.begin(), out_.measures.end(),
@@ -260,11 +254,10 @@ class SliderReader {
     return what;
   }
 
-  // The commands and measures, with each value in its place.
+  // Parses the commands and measures once for each value.
   void check_trials() {
     const auto check_slots = [&](std::string_view text, std::size_t line) {
-      for (Slot slot = next_slot(text, 0); slot.begin != std::string::npos;
-           slot = next_slot(text, slot.end())) {
+      for (const Slot& slot : slots_in(text)) {
         if (slot.name == out_.name) continue;
         complain(line, std::to_string(column_of(text, slot.begin)) + ": the value is called {" +
                            out_.name + "}, found {" + std::string(slot.name) + "}");
@@ -289,7 +282,7 @@ class SliderReader {
     }
   }
 
-  // In whole ticks; an event counts as one.
+  // Returns the most ticks that the statement can take. An event counts as one tick.
   std::uint64_t longest(const scenario::Statement& statement) {
     const auto whole = [](sim::Duration time) { return time.millis / 1000 + 1; };
     if (const auto* tick = std::get_if<scenario::Tick>(&statement.what)) return whole(tick->by);
@@ -338,14 +331,7 @@ class SliderReader {
       if (!cursor.take(out_.measures[i].name)) continue;
       out.measure = i;
       cursor.expect("at", "at and a value");
-      const std::uint64_t column = cursor.column();
-      const sim::Duration value = cursor.duration("one of the values");
-      const auto found = std::find(out_.values.begin(), out_.values.end(), value);
-      if (found == out_.values.end()) {
-        cursor.fail_at(column, sim::short_text(value) + " is none of the values");
-        return out;
-      }
-      out.value = static_cast<std::size_t>(found - out_.values.begin());
+      out.value = take_value_index(cursor, "one of the values");
       return out;
     }
     out.thousandths =
@@ -358,9 +344,9 @@ class SliderReader {
 
   const std::string source_;
   std::vector<Complaint>& complaints_;
-  const std::size_t before_;  // complaints of other blocks
+  const std::size_t before_;  // number of complaints from earlier blocks
   Slider out_;
-  std::vector<std::pair<std::size_t, std::string>> claims_;  // lines that are not read yet
+  std::vector<std::pair<std::size_t, std::string>> claims_;  // parsed after all other lines
   bool runs_given_ = false;
 };
 

@@ -1,5 +1,5 @@
-// The runs of a slider. They go on as those of a session do, without what a session keeps for its
-// window: facts, checks, a recording, checkpoints.
+// Plays the runs of a slider. They behave like a session's, but keep no facts, checks, recording or
+// checkpoints.
 #include <algorithm>
 #include <map>
 #include <utility>
@@ -13,31 +13,24 @@
 namespace lesson {
 namespace {
 
-// A run of a few hundred ticks has some thousand.
+// For comparison, a run of a few hundred ticks has a few thousand events.
 constexpr std::uint64_t kMostEvents = 100'000;
 
-// Whether a predicate asks of more than the nodes, whose view is cheap.
-struct AsksForMore {
-  bool operator()(const scenario::ResultIs&) const { return true; }
-  bool operator()(const scenario::InFlightIs&) const { return true; }
-  bool operator()(const scenario::SnapshotsAre&) const { return true; }
-  bool operator()(const scenario::Converged&) const { return true; }
-  bool operator()(const scenario::Not& p) const { return of(*p.operand); }
-  bool operator()(const scenario::And& p) const { return any(p.operands); }
-  bool operator()(const scenario::Or& p) const { return any(p.operands); }
-  template <class Other>
-  bool operator()(const Other&) const {
-    return false;
-  }
-
-  static bool of(const scenario::Predicate& predicate) {
-    return std::visit(AsksForMore{}, predicate.what);
-  }
-  static bool any(const std::vector<scenario::PredicatePtr>& operands) {
+// True if the predicate needs the whole view. The view of the nodes alone is cheaper.
+bool needs_whole_view(const scenario::Predicate& predicate) {
+  const auto any_of = [](const std::vector<scenario::PredicatePtr>& operands) {
     return std::any_of(operands.begin(), operands.end(),
-                       [](const scenario::PredicatePtr& operand) { return of(*operand); });
-  }
-};
+                       [](const auto& operand) { return needs_whole_view(*operand); });
+  };
+  const auto& what = predicate.what;
+  if (const auto* all = std::get_if<scenario::And>(&what)) return any_of(all->operands);
+  if (const auto* any = std::get_if<scenario::Or>(&what)) return any_of(any->operands);
+  if (const auto* no = std::get_if<scenario::Not>(&what)) return needs_whole_view(*no->operand);
+  return std::holds_alternative<scenario::ResultIs>(what) ||
+         std::holds_alternative<scenario::InFlightIs>(what) ||
+         std::holds_alternative<scenario::SnapshotsAre>(what) ||
+         std::holds_alternative<scenario::Converged>(what);
+}
 
 Error failure(std::string what) { return {Code::kInvalidArgument, std::move(what)}; }
 
@@ -45,7 +38,7 @@ class Run {
  public:
   explicit Run(sim::Cluster cluster) : cluster_(std::move(cluster)) {}
 
-  // To its end, or to an `until` that waits in vain. Errors: with the place.
+  // Plays the statements, and stops early if an `until` times out. Errors begin with their place.
   Status play(const std::vector<scenario::Statement>& statements) {
     for (const scenario::Statement& statement : statements) {
       const Result<bool> goes_on =
@@ -65,7 +58,7 @@ class Run {
     return ok();
   }
 
-  // In thousandths.
+  // Each returns a result in thousandths.
   std::uint64_t answer(const scenario::Predicate& predicate) const {
     return holds(predicate) ? 1000 : 0;
   }
@@ -86,7 +79,7 @@ class Run {
   sim::Instant now() const { return cluster_.position().at; }
 
   bool holds(const scenario::Predicate& predicate) const {
-    if (AsksForMore::of(predicate)) return scenario::evaluate(predicate, cluster_.view());
+    if (needs_whole_view(predicate)) return scenario::evaluate(predicate, cluster_.view());
     return scenario::evaluate(predicate, cluster_.nodes_view());
   }
 
@@ -120,7 +113,7 @@ class Run {
   }
   template <class Other>
   Result<bool> carry_out(const Other&) {
-    return true;  // read_slider() takes none of them
+    return true;  // read_slider() rejects all other statements
   }
 
   void next() {
@@ -128,7 +121,7 @@ class Run {
     ++events_;
   }
 
-  // Lets time pass, up to the event behind which the predicate holds. True: there was one.
+  // Lets time pass. Stops early and returns true if the predicate holds.
   bool pass(sim::Duration by, const scenario::Predicate* predicate) {
     if (predicate != nullptr && holds(*predicate)) return true;
     const sim::Instant end = now() + by;
@@ -208,10 +201,7 @@ Result<Curve> play_all(const Slider& slider) {
 void check_slider(const Slider& slider, std::vector<std::string>& errors,
                   std::vector<std::string>& notes) {
   const auto curve = play_all(slider);
-  if (!curve) {
-    errors.push_back(curve.error().message);
-    return;
-  }
+  if (!curve) return errors.push_back(curve.error().message);
   for (const Claim& claim : slider.claims) {
     const std::uint64_t left = number_at(claim.left, *curve),
                         right = number_at(claim.right, *curve);

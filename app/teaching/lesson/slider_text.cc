@@ -1,4 +1,4 @@
-// What a slider's results are in words.
+// Prints a slider's results as text.
 #include <algorithm>
 
 #include "app/teaching/lesson/slider.h"
@@ -38,7 +38,7 @@ std::vector<std::string> for_terminal(const Slider& slider, std::size_t width) {
     }
   }
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    // The row that the sentence tells.
+    // Mark the row that the sentence describes.
     std::string line = i == slider.at + 1 ? "  >" : "   ";
     for (std::size_t k = 0; k < rows[i].size(); ++k) {
       const std::size_t room = std::max<std::size_t>(rows[0][k].size(), 6);

@@ -16,13 +16,12 @@ bool is_name_letter(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-';
 }
 
-// A line with the value in the places that are meant for it.
+// A line whose slots are replaced with the value.
 class FilledLine {
  public:
   FilledLine(std::string_view line, std::string_view value) : line_(line), value_(value) {
     std::size_t at = 0;
-    for (Slot slot = next_slot(line, 0); slot.begin != std::string::npos;
-         slot = next_slot(line, at)) {
+    for (const Slot& slot : slots_in(line)) {
       text_ += line.substr(at, slot.begin - at);
       text_ += value;
       at = slot.end();
@@ -31,11 +30,10 @@ class FilledLine {
   }
   const std::string& text() const { return text_; }
 
-  // The column in the line as it was written.
+  // Converts a column of the filled line to the column in the line as written.
   std::size_t written(std::size_t column) const {
     std::size_t shift_back = 0, shift_on = 0;
-    for (Slot slot = next_slot(line_, 0); slot.begin != std::string::npos;
-         slot = next_slot(line_, slot.end())) {
+    for (const Slot& slot : slots_in(line_)) {
       const std::size_t begin = column_of(line_, slot.begin);
       const std::size_t here = begin + shift_on - shift_back;
       if (column < here) break;
@@ -72,7 +70,7 @@ class TrialReader {
 
  private:
   void complain(std::size_t line, std::size_t column, std::string what) {
-    // Other values did well.
+    // Earlier values had no error, so name the value that has one.
     if (!first_) what += "; that is so where " + slider_.name + " is " + value_;
     complaints_.emplace_back(line, std::to_string(column) + ": " + std::move(what));
   }
@@ -80,13 +78,11 @@ class TrialReader {
   void read_script() {
     std::vector<FilledLine> lines;
     std::string script;
-    for (const std::string_view line : lines_of(slider_.script)) {
-      script += lines.emplace_back(line, value_).text();
-      script += '\n';
-    }
+    for (const std::string_view line : lines_of(slider_.script))
+      script += lines.emplace_back(line, value_).text() + '\n';
     auto parsed = scenario::parse_script(script, "");
     if (!parsed) {
-      // ":LINE:COLUMN: what", since the text has no name.
+      // The message is ":LINE:COLUMN: what", because the file name is empty.
       const std::string& message = parsed.error().message;
       const char* const end = message.data() + message.size();
       std::size_t line = 1, column = 1;
@@ -115,7 +111,7 @@ class TrialReader {
   Question counted(const FilledLine& line, std::size_t number) {
     constexpr std::string_view kWord = "expect ";
     const scenario::LexedLine lexed = scenario::lex(line.text());
-    // What stands before the predicate is known to be there.
+    // read_slider() has checked that the line has at least three tokens.
     const std::size_t begin = lexed.tokens[2].column;
     std::size_t byte = 0;
     for (std::size_t at = 1; at < begin; ++at) {
@@ -172,23 +168,17 @@ class TrialReader {
 
 }  // namespace
 
-Slot next_slot(std::string_view text, std::size_t from) {
-  for (std::size_t begin = text.find('{', from); begin != std::string_view::npos;
-       begin = text.find('{', begin + 1)) {
+std::vector<Slot> slots_in(std::string_view text) {
+  std::vector<Slot> out;
+  for (std::size_t begin = 0; begin < text.size(); ++begin) {
+    if (text[begin] != '{') continue;
     std::size_t end = begin + 1;
     while (end < text.size() && is_name_letter(text[end])) ++end;
     const std::string_view name = text.substr(begin + 1, end - begin - 1);
     const bool closed = end < text.size() && text[end] == '}';
-    if (closed && !name.empty() && !scenario::to_endpoint(name)) return {begin, name};
+    if (closed && !name.empty() && !scenario::to_endpoint(name)) out.push_back({begin, name});
   }
-  return {};
-}
-
-std::size_t column_of(std::string_view line, std::size_t byte) {
-  const std::string_view before = line.substr(0, byte);
-  return 1 + static_cast<std::size_t>(std::count_if(before.begin(), before.end(), [](char c) {
-           return (static_cast<unsigned char>(c) & 0xC0) != 0x80;
-         }));
+  return out;
 }
 
 Trial read_trial(const Slider& slider, std::size_t value, std::vector<Complaint>& complaints) {

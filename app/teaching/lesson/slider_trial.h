@@ -1,4 +1,4 @@
-// What a slider's runs do at one of its values: its text with the value in its place, read.
+// A trial is a slider's commands and measures, parsed with one of its values filled in.
 #pragma once
 
 #include <string>
@@ -12,8 +12,8 @@
 
 namespace lesson {
 
-// What is asked of a run when it is over.
-struct LastUntil {};  // how long it took
+// The things that can be measured at the end of a run.
+struct LastUntil {};  // how long the last `until` waited
 struct Answers {};    // how many requests were answered with ok
 struct NodeNumber {
   scenario::Number number = scenario::Number::kTerm;
@@ -27,18 +27,15 @@ struct Trial {
   std::vector<Question> questions;  // by measure
 };
 
-// Appends what is wrong to `complaints`.
+// Appends the mistakes to `complaints`.
 Trial read_trial(const Slider& slider, std::size_t value, std::vector<Complaint>& complaints);
 
-// A name between braces, `{delay}`; nodes, as in `{n1 n2}`, are none.
+// A name between braces, such as `{delay}`. A set of nodes, such as `{n1}`, is not a slot.
 struct Slot {
-  std::size_t begin = std::string::npos;  // of its brace; npos: there is none
+  std::size_t begin = 0;  // offset of its opening brace
   std::string_view name;
   std::size_t end() const { return begin + name.size() + 2; }
 };
-Slot next_slot(std::string_view text, std::size_t from);
-
-// Where a character of a line stands, counted from 1, by its place in bytes.
-std::size_t column_of(std::string_view line, std::size_t byte);
+std::vector<Slot> slots_in(std::string_view text);
 
 }  // namespace lesson

@@ -1,4 +1,4 @@
-// The runs of a slider beside a window that goes on drawing.
+// Plays a slider's runs in the background, so that the window keeps drawing.
 #pragma once
 
 #include <optional>
@@ -9,8 +9,8 @@
 
 namespace lesson {
 
-// So many runs a process of its own plays. Where there are none the window stands still meanwhile,
-// so they are few.
+// How many runs one child process plays. A browser has no child processes, so the window waits for
+// the runs, and there must be few.
 #ifdef __EMSCRIPTEN__
 inline constexpr std::uint64_t kRunsAtATime = 5;
 #else
@@ -21,16 +21,15 @@ class SliderWork {
  public:
   explicit SliderWork(Slider slider, std::uint64_t runs_at_a_time = kRunsAtATime);
 
-  // Takes over what has come, and goes on; where a value is done, with the one that is nearest to
-  // `near`.
+  // Collects finished runs and starts more. The next value is the unknown one closest to `near`.
   void follow(std::size_t near);
-  // Plays all that is left, here and now.
+  // Plays all remaining runs in this process.
   void finish();
 
   bool done() const { return !error_.empty() || known() == curve_.size(); }
   const Curve& curve() const { return curve_; }
-  std::size_t known() const;  // values
-  // Why there is no result; empty: nothing has failed.
+  std::size_t known() const;  // number of values with results
+  // Returns why the runs failed, or an empty string.
   const std::string& error() const { return error_; }
 
  private:
@@ -43,10 +42,10 @@ class SliderWork {
   Curve& curve_;  // known_results()
   std::string error_;
   std::optional<session::Child> child_;
-  bool heard_ = false;                // it has told what it came to
-  std::optional<std::size_t> value_;  // that is being played
-  std::uint64_t played_ = 0;          // its runs so far,
-  Totals sums_;                       // and what they come to
+  bool heard_ = false;                // the child has reported its result
+  std::optional<std::size_t> value_;  // index of the value being played
+  std::uint64_t played_ = 0;          // runs of that value so far
+  Totals sums_;                       // sums of those runs
 };
 
 }  // namespace lesson

@@ -7,6 +7,7 @@
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/narration.h"
 #include "app/support/characters/meant.h"
+#include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/typed.h"
@@ -16,7 +17,7 @@
 namespace lesson {
 namespace {
 
-// {1}, {2}, … stand for what is put in.
+// The prompts in one language. {1}, {2}, … are placeholders.
 struct Words {
   std::string_view title, heading, goal, reached, choose, right, right_is, go_on, task, hint,
       no_hint, shown, strayed, hidden, score, over;
@@ -58,39 +59,22 @@ constexpr Words kChinese = {"{1}（{2} 分钟）",
                             "课程到此结束。"};
 
 std::string filled(std::string_view pattern, const std::vector<std::string>& values) {
-  std::string out;
-  for (std::size_t i = 0; i < pattern.size(); ++i) {
-    const bool place = pattern[i] == '{' && i + 2 < pattern.size() && pattern[i + 2] == '}';
-    if (!place) {
-      out += pattern[i];
-      continue;
-    }
-    out += values[static_cast<std::size_t>(pattern[i + 1] - '1')];
-    i += 2;
-  }
-  return out;
+  return words::filled(pattern, values);
 }
 
-// What a hidden block does is told, its lines are not.
-class Teller : public session::Listener {
+// Narrates the effects of a hidden block, but not its commands.
+class Teller : public session::Narrator {
  public:
-  explicit Teller(const std::function<void(std::string_view)>& out) : narrator_(out) {}
+  using Narrator::Narrator;
 
-  void on_fact(const sim::Fact& fact) override { narrator_.on_fact(fact); }
   void on_begin(const scenario::Statement& statement, const sim::Position& at) override {
-    if (!hidden) narrator_.on_begin(statement, at);
+    if (!hidden) Narrator::on_begin(statement, at);
   }
   void on_done(const scenario::Statement& statement, const sim::Position& at, bool done) override {
-    if (!hidden) narrator_.on_done(statement, at, done);
-  }
-  void on_violation(const check::Violation& violation) override {
-    narrator_.on_violation(violation);
+    if (!hidden) Narrator::on_done(statement, at, done);
   }
 
   bool hidden = false;
-
- private:
-  session::Narrator narrator_;
 };
 
 class TextPlayer {
@@ -103,7 +87,7 @@ class TextPlayer {
         in_(in),
         out_(out),
         width_(options.width),
-        teller_([this](std::string_view line) { out_(line); }) {
+        teller_(out) {
     session_.set_listener(&teller_);
     walk_.on_block = [this](const Commands* block) {
       teller_.hidden = block && block->doing == Doing::kHidden;
@@ -145,7 +129,7 @@ class TextPlayer {
     return text ? std::optional(std::string(trimmed(*text))) : std::nullopt;
   }
 
-  // A block that fails after the learner's own doing is no fault of the lesson.
+  // If a block fails after the learner's own commands, the lesson is not at fault. Start over.
   Status moved(const Status& status) {
     if (status) return ok();
     if (!own_doing_) return status;
@@ -154,7 +138,7 @@ class TextPlayer {
     return walk_.start_over(session_);
   }
 
-  // Before what the step's blocks do is told.
+  // Call before the step's blocks are played, so that their narration follows the heading.
   void heading(std::size_t step) {
     const std::vector<Step>& steps = walk_.lesson().steps;
     prose(filled(words_.heading,
@@ -176,7 +160,7 @@ class TextPlayer {
     }
   }
 
-  // Prose of the parts that have come since.
+  // Prints the prose and the sliders that have become visible since the last call.
   void tell_parts() {
     const Step& step = walk_.shown_step();
     for (; told_ < walk_.shown_parts(); ++told_) {
@@ -214,15 +198,14 @@ class TextPlayer {
     while (!choice) {
       line(words_.choose);
       const auto text = ask();
-      if (!text) break;
-      if (text->empty()) break;
+      if (!text || text->empty()) break;
       choice = choice_of(characters::as_meant(*text), predict.choices.size());
     }
     open_.push_back({&predict, choice});
     return moved(choice ? walk_.answer(session_, *choice) : walk_.pass(session_));
   }
 
-  // Of the answers that the run has decided since.
+  // Prints right or wrong for each question that the run has decided since the last call.
   void tell_verdicts() {
     std::erase_if(open_, [this](const Answered& answered) {
       const auto& [predict, choice] = answered;
@@ -246,7 +229,7 @@ class TextPlayer {
     prose(verdict.empty() ? text : verdict + (text.empty() ? "" : " " + text));
   }
 
-  // Until the goal is reached.
+  // Reads the learner's commands until the goal is reached.
   Status task(const Step& step) {
     prose(filled(words_.goal, {scenario::print(step.goal()->predicate)}));
     line(words_.task);
@@ -265,35 +248,27 @@ class TextPlayer {
       RAFT_TRY(moved(walk_.look(session_)));
       if (walk_.waits() != Waits::kGoal) return ok();
     }
-    if (step.by_hand()) {
-      prose(words_.shown);
-    }
+    if (step.by_hand()) prose(words_.shown);
     return moved(walk_.show(session_));
   }
 
   void hints(const Step& step) {
-    bool any = false;
-    for (const Part& part : step.parts) {
-      const auto* hint = std::get_if<Hint>(&part);
-      if (!hint) continue;
-      any = true;
+    const std::vector<const Hint*> all = parts_of<Hint>(step);
+    if (all.empty()) line(words_.no_hint);
+    for (const Hint* hint : all) {
       line("");
       line(words_.hint);
       lines(for_terminal(hint->blocks, width_));
     }
-    if (!any) line(words_.no_hint);
   }
 
   void summary() {
     bool headed = false;
-    for (const Step& step : walk_.lesson().steps) {
-      for (const Part& part : step.parts) {
-        const auto* commands = std::get_if<Commands>(&part);
-        if (!commands || commands->doing != Doing::kHidden) continue;
-        if (!std::exchange(headed, true)) prose(words_.hidden);
-        for (const std::string_view text : lines_of(commands->source))
-          line("    " + std::string(text));
-      }
+    for (const Commands* commands : parts_of<Commands>(walk_.lesson().steps)) {
+      if (commands->doing != Doing::kHidden) continue;
+      if (!std::exchange(headed, true)) prose(words_.hidden);
+      for (const std::string_view text : lines_of(commands->source))
+        line("    " + std::string(text));
     }
     prose(words_.over);
     const Score score = walk_.score();
@@ -309,11 +284,11 @@ class TextPlayer {
   std::size_t width_;
   Teller teller_;
   struct Answered {
-    const Predict* predict = nullptr;  // of the lesson that walk_ has
+    const Predict* predict = nullptr;  // points into the lesson of `walk_`
     std::optional<std::size_t> choice;
   };
-  std::vector<Answered> open_;  // right or wrong is not told yet
-  std::size_t told_ = 0;        // parts of the step
+  std::vector<Answered> open_;  // questions whose verdict is not printed yet
+  std::size_t told_ = 0;        // parts of the step that are printed
   bool own_doing_ = false;      // the learner did something by hand
 };
 

@@ -1,4 +1,4 @@
-// A lesson in the terminal: prose, questions on `in`, and what happens in words.
+// Plays a lesson in the terminal.
 #pragma once
 
 #include <functional>
@@ -11,13 +11,13 @@
 namespace lesson {
 
 struct TextOptions {
-  std::string language = "en";  // or zh: of the prompts
+  std::string language = "en";  // of the prompts: "en" or "zh"
   std::size_t width = 78;
 };
 
-// `out` gets lines; what is asked ends with a line, too. Where `in` ends, questions stay open and
-// the model answers are played. Errors: a block of the lesson failed, even in the lesson's own run;
-// begins with its place. Or a line of `in` is too long to be one.
+// `out` gets whole lines, also for prompts. After `in` ends, questions are skipped and the model
+// answers are played. Fails if a line of `in` is too long, or if a block fails even in the lesson's
+// own run; that error begins with its place.
 Status play_as_text(const Lesson& lesson, std::istream& in,
                     const std::function<void(std::string_view line)>& out,
                     const TextOptions& options);

@@ -1,5 +1,5 @@
-// Finds out whether a goal is reached if nobody does anything more: time passes on a copy of the
-// cluster, and the run itself stands still.
+// Finds out whether time alone reaches a goal. Time passes on a copy of the cluster, so the run
+// itself does not change.
 #pragma once
 
 #include <deque>
@@ -13,7 +13,7 @@ namespace lesson {
 
 struct Commands;
 
-// Whether they only let time pass, or look.
+// True if the block sends no command to the cluster.
 bool only_waits(const Commands& commands);
 
 class TimeAlone : private sim::FactSink {
@@ -23,12 +23,12 @@ class TimeAlone : private sim::FactSink {
   TimeAlone(const TimeAlone&) = delete;
   TimeAlone& operator=(const TimeAlone&) = delete;
 
-  // Goes on as long as `more` holds; true: the answer is known.
+  // Simulates while `more` returns true. Returns true once the result is known.
   bool look_ahead(const std::function<bool()>& more);
   const sim::Position& from() const { return from_; }
-  // Behind which event the goal holds; nullopt: behind none.
+  // The event after which the goal holds, or nullopt.
   const std::optional<sim::Position>& reached() const { return reached_; }
-  // What happens up to there.
+  // The facts up to that event.
   const std::deque<sim::Fact>& facts() const { return facts_; }
 
  private:

@@ -1,4 +1,4 @@
-// What somebody types into a lesson or a puzzle in the terminal, or hands it through a pipe.
+// Reads the input of a lesson or puzzle in the terminal, with a limit on the length of a line.
 #pragma once
 
 #include <cstddef>
@@ -10,16 +10,16 @@
 
 namespace lesson {
 
-// As long as a line of a scenario may be.
+// The same limit as for a line of a scenario.
 inline constexpr std::size_t kMostTypedBytes = 16u << 20;
 
 class Typed {
  public:
   explicit Typed(std::istream& in) : in_(&in) {}
 
-  // The next line without its end; nullopt: there is no more, or it is too long to be one.
+  // Returns the next line without its '\n'. Returns nullopt at the end, or if the line is too long.
   std::optional<std::string> line();
-  // Whether the input ended of itself.
+  // An error if reading stopped because a line was too long.
   const Status& ended() const { return ended_; }
 
  private:

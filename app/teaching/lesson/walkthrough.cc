@@ -12,25 +12,10 @@ Moment moment_of(const session::Session& session) {
 
 namespace {
 
-std::vector<std::size_t> predict_lines(const Step& step) {
-  std::vector<std::size_t> lines;
-  for (const Part& part : step.parts) {
-    if (const auto* predict = std::get_if<Predict>(&part)) lines.push_back(predict->line);
-  }
-  return lines;
-}
-
-// How far a step has been played is counted in its parts.
-bool same_parts(const Lesson& one, const Lesson& other) {
-  const auto kinds = [](const Lesson& lesson) {
-    std::vector<std::vector<std::size_t>> all;
-    for (const Step& step : lesson.steps) {
-      std::vector<std::size_t>& parts = all.emplace_back();
-      for (const Part& part : step.parts) parts.push_back(part.index());
-    }
-    return all;
-  };
-  return kinds(one) == kinds(other);
+// Progress counts parts, so a translation can take it over only if it has the same parts.
+bool same_parts(const Step& one, const Step& other) {
+  return std::equal(one.parts.begin(), one.parts.end(), other.parts.begin(), other.parts.end(),
+                    [](const Part& a, const Part& b) { return a.index() == b.index(); });
 }
 
 }  // namespace
@@ -64,46 +49,33 @@ const Predict* Walkthrough::asked() const {
 }
 
 const Predict* Walkthrough::open_again() const {
-  for (const Part& part : shown_step().parts) {
-    const auto* predict = std::get_if<Predict>(&part);
-    if (predict && is_open_again(*predict)) return predict;
+  if (open_again_.empty()) return nullptr;
+  for (const Predict* predict : parts_of<Predict>(shown_step())) {
+    if (is_open_again(*predict)) return predict;
   }
   return nullptr;
 }
 
 std::optional<std::size_t> Walkthrough::answer_to(const Predict& predict) const {
-  const auto found = answers_.find(predict.line);
-  if (found == answers_.end()) return std::nullopt;
-  return found->second;
+  const auto found = answers_.find(predict.index);
+  return found == answers_.end() ? std::nullopt : found->second;
 }
 
 bool Walkthrough::decided(const Predict& predict) const {
-  if (!answers_.contains(predict.line)) return false;
-  for (std::size_t i = 0; i < lesson_.steps.size(); ++i) {
-    const std::vector<Part>& parts = lesson_.steps[i].parts;
-    const bool here = std::any_of(parts.begin(), parts.end(), [&](const Part& part) {
-      const auto* one = std::get_if<Predict>(&part);
-      return one && one->line == predict.line;
-    });
-    if (!here) continue;
-    const Part* by = decides(lesson_.steps[i], predict);
-    return by == nullptr || by - parts.data() < static_cast<std::ptrdiff_t>(progress_[i].cursor);
-  }
-  return false;
+  if (!answers_.contains(predict.index)) return false;
+  const Step& step = lesson_.steps[predict.step];
+  const Part* by = decides(step, predict);
+  return by == nullptr || by < step.parts.data() + progress_[predict.step].cursor;
 }
 
 Score Walkthrough::score() const {
   Score score;
-  for (const Step& step : lesson_.steps) {
-    for (const Part& part : step.parts) {
-      const auto* predict = std::get_if<Predict>(&part);
-      if (!predict) continue;
-      ++score.asked;
-      const auto answer = answer_to(*predict);
-      if (!answer) continue;
-      ++score.answered;
-      if (predict->choices[*answer].right) ++score.right;
-    }
+  for (const Predict* predict : parts_of<Predict>(lesson_.steps)) {
+    ++score.asked;
+    const auto answer = answer_to(*predict);
+    if (!answer) continue;
+    ++score.answered;
+    if (predict->choices[*answer].right) ++score.right;
   }
   return score;
 }
@@ -114,10 +86,6 @@ const Focus* Walkthrough::focus() const {
     if (const auto* focus = std::get_if<Focus>(&shown_step().parts[i])) last = focus;
   }
   return last;
-}
-
-bool Walkthrough::strayed(const session::Session& session) const {
-  return waits_ != Waits::kGoal && moment_of(session) != here();
 }
 
 Status Walkthrough::play_block(session::Session& session, const Commands& commands) {
@@ -136,7 +104,7 @@ Status Walkthrough::advance(session::Session& session) {
     const Part& part = step.parts[now.cursor];
     now.here = moment_of(session);
     if (const auto* predict = std::get_if<Predict>(&part);
-        predict && !answers_.contains(predict->line)) {
+        predict && !answers_.contains(predict->index)) {
       waits_ = Waits::kAnswer;
       return ok();
     }
@@ -166,22 +134,22 @@ Status Walkthrough::answer(session::Session& session, std::size_t choice) {
   const Predict* predict = asked();
   if (!predict || choice >= predict->choices.size()) return ok();
   RAFT_TRY(return_to(session));
-  answers_.emplace(predict->line, choice);
+  answers_.emplace(predict->index, choice);
   return advance(session);
 }
 
 void Walkthrough::answer_again(std::size_t choice) {
   const Predict* predict = open_again();
   if (!predict || choice >= predict->choices.size()) return;
-  answers_[predict->line] = choice;
-  open_again_.erase(predict->line);
+  answers_[predict->index] = choice;
+  open_again_.erase(predict->index);
 }
 
 Status Walkthrough::pass(session::Session& session) {
   const Predict* predict = asked();
   if (!predict) return ok();
   RAFT_TRY(return_to(session));
-  answers_.emplace(predict->line, std::nullopt);
+  answers_.emplace(predict->index, std::nullopt);
   return advance(session);
 }
 
@@ -218,10 +186,9 @@ Status Walkthrough::go_to(session::Session& session, std::size_t step) {
   if (step > furthest_) return ok();
   step_ = step;
   open_again_.clear();
-  for (const Part& part : shown_step().parts) {
-    const auto* predict = std::get_if<Predict>(&part);
-    if (predict && answers_.contains(predict->line) && !answer_to(*predict))
-      open_again_.insert(predict->line);
+  for (const Predict* predict : parts_of<Predict>(shown_step())) {
+    if (answers_.contains(predict->index) && !answer_to(*predict))
+      open_again_.insert(predict->index);
   }
   RAFT_TRY(return_to(session));
   return advance(session);
@@ -238,7 +205,7 @@ Status Walkthrough::return_to(session::Session& session) const {
   return Error{Code::kNotFound, "the branch '" + to.branch + "' of the lesson is no longer there"};
 }
 
-// A step as it was left, with the model answer where the learner has reached the goal.
+// Replays a step up to its cursor. The model answer replaces what the learner did for the goal.
 Status Walkthrough::replay_step(session::Session& session, std::size_t number) {
   const Step& step = lesson_.steps[number];
   const Part* const goal_at = last_of_goal(step);
@@ -264,7 +231,7 @@ Status Walkthrough::start_over(session::Session& session) {
     progress_[i].cursor = lesson_.steps[i].parts.size();
     RAFT_TRY(replay_step(session, i));
   }
-  // What lies behind is played anew.
+  // The later steps will be played again.
   for (std::size_t i = step_ + 1; i < progress_.size(); ++i) progress_[i] = {};
   furthest_ = step_;
   RAFT_TRY(replay_step(session, step_));
@@ -272,38 +239,23 @@ Status Walkthrough::start_over(session::Session& session) {
 }
 
 bool Walkthrough::retell(Lesson translation) {
-  if (!differences(lesson_, translation).empty() || !same_parts(lesson_, translation)) return false;
-  std::map<std::size_t, std::size_t> lines;  // of predicts, here and there
-  for (std::size_t i = 0; i < lesson_.steps.size(); ++i) {
-    const std::vector<std::size_t> here = predict_lines(lesson_.steps[i]),
-                                   there = predict_lines(translation.steps[i]);
-    for (std::size_t k = 0; k < std::min(here.size(), there.size()); ++k) lines[here[k]] = there[k];
-  }
-  decltype(answers_) answers;
-  for (const auto& [line, answer] : answers_) answers.emplace(lines[line], answer);
-  decltype(open_again_) open_again;
-  for (const std::size_t line : open_again_) open_again.insert(lines[line]);
-  answers_ = std::move(answers);
-  open_again_ = std::move(open_again);
+  const std::vector<Step>& steps = translation.steps;
+  if (!differences(lesson_, translation).empty() ||
+      !std::equal(steps.begin(), steps.end(), lesson_.steps.begin(), lesson_.steps.end(),
+                  same_parts))
+    return false;
   lesson_ = std::move(translation);
   return true;
 }
 
 Status Walkthrough::resume(session::Session& session, const Walkthrough& before) {
-  const auto each_predict = [](const Lesson& lesson, const auto& visit) {
-    for (const Step& step : lesson.steps) {
-      for (const Part& part : step.parts) {
-        if (const auto* predict = std::get_if<Predict>(&part)) visit(*predict);
-      }
+  for (const Predict* old : parts_of<Predict>(before.lesson_.steps)) {
+    const auto answer = before.answers_.find(old->index);
+    if (answer == before.answers_.end()) continue;
+    for (const Predict* now : parts_of<Predict>(lesson_.steps)) {
+      if (now->source == old->source) answers_.emplace(now->index, answer->second);
     }
-  };
-  each_predict(before.lesson_, [&](const Predict& old) {
-    const auto answer = before.answers_.find(old.line);
-    if (answer == before.answers_.end()) return;
-    each_predict(lesson_, [&](const Predict& now) {
-      if (now.source == old.source) answers_.emplace(now.line, answer->second);
-    });
-  });
+  }
   step_ = std::min(before.step_, lesson_.steps.size() - 1);
   return start_over(session);
 }

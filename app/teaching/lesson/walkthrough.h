@@ -1,6 +1,6 @@
-// A learner's way through a lesson: which step is shown and how far, what was predicted, where in
-// the run each step stands. It plays the lesson's blocks on a session that somebody else owns,
-// which may go elsewhere between two calls: the walkthrough finds back.
+// Tracks a learner in a lesson: the shown step, the answers, and each step's position in the run.
+// It plays the blocks on the caller's session. If the session has moved between two calls, the
+// walkthrough returns it to the lesson's position.
 #pragma once
 
 #include <functional>
@@ -15,7 +15,7 @@
 
 namespace lesson {
 
-// A moment of a session.
+// A position on one branch of a session.
 struct Moment {
   std::string branch;
   sim::Position at;
@@ -25,16 +25,16 @@ Moment moment_of(const session::Session& session);
 
 enum class Waits : std::uint8_t {
   kNothing,  // the step is over
-  kAnswer,   // for a prediction: asked()
-  kGoal,     // for the learner
-  kStuck,    // a block failed: start_over() goes on
+  kAnswer,   // the learner must answer asked()
+  kGoal,     // the learner must reach the goal
+  kStuck,    // a block failed; call start_over()
 };
 
-// The part of the step that shows whether a prediction in it was right: the commands that are
-// played next, or the end of the learner's task. Null: nothing that follows does.
+// Returns the part that shows whether a prediction was right: the next commands that the lesson
+// plays, or the end of the learner's task. Returns null if the step has no such part.
 const Part* decides(const Step& step, const Predict& predict);
 
-// Of all predictions of a lesson.
+// Counts over all predictions of a lesson.
 struct Score {
   std::size_t right = 0;
   std::size_t answered = 0;
@@ -48,8 +48,7 @@ class Walkthrough {
   const Lesson& lesson() const { return lesson_; }
   std::size_t step() const { return step_; }
   const Step& shown_step() const { return lesson_.steps[step_]; }
-  // Parts of the shown step from the first that are to be seen; the one that is waited for is the
-  // last of them.
+  // Returns how many parts of the shown step are visible, including the one that is waiting.
   std::size_t shown_parts() const;
   Waits waits() const { return waits_; }
   bool at_last_step() const { return step_ + 1 == lesson_.steps.size(); }
@@ -57,60 +56,56 @@ class Walkthrough {
   bool finished() const { return at_last_step() && waits_ == Waits::kNothing; }
 
   const Predict* asked() const;  // null: nothing is asked
-  // Of the shown step, one that was skipped when it was asked and can be answered now that somebody
-  // has come back to it. Null: there is none.
+  // Returns a skipped question of the shown step that the learner has come back to, or null.
   const Predict* open_again() const;
-  bool is_open_again(const Predict& predict) const { return open_again_.contains(predict.line); }
-  // What was chosen; nullopt: it is not answered yet.
+  bool is_open_again(const Predict& predict) const { return open_again_.contains(predict.index); }
+  // Returns the chosen option, or nullopt if there is no answer.
   std::optional<std::size_t> answer_to(const Predict& predict) const;
-  // The run has shown what is right, so that it may be told. REQUIRES: `predict` is of lesson().
+  // True once the run has shown the right answer. REQUIRES: `predict` belongs to lesson().
   bool decided(const Predict& predict) const;
   Score score() const;
 
   std::size_t done_parts() const { return progress().cursor; }  // of the shown step
   bool goal_reached() const { return progress().reached; }      // of the shown step
-  bool goal_shown() const { return progress().showed; }         // by the model answer
-  // What the latest focus of the shown parts says.
+  bool goal_shown() const { return progress().showed; }         // the model answer was played
+  // Returns the last focus among the visible parts, or null.
   const Focus* focus() const;
 
-  // Where the lesson stands; while the goal waits, where the task begins.
+  // The lesson's position in the run. During a task, it is where the task began.
   const Moment& here() const { return progress().here; }
-  // The session is elsewhere, and no task is open that would take it there.
-  bool strayed(const session::Session& session) const;
 
-  // --- All of these play blocks until something is waited for. An error is a block that failed; it
-  // begins with its place. start_over() goes on with the lesson's own run then.
+  // --- These play blocks until the lesson waits for the learner. If a block fails, the error
+  // begins with its place, and start_over() can continue with the lesson's own run.
   Status begin(session::Session& session);
   Status answer(session::Session& session, std::size_t choice);
-  // Of open_again(); nothing is played for it.
+  // Answers open_again(), and plays nothing.
   void answer_again(std::size_t choice);
-  // Goes on without an answer.
+  // Skips the question.
   Status pass(session::Session& session);
-  // Something has happened: is the goal reached?
+  // Call after the run has changed. Continues if the goal holds.
   Status look(session::Session& session);
   // Plays the model answer, from where the task began.
   Status show(session::Session& session);
-  // To the next or the previous step. REQUIRES: there is one; for next() that nothing is waited
-  // for.
+  // These go to the next or the previous step, if any. next() REQUIRES: the shown step is over.
   Status next(session::Session& session);
   Status back(session::Session& session);
-  // To a step that was shown before.
+  // Goes to a step that was shown before.
   Status go_to(session::Session& session, std::size_t step);
   std::size_t reached_step() const { return furthest_; }
-  // To where the lesson stands.
+  // Moves the session to here().
   Status return_to(session::Session& session) const;
   // Plays the lesson up to here with the model answers, as a new branch from the beginning.
   Status start_over(session::Session& session);
 
-  // Instead of begin(): goes on where `before`, the lesson as it was before its author changed it,
-  // was. Answers to predictions that are still the same are kept.
+  // Call instead of begin() after the author has edited the file. Continues at the step of
+  // `before`, the old walkthrough, and keeps the answers to unchanged questions.
   Status resume(session::Session& session, const Walkthrough& before);
 
-  // Goes on in the words of another language; the run stays as it is. False, and nothing is done:
-  // it is not the same lesson (see differences()).
+  // Switches to a translation and keeps the run. Returns false and changes nothing if the
+  // translation differs in more than wording (see differences()).
   bool retell(Lesson translation);
 
-  // Told before a block is played, and with null behind it.
+  // Called with each block before it is played, and with null afterwards.
   std::function<void(const Commands*)> on_block;
 
  private:
@@ -132,9 +127,9 @@ class Walkthrough {
   std::size_t furthest_ = 0;
   Waits waits_ = Waits::kNothing;
   std::vector<Progress> progress_;  // by step
-  std::map<std::size_t, std::optional<std::size_t>>
-      answers_;                       // by the line of the predict; nullopt: passed
-  std::set<std::size_t> open_again_;  // lines of predicts of the shown step
+  // By Predict::index. A skipped question has nullopt.
+  std::map<std::size_t, std::optional<std::size_t>> answers_;
+  std::set<std::size_t> open_again_;  // skipped questions of the shown step
 };
 
 }  // namespace lesson

@@ -16,13 +16,13 @@ bool is_wide(char32_t code) {
          (code >= 0xFFE0 && code <= 0xFFE6) || (code >= 0x20000 && code <= 0x3FFFD);
 }
 
-// Not at the head of a line.
+// True for punctuation that must not begin a line.
 bool closes(char32_t code) {
   constexpr std::u32string_view kClosing = U"、。，．！？）：；」』】》〉…”’";
   return kClosing.find(code) != std::u32string_view::npos;
 }
 
-// Not at the end of one.
+// True for punctuation that must not end a line.
 bool opens(char32_t code) {
   constexpr std::u32string_view kOpening = U"（「『【《〈“‘";
   return kOpening.find(code) != std::u32string_view::npos;

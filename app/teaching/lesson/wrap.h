@@ -1,4 +1,4 @@
-// Prose for a terminal.
+// Breaks prose into lines, and formats it for a terminal.
 #pragma once
 
 #include <string>
@@ -9,23 +9,22 @@
 
 namespace lesson {
 
-// Columns that the text takes: two for the wide letters of East Asia.
+// Returns the width in terminal columns. Wide East Asian characters take two.
 std::size_t columns_of(std::string_view text);
 
-// Whether a line may end between the two.
+// True if a line may break between the two texts.
 bool breaks_between(std::string_view before, std::string_view after);
-// What must not be torn apart, each with the blank behind it: words, and single letters of Chinese
-// with the punctuation that follows.
+// Splits the text where a line may break: into words, and into single Chinese characters with their
+// punctuation. Each piece includes the blanks after it.
 std::vector<std::string> pieces_of(std::string_view text);
 
-// Lines of at most `width` columns; blanks separate words, and Chinese breaks anywhere but before
-// its punctuation. A word that is too long stands alone.
+// Breaks the text into lines of at most `width` columns. A longer word gets a line of its own.
 std::vector<std::string> wrapped(std::string_view text, std::size_t width);
 
-// With backticks around code, and where a link leads.
+// Puts backticks around code, and appends the targets of links.
 std::string for_terminal(const Text& text);
 
-// Lines for all blocks, a blank line between those that are not items of one list.
+// Formats the blocks with a blank line between them, except between the items of one list.
 std::vector<std::string> for_terminal(const std::vector<Block>& blocks, std::size_t width);
 
 }  // namespace lesson

@@ -28,10 +28,7 @@ void merge(Question& into, const Question& more) {
 
 void merge(LessonLearnt& into, const LessonLearnt& more) {
   // Editing a lesson may change its number of steps, so the newer record wins.
-  const auto newer = [](const LessonLearnt& a, const LessonLearnt& b) {
-    return std::tie(a.at, a.steps, a.file) > std::tie(b.at, b.steps, b.file);
-  };
-  if (newer(more, into)) {
+  if (std::tie(more.at, more.steps, more.file) > std::tie(into.at, into.steps, into.file)) {
     into.steps = more.steps;
     into.file = more.file;
   }

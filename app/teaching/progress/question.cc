@@ -25,9 +25,7 @@ std::vector<QuestionPlace> questions_of(const lesson::Lesson& lesson) {
   std::map<std::string, std::uint64_t> alike;
   for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
     std::uint64_t number = 0;
-    for (const lesson::Part& part : lesson.steps[step].parts) {
-      const auto* predict = std::get_if<lesson::Predict>(&part);
-      if (predict == nullptr) continue;
+    for (const auto* predict : lesson::parts_of<lesson::Predict>(lesson.steps[step])) {
       std::string marks = marks_of(*predict);
       if (const std::uint64_t count = ++alike[marks]; count > 1)
         marks += "-" + std::to_string(count);

@@ -1,9 +1,8 @@
 #include "app/teaching/progress/text.h"
 
-#include <algorithm>
-
 #include "app/checking/readers/json_lines.h"
 #include "app/support/files/text_file.h"
+#include "app/teaching/lesson/lines.h"
 
 namespace progress {
 namespace {
@@ -108,12 +107,8 @@ Read read_learnt(std::string_view kept) {
   // An editor may have saved the file in another encoding.
   const auto plain = files::plain_text(std::string(kept));
   if (!plain || (plain->empty() && !kept.empty())) return {{}, kVersion, 1};
-  std::string_view text = *plain;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    const std::string_view line = text.substr(0, end);
-    text.remove_prefix(std::min(end + 1, text.size()));
-    if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
+  for (const std::string_view line : lesson::lines_of(*plain)) {
+    if (lesson::trimmed(line).empty()) continue;
     const auto object = check::parse_json_object(line);
     const auto version = object && (*object)["raftarium"].text == kFormat
                              ? (*object)["version"].number("version")

@@ -1,5 +1,6 @@
 #include "app/teaching/puzzle/check.h"
 
+#include "app/teaching/lesson/lines.h"
 #include "app/teaching/puzzle/game.h"
 
 namespace puzzle {
@@ -16,10 +17,7 @@ class Check {
 
   Checked run() && {
     auto session = game_.begin();
-    if (!session) {
-      out_.errors.push_back(session.error().message);
-      return std::move(out_);
-    }
+    if (!session) return {{session.error().message}, ""};
     if (game_.solved()) complain("the goal is reached before the player has done anything");
     const explore::Question question = game_.question();
     if (!puzzle_.solution.empty()) play(*session);
@@ -32,7 +30,7 @@ class Check {
  private:
   void complain(const std::string& what) { complain(puzzle_.goal_line, what); }
   void complain(std::size_t line, const std::string& what) {
-    out_.errors.push_back(puzzle_.file + ":" + std::to_string(line) + ": " + what);
+    out_.errors.push_back(lesson::at_line(puzzle_.file, line, what));
   }
 
   void play(session::Session& session) {
@@ -50,11 +48,10 @@ class Check {
     }
   }
 
-  // Breadth first: what is found is a shortest way.
+  // The search is breadth first, so it finds a shortest solution.
   void look_for_less(const explore::Question& question) {
     const auto outcome = explore::search(question, limits_);
     if (!outcome) return complain(outcome.error().message);
-    out_.states += outcome->survey.states;
     const std::uint64_t found = outcome->schedule.size();
     if (found > 0 && (found < puzzle_.fewest || puzzle_.solution.empty())) {
       complain("a shortest way has " + moves(found));
@@ -71,13 +68,12 @@ class Check {
     }
   }
 
-  // In a puzzle where one cannot, nothing may break whatever one does.
+  // If the goal is a refusal, no sequence of moves may violate a property.
   void look_for_a_way(explore::Question question) {
     question.bounds.refused.reset();
     question.bounds.ends = explore::kEveryProperty;
     const auto outcome = explore::search(question, limits_);
     if (!outcome) return complain(outcome.error().message);
-    out_.states += outcome->survey.states;
     if (outcome->broken) {
       complain("it does not hold: " + std::string(check::property_name(*outcome->broken)) +
                " breaks after " + moves(outcome->schedule.size()));
@@ -86,7 +82,7 @@ class Check {
     }
   }
 
-  // As a block `solution` has it.
+  // Returns the moves that the search found, as the text of a block `solution`.
   std::string told(const explore::Outcome& outcome) {
     Game game(puzzle_);
     auto session = game.begin();

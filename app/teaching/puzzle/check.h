@@ -1,8 +1,6 @@
-// Whether all that a puzzle's file says is true: its solution, and that there is no shorter one.
+// Checks that a puzzle's solution works, and that no shorter one exists.
 #pragma once
 
-#include <cstdint>
-#include <functional>
 #include <string>
 #include <vector>
 
@@ -13,11 +11,11 @@ namespace puzzle {
 
 struct Checked {
   std::vector<std::string> errors;  // "FILE:LINE: …"
-  std::string shortest;             // the moves of a way that the file does not have, a line each
-  std::uint64_t states = 0;         // that were searched
+  std::string shortest;             // a shortest solution if the file lacks one, one move per line
 };
 
-// The result is the same for any number of threads. `limits.bytes`: beyond that nothing is proven.
+// The result does not depend on the number of threads. A search that exceeds `limits.bytes` proves
+// nothing.
 Checked check_puzzle(const Puzzle& puzzle, const explore::Limits& limits);
 
 }  // namespace puzzle

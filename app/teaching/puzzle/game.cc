@@ -8,6 +8,7 @@
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/run_scenario.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/lines.h"
 #include "raft/node_name.h"
 #include "raft/quorum.h"
 
@@ -34,10 +35,10 @@ const sim::MessageView* message_of(const sim::ClusterView& view,
   return nullptr;
 }
 
-// Whole nodes send their state in chunks: here it is one.
+// A simulated node sends a snapshot in chunks. In a puzzle it fits into one.
 bool is_state(const sim::MessageView& message) { return message.type == "snapshot-chunk"; }
 
-// By type, way and number among its like, so that it names the same message in every run.
+// Selects a message by type, sender, receiver and position, which are the same in every run.
 sim::MessageSelector selector_of(const sim::ClusterView& view, const sim::MessageView& wanted) {
   sim::MessageSelector out{0, std::string(wanted.type), wanted.from, wanted.to, 0};
   for (const sim::MessageView& message : view.messages) {
@@ -53,12 +54,15 @@ bool leads(const sim::NodeView* node) {
          node->role == sim::RoleName::kLeader;
 }
 
-std::uint64_t newest_fact(const session::Session& session) {
-  return session.facts().empty() ? 0 : session.facts().back().id;
+// The change of members that a puzzle allows for this node: a voter leaves, any other node joins.
+raft::ConfChangeType change_for(const sim::ClusterView& view, raft::NodeId node) {
+  const raft::ConfState* members = view.members();
+  const bool votes = members != nullptr && raft::is_voter(*members, node);
+  return votes ? raft::ConfChangeType::kRemoveNode : raft::ConfChangeType::kAddNode;
 }
 
-// A node makes and sends its state piece by piece, and sends it again while nobody answers. Here it
-// is there at once, and once.
+// A simulated node needs time to make a snapshot, and sends it again until it gets an answer. In a
+// puzzle a snapshot is one message, so wait for it, deliver the answers and drop the copies.
 Status settle_snapshots(session::Session& session) {
   constexpr int kLongest = 20;  // ticks
   const auto makes = [](const sim::NodeView& node) { return node.making_snapshot; };
@@ -83,38 +87,30 @@ Status settle_snapshots(session::Session& session) {
   return ok();
 }
 
-// What is left of one kind, or why there is none.
-Status spend(std::uint64_t left, const char* what) {
-  if (left > 0) return ok();
-  return not_now(tr(what));
-}
+struct LimitedMove {
+  MoveKind kind;
+  std::uint64_t Left::*left;
+  const char* used_up;
+};
+constexpr LimitedMove kLimitedMoves[] = {
+    {MoveKind::kCampaign, &Left::elections, tr_later("there is no election left")},
+    {MoveKind::kPropose, &Left::writes, tr_later("there is no write left")},
+    {MoveKind::kCrash, &Left::crashes, tr_later("there is no crash left")},
+    {MoveKind::kChange, &Left::changes, tr_later("there is no change of members left")},
+    {MoveKind::kTransfer, &Left::transfers, tr_later("there is no handover left")},
+    {MoveKind::kRead, &Left::reads, tr_later("there is no read left")},
+    {MoveKind::kCompact, &Left::compactions, tr_later("there is no compaction left")},
+    {MoveKind::kDuplicate, &Left::duplicates, tr_later("there is no duplicate left")},
+};
 
 Status allowed(const Left& left, MoveKind kind) {
-  switch (kind) {
-    case MoveKind::kCampaign:
-      return spend(left.elections, tr_later("there is no election left"));
-    case MoveKind::kPropose:
-      return spend(left.writes, tr_later("there is no write left"));
-    case MoveKind::kCrash:
-      return spend(left.crashes, tr_later("there is no crash left"));
-    case MoveKind::kChange:
-      return spend(left.changes, tr_later("there is no change of members left"));
-    case MoveKind::kTransfer:
-      return spend(left.transfers, tr_later("there is no handover left"));
-    case MoveKind::kRead:
-      return spend(left.reads, tr_later("there is no read left"));
-    case MoveKind::kCompact:
-      return spend(left.compactions, tr_later("there is no compaction left"));
-    case MoveKind::kDuplicate:
-      return spend(left.duplicates, tr_later("there is no duplicate left"));
-    case MoveKind::kSync:
-    case MoveKind::kDeliver:
-      return ok();
+  for (const LimitedMove& limited : kLimitedMoves) {
+    if (limited.kind == kind && left.*limited.left == 0) return not_now(tr(limited.used_up));
   }
   return ok();
 }
 
-// A command as the move that it is, if it is one.
+// Converts a command to a step of the search, or says why it is not a possible move.
 class MoveReader {
  public:
   MoveReader(const Puzzle& puzzle, const sim::ClusterView& view) : puzzle_(puzzle), view_(view) {}
@@ -153,10 +149,7 @@ class MoveReader {
     RAFT_TRY(leading(view_.leader));
     if (command.change.changes.size() != 1) return not_now(tr("one member changes at a time here"));
     const raft::ConfChangeSingle& change = command.change.changes.front();
-    const raft::ConfState* members = view_.members();
-    const bool votes = members != nullptr && raft::is_voter(*members, change.node);
-    const auto fits = votes ? raft::ConfChangeType::kRemoveNode : raft::ConfChangeType::kAddNode;
-    if (change.node.value > puzzle_.bounds.nodes || change.type != fits)
+    if (change.node.value > puzzle_.bounds.nodes || change.type != change_for(view_, change.node))
       return not_now(tr("a voter goes, or one that went comes back"));
     return Step{MoveKind::kChange, view_.leader, change.node, {}};
   }
@@ -222,10 +215,9 @@ Result<session::Session> Game::begin() {
   made_.clear();
   before_ = 0;
   for (const MoveLine& move : puzzle_.before) {
-    if (const Status made = make(session, move.command); !made) {
+    if (const Status made = make(session, move.command); !made)
       return Error{made.error().code,
-                   puzzle_.file + ":" + std::to_string(move.line) + ": " + made.error().message};
-    }
+                   lesson::at_line(puzzle_.file, move.line, made.error().message)};
   }
   before_ = made_.size();
   begin_ = session.position();
@@ -247,19 +239,16 @@ Status Game::can(session::Session& session, const sim::Command& command) const {
 Status Game::make(session::Session& session, const sim::Command& command) {
   RAFT_TRY_ASSIGN(Step step, step_of(session, command));
   Made move;
-  // Numbers of messages are another run's.
-  if (const auto* deliver = std::get_if<sim::Deliver>(&command)) {
-    const sim::ClusterView& view = session.view();
-    move.line = scenario::print(
-        sim::Command{sim::Deliver{selector_of(view, *message_of(view, deliver->message))}});
-  } else if (const auto* twice = std::get_if<sim::Duplicate>(&command)) {
-    const sim::ClusterView& view = session.view();
-    move.line = scenario::print(
-        sim::Command{sim::Duplicate{selector_of(view, *message_of(view, twice->message))}});
-  } else {
-    move.line = scenario::print(command);
-  }
-  const std::uint64_t newest = newest_fact(session);
+  // Message ids differ between runs, so the line must not contain them.
+  const auto without_id = [&session](const sim::MessageSelector& selector) {
+    return selector_of(session.view(), *message_of(session.view(), selector));
+  };
+  sim::Command written = command;
+  if (auto* once = std::get_if<sim::Deliver>(&written)) once->message = without_id(once->message);
+  if (auto* twice = std::get_if<sim::Duplicate>(&written))
+    twice->message = without_id(twice->message);
+  move.line = scenario::print(written);
+  const std::uint64_t newest = session.facts().empty() ? 0 : session.facts().back().id;
   const std::size_t violations = session.violations().size();
   const Left now = left();
   explore::Hand hand(session, puzzle_.bounds, puzzle_.bounds.crashes - now.crashes,
@@ -278,10 +267,10 @@ Status Game::make(session::Session& session, const sim::Command& command) {
   }
   move.step = std::move(step);
   move.reached = reached(session, move, violations);
-  // So that the moves do not stand at one instant; nothing happens meanwhile.
+  // Let one tick pass, so that each move has its own time. Nothing happens during it.
   session.tick(sim::ticks(1));
   if (puzzle_.bounds.compactions > 0) RAFT_TRY(settle_snapshots(session));
-  move.behind = session.position();
+  move.end = session.position();
   made_.push_back(std::move(move));
   return ok();
 }
@@ -324,11 +313,8 @@ std::vector<Move> Game::moves(session::Session& session) const {
     add(sim::Crash{node.id});
     add(sim::Transfer{node.id});
     add(sim::Compact{node.id});
-    const raft::ConfState* members = view.members();
-    const bool votes = members != nullptr && raft::is_voter(*members, node.id);
     sim::Change change;
-    change.change.changes.push_back(
-        {votes ? raft::ConfChangeType::kRemoveNode : raft::ConfChangeType::kAddNode, node.id});
+    change.change.changes.push_back({change_for(view, node.id), node.id});
     add(change);
   }
   for (const sim::MessageView& message : view.messages) {
@@ -357,19 +343,19 @@ Result<sim::Command> Game::command_of(session::Session& session, const Step& ste
 
 void Game::look(const session::Session& session) {
   const sim::Position now = session.position();
-  while (made_.size() > before_ && session::is_before(now, made_.back().behind)) made_.pop_back();
+  while (made_.size() > before_ && session::is_before(now, made_.back().end)) made_.pop_back();
 }
 
 Status Game::resume(session::Session& session) {
   look(session);
-  const sim::Position end = count() == 0 ? begin_ : made_.back().behind;
+  const sim::Position end = count() == 0 ? begin_ : made_.back().end;
   return session.position() == end ? ok() : session.seek(session::AtPosition{end});
 }
 
 bool Game::step_back(session::Session& session) {
   look(session);
   if (count() == 0) return false;
-  const sim::Position to = made_.size() == before_ + 1 ? begin_ : made_[made_.size() - 2].behind;
+  const sim::Position to = made_.size() == before_ + 1 ? begin_ : made_[made_.size() - 2].end;
   if (!session.seek(session::AtPosition{to})) return false;
   made_.pop_back();
   return true;
@@ -380,34 +366,8 @@ Left Game::left() const {
   Left out{bounds.campaigns, bounds.writes,    bounds.crashes,     bounds.duplicates,
            bounds.changes,   bounds.transfers, bounds.compactions, bounds.reads};
   for (const Made& move : made_) {
-    switch (move.step.kind) {
-      case MoveKind::kCampaign:
-        --out.elections;
-        break;
-      case MoveKind::kPropose:
-        --out.writes;
-        break;
-      case MoveKind::kCrash:
-        --out.crashes;
-        break;
-      case MoveKind::kChange:
-        --out.changes;
-        break;
-      case MoveKind::kTransfer:
-        --out.transfers;
-        break;
-      case MoveKind::kRead:
-        --out.reads;
-        break;
-      case MoveKind::kCompact:
-        --out.compactions;
-        break;
-      case MoveKind::kDuplicate:
-        --out.duplicates;
-        break;
-      case MoveKind::kSync:
-      case MoveKind::kDeliver:
-        break;
+    for (const LimitedMove& limited : kLimitedMoves) {
+      if (limited.kind == move.step.kind) --(out.*limited.left);
     }
   }
   return out;

@@ -1,6 +1,5 @@
-// A puzzle that is being played: every move is one of those of a search, so that their count stands
-// against the fewest possible. The run belongs to somebody else, who may go back in it between two
-// moves.
+// A puzzle in play. The player has the same moves as the search, so their count can be compared
+// with the fewest possible. The caller owns the session, and may go back in it between moves.
 #pragma once
 
 #include <optional>
@@ -12,32 +11,32 @@
 
 namespace puzzle {
 
-// What a core refused, and for which rule.
+// A fact in which a core refused something, and the rule that it followed.
 struct Refusal {
   explore::Defence rule = explore::Defence::kOlderLog;
   sim::Fact fact;
 };
 
+// A move that has been made.
 struct Made {
   explore::Step step;
-  std::string line;  // as a solution has it
-  sim::Position behind;
+  std::string line;   // its line in a block `solution`
+  sim::Position end;  // where the run stands after it
   std::vector<Refusal> refusals;
-  bool reached = false;  // the goal
+  bool reached = false;  // it reached the goal
 };
 
-// What is left of the moves that are counted.
+// How many moves of each limited kind are left.
 struct Left {
   std::uint64_t elections = 0, writes = 0, crashes = 0, duplicates = 0, changes = 0, transfers = 0,
                 compactions = 0, reads = 0;
-  bool operator==(const Left&) const = default;
 };
 
-// Something that can be done.
+// A move that is possible now.
 struct Move {
   sim::Command command;
-  raft::NodeId node;          // at which it happens, or where the message arrives
-  std::uint64_t message = 0;  // its number; 0: it is none
+  raft::NodeId node;          // where it happens, or where the message arrives
+  std::uint64_t message = 0;  // the id of its message; 0: none
 };
 
 class Game {
@@ -45,35 +44,34 @@ class Game {
   explicit Game(Puzzle puzzle) : puzzle_(std::move(puzzle)) {}
 
   const Puzzle& puzzle() const { return puzzle_; }
-  // The puzzle's cluster, as the player finds it. Errors name the puzzle's file.
+  // Starts the cluster and makes the moves of the block `before`. Errors name the puzzle's file.
   Result<session::Session> begin();
 
-  // Errors: it is no move of this puzzle, or cannot be made now: a sentence. Then nothing has
-  // changed.
+  // Fails, and changes nothing, if the command is not a possible move. The error is for the player.
   Status make(session::Session& session, const sim::Command& command);
-  // Why the command is no move now; ok: it is one.
+  // Checks whether the command is a possible move, without making it.
   Status can(session::Session& session, const sim::Command& command) const;
-  // All that can be done now: nodes first, then messages.
+  // Returns all possible moves: those of nodes first, then those of messages.
   std::vector<Move> moves(session::Session& session) const;
 
-  // The command that is this step of a search. Errors: whole nodes went another way.
+  // Returns the command for a step of the search. Fails if the simulated nodes cannot repeat what
+  // the search's bare cores did.
   Result<sim::Command> command_of(session::Session& session, const explore::Step& step) const;
 
-  // Somebody may have gone elsewhere in the run: moves that lie behind it are no longer made.
+  // Forgets the moves after the session's position, because the player may have gone back.
   void look(const session::Session& session);
-  // The same, and the run stands right behind the last move again: the next one shall not begin
-  // in the middle of another.
+  // Like look(), and also seeks to the end of the last move, so that moves never overlap.
   Status resume(session::Session& session);
-  // One move back. False: there is none.
+  // Undoes the last move. Returns false if there is none.
   bool step_back(session::Session& session);
 
   std::uint64_t count() const { return made_.size() - before_; }
-  const std::vector<Made>& made() const { return made_; }  // with those of before
+  const std::vector<Made>& made() const { return made_; }  // including the block `before`
   bool solved() const { return !made_.empty() && made_.back().reached; }
   Left left() const;
-  // The moves so far, a line each: what a block `solution` holds.
+  // Returns the player's moves as the text of a block `solution`.
   std::string solution() const;
-  // What a search is asked for to find the fewest moves from here on.
+  // Returns the question for a search of the fewest moves from here.
   explore::Question question() const;
 
  private:
@@ -82,7 +80,7 @@ class Game {
 
   Puzzle puzzle_;
   std::vector<Made> made_;
-  std::size_t before_ = 0;  // of them were made when the player began
+  std::size_t before_ = 0;  // number of moves from the block `before`
   sim::Position begin_;
 };
 

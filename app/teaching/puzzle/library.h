@@ -1,5 +1,4 @@
-// Where puzzles lie. They are named as lessons are: NN-name.md, and a translation in the folder zh
-// beside them.
+// Finds and loads puzzle files. They are named like lessons: NN-name.md and zh/NN-name.md.
 #pragma once
 
 #include <optional>
@@ -9,10 +8,10 @@
 
 namespace puzzle {
 
-// The folder of those that come with the program. Empty: there is none.
+// Returns the folder of the bundled puzzles, or an empty string if there is none.
 std::string puzzles_folder();
 
-// A file read and parsed. `error`: it cannot be read.
+// `error` is set if the file cannot be read.
 struct Loaded {
   Parsed parsed;
   std::optional<Error> error;

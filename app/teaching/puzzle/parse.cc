@@ -1,10 +1,9 @@
-// A puzzle's file: front matter, a story, the block `puzzle`, moves, hints, and what is behind it.
+// Parses a puzzle file.
 #include <algorithm>
 #include <array>
 
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
-#include "app/simulation/scenario/text.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 #include "app/teaching/lesson/blocks.h"
@@ -40,20 +39,16 @@ constexpr std::array kCounts = {
 };
 constexpr std::uint64_t kMostMoves = 99;
 
-std::string first_word(std::string_view line, std::string_view& rest) {
-  const std::size_t end = std::min(line.find_first_of(" \t"), line.size());
-  rest = trimmed(line.substr(end));
-  return characters::in_small_letters(line.substr(0, end));
+// Removes the first word from `text`, and returns it in lower case.
+std::string take_keyword(std::string_view& text) {
+  return characters::in_small_letters(lesson::take_word(text));
 }
 
-std::size_t control_character(std::string_view text) {
-  const auto found = std::find_if(text.begin(), text.end(), [](char c) {
-    return (static_cast<unsigned char>(c) < 0x20 && c != '\n' && c != '\t') || c == 0x7F;
-  });
-  return found == text.end() ? std::string::npos : static_cast<std::size_t>(found - text.begin());
+bool is_control(char c) {
+  return (static_cast<unsigned char>(c) < 0x20 && c != '\n' && c != '\t') || c == 0x7F;
 }
 
-// The lines of a block that say something, with their numbers.
+// Calls `take` with the number and text of each line that is neither blank nor a comment.
 template <class Take>
 void each_line(const Block& block, const Take& take) {
   const std::string plain = characters::with_plain_blanks(block.code);
@@ -69,7 +64,7 @@ class Reader {
  public:
   Reader(std::string text, const std::string& file) : text_(std::move(text)), file_(file) {
     out_.file = file;
-    // What a player does not get is not there.
+    // The player has only the moves that the file grants.
     out_.bounds.campaigns = 0;
     out_.bounds.crashes = 0;
     out_.bounds.writes = 0;
@@ -78,16 +73,8 @@ class Reader {
   Parsed read() && {
     read_blocks();
     if (complaints_.empty()) finish();
-    Parsed parsed;
-    std::stable_sort(complaints_.begin(), complaints_.end(),
-                     [](const Complaint& a, const Complaint& b) { return a.first < b.first; });
-    for (const auto& [line, what] : complaints_) {
-      const bool column = !what.empty() && what[0] >= '0' && what[0] <= '9';
-      parsed.errors.push_back(file_ + ":" + std::to_string(line) + (column ? ":" : ": ") +
-                              characters::explained(what));
-    }
-    if (parsed.errors.empty()) parsed.puzzle = std::move(out_);
-    return parsed;
+    if (complaints_.empty()) return {std::move(out_), {}};
+    return {std::nullopt, lesson::errors_of(file_, complaints_)};
   }
 
  private:
@@ -100,19 +87,14 @@ class Reader {
       return complain(1, "is larger than " + std::to_string(lesson::kMaxLessonBytes >> 10) +
                              " KiB, which no puzzle is");
     }
-    if (const std::size_t at = control_character(text_); at != std::string::npos) {
-      const auto line =
-          std::count(text_.begin(), text_.begin() + static_cast<std::ptrdiff_t>(at), '\n');
-      return complain(static_cast<std::size_t>(line) + 1, "a control character, which is no text");
+    if (const auto at = std::find_if(text_.begin(), text_.end(), is_control); at != text_.end()) {
+      return complain(lesson::line_of(text_, static_cast<std::size_t>(at - text_.begin())),
+                      "a control character, which is no text");
     }
     lesson::FrontMatter front = lesson::read_front_matter(text_, complaints_);
     out_.title = std::move(front.title);
     out_.point = std::move(front.goal);
-    std::string_view body = text_;
-    for (std::size_t i = 0; i < front.lines; ++i) {
-      const std::size_t end = body.find('\n');
-      body.remove_prefix(end == std::string_view::npos ? body.size() : end + 1);
-    }
+    const std::string_view body = lesson::after_lines(text_, front.lines);
     auto blocks = lesson::parse_markdown(body, file_, front.lines + 1);
     if (!blocks) return complain(front.lines + 1, blocks.error().message);
     for (Block& block : *blocks) take(std::move(block));
@@ -124,7 +106,7 @@ class Reader {
     (block_line_ == 0 ? out_.story : out_.behind).push_back(std::move(block));
   }
 
-  // False: it is plain code.
+  // Returns false if the block is plain code.
   bool take_fenced(const Block& block) {
     const std::string word =
         characters::in_small_letters(characters::with_plain_blanks(trimmed(block.info)));
@@ -148,10 +130,9 @@ class Reader {
     return true;
   }
 
-  // A line of the block `puzzle`.
-  void rule(std::size_t number, std::string_view line) {
-    std::string_view rest;
-    const std::string word = first_word(line, rest);
+  // Reads one line of the block `puzzle`.
+  void rule(std::size_t number, std::string_view rest) {
+    const std::string word = take_keyword(rest);
     const std::string name = characters::in_small_letters(rest);
     const auto count = std::find_if(kCounts.begin(), kCounts.end(),
                                     [&](const Count& each) { return each.word == word; });
@@ -211,8 +192,8 @@ class Reader {
     if (!out_.goal.source.empty()) return complain(line, "a puzzle has one goal");
     out_.goal.source = std::string(text);
     out_.goal_line = line;
-    std::string_view rest;
-    const std::string word = first_word(text, rest);
+    std::string_view rest = text;
+    const std::string word = take_keyword(rest);
     if (word == "violation") {
       out_.goal.violation = check::property_of(characters::in_small_letters(rest));
       if (!out_.goal.violation) complain(line, "there is no property '" + shown(rest) + "'");
@@ -234,9 +215,8 @@ class Reader {
     }
   }
 
-  void fewest(std::size_t line, std::string_view text) {
-    std::string_view rest;
-    const std::string number = first_word(text, rest);
+  void fewest(std::size_t line, std::string_view rest) {
+    const std::string number = take_keyword(rest);
     out_.proven = rest != "known";
     if (!rest.empty() && out_.proven)
       complain(line, "fewest expects a number, and `known` behind it if it is not proven");
@@ -258,14 +238,14 @@ class Reader {
     });
   }
 
-  // The bounds hold for what was done before, too.
+  // Checks that nothing is missing, and adds the moves of the block `before` to the bounds.
   void finish() {
     if (block_line_ == 0) return complain(1, "expected a block `puzzle`");
     if (out_.goal.source.empty()) return complain(block_line_, "goal is missing");
     if (out_.task.empty()) {
       return complain(block_line_, "expected a block `task`: what is the player to bring about?");
     }
-    // Whoever writes a puzzle gets both from its check.
+    // Both may be missing at first, because `lesson check` finds them for the author.
     if (out_.fewest == 0 && !out_.solution.empty()) {
       return complain(block_line_, "fewest is missing");
     }
@@ -283,7 +263,7 @@ class Reader {
     }
     bounds.sure_disks = !slow_disks_;
     bounds.each_sync = slow_disks_;
-    // A message that hands over may arrive twice.
+    // A duplicate of the message that transfers leadership may start another election.
     bounds.terms =
         bounds.campaigns + bounds.transfers + (bounds.transfers > 0 ? bounds.duplicates : 0);
     bounds.entries = bounds.terms + bounds.writes + bounds.changes + bounds.compactions;
@@ -302,7 +282,7 @@ class Reader {
   const std::string& file_;
   Puzzle out_;
   std::vector<Complaint> complaints_;
-  std::size_t block_line_ = 0;  // of `puzzle`; 0: not yet
+  std::size_t block_line_ = 0;  // line of the block `puzzle`; 0: not seen yet
   bool slow_disks_ = false;
 };
 
@@ -333,20 +313,19 @@ Parsed parse_puzzle(std::string_view text, const std::string& file) {
 
 std::vector<std::string> differences(const Puzzle& original, const Puzzle& translation) {
   std::vector<std::string> out;
-  const auto differ = [&](std::size_t line, const std::string& what) {
-    out.push_back(translation.file + ":" + std::to_string(line) + ": " + what + " than in " +
-                  original.file);
+  const auto differ = [&](const std::string& what) {
+    out.push_back(lesson::at_line(translation.file, translation.goal_line,
+                                  what + " than in " + original.file));
   };
   const bool same_rules =
       original.bounds == translation.bounds && original.goal.source == translation.goal.source &&
       original.fewest == translation.fewest && original.proven == translation.proven;
-  if (!same_rules) differ(translation.goal_line, "the block `puzzle` says other things");
+  if (!same_rules) differ("the block `puzzle` says other things");
   if (joined(original.before) != joined(translation.before))
-    differ(translation.goal_line, "the block `before` has other moves");
+    differ("the block `before` has other moves");
   if (joined(original.solution) != joined(translation.solution))
-    differ(translation.goal_line, "the block `solution` has other moves");
-  if (original.hints.size() != translation.hints.size())
-    differ(translation.goal_line, "there are more or fewer hints");
+    differ("the block `solution` has other moves");
+  if (original.hints.size() != translation.hints.size()) differ("there are more or fewer hints");
   return out;
 }
 

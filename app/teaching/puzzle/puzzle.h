@@ -1,5 +1,5 @@
-// A puzzle as it is read from its file: a small cluster, what the player may do to it, and what he
-// is to bring about. Plain values; docs/puzzles.md describes the file.
+// The data of a puzzle file: a small cluster, the moves that the player may make, and the goal.
+// docs/puzzles.md describes the format.
 #pragma once
 
 #include <cstdint>
@@ -13,10 +13,10 @@
 
 namespace puzzle {
 
-// Compared behind every move. One of the three is there.
+// The goal is tested after every move. Exactly one of the three optionals is set.
 struct Goal {
   std::optional<check::Property> violation;
-  std::optional<explore::Defence> refused;  // nothing can break: a core refuses what would
+  std::optional<explore::Defence> refused;  // a core must refuse something under this rule
   std::optional<scenario::Predicate> predicate;
   std::string source;  // as written
 };
@@ -31,25 +31,25 @@ struct MoveLine {
 struct Puzzle {
   std::string file;  // as errors name it
   std::string title;
-  std::string point;                  // one sentence: what one understands afterwards
-  std::vector<lesson::Block> story;   // before
-  std::vector<lesson::Block> task;    // what the player is to bring about, in one sentence
-  std::vector<lesson::Block> behind;  // once it is solved
-  std::vector<lesson::Hint> hints;    // from the gentlest on
+  std::string point;                  // one sentence: what the puzzle teaches
+  std::vector<lesson::Block> story;   // shown at the start
+  std::vector<lesson::Block> task;    // the goal, in one sentence
+  std::vector<lesson::Block> behind;  // shown after the puzzle is solved
+  std::vector<lesson::Hint> hints;    // the smallest hint first
 
-  explore::Bounds bounds;  // with the moves of `before`
+  explore::Bounds bounds;  // including the moves of `before`
   Goal goal;
   std::size_t goal_line = 1;
   std::uint64_t fewest = 0;        // moves; those of `before` do not count
-  bool proven = true;              // else it is the best that is known
-  std::vector<MoveLine> before;    // made when the player begins
-  std::vector<MoveLine> solution;  // that many moves
+  bool proven = true;              // false: `fewest` is only the best known result
+  std::vector<MoveLine> before;    // made before the player begins
+  std::vector<MoveLine> solution;  // has `fewest` moves
 
-  // Nothing in it is broken: the point is that one cannot.
+  // True if the puzzle shows that Raft's rules withstand the player's attack.
   bool holds() const { return goal.refused.has_value(); }
 };
 
-// The text has a block `puzzle`: it is one, and no lesson.
+// True if the text has a block `puzzle`, which makes it a puzzle and not a lesson.
 bool is_puzzle(std::string_view text);
 
 struct Parsed {
@@ -58,8 +58,8 @@ struct Parsed {
 };
 Parsed parse_puzzle(std::string_view text, const std::string& file);
 
-// What must be the same in a puzzle and its translation and is not; errors name `translation`'s
-// file and line.
+// Returns an error for each way in which the translation differs in more than wording. The errors
+// name the translation's file and line.
 std::vector<std::string> differences(const Puzzle& original, const Puzzle& translation);
 
 }  // namespace puzzle

@@ -1,7 +1,7 @@
 #include "app/teaching/puzzle/text_play.h"
 
-#include <algorithm>
 #include <string>
+#include <utility>
 
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
@@ -36,20 +36,17 @@ class Player {
     say(tr("Your task"));
     say(puzzle_.task);
     say(tr("Type the number of a move, or a command; back, again and hint help."));
-    for (bool shown = false; !game_.solved(); shown = true) {
-      if (!shown || moved_) show_moves();
-      moved_ = false;
+    while (!game_.solved()) {
+      if (std::exchange(moved_, false)) show_moves();
       const auto line = in_.line();
       if (!line && !in_.ended()) return in_.ended().error();
       if (!line) return false;
       take(characters::as_meant(lesson::trimmed(*line)));
     }
-    const std::string count = std::to_string(game_.count()),
-                      fewest = std::to_string(puzzle_.fewest);
+    const std::uint64_t count = game_.count(), fewest = puzzle_.fewest;
     out_("");
-    out_(game_.count() > puzzle_.fewest
-             ? tr("Solved with {1} moves; it can be done with {2}.", count, fewest)
-             : tr("Solved with {1} moves. There are no fewer.", count));
+    out_(count > fewest ? tr("Solved with {1} moves; it can be done with {2}.", count, fewest)
+                        : tr("Solved with {1} moves. There are no fewer.", count));
     say(puzzle_.behind);
     say(puzzle_.point);
     return true;
@@ -69,8 +66,8 @@ class Player {
     out_("");
     shown_ = game_.moves(session_);
     for (std::size_t i = 0; i < shown_.size(); ++i) {
-      const std::string number = std::to_string(i + 1);
-      out_((i < 9 ? "  " : " ") + number + "  " + scenario::print(shown_[i].command));
+      out_((i < 9 ? "  " : " ") + std::to_string(i + 1) + "  " +
+           scenario::print(shown_[i].command));
     }
     if (shown_.empty()) out_(tr("No moves are left."));
   }
@@ -98,7 +95,7 @@ class Player {
     out_(tr("There is no further hint"));
   }
 
-  // What came of it is told: the newest fact with a reason, and what a core refused.
+  // Makes the move, and prints each decision of a core that has a reason.
   void make(const sim::Command& command) {
     const std::uint64_t before = session_.facts().empty() ? 0 : session_.facts().back().id;
     if (const Status made = game_.make(session_, command); !made) return out_(made.error().message);
@@ -121,7 +118,7 @@ class Player {
   std::size_t width_;
   std::vector<Move> shown_;
   std::size_t hints_ = 0;
-  bool moved_ = false;
+  bool moved_ = true;  // the list of moves must be printed again
 };
 
 }  // namespace

@@ -1,4 +1,4 @@
-// A puzzle in the terminal: the moves as a list, and one of them at a time on `in`.
+// Plays a puzzle in the terminal: lists the possible moves, and reads the player's choice.
 #pragma once
 
 #include <functional>
@@ -9,9 +9,8 @@
 
 namespace puzzle {
 
-// Where `in` ends the player has given up. Errors: the puzzle cannot begin; begins with its place.
-// Or a line of `in` is too long to be one.
-// True: it was solved.
+// Returns true if the puzzle was solved, or false if `in` ends first. Fails if the puzzle cannot
+// start, or if a line of `in` is too long.
 Result<bool> play_as_text(const Puzzle& puzzle, std::istream& in,
                           const std::function<void(std::string_view line)>& out, std::size_t width);
 

@@ -9,7 +9,7 @@
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/scenario/print.h"
-#include "app/support/files/text_file.h"
+#include "app/teaching/lesson/library.h"
 
 namespace ui {
 
@@ -50,7 +50,7 @@ void Guide::toggle_list() {
   state_.welcome_open = false;
   if (!state_.lessons_open) return;
   find_lessons();
-  state_.faults_open = false;  // the list takes the faults' place
+  state_.faults_open = false;  // the list and the faults share one place
 }
 
 void Guide::find_lessons() {
@@ -71,8 +71,7 @@ void Guide::speak() {
 
 // Loads all of the lesson's characters at once, so that no step has to wait for the fonts.
 void Guide::expect(const std::string& path) {
-  if (const auto text = files::read_text_file(path, 16 * lesson::kMaxLessonBytes))
-    look_.expect_drawn(*text);
+  if (const auto text = lesson::read_lesson_file(path)) look_.expect_drawn(*text);
 }
 
 bool Guide::shares_pane() const { return look_.units_wide() < kLessonBesideFrom; }
@@ -81,8 +80,6 @@ bool Guide::in_lecture() const {
   return lecture_ || state_.presenter.notes || state_.presenter.wall;
 }
 
-bool Guide::shows_movement() const { return moves_ && !in_lecture() && !state_.reduced_motion; }
-
 void Guide::go_on(const sim::Position& from, bool reached, const Step& step) {
   lesson::Walkthrough& walk = lesson()->walk();
   const std::size_t number = walk.step();
@@ -90,7 +87,7 @@ void Guide::go_on(const sim::Position& from, bool reached, const Step& step) {
                                walk.goal_reached() || reached, true};
   const Status played = step(walk);
   after(played);
-  if (!played || !shows_movement()) return;
+  if (!played || !moves_ || in_lecture() || state_.reduced_motion) return;
   if (walk.step() != number) movement = {};
   show_movement(from, movement);
 }
@@ -129,9 +126,7 @@ void Guide::pass_missing_time() {
   if (!way) return;
   // If the task is only to wait, give the learner time to read the text first. Space starts at
   // once.
-  const lesson::Commands* answer = walk.shown_step().by_hand();
-  const bool waits = answer == nullptr || lesson::only_waits(*answer);
-  playback_.move(*std::move(way), waits ? 4 : 1);
+  playback_.move(*std::move(way), task_is_to_wait(walk.shown_step()) ? 4 : 1);
   state_.notice = tr("The goal only needs more time, so time is running");
 }
 
@@ -151,7 +146,7 @@ void Guide::after(const Status& done, bool own_run) {
   run.own_run = own_run;
   run.movement.reset();
   playback_.stand();
-  missing_.forget();
+  missing_ = {};
   state_.playing = false;
   state_.notice.clear();
   state_.console.error.clear();
@@ -196,10 +191,8 @@ void Guide::stop_at_goal() {
 // Brings the node, log entry or page that the lesson's focus names into view.
 void Guide::turn_to_focus() {
   const lesson::Focus* focus = lesson()->walk().focus();
-  const std::optional<std::size_t> line =
-      focus ? std::optional<std::size_t>(focus->line) : std::nullopt;
-  if (line == lesson()->focus_line) return;
-  lesson()->focus_line = line;
+  const std::size_t line = focus ? focus->line : 0;
+  if (std::exchange(lesson()->focus_line, line) == line) return;
   if (focus == nullptr) return;
   for (const lesson::FocusItem& item : focus->items) {
     if (item.kind == lesson::FocusKind::kNode && session_.view().node(item.node) != nullptr) {
@@ -227,7 +220,7 @@ void Guide::follow() {
     (void)reload();
   }
   LessonRun& run = *lesson();
-  // In a small window the lesson has the pane's place; a click on a node brings the inspector.
+  // In a small window the lesson replaces the right pane. A click on a node opens the pane again.
   if (std::exchange(run.fresh, false)) state_.pane_open = !shares_pane();
   run.moves = playback_.moves();
   if (run.movement) {

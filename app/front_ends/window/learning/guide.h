@@ -76,7 +76,6 @@ class Guide {
   void show_movement(const sim::Position& from, LessonRun::Movement movement);
   void arrive();
   bool in_lecture() const;
-  bool shows_movement() const;
   void pass_missing_time();
   void after(const Status& done, bool own_run = false);
   void stop_at_goal();

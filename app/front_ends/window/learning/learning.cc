@@ -58,12 +58,8 @@ void Learning::follow() {
 void Learning::look(const LessonRun& run) {
   const lesson::Walkthrough& walk = run.walk();
   Seen now{walk.lesson().steps.data(), run.path(), {}, walk.reached_step(), walk.finished()};
-  for (const lesson::Step& step : walk.lesson().steps) {
-    for (const lesson::Part& part : step.parts) {
-      if (const auto* predict = std::get_if<lesson::Predict>(&part))
-        now.answers.push_back(walk.answer_to(*predict));
-    }
-  }
+  for (const auto* predict : lesson::parts_of<lesson::Predict>(walk.lesson().steps))
+    now.answers.push_back(walk.answer_to(*predict));
   if (now == seen_) return;
   const std::string name = lesson::name_of(run.path());
   // A lesson keeps its answers when it is reloaded or switches language.
@@ -201,7 +197,7 @@ const std::vector<AskedAgain>& Learning::to_ask_again() {
     if (std::none_of(lesson.questions.begin(), lesson.questions.end(), due)) continue;
     const std::string path = path_of(name, lesson.file);
     if (path.empty()) continue;
-    // A question that was changed since has other marks, so it is not asked again.
+    // A question that the author has changed has a different id, so it is not asked again.
     for (const progress::QuestionPlace& question : catalogued(path).questions) {
       const auto found = lesson.questions.find(question.marks);
       if (found != lesson.questions.end() && due(*found))

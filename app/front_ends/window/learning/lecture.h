@@ -39,7 +39,7 @@ class Lecture {
   // --- Return to a known state. The abandoned part of the run is kept as a branch.
   void scene_from_start();
   void lesson_from_start();
-  // Goes to the start of the run's first election.
+  // Goes to the moment at which the run's first leader was elected.
   void healthy_cluster();
 
  private:

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/front_matter.h"
 #include "app/teaching/lesson/library.h"
@@ -69,24 +68,18 @@ std::optional<Page> LessonRun::focused_page() const {
 
 std::vector<LessonEntry> lesson_entries(words::Language language) {
   std::vector<LessonEntry> out;
-  const auto paths = lesson::lessons_in(lesson::lessons_folder());
+  const bool chinese = language == words::Language::kChinese;
+  const auto paths = lesson::lessons_in(lesson::lessons_folder(), chinese);
   if (!paths) return out;
-  for (const std::string& original : *paths) {
-    if (lesson::is_translation(original)) continue;
-    const std::string translated = lesson::translation_path(original);
-    const bool chinese =
-        language == words::Language::kChinese && std::filesystem::exists(translated);
-    const std::string& path = chinese ? translated : original;
-    const auto text = files::read_text_file(path, 16 * lesson::kMaxLessonBytes);
+  for (const std::string& path : *paths) {
     // List a broken lesson too. Its errors are reported when it is opened.
-    std::vector<lesson::Complaint> ignored;
-    const lesson::FrontMatter read = lesson::read_front_matter(text ? *text : "", ignored);
+    const lesson::FrontMatter read = lesson::front_matter_of(path);
     const auto number = lesson::number_of(path);
     out.push_back({path, lesson::name_of(path), number ? std::to_string(*number) : "",
                    read.title.empty() ? lesson::name_of(path) : read.title, read.goal, read.minutes,
                    false});
   }
-  add_lectures(language == words::Language::kChinese, out);
+  add_lectures(chinese, out);
   return out;
 }
 
@@ -119,8 +112,7 @@ bool LessonRun::speak(words::Language language) {
   path_ = twin;
   next_path_ = lesson::next_beside(path_);
   written_ = time_of(path_);
-  const lesson::Focus* focus = walk_.focus();
-  focus_line = focus ? std::optional<std::size_t>(focus->line) : std::nullopt;
+  focus_line = walk_.focus() ? walk_.focus()->line : 0;
   return true;
 }
 

@@ -84,10 +84,10 @@ class LessonRun {
   bool fresh = true;         // not drawn yet
   std::size_t shown_step = 0, shown_parts = 0;  // as of the last update
   const lesson::Predict* shown_asked = nullptr;
-  std::optional<std::size_t> focus_line;  // line of the focus that was last applied
-  float spare = 0;                        // unused pane height; negative if it scrolls
-  bool away = false;                      // the session has left the lesson's position
-  bool moves = false;                     // time is running automatically
+  std::size_t focus_line = 0;  // line of the focus that was last applied; 0: none
+  float spare = 0;             // unused pane height; negative if it scrolls
+  bool away = false;           // the session has left the lesson's position
+  bool moves = false;          // time is running automatically
   // The sliders of the steps shown so far; null if none of them had one.
   std::shared_ptr<LessonSliders> sliders;
 

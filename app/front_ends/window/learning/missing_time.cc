@@ -5,7 +5,9 @@
 
 namespace ui {
 
-void MissingTime::forget() { *this = {}; }
+bool task_is_to_wait(const lesson::Step& step) {
+  return step.by_hand() == nullptr || lesson::only_waits(*step.by_hand());
+}
 
 std::optional<explain::Pace> MissingTime::look(session::Session& session,
                                                const lesson::Step& step) {
@@ -13,13 +15,11 @@ std::optional<explain::Pace> MissingTime::look(session::Session& session,
   const bool own_core = session.cluster().config().program != nullptr;
   // In the past, recorded commands lie ahead, so time is not the only thing that would act.
   if (own_core || session.in_past()) return std::nullopt;
-  if (work_ != session.work()) {
-    // Let the first look-ahead finish. It finds out what happens if the learner does nothing.
-    if (ahead_ == nullptr || begun_) {
-      ahead_ = std::make_unique<lesson::TimeAlone>(session.cluster(), step.goal()->predicate,
-                                                   lesson::kGoalPatience);
-      work_ = session.work();
-    }
+  // Never interrupt the first look-ahead. It finds out what happens if the learner does nothing.
+  if (work_ != session.work() && (ahead_ == nullptr || begun_)) {
+    ahead_ = std::make_unique<lesson::TimeAlone>(session.cluster(), step.goal()->predicate,
+                                                 lesson::kGoalPatience);
+    work_ = session.work();
   }
   if (ahead_ == nullptr) return std::nullopt;
   constexpr std::chrono::milliseconds kSlice{3};
@@ -28,8 +28,7 @@ std::optional<explain::Pace> MissingTime::look(session::Session& session,
     return std::nullopt;
   const std::unique_ptr<lesson::TimeAlone> known = std::move(ahead_);
   const std::optional<sim::Position>& goal = known->reached();
-  const lesson::Commands* answer = step.by_hand();
-  const bool waits = answer == nullptr || lesson::only_waits(*answer);
+  const bool waits = task_is_to_wait(step);
   const bool first = !std::exchange(begun_, true);
   if (first && goal) anyway_ = goal->at;
   // The result is outdated if the learner has acted since the look-ahead started.

@@ -12,10 +12,11 @@
 
 namespace ui {
 
+// True if the step has no model answer, or one that only lets time pass.
+bool task_is_to_wait(const lesson::Step& step);
+
 class MissingTime {
  public:
-  // Resets the state, for a new or restarted task.
-  void forget();
   // Call once per frame while the step waits for its goal. Returns the movement to the goal once it
   // is known that time alone leads there.
   std::optional<explain::Pace> look(session::Session& session, const lesson::Step& step);

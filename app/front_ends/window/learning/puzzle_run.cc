@@ -31,8 +31,6 @@ Status PuzzleRun::act(session::Session& session, const sim::Command& command) {
   return game_.make(session, command);
 }
 
-bool PuzzleRun::step_back(session::Session& session) { return game_.step_back(session); }
-
 void PuzzleRun::follow(session::Session& session) {
   game_.look(session);
   if (looked_at_ != game_.count()) look_ahead();

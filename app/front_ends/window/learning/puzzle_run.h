@@ -26,7 +26,7 @@ class PuzzleRun {
 
   // Makes the command a move, or fails if the puzzle does not allow it.
   Status act(session::Session& session, const sim::Command& command);
-  bool step_back(session::Session& session);
+  bool step_back(session::Session& session) { return game_.step_back(session); }
   // Call once per frame. Follows jumps in the run, and collects the result of the background
   // search.
   void follow(session::Session& session);
@@ -35,6 +35,7 @@ class PuzzleRun {
   struct Outlook {
     bool known = false;
     std::uint64_t moves = 0;  // 0: the goal can no longer be reached
+    bool operator==(const Outlook&) const = default;
   };
   const Outlook& outlook() const { return outlook_; }
   bool hides_mistakes() const { return !game_.solved(); }

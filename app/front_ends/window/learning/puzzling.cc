@@ -1,6 +1,5 @@
 #include "app/front_ends/window/learning/puzzling.h"
 
-#include <filesystem>
 #include <utility>
 
 #include "app/front_ends/window/state/files.h"
@@ -23,7 +22,7 @@ PuzzleRun* Puzzling::puzzle() { return playback_.own_run().puzzle.get(); }
 
 bool Puzzling::takes(const std::string& path) {
   if (files::is_stream(path)) return false;
-  const auto text = files::read_text_file(path, 16 * lesson::kMaxLessonBytes);
+  const auto text = lesson::read_lesson_file(path);
   return text && puzzle::is_puzzle(*text);
 }
 
@@ -32,8 +31,7 @@ Status Puzzling::open(const std::string& path) {
   files_.begin(std::move(opened.session));
   playback_.own_run().puzzle = std::move(opened.run);
   files_.forgive();
-  if (const auto text = files::read_text_file(path, 16 * lesson::kMaxLessonBytes))
-    look_.expect_drawn(*text);
+  if (const auto text = lesson::read_lesson_file(path)) look_.expect_drawn(*text);
   state_.file.clear();
   state_.notice.clear();
   state_.playing = false;
@@ -47,14 +45,10 @@ Status Puzzling::open(const std::string& path) {
 
 void Puzzling::find_puzzles() {
   puzzles_.clear();
-  const auto paths = lesson::lessons_in(puzzle::puzzles_folder());
+  const bool chinese = state_.language == words::Language::kChinese;
+  const auto paths = lesson::lessons_in(puzzle::puzzles_folder(), chinese);
   if (!paths) return;
-  for (const std::string& original : *paths) {
-    if (lesson::is_translation(original)) continue;
-    const std::string translated = lesson::translation_path(original);
-    const bool chinese =
-        state_.language == words::Language::kChinese && std::filesystem::exists(translated);
-    const std::string& path = chinese ? translated : original;
+  for (const std::string& path : *paths) {
     const puzzle::Loaded loaded = puzzle::load_puzzle(path);
     if (!loaded.parsed.puzzle) continue;  // opening the file reports the error
     const auto number = lesson::number_of(path);
@@ -69,7 +63,7 @@ void Puzzling::toggle_list() {
   state_.lessons_open = state_.welcome_open = false;
   if (!state_.puzzles_open) return;
   find_puzzles();
-  state_.faults_open = false;  // the list takes the faults' place
+  state_.faults_open = false;  // the list and the faults share one place
 }
 
 void Puzzling::follow() {
@@ -77,8 +71,7 @@ void Puzzling::follow() {
   files_.forgive();  // moves are quick to repeat, so never ask to save them
   const PuzzleRun::Outlook before = puzzle()->outlook();
   puzzle()->follow(session_);
-  const PuzzleRun::Outlook& now = puzzle()->outlook();
-  if (now.known != before.known || now.moves != before.moves) state_.stale = true;
+  if (puzzle()->outlook() != before) state_.stale = true;
 }
 
 void Puzzling::step_back() {
@@ -113,8 +106,7 @@ void Puzzling::next() {
     return;
   }
   files_.forgive();
-  const Status opened = open(path);
-  if (!opened) state_.notice = opened.error().message;
+  if (const Status opened = open(path); !opened) state_.notice = opened.error().message;
 }
 
 void Puzzling::close() {
