@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "app/simulation/scenario/parser.h"
+#include "app/teaching/lesson/blocks.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/walkthrough.h"

@@ -2,7 +2,6 @@ raftarium_library(lesson COLD
   blocks.cc
   compare.cc
   cover.cc
-  cover_block.cc
   front_matter.cc
   given_away.cc
   library.cc

@@ -24,4 +24,7 @@ Focus read_focus(const Block& block, std::vector<Complaint>& complaints);
 Cover read_cover(const Block& block, std::vector<Complaint>& complaints);
 Hint read_hint(const Block& block, const std::string& file, std::vector<Complaint>& complaints);
 
+// Prints the item as a block `cover` has it: "vote n2", "checks".
+std::string print(const CoverItem& item);
+
 }  // namespace lesson

@@ -4,8 +4,6 @@
 
 #include <array>
 #include <cstdint>
-#include <span>
-#include <string>
 #include <string_view>
 #include <vector>
 
@@ -16,9 +14,6 @@
 namespace lesson {
 
 class Walkthrough;
-
-// Prints the item as a block `cover` has it: "vote n2", "checks".
-std::string print(const CoverItem& item);
 
 class Covers {
  public:

@@ -4,6 +4,8 @@
 #include <cctype>
 #include <utility>
 
+#include "app/teaching/lesson/blocks.h"
+#include "app/teaching/lesson/cover.h"
 #include "app/teaching/lesson/lines.h"
 
 namespace lesson {

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "app/simulation/session/session.h"
-#include "app/teaching/lesson/cover.h"
 #include "app/teaching/lesson/lesson.h"
 
 namespace lesson {

@@ -1,7 +1,6 @@
 // A trial is a slider's commands and measures, parsed with one of its values filled in.
 #pragma once
 
-#include <string>
 #include <string_view>
 #include <variant>
 #include <vector>

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "app/teaching/progress/learnt.h"
 #include "app/teaching/progress/question.h"

@@ -2,7 +2,6 @@
 // with the fewest possible. The caller owns the session, and may go back in it between moves.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 

@@ -1,6 +1,7 @@
 #include "app/front_ends/window/learning/lesson_run.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/front_matter.h"

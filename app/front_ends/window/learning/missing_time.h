@@ -7,8 +7,9 @@
 #include <optional>
 
 #include "app/pictures/explain/pace.h"
+#include "app/simulation/session/session.h"
+#include "app/teaching/lesson/lesson.h"
 #include "app/teaching/lesson/time_alone.h"
-#include "app/teaching/lesson/walkthrough.h"
 
 namespace ui {
 
