@@ -51,10 +51,10 @@ struct Built {
   std::vector<HistoryHit> hits;
 };
 
-TEST(History, TimeToPlaceAndBack) {
+TEST(History, TimeRunsFromLeftToRight) {
   const HistoryLayout g = layout_history(sample());
-  for (const std::uint64_t millis : {10000u, 12345u, 29999u})
-    EXPECT_NEAR(g.tick_at(g.x_of(at(millis))), static_cast<double>(millis) / 1000, 0.01);
+  EXPECT_FLOAT_EQ(g.x_of(at(10000)), g.plot.x);
+  EXPECT_FLOAT_EQ(g.x_of(at(30000)), g.plot.right());
   EXPECT_LT(g.x_of(at(11000)), g.x_of(at(11001)));
 }
 

@@ -18,7 +18,6 @@ raftarium_library(scene
   ring_inbox.cc
   ring_links.cc
   ring_multitude.cc
-  ring_program.cc
   ring_words.cc
   sequence.cc
   sequence_model.cc

@@ -7,7 +7,7 @@ constexpr float kRadius = 8.5f;
 
 // An arc against the clock that ends in an arrow, and two hands.
 void draw_clock_back(const Pen& pen, float x, float y, Color color) {
-  const Paint line{.stroke = color, .width = 1.9f * pen.t.line, .round = true};
+  const Paint line = pen.rounded(color, 1.9f);
   pen.list.arc(x, y, kRadius, -70, 215, line);
   // At its beginning, where it comes from.
   pen.list.path({{x - 12.2f, y - 5.6f}, {x - 4.4f, y - 4.4f}, {x - 9.6f, y + 1.4f}}, true,

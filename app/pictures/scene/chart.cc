@@ -66,16 +66,9 @@ class Plot {
       if (x > plot_.x && x < plot_.right())
         list_.line({x, plot_.y}, {x, plot_.bottom()}, pen_.dotted(t_.danger, 1.6f, 4));
     }
-    switch (in_.kind) {
-      case ChartKind::kDots:
-        dots();
-        break;
-      case ChartKind::kBars:
-      case ChartKind::kSteps:
-        if (in_.banded) bands();
-        rows();
-        break;
-    }
+    if (in_.kind == ChartKind::kDots) return dots();
+    if (in_.banded) bands();
+    rows();
   }
 
  private:
@@ -89,8 +82,7 @@ class Plot {
   void axis() {
     const double step = round_up((in_.to - in_.from) * 58 / static_cast<double>(plot_.w));
     const Style style{.size = 13, .color = t_.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle};
-    list_.line({plot_.x, plot_.bottom()}, {plot_.right(), plot_.bottom()},
-               {.stroke = t_.divider, .width = 1});
+    list_.line({plot_.x, plot_.bottom()}, {plot_.right(), plot_.bottom()}, {.stroke = t_.divider});
     for (double at = std::ceil(std::max(0.0, in_.from) / step) * step; at <= in_.to; at += step) {
       const float x = x_of(at), half = list_.width(figure(at), style) / 2;
       if (x + half > in_.box.right() + 2) break;
@@ -110,8 +102,7 @@ class Plot {
     };
     const Style side{.size = 13, .color = t_.ink3, .face = Face::kMono, .anchor = Anchor::kEnd};
     for (const double value : {0.0, top / 2, top}) {
-      list_.line({plot_.x, y_of(value)}, {plot_.right(), y_of(value)},
-                 {.stroke = t_.divider, .width = 1});
+      list_.line({plot_.x, y_of(value)}, {plot_.right(), y_of(value)}, {.stroke = t_.divider});
       list_.text(plot_.x - 6, y_of(value) + 4.5f, figure(value), side);
     }
     // Where ten and more share a column of pixels they become a bar of their range.
@@ -130,8 +121,7 @@ class Plot {
       }
       const float x = x_of(points[i].tick);
       if (end - i >= 10) {
-        list_.line({x, y_of(low)}, {x, y_of(high)},
-                   {.stroke = color(points[i].term), .width = 2.2f * t_.line});
+        list_.line({x, y_of(low)}, {x, y_of(high)}, pen_.stroked(color(points[i].term), 2.2f));
         i = end;
       } else {
         for (; i < end; ++i)
@@ -142,7 +132,7 @@ class Plot {
     const auto middle = in_.median ? median_of(points, in_.from, in_.to) : std::nullopt;
     if (!middle) return;
     const float y = y_of(*middle);
-    list_.line({plot_.x, y}, {plot_.right(), y}, {.stroke = t_.ink, .width = 2 * t_.line});
+    list_.line({plot_.x, y}, {plot_.right(), y}, pen_.stroked(t_.ink, 2));
     const Style words{
         .size = 13, .color = t_.ink, .face = Face::kMono, .weight = 700, .anchor = Anchor::kEnd};
     const std::string text = figure(*middle);
@@ -182,7 +172,7 @@ class Plot {
       if (row.leads) draw_crown(pen_, in_.box.x + 36, words, 12, t_.ink);
       list_.text(plot_.x - 8, words, row.now,
                  {.size = 13, .color = t_.ink, .face = Face::kMono, .anchor = Anchor::kEnd});
-      list_.line({plot_.x, base}, {plot_.right(), base}, {.stroke = t_.divider, .width = 1});
+      list_.line({plot_.x, base}, {plot_.right(), base}, {.stroke = t_.divider});
       if (in_.kind == ChartKind::kBars) {
         bars(row, base, high, most);
       } else {
@@ -197,8 +187,9 @@ class Plot {
       const float a = std::max(plot_.x, x_of(band.from)),
                   b = std::min(plot_.right(), x_of(band.to));
       if (b - a < 1) continue;
-      list_.rect({a, bands_y_, b - a, kBand}, 3, pen_.filled(color(band.term)));
-      hatch_term(pen_, {a, bands_y_, b - a, kBand}, band.term, TermGround::kFilled);
+      const Box box{a, bands_y_, b - a, kBand};
+      list_.rect(box, 3, pen_.filled(color(band.term)));
+      hatch_term(pen_, box, band.term, TermGround::kFilled);
       const Style style{
           .size = 13, .color = t_.on_term(band.term), .weight = 600, .anchor = Anchor::kMiddle};
       if (list_.width(band.label, style) + 8 < b - a)
@@ -230,8 +221,7 @@ class Plot {
       if (dot.value > 0)
         list_.rect({a, y_of(dot.value), b - a, base - y_of(dot.value)}, 0,
                    {.fill = line.faded(0.28f)});
-      list_.line({a, y_of(dot.value)}, {b, y_of(dot.value)},
-                 {.stroke = line, .width = 2 * t_.line});
+      list_.line({a, y_of(dot.value)}, {b, y_of(dot.value)}, pen_.stroked(line, 2));
     }
   }
 

@@ -12,23 +12,13 @@ using words::tr;
 
 namespace {
 
-// Above 0: p lies left of the way from a to b.
-float side(Point a, Point b, Point p) {
-  return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
-}
-
 bool cross(Point a, Point b, Point p, Point q) {
-  return side(a, b, p) * side(a, b, q) < 0 && side(p, q, a) * side(p, q, b) < 0;
+  return side_of(a, b, p) * side_of(a, b, q) < 0 && side_of(p, q, a) * side_of(p, q, b) < 0;
 }
 
 bool is_cut(const sim::ClusterView& view, NodeId a, NodeId b) {
-  int ways = 0;
-  for (const sim::LinkView& link : view.links) {
-    const bool between =
-        (link.from.node == a && link.to.node == b) || (link.from.node == b && link.to.node == a);
-    ways += between && link.cut ? 1 : 0;
-  }
-  return ways == 2;
+  const sim::LinkView *there = link_of(view, a, b), *back = link_of(view, b, a);
+  return there != nullptr && there->cut && back != nullptr && back->cut;
 }
 
 }  // namespace
@@ -40,12 +30,13 @@ Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point
     std::vector<NodeId> left, right;
     for (std::size_t i = 0; i < island.size(); ++i) {
       const Point p = layout.places.at(island[i]);
-      (side(from, to, p) > 0 ? left : right).push_back(island[i]);
+      (side_of(from, to, p) > 0 ? left : right).push_back(island[i]);
       for (std::size_t j = i + 1; j < island.size(); ++j) {
         if (is_cut(view, island[i], island[j])) continue;
         const Point q = layout.places.at(island[j]);
         if (cross(from, to, p, q)) crossed.emplace_back(island[i], island[j]);
-        if (side(from, to, p) * side(from, to, q) < 0) between.emplace_back(island[i], island[j]);
+        if (side_of(from, to, p) * side_of(from, to, q) < 0)
+          between.emplace_back(island[i], island[j]);
       }
     }
     // Who crosses one link of several means that one; a longer line parts the nodes, wherever
@@ -70,23 +61,15 @@ void draw_parting(const sim::ClusterView& view, const RingLayout& layout, const 
   for (const auto& [a, b] : parting.links)
     list.line(layout.places.at(a), layout.places.at(b),
               pen.dashed(theme.danger.faded(0.8f), 1.6f, 3, 6));
-  Paint stroke = pen.stroked(theme.danger, 3);
-  stroke.round = true;
-  list.line(from, to, stroke);
+  list.line(from, to, pen.rounded(theme.danger, 3));
   if (parting.empty()) return;
   std::string words;
   if (parting.parts) {
     for (const auto& island : parting.islands) {
       Strength strength = strength_of(view, island);
       strength.majority = strength.majority && !covers_majority(view);
-      std::vector<Point> shore;
-      for (const NodeId node : island) {
-        const Point p = layout.places.at(node);
-        for (int d = 0; d < 360; d += 12)
-          shore.push_back(polar(p.x, p.y, layout.r + 20, static_cast<float>(d)));
-      }
       list.path(
-          hull(std::move(shore)), true,
+          outline_of(layout, island, layout.r + 20, 30), true,
           strength.majority ? pen.stroked(theme.accent, 2) : pen.dashed(theme.control, 1.8f, 6, 5));
       words += (words.empty() ? "" : "  |  ") +
                (covers_majority(view) ? "?" : tr("{1} out of {2}", strength.here, strength.of));

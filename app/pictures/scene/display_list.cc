@@ -17,6 +17,13 @@ Color Color::faded(float share) const {
   return {r, g, b, static_cast<std::uint8_t>(alpha + 0.5f)};
 }
 
+bool overlaps_any(const Box& box, const std::vector<Box>& others) {
+  return std::any_of(others.begin(), others.end(), [&](const Box& other) {
+    return box.x < other.right() && other.x < box.right() && box.y < other.bottom() &&
+           other.y < box.bottom();
+  });
+}
+
 bool is_plain(std::string_view text) {
   return std::all_of(text.begin(), text.end(), [](char c) { return c >= 0x20 && c < 0x7F; });
 }
@@ -52,17 +59,14 @@ std::string printable(std::string_view text) {
 
 std::string shortened(const TextMeasure& measure, std::string_view text, float room,
                       const Style& style) {
-  const auto wide = [&](std::string_view part) {
-    return measure.width(part, style.size, style.face, style.weight);
-  };
   // A value may be a mebibyte; nobody sees more than the head of it.
   std::string clean = printable(text.substr(0, 600));
-  if (text.size() <= 600 && wide(clean) <= room) return clean;
+  if (text.size() <= 600 && measure.width_in(clean, style) <= room) return clean;
   std::size_t low = 0, high = clean.size();
-  const float ellipsis = wide("…");
+  const float ellipsis = measure.width_in("…", style);
   while (low < high) {
     const std::size_t middle = (low + high + 1) / 2;
-    if (wide(std::string_view(clean).substr(0, middle)) + ellipsis <= room) {
+    if (measure.width_in(std::string_view(clean).substr(0, middle), style) + ellipsis <= room) {
       low = middle;
     } else {
       high = middle - 1;
@@ -85,6 +89,14 @@ std::string grouped(std::uint64_t number) {
 Point polar(float x, float y, float r, float degrees) {
   const float a = degrees * kPi / 180.0f;
   return {x + r * std::sin(a), y - r * std::cos(a)};
+}
+
+std::vector<Point> polygon(float x, float y, float r, int corners, float degrees) {
+  const float step = 360 / static_cast<float>(corners);
+  std::vector<Point> points;
+  for (int i = 0; i < corners; ++i)
+    points.push_back(polar(x, y, r, degrees + step * static_cast<float>(i)));
+  return points;
 }
 
 float RoughMeasure::width(std::string_view text, float size, Face face, int) const {
@@ -111,11 +123,16 @@ void DisplayList::swap_shapes(DisplayList& other) {
   alphas_.swap(other.alphas_);
 }
 
-Paint DisplayList::faded(Paint paint) const {
-  if (alphas_.empty()) return paint;
-  paint.fill = paint.fill.faded(alphas_.back());
-  paint.stroke = paint.stroke.faded(alphas_.back());
-  return paint;
+Shape& DisplayList::add(ShapeKind kind, Box box, Paint paint) {
+  if (!alphas_.empty()) {
+    paint.fill = paint.fill.faded(alphas_.back());
+    paint.stroke = paint.stroke.faded(alphas_.back());
+  }
+  Shape& shape = shapes_.emplace_back();
+  shape.kind = kind;
+  shape.box = box;
+  shape.paint = paint;
+  return shape;
 }
 
 void DisplayList::push_alpha(float alpha) {
@@ -125,39 +142,27 @@ void DisplayList::push_alpha(float alpha) {
 void DisplayList::pop_alpha() { alphas_.pop_back(); }
 
 void DisplayList::rect(Box box, float radius, Paint paint) {
-  Shape& shape = shapes_.emplace_back();
-  shape.kind = ShapeKind::kRect;
-  shape.box = box;
-  shape.radius = radius;
-  shape.paint = faded(paint);
+  add(ShapeKind::kRect, box, paint).radius = radius;
 }
 
 void DisplayList::circle(float x, float y, float r, Paint paint) {
-  Shape& shape = shapes_.emplace_back();
-  shape.kind = ShapeKind::kCircle;
-  shape.box = {x, y, r, r};
-  shape.paint = faded(paint);
+  add(ShapeKind::kCircle, {x, y, r, r}, paint);
 }
 
 void DisplayList::line(Point a, Point b, Paint paint) {
-  Shape& shape = shapes_.emplace_back();
-  shape.kind = ShapeKind::kPath;
+  Shape& shape = add(ShapeKind::kPath, {}, paint);
   shape.first = static_cast<std::uint32_t>(points_.size());
   shape.count = 2;
-  shape.paint = faded(paint);
   points_.push_back(a);
   points_.push_back(b);
 }
 
 void DisplayList::path(std::span<const Point> points, bool closed, Paint paint) {
-  Shape shape;
-  shape.kind = ShapeKind::kPath;
+  Shape& shape = add(ShapeKind::kPath, {}, paint);
   shape.closed = closed;
   shape.first = static_cast<std::uint32_t>(points_.size());
   shape.count = static_cast<std::uint32_t>(points.size());
-  shape.paint = faded(paint);
   points_.insert(points_.end(), points.begin(), points.end());
-  shapes_.push_back(shape);
 }
 
 void DisplayList::arc(float x, float y, float r, float from, float to, Paint paint) {
@@ -171,19 +176,8 @@ void DisplayList::arc(float x, float y, float r, float from, float to, Paint pai
   path(points, false, paint);
 }
 
-void DisplayList::bezier(Point a, Point b, Point c, Point d, Paint paint) {
-  std::vector<Point> points;
-  for (int i = 0; i <= 24; ++i) {
-    const float t = static_cast<float>(i) / 24.0f, u = 1 - t;
-    const float wa = u * u * u, wb = 3 * u * u * t, wc = 3 * u * t * t, wd = t * t * t;
-    points.push_back(
-        {wa * a.x + wb * b.x + wc * c.x + wd * d.x, wa * a.y + wb * b.y + wc * c.y + wd * d.y});
-  }
-  path(points, false, paint);
-}
-
 float DisplayList::width(std::string_view text, const Style& style) const {
-  return measure_->width(text, style.size, style.face, style.weight);
+  return measure_->width_in(text, style);
 }
 
 float DisplayList::text(float x, float y, std::string_view text, Style style) {
@@ -230,17 +224,8 @@ void DisplayList::send_back(std::size_t first, std::size_t below) {
   std::rotate(at(std::min(below, first)), at(first), shapes_.end());
 }
 
-void DisplayList::push_clip(Box box) {
-  Shape shape;
-  shape.kind = ShapeKind::kClip;
-  shape.box = box;
-  shapes_.push_back(shape);
-}
+void DisplayList::push_clip(Box box) { add(ShapeKind::kClip, box, {}); }
 
-void DisplayList::pop_clip() {
-  Shape shape;
-  shape.kind = ShapeKind::kUnclip;
-  shapes_.push_back(shape);
-}
+void DisplayList::pop_clip() { add(ShapeKind::kUnclip, {}, {}); }
 
 }  // namespace scene

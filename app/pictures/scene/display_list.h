@@ -34,7 +34,10 @@ struct Box {
   float right() const { return x + w; }
   float bottom() const { return y + h; }
   bool contains(Point p) const { return p.x >= x && p.x < x + w && p.y >= y && p.y < y + h; }
+  // Smaller by `margin` on every side. A negative margin makes it larger.
+  Box inset(float margin) const { return {x + margin, y + margin, w - 2 * margin, h - 2 * margin}; }
 };
+bool overlaps_any(const Box& box, const std::vector<Box>& others);
 
 enum class Face : std::uint8_t { kSans, kMono };
 enum class Anchor : std::uint8_t { kStart, kMiddle, kEnd };
@@ -48,6 +51,7 @@ struct Paint {
   float dash_off = 0;
   bool round = false;  // caps of lines and dashes
   bool operator==(const Paint&) const = default;
+  Paint with_fill(Color color) const { return {color, stroke, width, dash_on, dash_off, round}; }
 };
 
 struct Style {
@@ -65,6 +69,9 @@ class TextMeasure {
  public:
   virtual ~TextMeasure() = default;
   virtual float width(std::string_view text, float size, Face face, int weight) const = 0;
+  float width_in(std::string_view text, const Style& style) const {
+    return width(text, style.size, style.face, style.weight);
+  }
 };
 
 // Good enough where there are no fonts: tests, and layouts made without a window.
@@ -115,7 +122,6 @@ class DisplayList {
   }
   // Degrees, 0 = twelve o'clock, clockwise.
   void arc(float x, float y, float r, float from, float to, Paint paint);
-  void bezier(Point a, Point b, Point c, Point d, Paint paint);
   // `y` is the baseline. Returns the right end. Control characters and broken UTF-8 are shown as
   // \xHH, whoever made the text.
   float text(float x, float y, std::string_view text, Style style);
@@ -136,7 +142,7 @@ class DisplayList {
   const TextMeasure& measure() const { return *measure_; }
 
  private:
-  Paint faded(Paint paint) const;
+  Shape& add(ShapeKind kind, Box box, Paint paint);
 
   const TextMeasure* measure_;  // not owned
   std::vector<Shape> shapes_;
@@ -156,5 +162,7 @@ std::string shortened(const TextMeasure& measure, std::string_view text, float r
 std::string grouped(std::uint64_t number);
 // The point at `degrees` (0 = twelve o'clock, clockwise) on a circle.
 Point polar(float x, float y, float r, float degrees);
+// The corners of a regular polygon. The first corner lies at `degrees`.
+std::vector<Point> polygon(float x, float y, float r, int corners, float degrees = 0);
 
 }  // namespace scene

@@ -13,30 +13,17 @@ using sim::Fact;
 using sim::FactKind;
 
 void draw_entry(const Pen& pen, float x, float y, float r, CellState state, raft::Term term) {
-  CellView cell;
-  cell.state = state;
-  cell.term = term;
-  draw_cell(pen, {x - r * 1.1f, y - r * 0.85f, r * 2.2f, r * 1.7f}, cell, r * 1.2f);
+  draw_cell(pen, {x - r * 1.1f, y - r * 0.85f, r * 2.2f, r * 1.7f}, {state, term}, r * 1.2f);
 }
 
 void draw_role(const Pen& pen, float x, float y, const Fact& fact, float r) {
-  switch (fact.core.role) {
-    case raft::Role::kLeader: {
-      draw_term_disc(pen, x, y, r, fact.term, 1.6f);
-      draw_crown(pen, x, y + r * 0.5f, r * 1.15f, pen.t.on_term(fact.term));
-      return;
-    }
-    case raft::Role::kCandidate:
-    case raft::Role::kPreCandidate: {
-      // Its timer has fired.
-      draw_icon(pen, Icon::kTick, x, y, pen.t.ink, r / 8);
-      return;
-    }
-    case raft::Role::kFollower: {
-      Paint edge = pen.stroked(pen.t.term(fact.term), 2);
-      pen.list.circle(x, y, r * 0.7f, edge);
-      return;
-    }
+  if (fact.core.role == raft::Role::kLeader) {
+    draw_term_disc(pen, x, y, r, fact.term, 1.6f);
+    draw_crown(pen, x, y + r * 0.5f, r * 1.15f, pen.t.on_term(fact.term));
+  } else if (fact.core.role == raft::Role::kFollower) {
+    pen.list.circle(x, y, r * 0.7f, pen.stroked(pen.t.term(fact.term), 2));
+  } else {
+    draw_icon(pen, Icon::kTick, x, y, pen.t.ink, r / 8);  // a candidate: its timer has fired
   }
 }
 
@@ -48,16 +35,17 @@ const Fact* find_fact(const std::deque<Fact>& facts, std::uint64_t id) {
   const std::uint64_t place = id - facts.front().id;
   if (place < facts.size() && facts[static_cast<std::size_t>(place)].id == id)
     return &facts[static_cast<std::size_t>(place)];
-  const auto found =
-      std::lower_bound(facts.begin(), facts.end(), id,
-                       [](const Fact& fact, std::uint64_t wanted) { return fact.id < wanted; });
-  return found != facts.end() && found->id == id ? &*found : nullptr;
+  const Fact& found = *std::prev(fact_after(facts, id));
+  return found.id == id ? &found : nullptr;
+}
+
+std::deque<Fact>::const_iterator fact_after(const std::deque<Fact>& facts, std::uint64_t id) {
+  return std::upper_bound(facts.begin(), facts.end(), id,
+                          [](std::uint64_t wanted, const Fact& fact) { return wanted < fact.id; });
 }
 
 MessageGlyph message_glyph(const Fact& fact, float r) {
-  MessageGlyph glyph;
-  glyph.type = fact.message_type;
-  glyph.r = r;
+  MessageGlyph glyph{.type = fact.message_type, .r = r};
   // A trace has no content, but what its line tells; has_core: whether the answer is among that.
   glyph.term = fact.content ? fact.content->term : fact.core.term;
   glyph.sender_term = glyph.term;
@@ -96,13 +84,10 @@ void draw_fact_sign(const Pen& pen, float x, float y, const Fact& fact, float r)
       draw_role(pen, x, y, fact, r);
       return;
     case FactKind::kVote: {
-      MessageGlyph glyph;
-      glyph.type = fact.core.pre_vote ? "pre-vote-reply" : "vote-reply";
-      glyph.term = fact.term;
-      glyph.sender_term = fact.term;
-      glyph.answer = fact.core.kind == raft::EventKind::kVoteGranted ? Answer::kYes : Answer::kNo;
-      glyph.r = r;
-      draw_message(pen, x, y, glyph);
+      const std::string_view type = fact.core.pre_vote ? "pre-vote-reply" : "vote-reply";
+      const Answer answer =
+          fact.core.kind == raft::EventKind::kVoteGranted ? Answer::kYes : Answer::kNo;
+      draw_message(pen, x, y, {.type = type, .term = fact.term, .answer = answer, .r = r});
       return;
     }
     case FactKind::kAppend:
@@ -120,14 +105,9 @@ void draw_fact_sign(const Pen& pen, float x, float y, const Fact& fact, float r)
     case FactKind::kTruncate:
       draw_entry(pen, x, y, r, CellState::kConflict, fact.term);
       return;
-    case FactKind::kSnapshot: {
-      MessageGlyph glyph;
-      glyph.type = "snapshot";
-      glyph.term = fact.core.term;
-      glyph.r = r;
-      draw_message(pen, x, y, glyph);
+    case FactKind::kSnapshot:
+      draw_message(pen, x, y, {.type = "snapshot", .term = fact.core.term, .r = r});
       return;
-    }
     case FactKind::kSend:
     case FactKind::kReceive:
     case FactKind::kDrop:
@@ -152,12 +132,9 @@ void draw_fact_sign(const Pen& pen, float x, float y, const Fact& fact, float r)
                     {.stroke = pen.t.ink, .width = 1.6f});
       return;
     case FactKind::kConfig:
-    case FactKind::kNote: {
-      Paint ring = pen.stroked(pen.t.ink3, 1.8f);
-      ring.fill = pen.t.canvas;
-      pen.list.circle(x, y, r * 0.5f, ring);
+    case FactKind::kNote:
+      pen.list.circle(x, y, r * 0.5f, pen.stroked(pen.t.ink3, 1.8f).with_fill(pen.t.canvas));
       return;
-    }
   }
 }
 

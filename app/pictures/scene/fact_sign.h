@@ -13,6 +13,10 @@ namespace scene {
 // The fact with this id, if it is still kept.
 const sim::Fact* find_fact(const std::deque<sim::Fact>& facts, std::uint64_t id);
 
+// The first fact with an id above `id`.
+std::deque<sim::Fact>::const_iterator fact_after(const std::deque<sim::Fact>& facts,
+                                                 std::uint64_t id);
+
 // `r`: half the height of the sign.
 void draw_fact_sign(const Pen& pen, float x, float y, const sim::Fact& fact, float r);
 // A message as its send, receipt or loss tells it. `r` as of MessageGlyph.

@@ -12,12 +12,6 @@ std::vector<Point> diamond(float x, float y, float q) {
   return {{x, y - q}, {x + q, y}, {x, y + q}, {x - q, y}};
 }
 
-void sign(const Pen& pen, float x, float y, float f, float width, Answer answer) {
-  const Paint paint{.stroke = pen.t.ink, .width = width};
-  pen.list.line({x - f, y}, {x + f, y}, paint);
-  if (answer == Answer::kYes) pen.list.line({x, y - f}, {x, y + f}, paint);
-}
-
 // A cross over a message that is lost; a plus or a minus in a reply.
 void draw_outcome(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
   DisplayList& list = pen.list;
@@ -26,14 +20,15 @@ void draw_outcome(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
   if (glyph.lost) {
     const float f = std::max(r * 0.62f, 7.0f);
     for (const float d : {-1.0f, 1.0f}) {
-      list.line({x - f, y - f * d}, {x + f, y + f * d},
-                {.stroke = t.canvas, .width = r * 0.5f * t.line, .round = true});
-      list.line({x - f, y - f * d}, {x + f, y + f * d},
-                {.stroke = t.danger, .width = r * 0.22f * t.line, .round = true});
+      list.line({x - f, y - f * d}, {x + f, y + f * d}, pen.rounded(t.canvas, r * 0.5f));
+      list.line({x - f, y - f * d}, {x + f, y + f * d}, pen.rounded(t.danger, r * 0.22f));
     }
   } else if (glyph.answer != Answer::kRequest && glyph.answer != Answer::kUnknown &&
              (!glyph.type.starts_with("heartbeat") || glyph.answer == Answer::kNo)) {
-    sign(pen, x, y, r * 0.42f, r * 0.2f * std::min(t.line, 1.3f), glyph.answer);
+    const float f = r * 0.42f;
+    const Paint paint{.stroke = t.ink, .width = r * 0.2f * std::min(t.line, 1.3f)};
+    list.line({x - f, y}, {x + f, y}, paint);
+    if (glyph.answer == Answer::kYes) list.line({x, y - f}, {x, y + f}, paint);
   }
 }
 
@@ -50,8 +45,7 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
   if (glyph.selected) list.circle(x, y, r + 9, pen.stroked(t.accent, 2.4f));
 
   const float ring = std::max(2.2f, r * 0.2f);
-  Paint body =
-      solid ? pen.filled(color) : Paint{.fill = t.canvas, .stroke = color, .width = ring * t.line};
+  Paint body = solid ? pen.filled(color) : pen.stroked(color, ring).with_fill(t.canvas);
   if (glyph.lost) {
     body.dash_on = 4;
     body.dash_off = 3;
@@ -73,9 +67,7 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
     }
   } else if (glyph.type.starts_with("pre-vote")) {
     const float q = r * 1.12f;
-    Paint dots = pen.dotted(color, 2.5f, 4.4f);
-    dots.fill = t.canvas;
-    list.path(diamond(x, y, q), true, dots);
+    list.path(diamond(x, y, q), true, pen.dotted(color, 2.5f, 4.4f).with_fill(t.canvas));
     hatch_term(pen, {x, y}, q * 0.72f, glyph.term, TermGround::kOutlined);
     if (glyph.duplicate) list.path(diamond(x, y, q + more * 1.3f), true, copy);
     if (solid) list.path(diamond(x, y, q * 0.52f), true, pen.filled(t.term(glyph.sender_term)));
@@ -112,19 +104,14 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
       }
     }
   } else if (glyph.type.starts_with("read-index")) {
-    std::vector<Point> points;
-    for (int d = 30; d < 390; d += 60)
-      points.push_back(polar(x, y, r * 1.1f, static_cast<float>(d)));
-    list.path(points, true, body);
+    list.path(polygon(x, y, r * 1.1f, 6, 30), true, body);
     hatch(r * 0.95f);
     if (solid) {
       list.text(x, y + r * 0.46f, "?",
                 {.size = r * 1.3f, .color = on, .weight = 600, .anchor = Anchor::kMiddle});
     }
   } else if (glyph.type.starts_with("timeout-now")) {
-    list.path({polar(x - r * 0.12f, y, r * 1.15f, 90), polar(x - r * 0.12f, y, r * 1.15f, 210),
-               polar(x - r * 0.12f, y, r * 1.15f, 330)},
-              true, body);
+    list.path(polygon(x - r * 0.12f, y, r * 1.15f, 3, 90), true, body);
     hatch(r * 0.5f);
   } else {  // client traffic
     const Style style{.size = 13, .color = on, .face = Face::kMono, .anchor = Anchor::kMiddle};
@@ -188,10 +175,8 @@ void draw_next_mark(const Pen& pen, float x, float y, NextKind kind, float r) {
 void draw_cut_mark(const Pen& pen, float x, float y, float degrees, float scale) {
   for (const float o : {-4 * scale, 4 * scale}) {
     const Point c = polar(x, y, o, degrees);
-    Paint paint = pen.stroked(pen.t.danger, 3 * scale);
-    paint.round = true;
     pen.list.line(polar(c.x, c.y, 9 * scale, degrees + 72),
-                  polar(c.x, c.y, -9 * scale, degrees + 72), paint);
+                  polar(c.x, c.y, -9 * scale, degrees + 72), pen.rounded(pen.t.danger, 3 * scale));
   }
 }
 
@@ -204,11 +189,14 @@ void draw_warning(const Pen& pen, float x, float y, float k, Color color, bool s
   pen.list.circle(x, y + 3.8f * k, 1.05f * k, {.fill = c});
 }
 
+void draw_selection(const Pen& pen, float x, float y, float r, float width) {
+  for (const float a : {45.0f, 135.0f, 225.0f, 315.0f})
+    pen.list.arc(x, y, r, a - 17, a + 17, pen.rounded(pen.t.accent, width));
+}
+
 void draw_not_equal(const Pen& pen, float x, float y, float r, bool filled) {
-  pen.list.circle(
-      x, y, r,
-      filled ? Paint{.fill = pen.t.accent}
-             : Paint{.fill = pen.t.canvas, .stroke = pen.t.accent, .width = 1.5f * pen.t.line});
+  const Paint hollow = pen.stroked(pen.t.accent, 1.5f).with_fill(pen.t.canvas);
+  pen.list.circle(x, y, r, filled ? Paint{.fill = pen.t.accent} : hollow);
   Paint bar = pen.stroked(filled ? pen.t.on_accent : pen.t.accent, std::max(1.4f, r * 0.2f));
   const float w = r * 0.5f, d = r * 0.22f;
   pen.list.line({x - w, y - d}, {x + w, y - d}, bar);
@@ -282,9 +270,6 @@ void draw_icon(const Pen& pen, Icon icon, float x, float y, Color c, float k) {
                 stroke(1.8f));
       list.path({at(-10, 8), at(-6, 0), at(11, 0), at(7.5f, 8)}, true, stroke(1.8f));
       break;
-    case Icon::kChevronDown:
-      list.path({at(-4, -2), at(0, 2), at(4, -2)}, false, stroke(1.8f));
-      break;
     case Icon::kRestart:
       list.path({at(-4, 4), at(0, -5), at(4, 4)}, true, fill);
       break;
@@ -292,9 +277,6 @@ void draw_icon(const Pen& pen, Icon icon, float x, float y, Color c, float k) {
       list.line(at(-5.5f, 0), at(5.5f, 0), stroke(2.2f));
       list.line(at(-2.5f, -4), at(-2.5f, 4), stroke(2.2f));
       list.line(at(2.5f, -4), at(2.5f, 4), stroke(2.2f));
-      break;
-    case Icon::kLog:
-      for (const float o : {-4.0f, 0.0f, 4.0f}) list.line(at(-5, o), at(5, o), stroke(2));
       break;
   }
 }

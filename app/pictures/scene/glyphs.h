@@ -24,6 +24,9 @@ struct Pen {
   Paint stroked(Color color, float width) const {
     return {.stroke = color, .width = width * t.line};
   }
+  Paint rounded(Color color, float width) const {
+    return {.stroke = color, .width = width * t.line, .round = true};
+  }
   Paint dashed(Color color, float width, float on, float off) const {
     return {.stroke = color, .width = width * t.line, .dash_on = on, .dash_off = off};
   }
@@ -39,11 +42,11 @@ struct Pen {
 enum class Answer : std::uint8_t { kRequest, kYes, kNo, kUnknown };
 
 struct MessageGlyph {
-  std::string_view type;  // scenario name: append, vote-reply, …
-  raft::Term term;
-  raft::Term sender_term;  // of pre-votes: what the sender itself believes in
+  std::string_view type{};  // scenario name: append, vote-reply, …
+  raft::Term term{};
+  raft::Term sender_term{};  // of pre-votes: what the sender itself believes in
   Answer answer = Answer::kRequest;
-  std::string label;  // number of entries, or a client's request
+  std::string label{};  // number of entries, or a client's request
   float r = 13;
   bool lost = false;
   bool duplicate = false;
@@ -62,6 +65,8 @@ void draw_next_mark(const Pen& pen, float x, float y, NextKind kind, float r);
 // Two short bars across a lane of that heading.
 void draw_cut_mark(const Pen& pen, float x, float y, float degrees, float scale);
 void draw_warning(const Pen& pen, float x, float y, float scale, Color color, bool solid);
+// Four short arcs around something that is selected.
+void draw_selection(const Pen& pen, float x, float y, float r, float width);
 
 // Two bars, one stroke through them, in a disc: not the same in both runs.
 void draw_not_equal(const Pen& pen, float x, float y, float r, bool filled);
@@ -79,10 +84,8 @@ enum class Icon : std::uint8_t {
   kRing,
   kHand,
   kOpen,
-  kChevronDown,
   kRestart,
   kHeal,
-  kLog,
 };
 void draw_icon(const Pen& pen, Icon icon, float x, float y, Color color, float scale = 1);
 

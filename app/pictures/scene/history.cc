@@ -58,26 +58,18 @@ void draw_bands(const HistoryInput& input, const HistoryLayout& g, const Pen& pe
 }
 
 void draw_effect(const Pen& pen, float x, float y, const HistoryBar& bar) {
-  const Theme& t = pen.t;
-  const Color color = bar.term.value == 0 ? t.control : t.term(bar.term);
-  Paint paint = pen.filled(color);
-  if (!bar.read) {
-    pen.list.rect({x - 5.5f, y - 5.5f, 11, 11}, 2, paint);
-    hatch_term(pen, {x - 5.5f, y - 5.5f, 11, 11}, bar.term, TermGround::kFilled);
-    return;
+  if (bar.read) {
+    pen.list.path(polygon(x, y, 6.6f, 6), true, pen.filled(pen.t.term(bar.term)));
+  } else {
+    draw_term_rect(pen, {x - 5.5f, y - 5.5f, 11, 11}, 2, bar.term);
   }
-  std::vector<Point> hexagon;
-  for (int i = 0; i < 6; ++i) hexagon.push_back(polar(x, y, 6.6f, 60.0f * static_cast<float>(i)));
-  pen.list.path(hexagon, true, paint);
 }
 
 void draw_bar(const HistoryInput& input, const HistoryLayout& g, const Pen& pen,
               const HistoryBar& bar, float y, float& label_end, std::vector<HistoryHit>& hits) {
   const Theme& t = pen.t;
-  const sim::Instant end =
-      bar.look == BarLook::kDone || bar.look == BarLook::kNoPlace || bar.look == BarLook::kRefused
-          ? bar.to
-          : input.now;
+  const bool open = bar.look == BarLook::kUnknown || bar.look == BarLook::kOpen;
+  const sim::Instant end = open ? input.now : bar.to;
   const float raw_a = g.x_of(bar.from), raw_b = g.x_of(end);
   if (raw_b < g.plot.x - 2 || raw_a > g.plot.right() + 2) return;
   const float a = clamped(g, bar.from), b = std::max(a + 6, clamped(g, end));
@@ -86,16 +78,15 @@ void draw_bar(const HistoryInput& input, const HistoryLayout& g, const Pen& pen,
   const Box box{a, y - kBar / 2, b - a, kBar};
   // Nothing came of it, but it waited.
   if (refused) {
-    pen.list.rect(box, 4, {.stroke = t.ink3, .width = 1.2f * t.line});
+    pen.list.rect(box, 4, pen.stroked(t.ink3, 1.2f));
   } else {
-    Paint paint{.fill = t.panel, .stroke = bad ? t.danger : t.ink, .width = 1.6f * t.line};
-    if (bar.look == BarLook::kUnknown || bar.look == BarLook::kOpen) {
-      paint = pen.dashed(t.ink2, 1.6f, 4, 3);
+    if (open) {
+      const Paint paint = pen.dashed(t.ink2, 1.6f, 4, 3);
       pen.list.line({a, box.y}, {b, box.y}, paint);
       pen.list.line({a, box.bottom()}, {b, box.bottom()}, paint);
       pen.list.line({a, box.y}, {a, box.bottom()}, paint);
     } else {
-      pen.list.rect(box, 4, paint);
+      pen.list.rect(box, 4, pen.stroked(bad ? t.danger : t.ink, 1.6f).with_fill(t.panel));
     }
     if (bar.in_smallest && !bad)
       pen.list.path({{box.x - 3, box.y - 3},
@@ -104,15 +95,12 @@ void draw_bar(const HistoryInput& input, const HistoryLayout& g, const Pen& pen,
                      {box.x - 3, box.bottom() + 3}},
                     true, pen.dashed(t.danger, 1.4f, 4, 3));
     if (bar.request == input.selected)
-      pen.list.rect({box.x - 4, box.y - 4, box.w + 8, box.h + 8}, 7,
-                    {.stroke = t.accent, .width = 2 * t.line});
+      pen.list.rect(box.inset(-4), 7, pen.stroked(t.accent, 2));
     else if (bar.request == input.hovered)
-      pen.list.rect({box.x - 3, box.y - 3, box.w + 6, box.h + 6}, 6,
-                    {.stroke = t.control, .width = 1.4f * t.line});
+      pen.list.rect(box.inset(-3), 6, pen.stroked(t.control, 1.4f));
   }
   if (bad) {
-    const float x = (a + b) / 2;
-    draw_icon(pen, Icon::kCross, x, y, t.danger, 0.9f);
+    draw_icon(pen, Icon::kCross, (a + b) / 2, y, t.danger, 0.9f);
     // Its span, down to what the value was.
     pen.list.rect({a, box.bottom(), b - a, g.value_y - box.bottom()}, 0,
                   {.fill = t.danger.faded(0.09f)});
@@ -166,10 +154,6 @@ void draw_values(const HistoryInput& input, const HistoryLayout& g, const Pen& p
 float HistoryLayout::x_of(sim::Instant at) const {
   const double share = (static_cast<double>(at.millis) / 1000 - from) / (to - from);
   return plot.x + static_cast<float>(std::clamp(share, -4.0, 5.0)) * plot.w;
-}
-
-double HistoryLayout::tick_at(float x) const {
-  return from + static_cast<double>((x - plot.x) / plot.w) * (to - from);
 }
 
 HistoryLayout layout_history(const HistoryInput& input) {

@@ -61,7 +61,6 @@ struct HistoryLayout {
   double from = 0, to = 1;
   std::size_t lanes = 0;  // that there is room for
   float x_of(sim::Instant at) const;
-  double tick_at(float x) const;
 };
 HistoryLayout layout_history(const HistoryInput& input);
 

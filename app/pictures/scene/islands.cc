@@ -17,10 +17,13 @@ bool holds(const std::vector<NodeId>& nodes, NodeId id) {
 
 namespace {
 
-// It is one of them, and can answer.
+bool is_up(const sim::NodeView* node) {
+  return node != nullptr && node->state == sim::NodeState::kUp;
+}
+
+// True if the node is one of `nodes` and can answer.
 bool answers(const sim::ClusterView& view, const std::vector<NodeId>& nodes, NodeId id) {
-  const sim::NodeView* node = view.node(id);
-  return node != nullptr && node->state == sim::NodeState::kUp && holds(nodes, id);
+  return is_up(view.node(id)) && holds(nodes, id);
 }
 
 // The highest leader among them; null: nobody leads.
@@ -28,9 +31,7 @@ const sim::NodeView* leader_among(const sim::ClusterView& view, const std::vecto
   const sim::NodeView* best = nullptr;
   for (const NodeId id : nodes) {
     const sim::NodeView* node = view.node(id);
-    if (node == nullptr || node->state != sim::NodeState::kUp ||
-        node->role != sim::RoleName::kLeader)
-      continue;
+    if (!is_up(node) || node->role != sim::RoleName::kLeader) continue;
     if (best == nullptr || node->term > best->term) best = node;
   }
   return best;
@@ -138,7 +139,7 @@ std::vector<float> widths_of(const std::vector<Island>& islands, float lands, fl
 std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups,
                                   const IslandRoom& room, std::map<NodeId, Point>& places) {
   std::vector<Island> out;
-  for (const auto& nodes : groups) out.push_back({nodes, {}, {}, Anchor::kStart, false});
+  for (const auto& nodes : groups) out.push_back({nodes, {}});
   // As they lie in the ring, from left to right.
   const auto middle = [&](const Island& island) {
     float sum = 0;
@@ -178,7 +179,6 @@ std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups
     const std::vector<NodeId> order = turned(island.nodes, slots, places);
     for (std::size_t i = 0; i < n; ++i)
       places[order[i]] = {centre.x + slots[i].x, centre.y + slots[i].y};
-    island.land = {centre.x - rx, centre.y - ry, 2 * rx, 2 * ry};
     island.below = !beside;
     const bool first = &island == &out.front();
     if (beside) {
@@ -203,8 +203,7 @@ const raft::ConfState* members_among(const sim::ClusterView& view,
   const sim::NodeView* newest = nullptr;
   for (const NodeId id : nodes) {
     const sim::NodeView* node = view.node(id);
-    if (node == nullptr || node->state != sim::NodeState::kUp || node->config.voters.empty())
-      continue;
+    if (!is_up(node) || node->config.voters.empty()) continue;
     if (newest == nullptr || node->applied > newest->applied) newest = node;
   }
   return newest != nullptr ? &newest->config : view.members();
@@ -251,15 +250,9 @@ void draw_islands(const RingContext& c) {
   for (const Island& island : c.layout.islands) {
     const float shore = c.layout.r + (c.input.small ? 26.0f : 44.0f);
     for (const float wide : {9.0f, 0.0f}) {
-      std::vector<Point> points;
-      for (const NodeId node : island.nodes) {
-        const Point p = c.layout.places.at(node);
-        for (int d = 0; d < 360; d += 10)
-          points.push_back(polar(p.x, p.y, shore + wide, static_cast<float>(d)));
-      }
       Paint paint = c.pen().stroked(wide > 0 ? c.t.mesh.faded(0.5f) : c.t.mesh, 1.3f);
       if (wide == 0) paint.fill = c.t.floor;
-      c.list.path(hull(std::move(points)), true, paint);
+      c.list.path(outline_of(c.layout, island.nodes, shore + wide, 36), true, paint);
     }
   }
 }
@@ -336,10 +329,7 @@ void draw_island_words(const RingContext& c) {
     const float room = island.anchor == Anchor::kEnd ? at.x - c.input.stage.x - 12
                                                      : c.input.stage.right() - at.x - 12;
     const Style line{.size = 14, .color = c.t.ink2, .anchor = island.anchor};
-    c.list.text(
-        at.x, at.y + 26,
-        shortened(c.list.measure(), ruler_words(c.view, island, strength.majority), room, line),
-        line);
+    c.list.text_within(at.x, at.y + 26, ruler_words(c.view, island, strength.majority), room, line);
     float y = at.y + 26;
     if (!strength.majority && leader_among(c.view, island.nodes) != nullptr)
       c.list.text(at.x, y += 20, tr("and can commit nothing"), line);
@@ -347,9 +337,7 @@ void draw_island_words(const RingContext& c) {
     std::size_t waiting = 0;
     for (const sim::RequestView& request : c.view.requests)
       waiting += request.outcome == sim::Outcome::kPending && holds(island.nodes, request.asked);
-    if (waiting > 0)
-      c.list.text(at.x, y + 66,
-                  tr(waiting == 1 ? "{1} request waits" : "{1} requests wait", waiting), line);
+    if (waiting > 0) c.list.text(at.x, y + 66, waiting_words(waiting), line);
   }
 }
 

@@ -17,7 +17,6 @@ std::vector<std::vector<raft::NodeId>> islands_of(const sim::ClusterView& view);
 
 struct Island {
   std::vector<raft::NodeId> nodes;
-  Box land;     // around the centres of its nodes
   Point words;  // where they begin
   Anchor anchor = Anchor::kStart;
   bool below = false;  // they stand below the land, and are few

@@ -110,11 +110,11 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
     return;
   }
   const Color c = pen.t.term(cell.term);
-  const std::string number = std::to_string(cell.term.value);
+  std::string number = std::to_string(cell.term.value);
   if (number.size() > 2) size *= number.size() > 3 ? 0.6f : 0.75f;
   if (number.size() == 2 && box.w < 24) size *= 0.85f;
   const float base = mid_y + size * 0.36f;
-  const Box inner{box.x + 1, box.y + 1, box.w - 2, box.h - 2};
+  const Box inner = box.inset(1);
   Style style{.size = size, .color = pen.t.ink, .face = Face::kMono, .anchor = Anchor::kMiddle};
   Paint outline = pen.stroked(c, 2);
   switch (cell.state) {
@@ -123,26 +123,18 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
       return;
     case CellState::kUnsynced:
       draw_unsynced(list, inner, r, outline);
-      hatch_cell(pen, inner, cell);
-      list.text(mid_x, base, number, style);
-      return;
+      break;
     case CellState::kDurable:
-      outline.fill = tinge(c, pen.t.panel);
-      list.rect(inner, r, outline);
-      hatch_cell(pen, inner, cell);
-      list.text(mid_x, base, number, style);
-      return;
+      list.rect(inner, r, outline.with_fill(tinge(c, pen.t.panel)));
+      break;
     case CellState::kHeld:
       outline.width *= 0.6f;
-      outline.fill = pen.t.panel;
-      list.rect(inner, r, outline);
-      hatch_cell(pen, inner, cell);
-      list.text(mid_x, base, cell.term.value == 0 ? "?" : number, style);
-      return;
+      list.rect(inner, r, outline.with_fill(pen.t.panel));
+      if (cell.term.value == 0) number = "?";
+      break;
     case CellState::kConflict: {
-      outline.fill = tinge(c, pen.t.panel);
-      list.rect(inner, r, outline);
-      draw_hatching(pen, {box.x + 2, box.y + 2, box.w - 4, box.h - 4}, pen.t.danger.faded(0.75f));
+      list.rect(inner, r, outline.with_fill(tinge(c, pen.t.panel)));
+      draw_hatching(pen, box.inset(2), pen.t.danger.faded(0.75f));
       const float w = list.width(number, style) + 8;
       list.rect({mid_x - w / 2, mid_y - size * 0.56f, w, size * 1.12f}, 3, {.fill = pen.t.panel});
       style.color = pen.t.danger;
@@ -153,7 +145,7 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
     }
     case CellState::kCommitted:
     case CellState::kApplied: {
-      list.rect({box.x + 0.5f, box.y + 0.5f, box.w - 1, box.h - 1}, r, pen.filled(c));
+      list.rect(box.inset(0.5f), r, pen.filled(c));
       hatch_cell(pen, inner, cell);
       style.color = pen.t.on_term(cell.term);
       const bool applied = cell.state == CellState::kApplied;
@@ -166,6 +158,8 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
       return;
     }
   }
+  hatch_cell(pen, inner, cell);
+  list.text(mid_x, base, number, style);
 }
 
 void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term term, float size,
@@ -173,10 +167,8 @@ void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term 
   if (box.w < 4) return;
   DisplayList& list = pen.list;
   const Color c = pen.t.term(term);
-  Paint paint = pen.stroked(c, 2);
-  paint.fill = c.faded(0.10f);
-  list.rect({box.x + 1, box.y + 1, box.w - 2, box.h - 2}, std::max(3.0f, std::round(box.h * 0.14f)),
-            paint);
+  list.rect(box.inset(1), std::max(3.0f, std::round(box.h * 0.14f)),
+            pen.stroked(c, 2).with_fill(c.faded(0.10f)));
   hatch_term(pen, {box.x + 1, box.y + 1, std::min(29.0f, box.w - 2), box.h - 2}, term,
              TermGround::kOutlined);
   const float strata = std::min(16.0f, box.w - 12);
@@ -210,7 +202,7 @@ std::string figure_text(std::uint64_t value, sim::Untold untold) {
 }
 
 void draw_covered(const Pen& pen, Box box) {
-  const Box inner{box.x + 1, box.y + 1, box.w - 2, box.h - 2};
+  const Box inner = box.inset(1);
   pen.list.rect(inner, 4, {.fill = pen.t.sunken});
   draw_hatching(pen, inner, pen.t.control.faded(0.35f));
   const float size = std::clamp(box.h * 0.6f, 10.0f, 17.0f), mid = box.x + box.w / 2;
@@ -222,16 +214,12 @@ void draw_covered(const Pen& pen, Box box) {
 
 void draw_durable_line(const Pen& pen, float x, float y, float h) {
   pen.list.line({x, y - 2}, {x, y + h + 1}, pen.dashed(pen.t.ink2, 1.4f, 3, 2.5f));
-  const float foot = y + h + 1;
-  Paint square = pen.stroked(pen.t.ink2, 1.4f);
-  square.fill = pen.t.panel;
-  pen.list.rect({x - 2.6f, foot, 5.2f, 5.2f}, 1, square);
+  const Paint square = pen.stroked(pen.t.ink2, 1.4f).with_fill(pen.t.panel);
+  pen.list.rect({x - 2.6f, y + h + 1, 5.2f, 5.2f}, 1, square);
 }
 
 void draw_applied_line(const Pen& pen, float x, float y, float h) {
-  Paint bar = pen.stroked(pen.t.ink, 3);
-  bar.round = true;
-  pen.list.line({x, y + h * 0.62f}, {x, y + h - 1}, bar);
+  pen.list.line({x, y + h * 0.62f}, {x, y + h - 1}, pen.rounded(pen.t.ink, 3));
 }
 
 void draw_commit_bar(const Pen& pen, float x, float y, float h) {
@@ -249,42 +237,40 @@ void draw_strip(const Pen& pen, float x, float y, const sim::NodeView& node,
     const float cx = x + static_cast<float>(i) * (w + 2);
     const CellView cell = cell_view(node, first + i, leader);
     const Color c = pen.t.term(cell.term);
-    Paint outline = pen.stroked(c, 1.6f);
+    const Box box{cx, y, w, h}, inner = box.inset(1);
+    const Paint outline = pen.stroked(c, 1.6f);
     switch (cell.state) {
       case CellState::kMissing:
         list.circle(cx + w / 2, y + h / 2, 1.3f * pen.t.line, {.fill = pen.t.control.faded(0.7f)});
         break;
       case CellState::kCompacted:
-        list.rect({cx + 0.5f, y + 0.5f, w - 1, h - 1}, 2, pen.stroked(c, 1.2f));
+        list.rect(box.inset(0.5f), 2, pen.stroked(c, 1.2f));
         for (const float f : {0.3f, 0.7f})
           list.line({cx + 4, y + h * f}, {cx + w - 4, y + h * f}, pen.stroked(c, 1.4f));
         break;
       case CellState::kConflict:
-        outline.fill = tinge(c, pen.t.canvas);
-        list.rect({cx + 1, y + 1, w - 2, h - 2}, 2, outline);
+        list.rect(inner, 2, outline.with_fill(tinge(c, pen.t.canvas)));
         list.line({cx + 3, y + h - 3}, {cx + w - 3, y + 3}, pen.stroked(pen.t.danger, 2));
         break;
       case CellState::kUnsynced:
-        draw_unsynced(list, {cx + 1, y + 1, w - 2, h - 2}, 2, outline);
+        draw_unsynced(list, inner, 2, outline);
         break;
       case CellState::kDurable:
-        outline.fill = tinge(c, pen.t.canvas);
-        list.rect({cx + 1, y + 1, w - 2, h - 2}, 2, outline);
+        list.rect(inner, 2, outline.with_fill(tinge(c, pen.t.canvas)));
         break;
       case CellState::kHeld:
-        outline.fill = pen.t.canvas;
-        list.rect({cx + 1, y + 1, w - 2, h - 2}, 2, outline);
+        list.rect(inner, 2, outline.with_fill(pen.t.canvas));
         break;
       case CellState::kCommitted:
       case CellState::kApplied:
-        list.rect({cx + 0.5f, y + 0.5f, w - 1, h - 1}, 2, pen.filled(c));
+        list.rect(box.inset(0.5f), 2, pen.filled(c));
         if (cell.state == CellState::kApplied) {
           list.rect({cx + w * 0.25f, y + h - 4.5f, w * 0.5f, 2}, 0,
                     {.fill = pen.t.on_term(cell.term)});
         }
         break;
     }
-    if (cell.state != CellState::kCompacted) hatch_cell(pen, {cx + 1, y + 1, w - 2, h - 2}, cell);
+    if (cell.state != CellState::kCompacted) hatch_cell(pen, inner, cell);
   }
 }
 
@@ -297,16 +283,9 @@ DiskLook disk_look(const sim::NodeView& node) {
     case sim::DiskFaultKind::kFull:
     case sim::DiskFaultKind::kFullAt:
       return DiskLook::kFull;
-    case sim::DiskFaultKind::kWriteError:
-    case sim::DiskFaultKind::kSyncError:
-    case sim::DiskFaultKind::kReadError:
-    case sim::DiskFaultKind::kMisdirect:
-    case sim::DiskFaultKind::kRotLog:
-    case sim::DiskFaultKind::kRotVote:
-    case sim::DiskFaultKind::kRotKv:
+    default:
       return DiskLook::kError;
   }
-  return DiskLook::kError;
 }
 
 void draw_cylinder(const Pen& pen, float x, float y, float w, float h, DiskLook look, float level) {

@@ -1,6 +1,7 @@
 #include "app/pictures/scene/logs.h"
 
 #include <algorithm>
+#include <array>
 
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
@@ -23,11 +24,6 @@ const sim::NodeView* marking_leader(const sim::ClusterView& view, raft::NodeId s
   return leader != nullptr && leader->role == sim::RoleName::kLeader ? leader : nullptr;
 }
 
-raft::Term term_at(const sim::NodeView& node, std::uint64_t index) {
-  const raft::EntryPtr entry = node.log->entry({index});
-  return entry == nullptr ? raft::Term{} : entry->term;  // a trace may not tell it
-}
-
 struct TermSpan {
   float from = 0, to = 0;  // shares of the bar
   raft::Term term;
@@ -42,7 +38,7 @@ std::vector<TermSpan> term_spans(const sim::NodeView& node, std::uint64_t last, 
   const auto at = [&](int place) {
     const std::uint64_t index =
         1 + (last - 1) * static_cast<std::uint64_t>(place) / static_cast<std::uint64_t>(end);
-    return index < node.first.value ? node.snapshot_term : term_at(node, index);
+    return term_at(node, index);
   };
   std::vector<TermSpan> spans = {{0, 1, at(0)}};
   const auto look_between = [&](const auto& self, int low, int high, raft::Term below,
@@ -70,11 +66,7 @@ void draw_bar(const Pen& pen, const sim::ClusterView& view, const LogsLayout& g,
               std::uint64_t first) {
   const std::uint64_t last = last_index(view);
   if (last <= g.columns) return;
-  const sim::NodeView* longest = nullptr;
-  for (const sim::NodeView& node : view.nodes) {
-    if (node.log != nullptr && (longest == nullptr || node.last.value > longest->last.value))
-      longest = &node;
-  }
+  const sim::NodeView* longest = longest_log(view);
   if (longest == nullptr) return;
   pen.list.rect(g.bar, 2, {.fill = pen.t.sunken});
   for (const TermSpan& span : term_spans(*longest, last, static_cast<int>(g.bar.w / 2))) {
@@ -96,6 +88,39 @@ std::uint64_t last_index(const sim::ClusterView& view) {
   std::uint64_t last = 0;
   for (const sim::NodeView& node : view.nodes) last = std::max(last, node.last.value);
   return last;
+}
+
+const sim::NodeView* longest_log(const sim::ClusterView& view) {
+  const sim::NodeView* longest = nullptr;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.log != nullptr && (longest == nullptr || node.last > longest->last)) longest = &node;
+  }
+  return longest;
+}
+
+raft::Term term_at(const sim::NodeView& node, std::uint64_t index) {
+  if (index < node.first.value) return node.snapshot_term;
+  const raft::EntryPtr entry = node.log->entry({index});
+  return entry == nullptr ? raft::Term{} : entry->term;
+}
+
+void draw_row_name(const Pen& pen, Point at, const sim::NodeView& node, bool small, float height,
+                   bool in_vain) {
+  const auto [x, y] = at;
+  const bool down = node.state == sim::NodeState::kDown;
+  if (down) {
+    pen.list.circle(x + 9, y, 8, pen.dashed(pen.t.control, 1.8f, 3, 2.4f));
+    for (const float d : {-4.0f, 4.0f})
+      pen.list.line({x + 5, y - d}, {x + 13, y + d}, pen.stroked(pen.t.control, 1.6f));
+  } else {
+    const float r = std::min(small ? 8.5f : 9.0f, height / 2 + 1);
+    draw_term_badge(pen, x + 9, y, r, node.term, node.unknown.term);
+  }
+  pen.list.text(
+      x + 28, y + 5.5f, raft::node_name(node.id),
+      {.size = std::min(small ? 15.0f : 16.0f, height + 2), .color = pen.t.ink, .weight = 600});
+  if (node.role == sim::RoleName::kLeader && !down)
+    (in_vain ? draw_hollow_crown : draw_crown)(pen, x + (small ? 60 : 67), y + 4, 15, pen.t.ink);
 }
 
 LogsLayout layout_logs(const sim::ClusterView& view, Box panel, bool small) {
@@ -140,7 +165,6 @@ LogsHit hit_logs(const sim::ClusterView& view, const LogsInput& input, Point p) 
   if (last_index(view) > g.columns && p.y < g.bar.bottom() + 5 && p.x >= g.bar.x &&
       p.x <= g.bar.right()) {
     hit.in_bar = true;
-    hit.bar_share = (p.x - g.bar.x) / g.bar.w;
     return hit;
   }
   const float row = (p.y - (g.top - 8)) / g.step;
@@ -178,7 +202,6 @@ struct Drawing {
   void draw_columns() const;
   void draw_indexes() const;
   void draw_heads() const;
-  void draw_name(const sim::NodeView& node, float mid) const;
   void draw_cells(const sim::NodeView& node, float y) const;
   void draw_lines(const sim::NodeView& node, float y) const;
   void draw_progress(const sim::NodeView& node, float y) const;
@@ -234,21 +257,6 @@ void Drawing::draw_heads() const {
   }
 }
 
-void Drawing::draw_name(const sim::NodeView& node, float mid) const {
-  const bool down = node.state == sim::NodeState::kDown;
-  if (down) {
-    list.circle(g.left + 9, mid, 8, pen.dashed(theme.control, 1.8f, 3, 2.4f));
-    for (const float d : {-4.0f, 4.0f})
-      list.line({g.left + 5, mid - d}, {g.left + 13, mid + d}, pen.stroked(theme.control, 1.6f));
-  } else {
-    draw_term_badge(pen, g.left + 9, mid, input.small ? 8.5f : 9, node.term, node.unknown.term);
-  }
-  list.text(g.left + 28, mid + 5.5f, raft::node_name(node.id),
-            {.size = input.small ? 15.0f : 16.0f, .color = theme.ink, .weight = 600});
-  if (node.role == sim::RoleName::kLeader && !down)
-    draw_crown(pen, g.left + (input.small ? 60 : 67), mid + 4, 15, theme.ink);
-}
-
 void Drawing::draw_cells(const sim::NodeView& node, float y) const {
   if (node.unknown.last.is_covered())
     return draw_covered(pen, {g.x0 + g.gap, y, static_cast<float>(g.columns) * g.column, g.cell_h});
@@ -278,9 +286,7 @@ void Drawing::draw_lines(const sim::NodeView& node, float y) const {
     draw_durable_line(pen, *x, y, g.cell_h);
   if (const auto x = boundary(node.unknown.applied ? 0 : node.applied.value))
     draw_applied_line(pen, *x, y, g.cell_h);
-  if (node.commit.value > 0 && node.commit.value + 1 >= first && node.commit.value < end) {
-    draw_commit_bar(pen, column_of(node.commit.value + 1), y, g.cell_h);
-  }
+  if (const auto x = boundary(node.commit.value)) draw_commit_bar(pen, *x, y, g.cell_h);
 }
 
 // What the leader knows of it.
@@ -317,14 +323,11 @@ void Drawing::draw_boxes(const sim::NodeView& node, float y) const {
 void Drawing::draw_figures(const sim::NodeView& node, float mid) const {
   const std::uint64_t figures[] = {node.durable.value, node.commit.value, node.applied.value};
   const sim::Untold unknown[] = {node.unknown.durable, node.unknown.commit, node.unknown.applied};
-  bool changed[] = {false, false, false};
+  std::array<bool, 3> changed{};
   for (const LogsInput::Changed& change : input.changed) {
-    if (change.node != node.id) continue;
-    changed[0] = change.durable;
-    changed[1] = change.commit;
-    changed[2] = change.applied;
+    if (change.node == node.id) changed = {change.durable, change.commit, change.applied};
   }
-  for (int k = 0; k < 3 && g.figures; ++k) {
+  for (std::size_t k = 0; k < 3 && g.figures; ++k) {
     Style style{.size = input.small ? 13.0f : 15.0f,
                 .color = changed[k] ? theme.accent : theme.ink,
                 .face = Face::kMono,
@@ -364,7 +367,8 @@ void build_logs(const sim::ClusterView& view, const LogsInput& input, const Them
       list.rect({panel.x + 8, y - 8, panel.w - 16, g.step - 2}, 6,
                 {.fill = theme.select.faded(0.55f)});
     }
-    drawing.draw_name(node, mid);
+    constexpr float kFullHeight = 28;  // names keep their size in low rows
+    draw_row_name(drawing.pen, {g.left, mid}, node, input.small, kFullHeight, false);
     const bool down = node.state == sim::NodeState::kDown;
     if (down) list.push_alpha(0.5f);
     list.push_clip({g.x0 - 14, panel.y, static_cast<float>(g.columns) * g.column + 34, panel.h});

@@ -49,6 +49,13 @@ LogsLayout layout_logs(const sim::ClusterView& view, Box panel, bool small);
 
 // The largest index any node holds.
 std::uint64_t last_index(const sim::ClusterView& view);
+// The node with the longest log, or null if no log is known.
+const sim::NodeView* longest_log(const sim::ClusterView& view);
+// The term of the entry, or of the snapshot if that covers it; 0 if a trace omits it.
+raft::Term term_at(const sim::NodeView& node, std::uint64_t index);
+// The term badge, name and crown at the start of a node's row. They shrink to fit `height`.
+void draw_row_name(const Pen& pen, Point at, const sim::NodeView& node, bool small, float height,
+                   bool in_vain);
 // Leftmost column at which the tail is in sight; 1 while everything fits.
 std::uint64_t log_scroll_end(const sim::ClusterView& view, const LogsLayout& layout);
 
@@ -56,7 +63,6 @@ struct LogsHit {
   std::optional<raft::NodeId> node;
   std::optional<std::uint64_t> index;
   bool in_bar = false;
-  float bar_share = 0;  // 0 to 1 along the bar
 };
 LogsHit hit_logs(const sim::ClusterView& view, const LogsInput& input, Point p);
 

@@ -22,12 +22,9 @@ constexpr float kHalfTurn = 3.14159265f;
 void draw_role_ring(const Pen& pen, float x, float y, float r, const NodeGlyph& glyph) {
   const float k = r / 36;
   DisplayList& list = pen.list;
-  if (glyph.state == NodeState::kPaused) {
-    list.circle(x, y, r + 9 * k, pen.stroked(pen.t.mesh, 2 * k));
-    return;
-  }
   const float around = 2 * kHalfTurn * (r + 9 * k);
-  switch (glyph.role) {
+  // A paused node has the plain ring, whatever its role.
+  switch (glyph.state == NodeState::kPaused ? RoleName::kFollower : glyph.role) {
     case RoleName::kLeader:
       for (const float out : {6.0f, 12.0f}) {
         list.circle(x, y, r + out * k,
@@ -58,9 +55,7 @@ void draw_role_ring(const Pen& pen, float x, float y, float r, const NodeGlyph& 
 void draw_down(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
   DisplayList& list = pen.list;
   const float r = glyph.r, k = r / 36;
-  Paint edge = pen.dashed(pen.t.control, 2 * k, 5 * k, 4 * k);
-  edge.fill = pen.t.canvas;
-  list.circle(x, y, r, edge);
+  list.circle(x, y, r, pen.dashed(pen.t.control, 2 * k, 5 * k, 4 * k).with_fill(pen.t.canvas));
   const float d = r * 0.7f;
   list.line({x - d, y - d}, {x + d, y + d}, pen.stroked(pen.t.mesh, 2.4f * k));
   list.line({x - d, y + d}, {x + d, y - d}, pen.stroked(pen.t.mesh, 2.4f * k));
@@ -87,10 +82,8 @@ void draw_core(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
     for (const float dx : {-7.0f, 2.0f})
       list.rect({x + dx * k, y + 5 * k, 5 * k, 15 * k}, 1, {.fill = on});
   } else if (halted) {
-    std::vector<Point> octagon;
-    for (int d = 0; d < 8; ++d)
-      octagon.push_back(polar(x, y + 13 * k, 8.5f * k, 22.5f + 45.0f * static_cast<float>(d)));
-    list.path(octagon, true, {.fill = pen.t.danger, .stroke = pen.t.canvas, .width = 1.6f * k});
+    list.path(polygon(x, y + 13 * k, 8.5f * k, 8, 22.5f), true,
+              {.fill = pen.t.danger, .stroke = pen.t.canvas, .width = 1.6f * k});
     list.line({x - 4 * k, y + 13 * k}, {x + 4 * k, y + 13 * k},
               {.stroke = pen.t.canvas, .width = 2.2f * k});
   } else {
@@ -107,9 +100,7 @@ void draw_core(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
 void draw_term_disc(const Pen& pen, float x, float y, float r, raft::Term term,
                     float hollow_width) {
   if (term.value == 0) {
-    Paint hollow = pen.stroked(pen.t.control, hollow_width);
-    hollow.fill = pen.t.canvas;
-    pen.list.circle(x, y, r, hollow);
+    pen.list.circle(x, y, r, pen.stroked(pen.t.control, hollow_width).with_fill(pen.t.canvas));
     return;
   }
   pen.list.circle(x, y, r, pen.filled(pen.t.term(term)));
@@ -133,8 +124,7 @@ void draw_term_badge(const Pen& pen, float x, float y, float r, raft::Term term,
 void draw_node(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
   const float r = glyph.r, k = r / 36;
   DisplayList& list = pen.list;
-  const bool down = glyph.state == NodeState::kDown;
-  if (down) {
+  if (glyph.state == NodeState::kDown) {
     draw_down(pen, x, y, glyph);
   } else {
     draw_core(pen, x, y, glyph);
@@ -153,15 +143,8 @@ void draw_node(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
     if (running && glyph.role == RoleName::kLeader)
       (glyph.in_vain ? draw_hollow_crown : draw_crown)(pen, x, y - r - 19 * k, 22 * k, pen.t.ink);
   }
-  if (glyph.selected) {
-    for (const float a : {45.0f, 135.0f, 225.0f, 315.0f}) {
-      Paint paint = pen.stroked(pen.t.accent, 3 * k);
-      paint.round = true;
-      list.arc(x, y, r + 20 * k, a - 17, a + 17, paint);
-    }
-  }
-  if (glyph.hovered || glyph.focused)
-    list.circle(x, y, r + 20 * k, pen.stroked(pen.t.accent.faded(0.6f), 1.5f * k));
+  if (glyph.selected) draw_selection(pen, x, y, r + 20 * k, 3 * k);
+  if (glyph.hovered) list.circle(x, y, r + 20 * k, pen.stroked(pen.t.accent.faded(0.6f), 1.5f * k));
 }
 
 float draw_pips(const Pen& pen, float x, float y, const VotePips& votes) {

@@ -21,8 +21,7 @@ struct NodeGlyph {
   float r = 40;                // of the core
   bool in_vain = false;        // a leader whom too few hear
   bool selected = false;
-  bool hovered = false;
-  bool focused = false;  // chosen with the keyboard
+  bool hovered = false;  // or selected with the keyboard
 };
 void draw_node(const Pen& pen, float x, float y, const NodeGlyph& glyph);
 

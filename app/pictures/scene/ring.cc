@@ -4,9 +4,8 @@
 #include <cmath>
 #include <optional>
 
-#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring_parts.h"
-#include "app/support/words/narrate.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -32,19 +31,10 @@ float distance_to_segment(Point p, Point a, Point b) {
 }
 
 void draw_floor(const RingContext& c) {
-  std::vector<Point> points;
-  for (int i = 0; i < 96; ++i) {
-    const Point unit = polar(0, 0, 1, static_cast<float>(i) * 3.75f);
-    points.push_back({c.layout.centre.x + unit.x * (c.layout.rx + 8),
-                      c.layout.centre.y + unit.y * (c.layout.ry + 8)});
-  }
+  std::vector<Point> points = polygon(0, 0, 1, 96);
+  const RingLayout& g = c.layout;
+  for (Point& p : points) p = {g.centre.x + p.x * (g.rx + 8), g.centre.y + p.y * (g.ry + 8)};
   c.list.path(points, true, {.fill = c.t.floor});
-}
-
-std::string names_of(const std::vector<NodeId>& nodes) {
-  std::string out;
-  for (const NodeId node : nodes) out += (out.empty() ? "" : " ") + node_label(node);
-  return out;
 }
 
 // In the middle of the ring: who counts, unless that is plain to see.
@@ -58,14 +48,14 @@ void draw_members(const RingContext& c) {
   std::vector<std::pair<std::string, std::string>> lines;
   if (joint) {
     lines.emplace_back(tr("joint: majorities of both"), "");
-    lines.emplace_back(tr("old") + " ", names_of(members->outgoing));
-    lines.emplace_back(tr("new") + " ", names_of(members->voters));
+    lines.emplace_back(tr("old") + " ", words::names(members->outgoing));
+    lines.emplace_back(tr("new") + " ", words::names(members->voters));
   } else {
-    lines.emplace_back(tr("voters") + " ", names_of(members->voters));
+    lines.emplace_back(tr("voters") + " ", words::names(members->voters));
   }
   std::vector<NodeId> learners = members->learners;
   learners.insert(learners.end(), members->learners_next.begin(), members->learners_next.end());
-  if (!learners.empty()) lines.emplace_back(tr("learning") + " ", names_of(learners));
+  if (!learners.empty()) lines.emplace_back(tr("learning") + " ", words::names(learners));
   const Style word{.size = 13, .color = c.t.ink3};
   const Style figure{.size = 13, .color = c.t.ink2, .face = Face::kMono};
   // Where many stand the middle is theirs, and the corner is free.
@@ -89,10 +79,8 @@ void draw_vote(const RingContext& c, const sim::NodeView& node) {
   const Point p = c.layout.places.at(node.id);
   const float dx = to->second.x - p.x, dy = to->second.y - p.y;
   const float length = std::max(1.0f, std::hypot(dx, dy)), rim = c.layout.r + 0.3f * c.layout.rim;
-  MessageGlyph glyph;
-  glyph.type = "vote";
-  glyph.term = node.term;
-  glyph.r = std::clamp(0.2f * c.layout.r, 5.0f, 9.0f);
+  const MessageGlyph glyph{
+      .type = "vote", .term = node.term, .r = std::clamp(0.2f * c.layout.r, 5.0f, 9.0f)};
   draw_message(c.pen(), p.x + dx / length * rim, p.y + dy / length * rim, glyph);
 }
 
@@ -107,34 +95,24 @@ void draw_nodes(const RingContext& c) {
       glyph.timer =
           (static_cast<float>(node.timer->elapsed) + extra) / static_cast<float>(node.timer->limit);
     }
-    const Target::Kind chosen = c.input.selected.kind;
-    glyph.selected = (chosen == Target::Kind::kNode || chosen == Target::Kind::kFact) &&
-                     c.input.selected.node == node.id;
-    glyph.hovered = c.input.hovered.kind == Target::Kind::kNode && c.input.hovered.node == node.id;
-    glyph.focused = glyph.selected && c.input.keyboard_focus;
+    glyph.selected = c.input.selected.is_at(node.id);
+    glyph.hovered =
+        (c.input.hovered.kind == Target::Kind::kNode && c.input.hovered.node == node.id) ||
+        (glyph.selected && c.input.keyboard_focus);
     draw_node(c.pen(), p.x, p.y, glyph);
     if (c.input.story) draw_vote(c, node);
     draw_yours(c, node.id);
-    const auto& broken = c.input.broken;
-    if (std::find(broken.begin(), broken.end(), node.id) != broken.end()) {
+    if (holds(c.input.broken, node.id)) {
       const Point at = polar(p.x, p.y, c.layout.r * 1.25f, 45);
       c.list.circle(at.x, at.y + 1, 12, {.fill = c.t.canvas});
       draw_warning(c.pen(), at.x, at.y, 1.1f, c.t.danger, true);
     }
-    const auto& differing = c.input.differing;
-    if (std::find(differing.begin(), differing.end(), node.id) != differing.end()) {
+    if (holds(c.input.differing, node.id)) {
       const Point at = polar(p.x, p.y, c.layout.r * 1.3f, 315);
       draw_not_equal(c.pen(), at.x, at.y, 9, node.id == c.input.differs_first);
     }
-    Target target;
-    target.kind = Target::Kind::kNode;
-    target.node = node.id;
-    c.hits.push_back({target, false, p, p, c.layout.r + 9});
+    c.hits.push_back({Target::of_node(node.id), false, p, p, c.layout.r + 9});
   }
-}
-
-std::string waiting_words(std::size_t requests) {
-  return tr(requests == 1 ? "{1} request waits" : "{1} requests wait", requests);
 }
 
 // How many wait at a node that is not shown to lead, below its card.
@@ -196,9 +174,7 @@ void draw_waiting(const RingContext& c) {
     box.x = left ? p.x - outer - w : p.x + outer;
     box.y = p.y - h / 2 + 6;
     const bool fits = box.x > c.input.stage.x + 12 && box.right() < c.input.stage.right() - 12;
-    if (c.input.small || !fits) {
-      return draw_waiting_count(c, c.view.leader, open.size());
-    }
+    if (c.input.small || !fits) return draw_waiting_count(c, c.view.leader, open.size());
   }
   box.x = std::clamp(box.x, c.input.stage.x + 12, c.input.stage.right() - w - 12);
   box.y = std::max(box.y, c.input.stage.y + (c.input.small ? 62.0f : 76.0f));
@@ -208,9 +184,7 @@ void draw_waiting(const RingContext& c) {
                 {p.x + side * 0.7f * (g.r + 16), p.y - 0.7f * (g.r + 16)},
                 c.pen().dashed(line, 1.2f, 2, 4));
   }
-  Paint frame = c.pen().stroked(line, 1.2f);
-  frame.fill = c.t.canvas.faded(0.86f);
-  c.list.rect(box, 8, frame);
+  c.list.rect(box, 8, c.pen().stroked(line, 1.2f).with_fill(c.t.canvas.faded(0.86f)));
   std::string head = tr("waiting for an answer");
   if (open.size() > shown) head += ", +" + std::to_string(open.size() - shown);
   const Style head_style{.size = 13, .color = c.t.ink3};
@@ -258,6 +232,10 @@ void draw_narration(const RingContext& c) {
 }
 
 }  // namespace
+
+std::string waiting_words(std::size_t requests) {
+  return tr(requests == 1 ? "{1} request waits" : "{1} requests wait", requests);
+}
 
 Target hit(const std::vector<HitRegion>& regions, Point p) {
   for (auto region = regions.rbegin(); region != regions.rend(); ++region) {
@@ -325,8 +303,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     g.card_gap = 19;
     g.cell_w = 14;
     g.cell_h = 13;
-  }
-  if (!small) {
+  } else {
     const float more = std::clamp(std::min(stage.h / 620, stage.w / 1412), 1.0f, 1.5f);
     g.r *= more;
     g.rim *= more;
@@ -492,8 +469,7 @@ void build_ring(const sim::ClusterView& view, const RingInput& input, const Them
     draw_island_words(c);
   }
   draw_nodes(c);
-  std::uint64_t last = 0;
-  for (const sim::NodeView& node : view.nodes) last = std::max(last, node.last.value);
+  const std::uint64_t last = last_index(view);
   // The strips of all show the same indexes, the newest.
   const std::uint64_t first = last > layout.cells ? last - layout.cells + 1 : 1;
   const sim::NodeView* leader = view.node(view.leader);

@@ -110,8 +110,10 @@ MessageGlyph glyph_of(const sim::ClusterView& view, const sim::MessageView& mess
 std::string endpoint_name(const sim::Endpoint& endpoint);
 // "n3", or "none" in the chosen language.
 std::string node_label(NodeId node);
-// "append", from "append-reply".
-std::string_view request_type(std::string_view type);
 bool is_reply_type(std::string_view type);
+// True for a heartbeat and for its reply.
+inline bool is_heartbeat_type(std::string_view type) {
+  return type == "heartbeat" || type == "heartbeat-reply";
+}
 
 }  // namespace scene

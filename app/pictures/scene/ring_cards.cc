@@ -5,6 +5,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring_parts.h"
 #include "app/support/words/narrate.h"
+#include "app/support/words/note.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -16,13 +17,49 @@ namespace {
 using sim::NodeState;
 using sim::RoleName;
 
-// What a change of members makes of the node, behind its role.
+// The words after the role that say how a change of members affects the node.
 std::string change_label(const RingContext& c, NodeId id) {
   const raft::ConfState* members = c.view.members();
   if (members == nullptr || members->outgoing.empty()) return "";
   if (holds(members->learners_next, id)) return tr(", to learn");
   const bool before = holds(members->outgoing, id), after = holds(members->voters, id);
   return before == after ? "" : tr(before ? ", leaves" : ", joins");
+}
+
+bool is_top(const RingContext& c, NodeId node) {
+  return node == c.view.nodes.front().id && c.view.nodes.size() > 2;
+}
+
+// True for a candidate whose votes are known. A trace does not report them.
+bool shows_votes(const sim::NodeView& node) {
+  const bool asks = node.role == RoleName::kCandidate || node.role == RoleName::kPreCandidate;
+  return asks && node.state == NodeState::kUp && !node.unknown.disk;
+}
+
+void draw_indexes(const RingContext& c, const sim::NodeView& node, Point at, const char* gap,
+                  Anchor anchor) {
+  const Style word{.size = 13, .color = c.t.ink3},
+      figure{.size = 13, .color = c.t.ink, .face = Face::kMono};
+  c.list.runs(at.x, at.y,
+              {{tr("commit") + " ", word},
+               {figure_text(node.commit.value, node.unknown.commit), figure},
+               {gap + tr("applied") + " ", word},
+               {figure_text(node.applied.value, node.unknown.applied), figure}},
+              anchor);
+}
+
+// Shows the last line of the user's program, if it printed that line in the current event.
+void draw_just_printed(const RingContext& c, const sim::NodeView& node, float x, float y) {
+  const bool now = !node.printed.empty() && node.printed_event == c.view.position.events;
+  if (!now || !has_room_down_to(c, node.id, y + 4)) return;
+  const bool left = on_left(c, node.id);
+  const float room = (left ? x - c.input.stage.x : c.input.stage.right() - x) - 20;
+  const Style style{.size = c.input.small ? 13.0f : 14.0f, .color = c.t.ink, .face = Face::kMono};
+  const std::string line =
+      shortened(c.list.measure(), words::printed_lines(node.printed).back(), room, style);
+  const float from = left ? x - c.list.width(line, style) : x + 8;
+  c.list.rect({from - 8, y - 12, 2.5f, 16}, 1, {.fill = c.t.ink3});
+  c.list.text(from, y, line, style);
 }
 
 // What is left of a node that is down, in as many words as there is room for.
@@ -56,14 +93,7 @@ void draw_inner_card(const RingContext& c, const sim::NodeView& node) {
   c.list.text(p.x, y, role, title);
   if (node.state == NodeState::kDown || node.state == NodeState::kHalted) return;
   if (!c.layout.figures) return;  // in a narrow ring its neighbours are in the way
-  const Style word{.size = 13, .color = c.t.ink3},
-      figure{.size = 13, .color = c.t.ink, .face = Face::kMono};
-  c.list.runs(p.x, y + 17,
-              {{tr("commit") + " ", word},
-               {figure_text(node.commit.value, node.unknown.commit), figure},
-               {" " + tr("applied") + " ", word},
-               {figure_text(node.applied.value, node.unknown.applied), figure}},
-              Anchor::kMiddle);
+  draw_indexes(c, node, {p.x, y + 17}, " ", Anchor::kMiddle);
 }
 
 bool has_inbox(const RingContext& c, NodeId node) {
@@ -100,11 +130,11 @@ void draw_story_card(const RingContext& c, const sim::NodeView& node) {
   const Point p = c.layout.places.at(node.id);
   const RingLayout& g = c.layout;
   const bool left = on_left(c, node.id);
-  const bool top = &node == &c.view.nodes.front() && c.view.nodes.size() > 2;
   // Beyond the rings of a leader that is chosen.
   const float beside = g.r + std::max(g.card_gap - 8, 24.0f);
   const float x = left ? p.x - beside : p.x + beside;
-  const float y = p.y + (top ? -g.r * 0.35f : -4);
+  const float y = card_baseline(c, node.id);
+  const float room = left ? x - c.input.stage.x - 8 : c.input.stage.right() - x - 8;
   const Anchor anchor = left ? Anchor::kEnd : Anchor::kStart;
   std::string title = role_label(node) + change_label(c, node.id), second;
   const bool leads = node.role == RoleName::kLeader && node.state == NodeState::kUp;
@@ -126,17 +156,14 @@ void draw_story_card(const RingContext& c, const sim::NodeView& node) {
   } else if (node.trap) {
     second = tr("will crash at its moment");
   } else if (node.state == NodeState::kDown && !node.unknown.disk) {
-    second = down_note(c, node, left ? x - c.input.stage.x - 8 : c.input.stage.right() - x - 8);
+    second = down_note(c, node, room);
   } else if (node.state == NodeState::kHalted) {
     second = words::trouble(node).text();
   }
   c.list.text(
       x, y, title,
       {.size = c.input.small ? 14.0f : 16.0f, .color = c.t.ink, .weight = 600, .anchor = anchor});
-  const bool candidate =
-      (node.role == RoleName::kCandidate || node.role == RoleName::kPreCandidate) &&
-      node.state == NodeState::kUp;
-  if (candidate && !node.unknown.disk) {
+  if (shows_votes(node)) {
     VotePips pips = vote_pips(node);
     pips.gap = 9;
     const float w = 18 * static_cast<float>(c.view.nodes.size());
@@ -144,12 +171,11 @@ void draw_story_card(const RingContext& c, const sim::NodeView& node) {
     return draw_just_printed(c, node, x, y + 42);
   }
   draw_just_printed(c, node, x, y + (second.empty() ? 20.0f : 40.0f));
-  if (second.empty() || (top && !has_room_down_to(c, node.id, y + 23))) return;
-  const float room = left ? x - c.input.stage.x - 8 : c.input.stage.right() - x - 8;
+  if (second.empty() || (is_top(c, node.id) && !has_room_down_to(c, node.id, y + 23))) return;
   const Style style{.size = c.input.small ? 13.0f : 14.0f,
                     .color = node.state == NodeState::kHalted ? c.t.danger : c.t.ink2,
                     .anchor = anchor};
-  c.list.text(x, y + 20, shortened(c.list.measure(), second, room, style), style);
+  c.list.text_within(x, y + 20, second, room, style);
 }
 
 }  // namespace
@@ -157,6 +183,24 @@ void draw_story_card(const RingContext& c, const sim::NodeView& node) {
 // Where many stand, there is no room beside the highest and the lowest: their words lie inside.
 bool inner_card(const RingContext& c, NodeId node) {
   return crowded(c) && std::abs(c.layout.places.at(node).x - c.layout.centre.x) < c.layout.r;
+}
+
+float card_baseline(const RingContext& c, NodeId node) {
+  const float y = c.layout.places.at(node).y;
+  if (c.input.story) return y + (is_top(c, node) ? -c.layout.r * 0.35f : -4);
+  return y + (is_top(c, node) ? (c.input.small ? -28.0f : -36.0f) : -c.layout.cell_h);
+}
+
+void draw_yours(const RingContext& c, NodeId node) {
+  // The badge would hide a small node, and in a narrow ring the card needs its place.
+  if (c.view.config.program == nullptr || c.layout.below || c.layout.r < 22) return;
+  const Point p = c.layout.places.at(node);
+  const Style style{.size = 13, .color = c.t.ink, .weight = 600, .anchor = Anchor::kMiddle};
+  const std::string word = tr("yours");
+  const float w = c.list.width(word, style) + 14, y = p.y + c.layout.r + 0.25f * c.layout.rim;
+  c.list.rect({p.x - w / 2, y - 10, w, 20}, 6,
+              c.pen().stroked(c.t.control, 1.2f).with_fill(c.t.raised));
+  c.list.text(p.x, y + 4.6f, word, style);
 }
 
 // Role, disk, strip and figures, on the outer side of the node.
@@ -172,8 +216,7 @@ void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeV
   const float w = g.card_width();
   const bool left = on_left(c, node.id);
   const float x0 = left ? p.x - g.r - g.card_gap - w : p.x + g.r + g.card_gap;
-  const bool top = &node == &c.view.nodes.front() && c.view.nodes.size() > 2;
-  const float y = p.y + (top ? (c.input.small ? -28.0f : -36.0f) : -g.cell_h);
+  const float y = card_baseline(c, node.id);
   const std::string label = role_label(node) + change_label(c, node.id);
   const Style title{.size = 14, .color = c.t.ink, .weight = 600};
   const float title_end = list.text(x0, y, label, title);
@@ -189,23 +232,19 @@ void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeV
     list.text(x0 + w, y, durable, disk);
     const float level = std::min(0.9f, 0.25f + static_cast<float>(node.disk_bytes) / 4194304.0f);
     draw_cylinder(c.pen(), disk_x - 19, y - 13, 13, 16, disk_look(node), level);
-    if (node.pending_epochs > 0) {
-      Paint arc = c.pen().stroked(c.t.ink, 2.2f);
-      arc.round = true;
-      list.arc(disk_x - 31, y - 5, 5, 20, 280, arc);
-    }
+    if (node.pending_epochs > 0)
+      list.arc(disk_x - 31, y - 5, 5, 20, 280, c.pen().rounded(c.t.ink, 2.2f));
   }
   // The queue has the place of strip and figures.
   if (c.input.inbox && has_inbox(c, node.id)) return;
   draw_strip(c.pen(), x0, y + 10, node, leader, first, g.cells, g.cell_w, g.cell_h);
-  const Style word{.size = 13, .color = c.t.ink3},
-      figure{.size = 13, .color = c.t.ink, .face = Face::kMono};
   const float base = y + g.cell_h + 28;
   if (node.state == NodeState::kDown && node.unknown.disk) return;
   if (node.state == NodeState::kDown) {
     // Longer than the card: it goes on outwards, where nothing stands.
     const float room = left ? x0 + w - c.input.stage.x - 8 : c.input.stage.right() - x0 - 8;
     const std::string note = down_note(c, node, room);
+    const Style word{.size = 13, .color = c.t.ink3};
     list.text(std::min(x0, left ? x0 + w - list.width(note, word) : x0), base, note, word);
     return;
   }
@@ -214,23 +253,15 @@ void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeV
                      {.size = 13, .color = c.t.danger});
     return;
   }
-  const bool candidate =
-      (node.role == RoleName::kCandidate || node.role == RoleName::kPreCandidate) &&
-      node.state == NodeState::kUp;
-  if (candidate && c.input.small && !node.unknown.disk) {
+  if (shows_votes(node) && c.input.small) {
     VotePips pips = vote_pips(node);
     pips.gap = 7;
     draw_pips(c.pen(), x0, base - 5, pips);
     return;
   }
   if (!g.figures) return;
-  const std::string gap = (c.input.small ? " " : "   ") + tr("applied") + " ";
-  list.runs(x0, base,
-            {{tr("commit") + " ", word},
-             {figure_text(node.commit.value, node.unknown.commit), figure},
-             {gap, word},
-             {figure_text(node.applied.value, node.unknown.applied), figure}});
-  if (!candidate || node.unknown.disk) return;
+  draw_indexes(c, node, {x0, base}, c.input.small ? " " : "   ", Anchor::kStart);
+  if (!shows_votes(node)) return;
   VotePips pips = vote_pips(node);
   pips.size = 7;
   pips.gap = 9;
@@ -240,7 +271,7 @@ void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeV
       : node.role == RoleName::kPreCandidate
           ? tr(one ? "{1} pre-vote of {2}" : "{1} pre-votes of {2}", pips.granted, pips.quorum)
           : tr(one ? "{1} vote of {2}" : "{1} votes of {2}", pips.granted, pips.quorum);
-  if (top) {
+  if (is_top(c, node.id)) {
     const float px = p.x - g.r - g.card_gap - 116;
     list.text(px, y, words, {.size = 13, .color = c.t.ink2});
     draw_pips(c.pen(), px, y + 20, pips);

@@ -1,7 +1,6 @@
 // The inbox view: while time stands, what is on its way waits beside its receiver, the next due on
 // top, so that one chooses what arrives.
 #include <algorithm>
-#include <cmath>
 
 #include "app/pictures/scene/ring_parts.h"
 #include "app/support/words/tr.h"
@@ -23,18 +22,6 @@ std::vector<const MessageView*> queue_of(const sim::ClusterView& view, NodeId no
   return queue;
 }
 
-}  // namespace
-
-std::vector<const MessageView*> in_order_of_arrival(const sim::ClusterView& view) {
-  std::vector<const MessageView*> order;
-  for (const MessageView& message : view.messages) order.push_back(&message);
-  std::stable_sort(order.begin(), order.end(), [](const MessageView* a, const MessageView* b) {
-    if (!a->due || !b->due) return a->due.has_value() && !b->due.has_value();
-    return *a->due < *b->due;
-  });
-  return order;
-}
-
 Box inbox_place(const RingContext& c, NodeId node, std::size_t rows) {
   const Point p = c.layout.places.at(node);
   const RingLayout& g = c.layout;
@@ -46,18 +33,25 @@ Box inbox_place(const RingContext& c, NodeId node, std::size_t rows) {
   const float w = std::min(wish, std::max(90.0f, room));
   const float h = row * static_cast<float>(rows) + 8;
   // Below the line with the role; never below the narration.
-  const bool top = node == c.view.nodes.front().id && c.view.nodes.size() > 2;
-  float role = p.y + (top ? (c.input.small ? -28.0f : -36.0f) : -g.cell_h);
-  if (c.input.story) {
-    // All but followers have a second line there.
-    const sim::NodeView* view = c.view.node(node);
-    const bool follows =
-        view->role == sim::RoleName::kFollower && view->state == sim::NodeState::kUp;
-    role = p.y + (top ? -g.r * 0.35f : -4) + (follows ? 0.0f : 22.0f);
-  }
+  const sim::NodeView* view = c.view.node(node);
+  const bool follows = view->role == sim::RoleName::kFollower && view->state == sim::NodeState::kUp;
+  // In the story view, all nodes except followers have a second line.
+  const float role = card_baseline(c, node) + (c.input.story && !follows ? 22.0f : 0.0f);
   const float foot = c.input.stage.bottom() - (c.input.small ? 34.0f : 48.0f);
   const float y = std::min(role + 9, foot - h);
   return {left ? near - w : near, y, w, h};
+}
+
+}  // namespace
+
+std::vector<const MessageView*> in_order_of_arrival(const sim::ClusterView& view) {
+  std::vector<const MessageView*> order;
+  for (const MessageView& message : view.messages) order.push_back(&message);
+  std::stable_sort(order.begin(), order.end(), [](const MessageView* a, const MessageView* b) {
+    if (!a->due || !b->due) return a->due.has_value() && !b->due.has_value();
+    return *a->due < *b->due;
+  });
+  return order;
 }
 
 void draw_inboxes(const RingContext& c) {
@@ -85,9 +79,7 @@ void draw_inboxes(const RingContext& c) {
     for (std::size_t i = 0; i < shown; ++i) {
       const MessageView& message = *queue[first + i];
       const float y = box.y + 4 + row * (static_cast<float>(i) + 0.5f);
-      Target target;
-      target.kind = Target::Kind::kMessage;
-      target.message = message.id;
+      const Target target = Target::of_message(message.id);
       const Box line{box.x + 3, y - row / 2, box.w - 6, row};
       const bool picked = chosen != queue.end() && (*chosen)->id == message.id;
       if (picked) {

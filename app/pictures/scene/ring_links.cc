@@ -16,30 +16,9 @@ namespace {
 
 using sim::MessageView;
 
-std::map<NodeId, std::size_t> groups_of(const sim::ClusterView& view) {
-  std::map<NodeId, std::size_t> groups;
-  for (std::size_t g = 0; g < view.partition.size(); ++g) {
-    for (const NodeId node : view.partition[g]) groups[node] = g + 1;
-  }
-  return groups;
-}
-
 bool parted(const sim::ClusterView& view, NodeId a, NodeId b) {
-  if (view.partition.empty()) return false;
-  const auto groups = groups_of(view);
-  const auto ga = groups.find(a), gb = groups.find(b);
-  const std::size_t na = ga == groups.end() ? 0 : ga->second,
-                    nb = gb == groups.end() ? 0 : gb->second;
-  return na != nb;
-}
-
-const sim::LinkView* link_of(const sim::ClusterView& view, NodeId from, NodeId to) {
-  for (const sim::LinkView& link : view.links) {
-    if (link.from.node == from && link.to.node == to && link.from.client == 0 &&
-        link.to.client == 0)
-      return &link;
-  }
-  return nullptr;
+  return std::any_of(view.partition.begin(), view.partition.end(),
+                     [&](const auto& group) { return holds(group, a) != holds(group, b); });
 }
 
 // Labels are dropped rather than drawn over one another or over a node.
@@ -101,12 +80,7 @@ class LabelPlaces {
   }
 
  private:
-  bool free(const Box& box) const {
-    return std::none_of(taken_.begin(), taken_.end(), [&](const Box& other) {
-      return box.x < other.right() && other.x < box.right() && box.y < other.bottom() &&
-             other.y < box.bottom();
-    });
-  }
+  bool free(const Box& box) const { return !overlaps_any(box, taken_); }
   void put(const Box& box, const std::string& words, const Style& style) {
     c_.list.rect({box.x - 3, box.y, box.w + 6, box.h}, 4, {.fill = c_.t.canvas.faded(0.86f)});
     c_.list.text(box.x, box.y + 13, words, style);
@@ -170,13 +144,9 @@ bool draw_departed(const RingContext& c, const MessageView& message) {
   const auto way = way_of(c, message.from, message.to);
   if (!way) return false;
   const Point p = way->at(flown->second * kHeldShare);
-  MessageGlyph glyph = glyph_of(c, message);
-  glyph.r = c.layout.message_r;
+  const MessageGlyph glyph = glyph_of(c, message);
   draw_message(c.pen(), p.x, p.y, glyph);
-  Target target;
-  target.kind = Target::Kind::kMessage;
-  target.message = message.id;
-  c.hits.push_back({target, false, p, p, glyph.r + 5});
+  c.hits.push_back({Target::of_message(message.id), false, p, p, glyph.r + 5});
   return true;
 }
 
@@ -205,19 +175,12 @@ void draw_held(const RingContext& c) {
       return Box{at.x - w / 2, at.y - r - 7, w, 2 * r + 14};
     };
     // Where two queues meet at a node, the later one stands further out.
-    const auto is_taken = [&](float share) {
-      return std::any_of(pills.begin(), pills.end(), [&, box = box_at(share)](const Box& other) {
-        return other.x < box.right() && box.x < other.right() && other.y < box.bottom() &&
-               box.y < other.bottom();
-      });
-    };
+    const auto is_taken = [&](float share) { return overlaps_any(box_at(share), pills); };
     while (std::abs(place - begin) < 0.5f && is_taken(place)) place += step_on;
     if (is_taken(place)) place = begin;
     pills.push_back(box_at(place));
     const Point end = way->at(place);
-    Paint pill = c.pen().stroked(c.t.control, 1.2f);
-    pill.fill = c.t.raised;
-    c.list.rect(pills.back(), r + 7, pill);
+    c.list.rect(pills.back(), r + 7, c.pen().stroked(c.t.control, 1.2f).with_fill(c.t.raised));
     const float length = std::hypot(way->to.x - way->from.x, way->to.y - way->from.y);
     const float beside = std::min(0.3f, (w / 2 + 16) / std::max(60.0f, length));
     const Point bars = way->at(unwritten ? place + beside : place - beside);
@@ -227,10 +190,7 @@ void draw_held(const RingContext& c) {
       glyph.r = r;
       const Point p{end.x + w / 2 - step * (static_cast<float>(i) + 0.5f) - 3, end.y};
       draw_message(c.pen(), p.x, p.y, glyph);
-      Target target;
-      target.kind = Target::Kind::kMessage;
-      target.message = queue[i]->id;
-      c.hits.push_back({target, false, p, p, r + 5});
+      c.hits.push_back({Target::of_message(queue[i]->id), false, p, p, r + 5});
     }
     if (queue.size() > 4) {
       c.list.text(end.x - w / 2 + 8, end.y + 5, "+" + std::to_string(queue.size() - shown),
@@ -241,18 +201,35 @@ void draw_held(const RingContext& c) {
 
 }  // namespace
 
-// Convex hull, for the regions of a partition.
-std::vector<Point> hull(std::vector<Point> points) {
+const sim::LinkView* link_of(const sim::ClusterView& view, NodeId from, NodeId to) {
+  for (const sim::LinkView& link : view.links) {
+    if (link.from == sim::Endpoint{from, 0} && link.to == sim::Endpoint{to, 0}) return &link;
+  }
+  return nullptr;
+}
+
+float side_of(Point a, Point b, Point p) {
+  return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
+}
+
+std::vector<Point> outline_of(const RingLayout& layout, const std::vector<NodeId>& nodes, float r,
+                              int corners) {
+  std::vector<Point> points;
+  for (const NodeId node : nodes) {
+    const auto place = layout.places.find(node);
+    if (place == layout.places.end()) continue;
+    for (const Point p : polygon(place->second.x, place->second.y, r, corners)) points.push_back(p);
+  }
+  if (points.empty()) return points;
+  // Finds their convex hull, one half in each pass.
   std::sort(points.begin(), points.end(),
             [](Point a, Point b) { return a.x < b.x || (a.x == b.x && a.y < b.y); });
-  const auto cross = [](Point o, Point a, Point b) {
-    return (a.x - o.x) * (b.y - o.y) - (a.y - o.y) * (b.x - o.x);
-  };
   std::vector<Point> out;
   for (int pass = 0; pass < 2; ++pass) {
     std::vector<Point> half;
     for (const Point p : points) {
-      while (half.size() > 1 && cross(half[half.size() - 2], half.back(), p) <= 0) half.pop_back();
+      while (half.size() > 1 && side_of(half[half.size() - 2], half.back(), p) <= 0)
+        half.pop_back();
       half.push_back(p);
     }
     half.pop_back();
@@ -263,9 +240,7 @@ std::vector<Point> hull(std::vector<Point> points) {
 }
 
 MessageGlyph glyph_of(const sim::ClusterView& view, const MessageView& message) {
-  MessageGlyph glyph;
-  glyph.type = message.type;
-  glyph.term = message.term;
+  MessageGlyph glyph{.type = message.type, .term = message.term, .duplicate = message.duplicate};
   if (is_reply_type(message.type)) {
     glyph.answer = message.answer_unknown ? Answer::kUnknown
                    : message.refusal      ? Answer::kNo
@@ -274,7 +249,6 @@ MessageGlyph glyph_of(const sim::ClusterView& view, const MessageView& message) 
   if (message.type == "append" && message.message != nullptr)
     glyph.label = std::to_string(message.message->entries.size());
   if (const sim::NodeView* sender = view.node(message.from.node)) glyph.sender_term = sender->term;
-  glyph.duplicate = message.duplicate;
   return glyph;
 }
 
@@ -291,15 +265,8 @@ MessageGlyph glyph_of(const RingContext& c, const MessageView& message) {
 
 void draw_regions(const RingContext& c) {
   for (const auto& group : c.view.partition) {
-    std::vector<Point> points;
-    for (const NodeId node : group) {
-      const auto place = c.layout.places.find(node);
-      if (place == c.layout.places.end()) continue;
-      for (int d = 0; d < 360; d += 12)
-        points.push_back(
-            polar(place->second.x, place->second.y, c.layout.r + 26, static_cast<float>(d)));
-    }
-    if (points.size() > 2) c.list.path(hull(points), true, {.fill = c.t.danger.faded(0.05f)});
+    const std::vector<Point> outline = outline_of(c.layout, group, c.layout.r + 26, 30);
+    if (!outline.empty()) c.list.path(outline, true, {.fill = c.t.danger.faded(0.05f)});
   }
 }
 
@@ -323,18 +290,13 @@ void draw_wall(const RingContext& c) {
   } else {
     for (const Point end : ends) c.list.line(c.layout.centre, end, paint);
   }
-  std::string words = "partition";
-  for (const auto& group : c.view.partition) {
-    words += " {";
-    for (std::size_t i = 0; i < group.size(); ++i)
-      words += (i == 0 ? "" : " ") + node_label(group[i]);
-    words += "}";
-  }
+  std::string text = "partition";
+  for (const auto& group : c.view.partition) text += " {" + words::names(group) + "}";
   // Below the controls of the stage, left of the node on top.
   const float left = c.input.stage.x + (c.input.small ? 16.0f : 24.0f);
   const float room = c.layout.centre.x - 1.6f * c.layout.r - left;
   const float y = c.input.stage.y + (c.input.small ? 60.0f : 68.0f);
-  c.list.text_within(left, y, words, room, {.size = 13, .color = c.t.danger});
+  c.list.text_within(left, y, text, room, {.size = 13, .color = c.t.danger});
 }
 
 bool all_links_wait(const RingContext& c) {
@@ -373,10 +335,7 @@ void draw_links(const RingContext& c) {
       for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
         const Lane way =
             lane(c.layout.places.at(from), c.layout.places.at(to), rim, c.layout.lane_offset);
-        Target target;
-        target.kind = Target::Kind::kLink;
-        target.from = from;
-        target.to = to;
+        const Target target{.kind = Target::Kind::kLink, .from = from, .to = to};
         c.hits.push_back({target, true, way.from, way.to, 5.6f});
         const sim::LinkView* link = link_of(c.view, from, to);
         const bool marked = (c.input.hovered == target || c.input.selected == target);
@@ -439,8 +398,7 @@ class Traffic {
       if (c.input.jumps) share = std::floor(share * 10) / 10;
       if (message.fate == sim::Fate::kLostOnWay) share *= kLostShare;
       flying_.push_back({&message, *road, share});
-      const bool heartbeat = message.type == "heartbeat" || message.type == "heartbeat-reply";
-      if (!heartbeat) newest_ = &message;  // by id: the last one
+      if (!is_heartbeat_type(message.type)) newest_ = &message;  // by id: the last one
     }
     for (Road& road : roads_) {
       const float length =
@@ -467,9 +425,7 @@ class Traffic {
       const MessageView& message = *one.message;
       const Point p = roads_[one.road].way.at(one.share);
       MessageGlyph glyph = glyph_of(c_, message);
-      Target target;
-      target.kind = Target::Kind::kMessage;
-      target.message = message.id;
+      const Target target = Target::of_message(message.id);
       const bool over = c_.input.hovered == target, chosen = glyph.selected || over;
       // What a client asks is read nowhere else.
       const bool client = is_client(message.from) || is_client(message.to);
@@ -538,13 +494,9 @@ float lost_share(sim::Loss why) {
     case sim::Loss::kReceiverHalted:
     case sim::Loss::kReceiverCrashed:
       return 0.97f;
-    case sim::Loss::kOnTheWay:
-    case sim::Loss::kCopyOfEnded:
-    case sim::Loss::kCopyOfOpen:
-    case sim::Loss::kByHand:
+    default:
       return kLostShare;
   }
-  return kLostShare;
 }
 
 bool at_water(const RingContext& c, const LostMessage& lost) {
@@ -575,11 +527,7 @@ std::vector<Point> draw_broken(const RingContext& c, std::vector<Label>& labels)
     const auto way = way_of(c, lost.from, lost.to);
     if (!way) continue;
     const Point p = way->at(lost_share(lost.why));
-    MessageGlyph glyph;
-    glyph.type = lost.type;
-    glyph.term = lost.term;
-    glyph.r = c.layout.message_r;
-    glyph.lost = true;
+    MessageGlyph glyph{.type = lost.type, .term = lost.term, .r = c.layout.message_r, .lost = true};
     glyph.answer = is_reply_type(lost.type) ? Answer::kYes : Answer::kRequest;
     c.list.push_alpha(0.85f);
     draw_message(c.pen(), p.x, p.y, glyph);

@@ -12,11 +12,7 @@ namespace {
 constexpr float kLeastGlyph = 12;
 
 bool is_chosen(const RingContext& c, const sim::NodeView& node) {
-  const auto is = [&](const Target& target) {
-    return (target.kind == Target::Kind::kNode || target.kind == Target::Kind::kFact) &&
-           target.node == node.id;
-  };
-  return is(c.input.selected) || is(c.input.hovered);
+  return c.input.selected.is_at(node.id) || c.input.hovered.is_at(node.id);
 }
 
 // With its name on the inner side, where no node is.
@@ -63,10 +59,7 @@ void draw_multitude(const RingContext& c) {
                              : Paint{.stroke = c.t.ink3, .width = std::min(1.5f, c.layout.r)};
     c.list.circle(p.x, p.y, c.layout.r, paint);
     if (runs) hatch_term(c.pen(), p, c.layout.r, node.term, TermGround::kFilled);
-    Target target;
-    target.kind = Target::Kind::kNode;
-    target.node = node.id;
-    c.hits.push_back({target, false, p, p, c.layout.r + 2});
+    c.hits.push_back({Target::of_node(node.id), false, p, p, c.layout.r + 2});
   }
   for (const sim::NodeView& node : c.view.nodes) {
     if (node.id == c.view.leader || is_chosen(c, node)) draw_named(c, node);

@@ -18,8 +18,17 @@ struct RingContext {
 // Where a client's messages come from: beside the node, above its card.
 Point client_place(const RingContext& c, NodeId node);
 bool holds(const std::vector<NodeId>& nodes, NodeId id);
-// Convex.
-std::vector<Point> hull(std::vector<Point> points);
+// The sign of the result says on which side of the line from a to b the point p lies.
+float side_of(Point a, Point b, Point p);
+// The convex outline around circles of radius `r` at the nodes. Each circle has so many corners.
+std::vector<Point> outline_of(const RingLayout& layout, const std::vector<NodeId>& nodes, float r,
+                              int corners);
+// Returns null if the view has no such link.
+const sim::LinkView* link_of(const sim::ClusterView& view, NodeId from, NodeId to);
+// The baseline of the first line of text beside the node.
+float card_baseline(const RingContext& c, NodeId node);
+// "2 requests wait".
+std::string waiting_words(std::size_t requests);
 bool on_left(const RingContext& c, NodeId node);
 // The words beside a node may go down to `y` without lying over the next one.
 bool has_room_down_to(const RingContext& c, NodeId node, float y);
@@ -35,8 +44,6 @@ void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeV
 std::optional<Box> inner_words(const RingContext& c, const sim::NodeView& node);
 // That it runs the user's own program, at its lower rim; nothing of others.
 void draw_yours(const RingContext& c, NodeId node);
-// The last line that it printed, below its other words, if that came of the present event.
-void draw_just_printed(const RingContext& c, const sim::NodeView& node, float x, float y);
 // So many that none has room for words. They are points, with names for the leader and who is
 // chosen; links are not drawn.
 bool is_multitude(const sim::ClusterView& view);
@@ -49,8 +56,6 @@ void draw_messages(const RingContext& c);
 // What a node is, and no more.
 NodeGlyph glyph_of(const sim::NodeView& node, float r);
 MessageGlyph glyph_of(const RingContext& c, const sim::MessageView& message);
-// Of so many lines of the queue beside a node.
-Box inbox_place(const RingContext& c, NodeId node, std::size_t rows);
 void draw_inboxes(const RingContext& c);
 // Nothing arrives between nodes unless somebody lets it.
 bool all_links_wait(const RingContext& c);

@@ -15,13 +15,7 @@ std::string endpoint_name(const sim::Endpoint& endpoint) {
 }
 
 bool is_reply_type(std::string_view type) {
-  return type == "reply" || (type.size() > 6 && type.substr(type.size() - 6) == "-reply");
-}
-
-std::string_view request_type(std::string_view type) {
-  if (type.size() > 6 && type.substr(type.size() - 6) == "-reply")
-    return type.substr(0, type.size() - 6);
-  return type;
+  return type == "reply" || (type.size() > 6 && type.ends_with("-reply"));
 }
 
 std::string message_words(const sim::MessageView& message) {

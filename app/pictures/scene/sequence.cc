@@ -4,7 +4,6 @@
 #include <cmath>
 
 #include "app/pictures/scene/fact_sign.h"
-#include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/support/words/tr.h"
 
@@ -23,6 +22,13 @@ constexpr float kMostRadius = 12;    // of a sign that has its place
 constexpr float kRoomForWords = 44;  // between two lines
 constexpr float kRoomForArrow = 6;   // upright, among those that are under way at once
 constexpr float kRoomForSign = 45;   // a square of it, with what lies around the sign
+
+std::vector<LineState>::const_iterator state_after(const std::vector<LineState>& line,
+                                                   sim::Instant at) {
+  return std::upper_bound(
+      line.begin(), line.end(), at,
+      [](sim::Instant when, const LineState& state) { return when < state.from; });
+}
 
 struct Seen {
   const Arrow* arrow;
@@ -108,7 +114,8 @@ class Picture {
 
  private:
   Pen pen() const { return {list_, t_}; }
-  float zoom() const { return g_.pixels_per_tick(); }
+  // Units per tick.
+  float zoom() const { return g_.plot.w / static_cast<float>(g_.ticks); }
   bool has_room_for_words() const { return g_.step >= kRoomForWords; }
   float x(sim::Instant at) const { return g_.x_of(in_.axis->place_of(at)); }
   // Where the line of a node lies; null: it has none, as a client.
@@ -148,12 +155,10 @@ class Picture {
       if (!on) list_.push_alpha(kDimLabel);
       list_.line({at, top}, {at, foot}, pen().dashed(c.faded(0.8f), 1.4f, 3, 4));
       const Style style{.size = 13, .color = c, .face = Face::kSans};
-      const std::string shown = shortened(list_.measure(), fact->text, 220, style);
-      if (at > label_end) label_end = list_.text(at + 6, foot + 18, shown, style) + 12;
+      if (at > label_end)
+        label_end = list_.text_within(at + 6, foot + 18, fact->text, 220, style) + 12;
       if (!on) list_.pop_alpha();
-      Target target;
-      target.kind = Target::Kind::kFact;
-      target.fact = mark.fact;
+      const Target target{.kind = Target::Kind::kFact, .fact = mark.fact};
       hits_.push_back({target, true, {at, top}, {at, foot}, 4});
     }
   }
@@ -195,9 +200,7 @@ class Picture {
     for (const auto& [node, line] : in_.model->lines()) {
       const float* y = row(node);
       if (y == nullptr) continue;
-      auto state =
-          std::upper_bound(line.begin(), line.end(), from_,
-                           [](sim::Instant at, const LineState& other) { return at < other.from; });
+      auto state = state_after(line, from_);
       if (state != line.begin()) --state;
       if (in_.lit != nullptr) list_.push_alpha(0.45f);
       for (; state != line.end() && state->from <= to_; ++state) {
@@ -373,15 +376,13 @@ class Picture {
     return in_.hovered.kind == Target::Kind::kFact && in_.hovered == target_of(arrow);
   }
   static Target target_of(const Arrow& arrow) {
-    Target target;
-    target.kind = Target::Kind::kFact;
+    Target target{.kind = Target::Kind::kFact, .message = arrow.message};
     target.fact = arrow.end != 0 ? arrow.end : arrow.send;
     if (arrow.end == 0) {
       target.node = arrow.from;
     } else if (!arrow.lost) {
       target.node = arrow.to;
     }
-    target.message = arrow.message;
     return target;
   }
 
@@ -401,12 +402,7 @@ class Picture {
     if (arrow.lost) draw_icon(pen(), Icon::kCross, b.x, b.y, t_.danger, 0.75f);
     if (faint) list_.pop_alpha();
     if (arrow.heartbeat && zoom() < 18) return;
-    HitRegion& region = hits_.emplace_back();
-    region.target = target_of(arrow);
-    region.is_lane = true;
-    region.a = a;
-    region.b = b;
-    region.reach = 5;
+    hits_.push_back({target_of(arrow), true, a, b, 5});
   }
 
   void draw_body(const Arrow& arrow, Point a, Point b, Color c) {
@@ -431,12 +427,13 @@ class Picture {
     const float wanted = arrow.end == 0 ? 1 : crosses && !arrow.lost ? 0.8f : 0.5f;
     const bool bare = zoom() < 60 || !has_room_for_words();
     MessageGlyph glyph = arrow.glyph(arrow.heartbeat ? 5.0f : bare ? 6.5f : 9.0f);
+    const Lane way{a, b};
     float share = wanted;
-    bool placed = take_place({a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share}, glyph.r + 1);
+    bool placed = take_place(way.at(share), glyph.r + 1);
     for (const float other : {0.5f, 0.36f, 0.66f, 0.24f, 0.8f}) {
       if (placed || arrow.end == 0) break;
       share = other;
-      placed = take_place({a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share}, glyph.r + 1);
+      placed = take_place(way.at(share), glyph.r + 1);
     }
     if (!placed) {
       if (!marked(arrow) && arrow.end != 0) return;
@@ -446,7 +443,7 @@ class Picture {
     glyph.selected = marked(arrow);
     const bool faint = !on(arrow);
     if (faint) list_.push_alpha(kDim);
-    draw_message(pen(), a.x + (b.x - a.x) * share, a.y + (b.y - a.y) * share, glyph);
+    draw_message(pen(), way.at(share).x, way.at(share).y, glyph);
     if (faint) list_.pop_alpha();
   }
 
@@ -497,10 +494,7 @@ class Picture {
 
   void draw_mark(const sim::Fact& fact, float px, float y, bool leads) {
     const bool on = lit(fact.id);
-    Target target;
-    target.kind = Target::Kind::kFact;
-    target.fact = fact.id;
-    target.node = fact.node;
+    const Target target{.kind = Target::Kind::kFact, .node = fact.node, .fact = fact.id};
     float r = 8, dy = 0;
     std::string words;
     bool below = false;
@@ -556,31 +550,25 @@ class Picture {
       default:
         break;
     }
-    if (!on) list_.push_alpha(kDim);
     if (r > 0) {
-      draw_fact_sign(pen(), px, y + dy, fact, r);
-      hold_place({px, y + dy}, r);
+      const Point at{px, y + dy};
+      if (!on) list_.push_alpha(kDim);
+      draw_fact_sign(pen(), at.x, at.y, fact, r);
+      if (!on) list_.pop_alpha();
+      hold_place(at, r);
+      hits_.push_back({target, false, at, at, std::max(8.0f, r + 2)});
     }
-    if (!on) list_.pop_alpha();
-    if (r > 0) hits_.push_back({target, false, {px, y + dy}, {px, y + dy}, std::max(8.0f, r + 2)});
-    if (!words.empty() && worded)
-      label(px,
-            below ? y + 24
-                  : y - (leads    ? 18.0f
-                         : dy < 0 ? 20.0f
-                                  : 14.0f),
-            words, {.size = 13, .color = t_.ink2, .anchor = Anchor::kMiddle}, on);
+    if (words.empty() || !worded) return;
+    const float above = leads ? 18.0f : dy < 0 ? 20.0f : 14.0f;
+    label(px, below ? y + 24 : y - above, words, on);
   }
 
-  void label(float px, float y, const std::string& words, Style style, bool on) {
+  void label(float px, float y, const std::string& words, bool on) {
+    const Style style{.size = 13, .color = t_.ink2, .anchor = Anchor::kMiddle};
     const float w = list_.width(words, style);
     const Box box{px - w / 2 - 3, y - 13, w + 6, 17};
     if (box.x < g_.plot.x - 12) return;  // it would be cut off
-    for (const Box& other : taken_) {
-      if (box.x < other.right() && box.right() > other.x && box.y < other.bottom() &&
-          box.bottom() > other.y)
-        return;
-    }
+    if (overlaps_any(box, taken_)) return;
     hold_words(box);
     if (!on) list_.push_alpha(kDimLabel);
     list_.rect(box, 3, {.fill = t_.canvas.faded(0.86f)});
@@ -630,11 +618,7 @@ class Picture {
     } else {
       list_.circle(px, y, 5, {.fill = t_.accent});
     }
-    for (const float a : {45.0f, 135.0f, 225.0f, 315.0f}) {
-      Paint paint = pen().stroked(t_.accent, 2.4f);
-      paint.round = true;
-      list_.arc(px, y, 17, a - 17, a + 17, paint);
-    }
+    draw_selection(pen(), px, y, 17, 2.4f);
     const Style style{.size = 13, .color = t_.ink, .weight = 600};
     const std::string words = in_.words ? in_.words(*fact).text() : "";
     const float w = list_.width(words, style);
@@ -653,47 +637,29 @@ class Picture {
   // What each node is now, or was where the picture ends that looks at the past.
   void draw_nodes() {
     const float cx = in_.stage.x + (in_.small ? 26.0f : 38.0f);
+    const sim::Instant edge =
+        std::min(in_.now, in_.axis->instant_at(std::max(0.0, in_.left + in_.ticks)));
     for (const auto& [node, y] : rows_) {
-      LineState state;
-      bool known = false;
-      const auto line = in_.model->lines().find(node);
-      if (line != in_.model->lines().end() && !line->second.empty()) {
-        const sim::Instant edge =
-            std::min(in_.now, in_.axis->instant_at(std::max(0.0, in_.left + in_.ticks)));
-        auto at = std::upper_bound(
-            line->second.begin(), line->second.end(), edge,
-            [](sim::Instant when, const LineState& other) { return when < other.from; });
-        // Before its first fact nothing is known of it.
-        known = at != line->second.begin();
-        if (known) state = *std::prev(at);
+      LineState state;  // before its first fact, a node is drawn as a follower of term 0
+      if (const auto line = in_.model->lines().find(node); line != in_.model->lines().end()) {
+        const auto next = state_after(line->second, edge);
+        if (next != line->second.begin()) state = *std::prev(next);
       }
-      const bool down = known && state.state == sim::NodeState::kDown;
+      const bool down = state.state == sim::NodeState::kDown;
       if (down) {
-        Paint edge = pen().dashed(t_.control, 1.6f, 4, 3);
-        edge.fill = t_.canvas;
-        list_.circle(cx, y, g_.r, edge);
+        list_.circle(cx, y, g_.r, pen().dashed(t_.control, 1.6f, 4, 3).with_fill(t_.canvas));
       } else {
         draw_term_disc(pen(), cx, y, g_.r, state.term, 1.8f);
       }
       const Color on = down ? t_.ink2 : t_.on_term(state.term);
       list_.text(cx, y + g_.r * 0.26f, node_label(node),
                  {.size = g_.r * 0.78f, .color = on, .weight = 600, .anchor = Anchor::kMiddle});
-      if (known && !down && state.role == raft::Role::kLeader) {
+      if (!down && state.role == raft::Role::kLeader) {
         list_.circle(cx, y, g_.r + 3, pen().stroked(t_.ink, 1.6f));
         draw_crown(pen(), cx, y - g_.r - 7, 15, t_.ink);
       }
-      const bool picked = in_.selected.node == node && in_.selected.node.value != 0;
-      if (picked) {
-        for (const float a : {45.0f, 135.0f, 225.0f, 315.0f}) {
-          Paint paint = pen().stroked(t_.accent, 2.4f);
-          paint.round = true;
-          list_.arc(cx, y, g_.r + 7, a - 17, a + 17, paint);
-        }
-      }
-      Target target;
-      target.kind = Target::Kind::kNode;
-      target.node = node;
-      hits_.push_back({target, false, {cx, y}, {cx, y}, g_.r + 5});
+      if (in_.selected.node == node) draw_selection(pen(), cx, y, g_.r + 7, 2.4f);
+      hits_.push_back({Target::of_node(node), false, {cx, y}, {cx, y}, g_.r + 5});
     }
   }
 

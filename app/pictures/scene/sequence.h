@@ -42,7 +42,6 @@ struct SequenceLayout {
   // Places on the axis to scene units and back: two inverse functions.
   float x_of(double place) const;
   double place_at(float x) const;
-  float pixels_per_tick() const { return plot.w / static_cast<float>(ticks); }
 };
 SequenceLayout layout_sequence(const SequenceInput& input);
 

@@ -9,10 +9,6 @@ namespace {
 
 using sim::FactKind;
 
-bool is_heartbeat(const sim::Fact& fact) {
-  return fact.message_type == "heartbeat" || fact.message_type == "heartbeat-reply";
-}
-
 // A span in which nothing but heartbeats went on is folded from this length on, but for its rims.
 constexpr std::uint64_t kQuiet = 4000, kRim = 1000;  // thousandths of a tick
 
@@ -23,22 +19,6 @@ bool is_folded(sim::Instant from, sim::Instant to) {
 // Worth a mark of its own on the node's line; sends and receipts are the ends of arrows.
 bool is_mark(const sim::Fact& fact) {
   switch (fact.kind) {
-    case FactKind::kStart:
-    case FactKind::kCrash:
-    case FactKind::kRestart:
-    case FactKind::kPause:
-    case FactKind::kResume:
-    case FactKind::kHalt:
-    case FactKind::kRole:
-    case FactKind::kVote:
-    case FactKind::kAppend:
-    case FactKind::kApply:
-    case FactKind::kTruncate:
-    case FactKind::kCommit:
-    case FactKind::kDurable:
-    case FactKind::kSnapshot:
-    case FactKind::kConfig:
-      return fact.node.value != 0;
     case FactKind::kNote:
       return fact.has_core && fact.node.value != 0 &&
              (fact.core.kind == raft::EventKind::kAppendRefused ||
@@ -52,20 +32,15 @@ bool is_mark(const sim::Fact& fact) {
     case FactKind::kCommand:
     case FactKind::kRequest:
       return false;
+    default:
+      return fact.node.value != 0;
   }
-  return false;
 }
 
 }  // namespace
 
 MessageGlyph Arrow::glyph(float r) const {
-  MessageGlyph out;
-  out.type = type;
-  out.term = out.sender_term = term;
-  out.answer = says;
-  out.label = label;
-  out.r = r;
-  return out;
+  return {.type = type, .term = term, .sender_term = term, .answer = says, .label = label, .r = r};
 }
 
 void SequenceModel::take_message(const sim::Fact& fact) {
@@ -77,7 +52,7 @@ void SequenceModel::take_message(const sim::Fact& fact) {
     arrow.to = fact.to.node;
     arrow.sent = arrow.ended = fact.at;
     arrow.term = fact.content ? fact.content->term : fact.core.term;
-    arrow.heartbeat = is_heartbeat(fact);
+    arrow.heartbeat = is_heartbeat_type(fact.message_type);
     arrow.answer = is_reply_type(fact.message_type);
     const MessageGlyph glyph = message_glyph(fact, 1);
     arrow.type = glyph.type;
@@ -103,7 +78,8 @@ void SequenceModel::take(const sim::Fact& fact) {
   take_message(fact);
   if (fact.kind == FactKind::kCommand) commands_.push_back({fact.id, fact.at, {}, fact.kind});
   if (is_mark(fact)) marks_.push_back({fact.id, fact.at, fact.node, fact.kind});
-  const bool quiet = is_heartbeat(fact) || (fact.kind == FactKind::kNote && !is_mark(fact)) ||
+  const bool quiet = is_heartbeat_type(fact.message_type) ||
+                     (fact.kind == FactKind::kNote && !is_mark(fact)) ||
                      fact.kind == FactKind::kDuplicate;
   if (!quiet && (busy_.empty() || busy_.back() < fact.at)) {
     if (!busy_.empty() && is_folded(busy_.back(), fact.at))
@@ -177,10 +153,7 @@ void SequenceModel::forget(const std::deque<sim::Fact>& facts) {
 void SequenceModel::update(const std::deque<sim::Fact>& facts) {
   if (facts.empty() || facts.back().id < last_ || facts.front().id > last_ + 1) *this = {};
   if (facts.empty()) return;
-  auto first =
-      std::upper_bound(facts.begin(), facts.end(), last_,
-                       [](std::uint64_t id, const sim::Fact& fact) { return id < fact.id; });
-  for (; first != facts.end(); ++first) take(*first);
+  for (auto fact = fact_after(facts, last_); fact != facts.end(); ++fact) take(*fact);
   last_ = facts.back().id;
   forget(facts);
 }

@@ -14,45 +14,24 @@ constexpr std::uint64_t kNewest = 5;  // never fold
 constexpr std::size_t kMostBlocks = 4;
 constexpr float kLeastBlock = 64;
 
-raft::Term term_at_or_snapshot(const sim::NodeView& node, std::uint64_t index) {
-  if (index < node.first.value) return node.snapshot_term;
-  const raft::EntryPtr entry = node.log->entry({index});
-  return entry == nullptr ? raft::Term{} : entry->term;
-}
-
-// Every node has the same entry there, and knows that it stays.
-bool agreed(const sim::ClusterView& view, std::uint64_t index) {
-  raft::Term term;
-  for (const sim::NodeView& node : view.nodes) {
-    if (node.log == nullptr || index > node.last.value || index > node.commit.value) return false;
-    if (index < node.first.value) continue;
-    const raft::Term here = term_at_or_snapshot(node, index);
-    if (term.value != 0 && here != term) return false;
-    term = here;
-  }
-  return true;
-}
-
-// Nobody contradicts it, though somebody may be behind.
-bool settled(const sim::ClusterView& view, std::uint64_t index) {
-  if (index > view.commit.value) return false;
+// True if all logs that have an entry at this index have the same term there.
+bool same_term(const sim::ClusterView& view, std::uint64_t index) {
   raft::Term term;
   for (const sim::NodeView& node : view.nodes) {
     if (node.log == nullptr || index > node.last.value || index < node.first.value) continue;
-    const raft::Term here = term_at_or_snapshot(node, index);
+    const raft::Term here = term_at(node, index);
     if (term.value != 0 && here != term) return false;
     term = here;
   }
   return true;
 }
 
-const sim::NodeView* longest_log(const sim::ClusterView& view) {
-  const sim::NodeView* longest = nullptr;
+// True if every node has the same entry there, and knows that it is committed.
+bool agreed(const sim::ClusterView& view, std::uint64_t index) {
   for (const sim::NodeView& node : view.nodes) {
-    if (node.log == nullptr) continue;
-    if (longest == nullptr || node.last.value > longest->last.value) longest = &node;
+    if (node.log == nullptr || index > node.last.value || index > node.commit.value) return false;
   }
-  return longest;
+  return same_term(view, index);
 }
 
 // The entries up to `end`, a block for each term. Terms only grow along a log, so that each border
@@ -63,11 +42,11 @@ std::vector<StoryColumn> blocks(const sim::NodeView& node, std::uint64_t end) {
   // What a snapshot holds is a block of its own.
   const std::uint64_t compacted = node.first.value > 1 ? std::min(end, node.first.value - 1) : 0;
   while (last > compacted && out.size() + 1 < kMostBlocks) {
-    const raft::Term term = term_at_or_snapshot(node, last);
+    const raft::Term term = term_at(node, last);
     std::uint64_t low = compacted, high = last;  // an older term ends at `low`
     while (high - low > 1) {
       const std::uint64_t mid = low + (high - low) / 2;
-      (term_at_or_snapshot(node, mid) < term ? low : high) = mid;
+      (term_at(node, mid) < term ? low : high) = mid;
     }
     out.push_back({low + 1, last, term, true, 0, 0});
     last = low;
@@ -92,8 +71,7 @@ bool agree_on(const sim::ClusterView& view, const StoryColumn& column) {
          std::all_of(view.nodes.begin(), view.nodes.end(), [&](const sim::NodeView& node) {
            const std::uint64_t end = std::min(node.last.value, column.last);
            return node.log == nullptr || end < column.first || end < node.first.value ||
-                  end < longest->first.value ||
-                  term_at_or_snapshot(node, end) == term_at_or_snapshot(*longest, end);
+                  end < longest->first.value || term_at(node, end) == term_at(*longest, end);
          });
 }
 
@@ -110,7 +88,7 @@ std::vector<StoryPiece> pieces_of(const sim::NodeView& node, const sim::NodeView
     }
     while (other - same > 1) {
       const std::uint64_t mid = same + (other - same) / 2;
-      (term_at_or_snapshot(node, mid) == cell.term ? same : other) = mid;
+      (term_at(node, mid) == cell.term ? same : other) = mid;
     }
     if (out.size() + 1 >= most && same < end) {
       cell = {end <= node.commit.value ? CellState::kCommitted : CellState::kDurable, {}};
@@ -135,7 +113,8 @@ std::vector<StoryColumn> story_columns(const sim::ClusterView& view,
   std::uint64_t oldest_gone = last;
   for (const GoneEntry& entry : gone) oldest_gone = std::min(oldest_gone, entry.index);
   const auto may_fold = [&](std::uint64_t index) {
-    return index + kNewest <= last && index < oldest_gone && settled(view, index);
+    return index + kNewest <= last && index < oldest_gone && index <= view.commit.value &&
+           same_term(view, index);
   };
   std::vector<StoryColumn> columns;
   for (;; ++folded) {

@@ -10,8 +10,6 @@
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/logs.h"
-#include "app/pictures/scene/node_glyph.h"
-#include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/story_columns.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/support/words/tr.h"
@@ -39,12 +37,9 @@ Safety safety_of(CellState state) {
       return Safety::kCommitted;
     case CellState::kHeld:
       return Safety::kHeld;
-    case CellState::kDurable:
-    case CellState::kConflict:
-    case CellState::kMissing:
-      break;
+    default:
+      return Safety::kStored;
   }
-  return Safety::kStored;
 }
 
 // Where there is no room for both, a key gives way to its value: "c…=green".
@@ -54,12 +49,9 @@ std::string fitting(const TextMeasure& measure, const std::string& words, float 
   std::size_t value_at = words.find('=');
   if (value_at == std::string::npos || !all.ends_with("…")) return all;
   if (value_at > 0 && words[value_at - 1] == '+') --value_at;
-  const auto wide = [&](std::string_view part) {
-    return measure.width(part, style.size, style.face, style.weight);
-  };
   const std::string value = shortened(measure, words.substr(value_at), room, style);
-  const float rest = room - wide(value);
-  if (rest < wide("…")) return value;
+  const float rest = room - measure.width_in(value, style);
+  if (rest < measure.width_in("…", style)) return value;
   return shortened(measure, words.substr(0, value_at), rest, style) + value;
 }
 
@@ -95,7 +87,6 @@ struct StoryDrawing {
   std::vector<StoryLabel> labels = std::vector<StoryLabel>(layout.columns.size());
 
   void heads();
-  void name(const sim::NodeView& node, float mid);
   void indexes(const sim::NodeView& node, float mid);
   void fit(StoryLabel& label, float room, float most) const;
   void card(Box box, raft::Term term, StoryLabel& label, Safety safety);
@@ -137,27 +128,6 @@ void StoryDrawing::heads() {
   }
 }
 
-void StoryDrawing::name(const sim::NodeView& node, float mid) {
-  const bool down = node.state == sim::NodeState::kDown;
-  if (down) {
-    list.circle(layout.left + 9, mid, 8, pen.dashed(t.control, 1.8f, 3, 2.4f));
-    for (const float d : {-4.0f, 4.0f})
-      list.line({layout.left + 5, mid - d}, {layout.left + 13, mid + d},
-                pen.stroked(t.control, 1.6f));
-  } else {
-    draw_term_badge(pen, layout.left + 9, mid,
-                    std::min(input.small ? 8.5f : 9.0f, layout.cell_h / 2 + 1), node.term,
-                    node.unknown.term);
-  }
-  list.text(layout.left + 28, mid + 5.5f, node_label(node.id),
-            {.size = std::min(input.small ? 15.0f : 16.0f, layout.cell_h + 2),
-             .color = t.ink,
-             .weight = 600});
-  if (node.role == sim::RoleName::kLeader && !down)
-    (leads_in_vain(view, node) ? draw_hollow_crown : draw_crown)(
-        pen, layout.left + (input.small ? 60 : 67), mid + 4, 15, t.ink);
-}
-
 void StoryDrawing::indexes(const sim::NodeView& node, float mid) {
   const Style style{.size = std::min(input.small ? 13.0f : 15.0f, layout.cell_h + 3),
                     .color = node.state == sim::NodeState::kDown ? t.ink3 : t.ink,
@@ -187,18 +157,13 @@ Color StoryDrawing::ground(Box box, raft::Term term, Safety safety) {
   const float r = 4;
   const Color c = t.term(term);
   const bool filled = safety == Safety::kCommitted;
-  const Box inner{box.x + 1, box.y + 1, box.w - 2, box.h - 2};
+  const Box inner = box.inset(1);
   if (filled) {
     list.rect(inner, r, pen.filled(c));
+  } else if (safety == Safety::kLost) {
+    list.rect(inner, r, pen.dashed(c, 2, 5, 3.5f));
   } else {
-    Paint outline = pen.stroked(c, 2);
-    if (safety == Safety::kLost) {
-      outline.dash_on = 5;
-      outline.dash_off = 3.5f;
-    } else {
-      outline.fill = c.faded(0.16f).over(t.panel);
-    }
-    list.rect(inner, r, outline);
+    list.rect(inner, r, pen.stroked(c, 2).with_fill(c.faded(0.16f).over(t.panel)));
   }
   hatch_term(pen, inner, term, filled ? TermGround::kFilled : TermGround::kOutlined);
   return filled ? t.on_term(term) : t.ink;
@@ -271,7 +236,7 @@ void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, B
                           : static_cast<float>(node.last.value - column.first + 1) / length;
   box.w = std::max(12.0f, box.w * share);
   seen.insert(Safety::kCommitted);
-  const Box inner{box.x + 1, box.y + 1, box.w - 2, box.h - 2};
+  const Box inner = box.inset(1);
   draw_term_rect(pen, inner, 4, column.term);
   const Color ink = t.on_term(column.term);
   const std::string number = column.term.value == 0 ? "…" : std::to_string(column.term.value);
@@ -306,10 +271,7 @@ void StoryDrawing::gone(const GoneEntry& entry, const StoryRow& row) {
   Box box{column->x + 2, row.y, column->w - 4, layout.cell_h};
   if (entry.crash) {
     crashed = true;
-    Paint dots = pen.stroked(t.control, 1.6f);
-    dots.dash_on = 2;
-    dots.dash_off = 3;
-    list.rect({box.x + 1, box.y + 1, box.w - 2, box.h - 2}, 4, dots);
+    list.rect(box.inset(1), 4, pen.dashed(t.control, 1.6f, 2, 3));
     const float mid = box.y + box.h / 2;
     for (const float d : {-4.0f, 4.0f})
       list.line({box.x + 7, mid - d}, {box.x + 15, mid + d},
@@ -319,9 +281,7 @@ void StoryDrawing::gone(const GoneEntry& entry, const StoryRow& row) {
   }
   replaced = true;
   const Box under{box.x + 5, box.y + 10, box.w - 10, box.h + kPeek - 10};
-  Paint outline = pen.stroked(t.term(entry.term), 1.6f);
-  outline.fill = t.panel;
-  list.rect(under, 4, outline);
+  list.rect(under, 4, pen.stroked(t.term(entry.term), 1.6f).with_fill(t.panel));
   strike(under.x + under.w / 2, box.bottom() + kPeek / 2 - 1, under.w - 12);
 }
 
@@ -347,8 +307,10 @@ void StoryDrawing::row(const StoryRow& row) {
   if (node.id == input.selected)
     list.rect({layout.left - 12, row.y - 5, layout.right - layout.left + 24, layout.cell_h + 10}, 6,
               {.fill = t.select.faded(0.5f)});
-  name(node, row.y + layout.cell_h / 2);
-  indexes(node, row.y + layout.cell_h / 2);
+  const float mid = row.y + layout.cell_h / 2;
+  draw_row_name(pen, {layout.left, mid}, node, input.small, layout.cell_h,
+                leads_in_vain(view, node));
+  indexes(node, mid);
   if (node.unknown.last.is_covered()) {
     const float x = layout.cards;
     const float end = layout.columns.empty() ? std::min(x + 330, layout.right)
@@ -375,8 +337,7 @@ void StoryDrawing::row(const StoryRow& row) {
       const bool taken = std::any_of(input.gone.begin(), input.gone.end(), [&](const auto& entry) {
         return entry.node == node.id && entry.index == column.first;
       });
-      if (!taken)
-        list.circle(box.x + box.w / 2, box.y + box.h / 2, 1.5f * t.line, {.fill = t.control});
+      if (!taken) list.circle(box.x + box.w / 2, mid, 1.5f * t.line, {.fill = t.control});
       continue;
     }
     const raft::EntryPtr entry = node.log == nullptr ? nullptr : node.log->entry({column.first});
@@ -385,16 +346,15 @@ void StoryDrawing::row(const StoryRow& row) {
     card(box, cell.term, label, safety_of(cell.state));
     if (input.foretells && cell.doomed) {
       contradicted = true;
-      list.line({box.x + 22, box.y + box.h / 2}, {box.right() - 8, box.y + box.h / 2},
-                pen.stroked(t.danger, 2));
+      list.line({box.x + 22, mid}, {box.right() - 8, mid}, pen.stroked(t.danger, 2));
     }
   }
   if (faded) list.pop_alpha();
   if (layout.notes == 0) return;
   for (const auto& [whose, note] : input.notes) {
     if (whose == node.id)
-      list.text_within(layout.notes, row.y + layout.cell_h / 2 + 4.5f, note,
-                       layout.right - layout.notes, {.size = 13, .color = t.ink2});
+      list.text_within(layout.notes, mid + 4.5f, note, layout.right - layout.notes,
+                       {.size = 13, .color = t.ink2});
   }
 }
 
@@ -440,10 +400,7 @@ void StoryDrawing::legend() {
          list.rect({x, mid - 8, 26, 11}, 3, pen.filled(t.control));
        }},
       {crashed, tr("taken by a crash"), tr("taken by a crash"), [&](float x) {
-         Paint dots = pen.stroked(t.control, 1.6f);
-         dots.dash_on = 2;
-         dots.dash_off = 3;
-         list.rect({x, mid - 8, 26, 16}, 3, dots);
+         list.rect({x, mid - 8, 26, 16}, 3, pen.dashed(t.control, 1.6f, 2, 3));
          for (const float d : {-3.0f, 3.0f})
            list.line({x + 10, mid - d}, {x + 16, mid + d}, pen.stroked(t.danger, 1.8f));
        }}};

@@ -19,8 +19,8 @@ void draw_hatching(const Pen& pen, Box box) {
   if (box.w <= 0) return;
   pen.list.rect(box, 0, {.fill = pen.t.panel});
   pen.list.push_clip(box);
-  const float first =
-      std::floor(box.x / 6) * 6;  // phase fixed to the place, so that it does not crawl
+  // The lines are fixed to the place, so that they do not move when the box grows.
+  const float first = std::floor(box.x / 6) * 6;
   for (float x = first; x < box.right() + box.h; x += 6) {
     pen.list.line({x - box.h, box.bottom()}, {x, box.y},
                   {.stroke = pen.t.ink3.faded(0.8f), .width = 1.1f});
@@ -83,9 +83,7 @@ std::uint64_t axis_step(const TapeScale& scale) {
     const float wide =
         static_cast<float>(step) / static_cast<float>(scale.span) * (scale.x1 - scale.x0);
     if (wide >= 70) return step;
-    const std::uint64_t lead = step / static_cast<std::uint64_t>(std::llround(std::pow(
-                                          10, std::floor(std::log10(static_cast<double>(step))))));
-    step = lead == 1 ? step * 2 : lead == 2 ? step / 2 * 5 : step * 2;
+    step = i % 3 == 1 ? step / 2 * 5 : step * 2;
   }
   return step;
 }
@@ -170,8 +168,7 @@ void draw_gaps(const Pen& pen, const TapeInput& input, const TapeScale& scale, f
 void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
                 float tip) {
   float last_drawn = -1;
-  for (std::size_t i = 0; i < input.bands.size(); ++i) {
-    const TapeBand& band = input.bands[i];
+  for (const TapeBand& band : input.bands) {
     const float from = scale.x_of(band.from), to = std::min(tip, scale.x_of(band.to));
     // Where bands are narrower than a unit one per unit is enough.
     if (to - from < 1 && to - last_drawn < 1) continue;

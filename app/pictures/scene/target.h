@@ -14,11 +14,16 @@ using raft::NodeId;
 struct Target {
   enum class Kind : std::uint8_t { kNone, kNode, kMessage, kLink, kFact };
   Kind kind = Kind::kNone;
-  NodeId node;  // of a fact: where it happened; 0: at a client or on the network
+  NodeId node{};  // of a fact: where it happened; 0: at a client or on the network
   std::uint64_t fact = 0;
   std::uint64_t message = 0;  // of a fact: which one it is about
-  NodeId from, to;            // of a link, directed
+  NodeId from{}, to{};        // of a link, directed
   bool operator==(const Target&) const = default;
+
+  static Target of_node(NodeId id) { return {.kind = Kind::kNode, .node = id}; }
+  static Target of_message(std::uint64_t id) { return {.kind = Kind::kMessage, .message = id}; }
+  // True if this is the node, or a fact that happened at it.
+  bool is_at(NodeId id) const { return (kind == Kind::kNode || kind == Kind::kFact) && node == id; }
 };
 
 struct Told {
