@@ -66,30 +66,25 @@ Phrase refusal(const sim::RequestView& request, const std::string& node) {
   return phrase("it was meant for another node");
 }
 
-const check::Unexplained* finding(const session::HistoryKnown& known, std::uint64_t request) {
-  const auto found =
-      std::find_if(known.unexplained.begin(), known.unexplained.end(),
-                   [&](const check::Unexplained& one) { return one.request == request; });
-  return found == known.unexplained.end() ? nullptr : &*found;
+std::string value_at(const sim::RequestView& request, const std::string& key) {
+  return shown(check::value_told(request, key).value_or(std::optional<std::string>()));
 }
 
 void judge(const sim::Requests& requests, const sim::RequestView& request,
            const session::HistoryKnown& known, Answer& answer) {
-  const check::Unexplained* found = finding(known, request.id);
-  if (found != nullptr && found->newer != 0) {
-    const sim::RequestView& newer = requests[found->newer - 1];
-    const std::string value =
-        shown(check::value_told(newer, found->key).value_or(std::optional<std::string>()));
+  for (const check::Unexplained& found : known.unexplained) {
+    if (found.request != request.id) continue;
+    if (found.newer == 0) {
+      answer.verdict = AnswerVerdict::kWrong;
+      answer.reason = phrase("no order of the requests explains it");
+      return;
+    }
+    const sim::RequestView& newer = requests[found.newer - 1];
+    const std::string value = value_at(newer, found.key);
     answer.verdict = AnswerVerdict::kStale;
-    answer.newer = found->newer;
     answer.reason = sim::is_read(newer.request.operation)
                         ? phrase("{1} had read {2}", request_name(newer.id), value)
                         : phrase("{1} had written {2}", request_name(newer.id), value);
-    return;
-  }
-  if (found != nullptr) {
-    answer.verdict = AnswerVerdict::kWrong;
-    answer.reason = phrase("no order of the requests explains it");
     return;
   }
   if (request.return_event > known.upto) {
@@ -228,17 +223,15 @@ check::Violation told_by_values(const check::Violation& violation, const sim::Re
     return out;
   }
   const sim::RequestView& newer = requests[found->newer - 1];
-  const auto value = [&](const sim::RequestView& of) {
-    return shown(check::value_told(of, found->key).value_or(std::optional<std::string>()));
-  };
+  const std::string got = value_at(request, found->key), had = value_at(newer, found->key);
   const std::string name = request_name(request.id), before = request_name(newer.id);
-  out.earlier = told(newer, value(newer), facts);
-  out.later = told(request, value(request), facts);
+  out.earlier = told(newer, had, facts);
+  out.later = told(request, got, facts);
   out.text = sim::is_read(newer.request.operation)
-                 ? phrase("{1} read {2} although {3} had read {4} before {1} began", name,
-                          value(request), before, value(newer))
-                 : phrase("{1} read {2} although {3} had written {4} before {1} began", name,
-                          value(request), before, value(newer));
+                 ? phrase("{1} read {2} although {3} had read {4} before {1} began", name, got,
+                          before, had)
+                 : phrase("{1} read {2} although {3} had written {4} before {1} began", name, got,
+                          before, had);
   return out;
 }
 

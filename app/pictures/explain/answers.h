@@ -35,8 +35,7 @@ struct Answer {
   raft::NodeId node;       // the node that answered, or was asked last; 0: none
   std::string key, value;  // "k1", "v1"
   AnswerVerdict verdict = AnswerVerdict::kPending;
-  words::Phrase reason;     // "r8 had written fresh"
-  std::uint64_t newer = 0;  // for kStale: the request that saw the newer value
+  words::Phrase reason;  // "r8 had written fresh"
 };
 
 Answer answer_of(const sim::Requests& requests, const sim::RequestView& request,

@@ -1,6 +1,6 @@
 #include "app/pictures/explain/causes.h"
 
-#include <algorithm>
+#include <iterator>
 #include <set>
 
 #include "app/pictures/scene/fact_sign.h"
@@ -29,9 +29,7 @@ std::vector<const sim::Fact*> causes_of(const std::deque<sim::Fact>& facts, std:
 std::vector<const sim::Fact*> effects_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                          std::size_t most) {
   std::vector<const sim::Fact*> out;
-  auto fact = std::upper_bound(
-      facts.begin(), facts.end(), id,
-      [](std::uint64_t wanted, const sim::Fact& other) { return wanted < other.id; });
+  auto fact = scene::fact_after(facts, id);
   // Effects follow soon after their cause, so limit the search.
   for (int looked = 0; fact != facts.end() && out.size() < most && looked < 4000; ++fact, ++looked)
     if (fact->cause == id) out.push_back(&*fact);
@@ -53,9 +51,7 @@ std::vector<std::uint64_t> causal_past(const std::deque<sim::Fact>& facts, std::
     const bool commits = fact->kind == sim::FactKind::kCommit && !fact->core.members.empty();
     if (!elected && !commits) continue;
     std::set<raft::NodeId> heard;
-    auto before = std::lower_bound(
-        facts.begin(), facts.end(), next,
-        [](const sim::Fact& other, std::uint64_t wanted) { return other.id < wanted; });
+    auto before = std::prev(scene::fact_after(facts, next));
     for (int looked = 0; before != facts.begin() && looked < 3000; ++looked) {
       --before;
       if (before->node != fact->node || before->kind != sim::FactKind::kNote) continue;
@@ -70,16 +66,15 @@ std::vector<std::uint64_t> causal_past(const std::deque<sim::Fact>& facts, std::
   return {past.begin(), past.end()};
 }
 
+bool is_about_message(sim::FactKind kind) {
+  return kind == sim::FactKind::kSend || kind == sim::FactKind::kReceive ||
+         kind == sim::FactKind::kDrop || kind == sim::FactKind::kDuplicate;
+}
+
 scene::Target target_of(const sim::Fact& fact) {
-  scene::Target target;
-  target.kind = scene::Target::Kind::kFact;
-  target.fact = fact.id;
-  target.node = fact.node;
-  const bool about_message =
-      fact.kind == sim::FactKind::kSend || fact.kind == sim::FactKind::kReceive ||
-      fact.kind == sim::FactKind::kDrop || fact.kind == sim::FactKind::kDuplicate;
-  target.message = about_message ? fact.message : 0;
-  return target;
+  const std::uint64_t message = is_about_message(fact.kind) ? fact.message : 0;
+  return {
+      .kind = scene::Target::Kind::kFact, .node = fact.node, .fact = fact.id, .message = message};
 }
 
 }  // namespace explain

@@ -22,6 +22,9 @@ std::vector<const sim::Fact*> effects_of(const std::deque<sim::Fact>& facts, std
 // vote of an election, and each reply of the majority for a commit.
 std::vector<std::uint64_t> causal_past(const std::deque<sim::Fact>& facts, std::uint64_t id);
 
+// True for a send, a receipt, a loss and a duplicate.
+bool is_about_message(sim::FactKind kind);
+
 scene::Target target_of(const sim::Fact& fact);
 
 }  // namespace explain

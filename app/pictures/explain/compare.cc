@@ -22,22 +22,16 @@ Phrase who(raft::NodeId node) {
   return node == raft::kNoNode ? phrase("none") : Phrase::as_is(scene::node_label(node));
 }
 
-// Collects the fields that differ, and counts the equal ones.
-class Collector {
- public:
-  explicit Collector(Differences& out) : out_(out) {}
-  Differing* compare(const Phrase& what, const Phrase& a, const Phrase& b, raft::NodeId node = {}) {
-    if (a == b) {
-      ++out_.equal;
-      return nullptr;
-    }
-    out_.fields.push_back({what, a, b, node});
-    return &out_.fields.back();
+// Adds the field and returns true if it differs. Otherwise counts it as equal.
+bool compare(Differences& out, const Phrase& what, const Phrase& a, const Phrase& b,
+             raft::NodeId node = {}) {
+  if (a == b) {
+    ++out.equal;
+    return false;
   }
-
- private:
-  Differences& out_;
-};
+  out.fields.push_back({what, a, b, node});
+  return true;
+}
 
 // Returns the timer as "elapsed/limit", in ticks.
 Phrase timer_text(const sim::NodeView& node) {
@@ -95,9 +89,8 @@ bool Differences::at(raft::NodeId node) const {
 
 Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
   Differences out;
-  Collector in(out);
-  in.compare(phrase("leader"), who(a.leader), who(b.leader));
-  in.compare(phrase("highest term"), figure(a.term.value), figure(b.term.value));
+  compare(out, phrase("leader"), who(a.leader), who(b.leader));
+  compare(out, phrase("highest term"), figure(a.term.value), figure(b.term.value));
   std::set<raft::NodeId> ids;
   for (const sim::NodeView& node : a.nodes) ids.insert(node.id);
   for (const sim::NodeView& node : b.nodes) ids.insert(node.id);
@@ -106,22 +99,22 @@ Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
     const sim::NodeView* other = b.node(id);
     if (one == nullptr || other == nullptr) {
       const auto there = [](bool is) { return is ? phrase("there") : phrase("not there"); };
-      in.compare(who(id), there(one != nullptr), there(other != nullptr), id);
+      compare(out, who(id), there(one != nullptr), there(other != nullptr), id);
       continue;
     }
-    in.compare(phrase("{1} role", id), scene::role_words(*one), scene::role_words(*other), id);
-    in.compare(phrase("{1} term", id), figure(one->term.value), figure(other->term.value), id);
-    in.compare(phrase("{1} vote", id), who(one->vote), who(other->vote), id);
-    in.compare(phrase("{1} last", id), figure(one->last.value), figure(other->last.value), id);
-    if (Differing* it = in.compare(phrase("{1} durable", id), figure(one->durable.value),
-                                   figure(other->durable.value), id))
-      it->durable = true;
-    if (Differing* it = in.compare(phrase("{1} commit", id), figure(one->commit.value),
-                                   figure(other->commit.value), id))
-      it->commit = true;
-    if (Differing* it = in.compare(phrase("{1} applied", id), figure(one->applied.value),
-                                   figure(other->applied.value), id))
-      it->applied = true;
+    compare(out, phrase("{1} role", id), scene::role_words(*one), scene::role_words(*other), id);
+    compare(out, phrase("{1} term", id), figure(one->term.value), figure(other->term.value), id);
+    compare(out, phrase("{1} vote", id), who(one->vote), who(other->vote), id);
+    compare(out, phrase("{1} last", id), figure(one->last.value), figure(other->last.value), id);
+    const auto index_differs = [&](const Phrase& what, raft::Index in_a, raft::Index in_b) {
+      return compare(out, what, figure(in_a.value), figure(in_b.value), id);
+    };
+    if (index_differs(phrase("{1} durable", id), one->durable, other->durable))
+      out.fields.back().durable = true;
+    if (index_differs(phrase("{1} commit", id), one->commit, other->commit))
+      out.fields.back().commit = true;
+    if (index_differs(phrase("{1} applied", id), one->applied, other->applied))
+      out.fields.back().applied = true;
     const std::size_t before = out.entries.size();
     compare_logs(*one, *other, out);
     if (out.entries.size() > before) {
@@ -133,9 +126,9 @@ Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
       };
       const Phrase what = phrase("{1} entry {2}", id, index);
       if (term(*one) == term(*other)) {
-        in.compare(what, phrase("one command"), phrase("another"), id);
+        compare(out, what, phrase("one command"), phrase("another"), id);
       } else {
-        in.compare(what, term(*one), term(*other), id);
+        compare(out, what, term(*one), term(*other), id);
       }
     } else {
       ++out.equal;
@@ -146,7 +139,7 @@ Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
     const sim::NodeView* one = a.node(id);
     const sim::NodeView* other = b.node(id);
     if (one != nullptr && other != nullptr)
-      in.compare(phrase("{1} timer", id), timer_text(*one), timer_text(*other));
+      compare(out, phrase("{1} timer", id), timer_text(*one), timer_text(*other));
   }
   const std::uint64_t requests = std::max(a.requests.size(), b.requests.size());
   for (std::uint64_t i = requests > 12 ? requests - 12 : 0; i < requests; ++i) {
@@ -156,31 +149,30 @@ Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
                  : phrase("not made");
     };
     const sim::RequestView& said = i < a.requests.size() ? a.requests[i] : b.requests[i];
-    in.compare(Phrase::as_is("r" + std::to_string(said.id) + " " + sim::describe(said.request)),
-               outcome(a), outcome(b));
+    compare(out, Phrase::as_is("r" + std::to_string(said.id) + " " + sim::describe(said.request)),
+            outcome(a), outcome(b));
   }
-  in.compare(phrase("messages on their way"), figure(a.messages.size()), figure(b.messages.size()));
+  compare(out, phrase("messages on their way"), figure(a.messages.size()),
+          figure(b.messages.size()));
   return out;
 }
 
 Result<Comparison> Comparison::begin(const session::Session& a, std::size_t other) {
   Comparison made;
-  made.a_branch_ = a.active_branch();
   made.other_ = other;
   made.name_a_ = a.branch(a.active_branch()).name;
   made.name_b_ = a.branch(other).name;
   made.fork_ = a.shared_with(other);
   session::Recording recording = a.recording();
-  const auto follow = [&recording](std::size_t branch) -> Result<session::Session> {
+  const auto follow =
+      [&recording](std::size_t branch) -> Result<std::unique_ptr<session::Session>> {
     recording.active = branch;
-    return session::Session::replay(recording, session::AtEvent{0});
+    RAFT_TRY_ASSIGN(session::Session run, session::Session::replay(recording, session::AtEvent{0}));
+    return std::make_unique<session::Session>(std::move(run));
   };
-  RAFT_TRY_ASSIGN(session::Session b, follow(other));
-  RAFT_TRY_ASSIGN(session::Session scout_a, follow(made.a_branch_));
-  RAFT_TRY_ASSIGN(session::Session scout_b, follow(other));
-  made.b_ = std::make_unique<session::Session>(std::move(b));
-  made.scout_a_ = std::make_unique<session::Session>(std::move(scout_a));
-  made.scout_b_ = std::make_unique<session::Session>(std::move(scout_b));
+  RAFT_TRY_ASSIGN(made.b_, follow(other));
+  RAFT_TRY_ASSIGN(made.scout_a_, follow(a.active_branch()));
+  RAFT_TRY_ASSIGN(made.scout_b_, follow(other));
   RAFT_TRY(made.scout_a_->begin_seek(session::AtPosition{made.fork_}));
   RAFT_TRY(made.scout_b_->begin_seek(session::AtPosition{made.fork_}));
   return made;

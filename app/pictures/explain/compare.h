@@ -67,7 +67,7 @@ class Comparison {
   Status look(const More& more);
 
   std::unique_ptr<session::Session> b_, scout_a_, scout_b_;
-  std::size_t a_branch_ = 0, other_ = 0;
+  std::size_t other_ = 0;
   std::string name_a_, name_b_;
   sim::Position fork_;
   bool ended_ = false, looked_ = false;

@@ -25,31 +25,29 @@ Phrase operation(const kv::Command& command) {
   request.key = cut(command.key);
   request.value = cut(command.value);
   if (command.expect) request.expect = cut(*command.expect);
+  const auto as = [&](sim::Operation kind) {
+    request.operation = kind;
+    return Phrase::as_is(sim::describe(request));
+  };
   switch (command.op) {
     case kv::Op::kPut:
-      request.operation = sim::Operation::kPut;
-      break;
+      return as(sim::Operation::kPut);
     case kv::Op::kDelete:
-      request.operation = sim::Operation::kDelete;
-      break;
+      return as(sim::Operation::kDelete);
     case kv::Op::kCas:
-      request.operation = sim::Operation::kCas;
-      break;
+      return as(sim::Operation::kCas);
     case kv::Op::kAppend:
-      request.operation = sim::Operation::kAppend;
-      break;
+      return as(sim::Operation::kAppend);
     case kv::Op::kRead:
-      request.operation = sim::Operation::kGet;
-      break;
+      return as(sim::Operation::kGet);
     case kv::Op::kScan:
-      request.operation = sim::Operation::kScan;
-      break;
+      return as(sim::Operation::kScan);
     case kv::Op::kBatch:
       return phrase("{1} operations together", command.ops.size());
     case kv::Op::kCompact:
       return phrase("compacts the log through {1}", command.compact_index);
   }
-  return Phrase::as_is(sim::describe(request));
+  return {};
 }
 
 }  // namespace

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cctype>
 
-#include "app/pictures/scene/display_list.h"
+#include "app/pictures/explain/causes.h"
+#include "app/pictures/scene/fact_sign.h"
+#include "app/pictures/scene/ring.h"
 
 namespace explain {
 namespace {
@@ -11,20 +13,9 @@ namespace {
 // Heartbeats are most of a healthy cluster's traffic. They are hidden unless the filter has search
 // words.
 bool is_noise(const sim::Fact& fact) {
-  if (fact.kind == sim::FactKind::kSend || fact.kind == sim::FactKind::kReceive) {
-    return fact.message_type == "heartbeat" || fact.message_type == "heartbeat-reply";
-  }
-  return false;
+  return (fact.kind == sim::FactKind::kSend || fact.kind == sim::FactKind::kReceive) &&
+         scene::is_heartbeat_type(fact.message_type);
 }
-
-bool contains(const std::string& text, const std::string& part) {
-  return std::search(text.begin(), text.end(), part.begin(), part.end(), [](char a, char b) {
-           return std::tolower(static_cast<unsigned char>(a)) ==
-                  std::tolower(static_cast<unsigned char>(b));
-         }) != text.end();
-}
-
-}  // namespace
 
 bool in_group(const sim::Fact& fact, EventGroup group) {
   using sim::FactKind;
@@ -32,8 +23,7 @@ bool in_group(const sim::Fact& fact, EventGroup group) {
     case EventGroup::kAll:
       return true;
     case EventGroup::kMessages:
-      return fact.kind == FactKind::kSend || fact.kind == FactKind::kReceive ||
-             fact.kind == FactKind::kDrop || fact.kind == FactKind::kDuplicate;
+      return is_about_message(fact.kind);
     case EventGroup::kDisk:
       return fact.kind == FactKind::kDurable || fact.kind == FactKind::kCrash ||
              fact.kind == FactKind::kRestart || fact.kind == FactKind::kHalt ||
@@ -41,13 +31,11 @@ bool in_group(const sim::Fact& fact, EventGroup group) {
     case EventGroup::kClients:
       return fact.kind == FactKind::kRequest || fact.kind == FactKind::kCommand || fact.client != 0;
     case EventGroup::kDecisions:
-      return !in_group(fact, EventGroup::kMessages) && fact.kind != FactKind::kDurable &&
+      return !is_about_message(fact.kind) && fact.kind != FactKind::kDurable &&
              fact.kind != FactKind::kRequest;
   }
   return true;
 }
-
-namespace {
 
 std::vector<std::string> split(const std::string& text) {
   std::vector<std::string> out;
@@ -73,6 +61,13 @@ std::uint64_t numbered(const std::string& word, char letter) {
 }
 
 }  // namespace
+
+bool contains_in_any_case(const std::string& text, const std::string& part) {
+  return std::search(text.begin(), text.end(), part.begin(), part.end(), [](char a, char b) {
+           return std::tolower(static_cast<unsigned char>(a)) ==
+                  std::tolower(static_cast<unsigned char>(b));
+         }) != text.end();
+}
 
 bool names_node(const std::string& text, raft::NodeId node) {
   for (const std::string& word : split(text)) {
@@ -116,7 +111,7 @@ bool EventLog::wanted(const EventLine& line) const {
   };
   if (!among(nodes_, line.node.value) || !among(terms_, line.term.value)) return false;
   return std::all_of(words_.begin(), words_.end(), [&](const std::string& word) {
-    return contains(line.what, word) || contains(line.why, word);
+    return contains_in_any_case(line.what, word) || contains_in_any_case(line.why, word);
   });
 }
 
@@ -133,10 +128,7 @@ void EventLog::update(const std::deque<sim::Fact>& facts, const EventFilter& fil
   }
   if (facts.empty()) return;
   while (!lines_.empty() && lines_.front().id < facts.front().id) lines_.pop_front();
-  auto first =
-      std::upper_bound(facts.begin(), facts.end(), last_,
-                       [](std::uint64_t id, const sim::Fact& fact) { return id < fact.id; });
-  for (; first != facts.end(); ++first) {
+  for (auto first = scene::fact_after(facts, last_); first != facts.end(); ++first) {
     if (words_.empty() && is_noise(*first)) continue;
     if (!in_group(*first, filter_.group)) continue;
     const words::Narration words = words_of(*first);

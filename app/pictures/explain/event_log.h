@@ -22,7 +22,7 @@ struct EventLine {
   std::string what, why, rule;  // in the language that was active at the time
 };
 
-bool in_group(const sim::Fact& fact, EventGroup group);
+bool contains_in_any_case(const std::string& text, const std::string& part);
 // Adds the node's name, such as `n3`, to the filter text, or removes it if it is there.
 std::string with_node_toggled(const std::string& text, raft::NodeId node);
 bool names_node(const std::string& text, raft::NodeId node);

@@ -1,15 +1,16 @@
 #include "app/pictures/explain/gone_entries.h"
 
 #include <algorithm>
-#include <iterator>
+
+#include "app/pictures/scene/fact_sign.h"
 
 namespace explain {
 
 namespace {
 
 constexpr std::size_t kTail = 64;  // older entries are committed and shown folded
-constexpr std::uint64_t kTogether =
-    3000;  // changes this close (in 1/1000 tick) count as one moment
+// Changes this close, in thousandths of a tick, count as one moment.
+constexpr std::uint64_t kTogether = 3000;
 
 void put(std::map<std::uint64_t, raft::EntryPtr>& tail, const raft::EntryPtr& entry) {
   tail[entry->index.value] = entry;
@@ -56,9 +57,7 @@ void GoneEntries::see(const sim::Fact& fact) {
 
 void GoneEntries::update(const std::deque<sim::Fact>& facts, const sim::ClusterView& view,
                          const std::vector<session::Milestone>& moments) {
-  auto fact = facts.end();
-  while (fact != facts.begin() && std::prev(fact)->id > last_) --fact;
-  for (; fact != facts.end(); ++fact) {
+  for (auto fact = scene::fact_after(facts, last_); fact != facts.end(); ++fact) {
     see(*fact);
     last_ = fact->id;
   }

@@ -32,28 +32,27 @@ Phrase refusal_words(kv::ErrorKind refusal) {
 words::Narration ending_words(const sim::Fact& fact, const sim::Ending& ending) {
   const std::string who = "c" + std::to_string(fact.client);
   const std::string which = "r" + std::to_string(fact.message);
+  words::Narration out;
   switch (ending.outcome) {
     case sim::Outcome::kPending:
-      return {};
+      break;
     case sim::Outcome::kOk:
-      return {phrase("{1}'s request {2} is answered", who, which), {}, "", {}};
+      out.what = phrase("{1}'s request {2} is answered", who, which);
+      break;
     case sim::Outcome::kDropped:
-      return {phrase("{1}'s request {2} is not taken", who, which),
-              phrase("the node it reached does not take it into its log"),
-              "",
-              {}};
+      out.what = phrase("{1}'s request {2} is not taken", who, which);
+      out.reason = phrase("the node it reached does not take it into its log");
+      break;
     case sim::Outcome::kUnknown:
-      return {phrase("{1}'s request {2} stays without an answer", who, which),
-              phrase("nobody knows yet whether it takes effect"),
-              "",
-              {}};
+      out.what = phrase("{1}'s request {2} stays without an answer", who, which);
+      out.reason = phrase("nobody knows yet whether it takes effect");
+      break;
     case sim::Outcome::kRefused:
-      return {phrase("{1}'s request {2} is refused", who, which),
-              refusal_words(ending.refusal),
-              "",
-              {}};
+      out.what = phrase("{1}'s request {2} is refused", who, which);
+      out.reason = refusal_words(ending.refusal);
+      break;
   }
-  return {};
+  return out;
 }
 
 std::string way(const sim::Endpoint& from, const sim::Endpoint& to, bool both) {

@@ -1,8 +1,8 @@
 #include "app/pictures/explain/printed_log.h"
 
 #include <algorithm>
-#include <cctype>
 
+#include "app/pictures/explain/event_log.h"
 #include "app/pictures/scene/ring.h"
 #include "app/support/words/note.h"
 
@@ -12,13 +12,6 @@ using words::phrase;
 using words::Phrase;
 
 namespace {
-
-bool has_text(const std::string& text, const std::string& part) {
-  return std::search(text.begin(), text.end(), part.begin(), part.end(), [](char a, char b) {
-           return std::tolower(static_cast<unsigned char>(a)) ==
-                  std::tolower(static_cast<unsigned char>(b));
-         }) != text.end();
-}
 
 bool is_inside_letter(char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U; }
 
@@ -100,7 +93,7 @@ void PrintedLog::update(const std::vector<session::Printed>& printed, const Prin
   for (; seen_ < printed.size(); ++seen_) {
     const session::Printed& one = printed[seen_];
     if (filter.node.value != 0 && one.node != filter.node) continue;
-    if (!has_text(one.lines, filter.text)) continue;
+    if (!contains_in_any_case(one.lines, filter.text)) continue;
     const std::size_t all = lines_within(one.lines, filter.letters).size();
     const bool whole = filter.whole.count(one.at.events) > 0;
     const std::size_t before = rows_.empty() ? 0 : rows_.back().before + rows_.back().lines;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/pictures/scene/fact_sign.h"
 #include "kv/command.h"
 
 namespace explain {
@@ -9,10 +10,10 @@ namespace {
 
 std::optional<TrafficKind> traffic_kind(const sim::Fact& fact) {
   const std::string_view type = fact.message_type;
-  if (type.rfind("append", 0) == 0) return TrafficKind::kAppend;
-  if (type.rfind("heartbeat", 0) == 0) return TrafficKind::kHeartbeat;
+  if (type.starts_with("append")) return TrafficKind::kAppend;
+  if (type.starts_with("heartbeat")) return TrafficKind::kHeartbeat;
   if (type.find("vote") != std::string_view::npos) return TrafficKind::kVote;
-  if (type.rfind("snapshot", 0) == 0) return TrafficKind::kSnapshot;
+  if (type.starts_with("snapshot")) return TrafficKind::kSnapshot;
   if (type == "request" || type == "reply") return TrafficKind::kClient;
   return std::nullopt;
 }
@@ -34,11 +35,7 @@ void RunFigures::update(const std::deque<sim::Fact>& facts, const sim::ClusterVi
   oldest_ = facts.front().id;
   for (std::size_t i = sequence_.size(); i < view.requests.size(); ++i)
     sequence_.push_back(++calls_[view.requests[i].client]);
-  if (facts.back().id == seen_) return;
-  const auto behind =
-      std::upper_bound(facts.begin(), facts.end(), seen_,
-                       [](std::uint64_t id, const sim::Fact& fact) { return id < fact.id; });
-  for (auto fact = behind; fact != facts.end(); ++fact) take(*fact);
+  for (auto fact = scene::fact_after(facts, seen_); fact != facts.end(); ++fact) take(*fact);
   seen_ = facts.back().id;
 }
 

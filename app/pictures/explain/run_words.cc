@@ -1,6 +1,7 @@
 #include "app/pictures/explain/run_words.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "app/pictures/scene/fact_sign.h"
 #include "app/support/words/narrate.h"
@@ -26,17 +27,14 @@ int weight(const sim::Fact& fact) {
     case FactKind::kSnapshot:
       return 7;
     case FactKind::kCommand:
-      return 6;
     case FactKind::kVote:
       return 6;
     case FactKind::kCommit:
-      return 5;
     case FactKind::kAppend:
       return 5;
     case FactKind::kDrop:
-      return fact.message_type == "heartbeat" || fact.message_type == "heartbeat-reply" ? 0 : 4;
+      return scene::is_heartbeat_type(fact.message_type) ? 0 : 4;
     case FactKind::kApply:
-      return 2;
     case FactKind::kTerm:
       return 2;
     case FactKind::kConfig:
@@ -87,6 +85,13 @@ scene::Told narration(const std::deque<sim::Fact>& facts, const Words& words_of,
   return {best->event, told.what, told.reason};
 }
 
+bool is_routine_note(const sim::Fact& fact) {
+  return fact.kind == sim::FactKind::kNote &&
+         (fact.core.kind == raft::EventKind::kProgressChanged ||
+          fact.core.kind == raft::EventKind::kReadConfirmed ||
+          fact.core.reason == raft::Reason::kStaleReply);
+}
+
 std::vector<Reasoned> why_list(const std::deque<sim::Fact>& facts, raft::NodeId node,
                                std::size_t most, const Words& words_of) {
   std::vector<Reasoned> out;
@@ -98,12 +103,7 @@ std::vector<Reasoned> why_list(const std::deque<sim::Fact>& facts, raft::NodeId 
     if (fact->kind == FactKind::kSend || fact->kind == FactKind::kReceive ||
         fact->kind == FactKind::kDurable)
       continue;
-    if (fact->kind == FactKind::kNote && fact->core.kind == raft::EventKind::kProgressChanged)
-      continue;
-    if (fact->kind == FactKind::kNote && fact->core.kind == raft::EventKind::kReadConfirmed)
-      continue;
-    // Skip stale replies, which are most of what a leader receives.
-    if (fact->kind == FactKind::kNote && fact->core.reason == raft::Reason::kStaleReply) continue;
+    if (is_routine_note(*fact)) continue;
     const words::Narration told = words_of(*fact);
     out.push_back({fact->id, fact->at, told.did.empty() ? told.what : told.did.capitalised(),
                    told.reason, told.rule});
@@ -117,11 +117,8 @@ std::vector<scene::LostMessage> lost_messages(const std::deque<sim::Fact>& facts
   for (auto fact = facts.rbegin(); fact != facts.rend() && out.size() < 12; ++fact) {
     if (fact->at.millis + 1000 < now.millis) break;
     if (fact->kind != sim::FactKind::kDrop || fact->message_type == "heartbeat-reply") continue;
-    scene::LostMessage lost;
-    lost.id = fact->message;
-    lost.type = std::string(fact->message_type);
-    lost.from = fact->from;
-    lost.to = fact->to;
+    scene::LostMessage lost{
+        fact->message, std::string(fact->message_type), fact->from, fact->to, {}};
     if (const auto* why = std::get_if<sim::Loss>(&fact->detail)) lost.why = *why;
     if (const sim::Fact* sent = scene::find_fact(facts, fact->cause)) lost.term = sent->term;
     out.push_back(std::move(lost));
@@ -130,6 +127,18 @@ std::vector<scene::LostMessage> lost_messages(const std::deque<sim::Fact>& facts
 }
 
 namespace {
+
+constexpr std::pair<session::MilestoneKind, scene::TapeMark> kTapeMarks[] = {
+    {session::MilestoneKind::kCrash, scene::TapeMark::kCrash},
+    {session::MilestoneKind::kHalt, scene::TapeMark::kHalt},
+    {session::MilestoneKind::kRestart, scene::TapeMark::kRestart},
+    {session::MilestoneKind::kPause, scene::TapeMark::kPause},
+    {session::MilestoneKind::kResume, scene::TapeMark::kResume},
+    {session::MilestoneKind::kCut, scene::TapeMark::kCut},
+    {session::MilestoneKind::kHeal, scene::TapeMark::kHeal},
+    {session::MilestoneKind::kWrite, scene::TapeMark::kWrite},
+    {session::MilestoneKind::kBookmark, scene::TapeMark::kBookmark},
+    {session::MilestoneKind::kViolation, scene::TapeMark::kViolation}};
 
 // Returns true if a violation was found late and inserted among the milestones already processed.
 bool lacks_violation(const std::vector<session::Milestone>& milestones, std::size_t seen,
@@ -153,61 +162,23 @@ void TapeBuilder::update(const std::vector<session::Milestone>& milestones, sim:
     input = {};
   }
   using session::MilestoneKind;
-  const auto close = [&](sim::Instant at) {
-    if (open_) input.bands.back().to = at;
-    open_ = false;
-  };
-  const auto mark = [&](const session::Milestone& milestone, scene::TapeMark kind) {
-    input.events.push_back({milestone.at.at, kind});
-  };
   for (; seen_ < milestones.size(); ++seen_) {
     const session::Milestone& milestone = milestones[seen_];
-    switch (milestone.kind) {
-      case MilestoneKind::kTerm:
-      case MilestoneKind::kElection:
-      case MilestoneKind::kOverwrite:
-      case MilestoneKind::kFirstCommit:
-      case MilestoneKind::kDifference:
-        break;
-      case MilestoneKind::kLeader:
-        // End the previous leader's band, unless it has ended already.
-        close(milestone.at.at);
-        input.bands.push_back({milestone.at.at, milestone.at.at, milestone.term, milestone.node});
-        open_ = true;
-        break;
-      case MilestoneKind::kStepDown:
-        if (open_ && input.bands.back().leader == milestone.node) close(milestone.at.at);
-        break;
-      case MilestoneKind::kCrash:
-      case MilestoneKind::kHalt:
-        if (open_ && input.bands.back().leader == milestone.node) close(milestone.at.at);
-        mark(milestone, milestone.kind == MilestoneKind::kCrash ? scene::TapeMark::kCrash
-                                                                : scene::TapeMark::kHalt);
-        break;
-      case MilestoneKind::kRestart:
-        mark(milestone, scene::TapeMark::kRestart);
-        break;
-      case MilestoneKind::kPause:
-        mark(milestone, scene::TapeMark::kPause);
-        break;
-      case MilestoneKind::kResume:
-        mark(milestone, scene::TapeMark::kResume);
-        break;
-      case MilestoneKind::kCut:
-        mark(milestone, scene::TapeMark::kCut);
-        break;
-      case MilestoneKind::kHeal:
-        mark(milestone, scene::TapeMark::kHeal);
-        break;
-      case MilestoneKind::kWrite:
-        mark(milestone, scene::TapeMark::kWrite);
-        break;
-      case MilestoneKind::kBookmark:
-        mark(milestone, scene::TapeMark::kBookmark);
-        break;
-      case MilestoneKind::kViolation:
-        mark(milestone, scene::TapeMark::kViolation);
-        break;
+    const sim::Instant at = milestone.at.at;
+    const bool elected = milestone.kind == MilestoneKind::kLeader;
+    const bool stops = milestone.kind == MilestoneKind::kStepDown ||
+                       milestone.kind == MilestoneKind::kCrash ||
+                       milestone.kind == MilestoneKind::kHalt;
+    if (open_ && (elected || (stops && input.bands.back().leader == milestone.node))) {
+      input.bands.back().to = at;
+      open_ = false;
+    }
+    if (elected) {
+      input.bands.push_back({at, at, milestone.term, milestone.node});
+      open_ = true;
+    }
+    for (const auto& [kind, mark] : kTapeMarks) {
+      if (kind == milestone.kind) input.events.push_back({at, mark});
     }
   }
   input.now = now;

@@ -25,6 +25,9 @@ using Words = std::function<words::Narration(const sim::Fact&)>;
 scene::Told narration(const std::deque<sim::Fact>& facts, const Words& words,
                       const std::function<bool(const sim::Fact&)>& hides = nullptr);
 
+// True for the core's notes that repeat all the time, such as progress and stale replies.
+bool is_routine_note(const sim::Fact& fact);
+
 struct Reasoned {
   std::uint64_t fact = 0;
   sim::Instant at;

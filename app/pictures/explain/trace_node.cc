@@ -17,12 +17,15 @@ std::optional<RoleName> role_of(const std::string& word) {
   return std::nullopt;
 }
 
-const kv::Rows& no_rows() {
-  static const kv::Rows rows;
-  return rows;
-}
-
 }  // namespace
+
+raft::EntryPtr entry_of(const check::TraceEntry& told) {
+  raft::Entry entry;
+  entry.index = told.index;
+  entry.term = told.term;
+  entry.data = told.text;
+  return std::make_shared<const raft::Entry>(std::move(entry));
+}
 
 raft::EntryPtr TraceLog::entry(raft::Index index) const {
   if (index.value < first_ || index.value >= first_ + entries_.size()) return nullptr;
@@ -35,18 +38,13 @@ void TraceLog::put(const std::vector<check::TraceEntry>& entries) {
     if (entries_.empty()) first_ = index;
     if (index < first_ || index > first_ + entries_.size()) continue;
     entries_.resize(static_cast<std::size_t>(index - first_));
-    raft::Entry made;
-    made.index = told.index;
-    made.term = told.term;
-    made.data = told.text;
-    entries_.push_back(std::make_shared<const raft::Entry>(std::move(made)));
+    entries_.push_back(entry_of(told));
   }
 }
 
 void TraceLog::cut_from(std::uint64_t index) {
   if (index <= first_) return clear();
-  entries_.resize(
-      std::min(entries_.size(), static_cast<std::size_t>(std::max(index, first_) - first_)));
+  entries_.resize(std::min(entries_.size(), static_cast<std::size_t>(index - first_)));
 }
 
 void TraceLog::compact_to(std::uint64_t index) {
@@ -159,7 +157,8 @@ sim::NodeView TraceNode::view(raft::NodeId id) {
   out.snapshot_index.value = snapshot_index;
   out.snapshot_term = snapshot_term;
   out.log = &log;
-  out.rows = &no_rows();
+  static const kv::Rows no_rows;
+  out.rows = &no_rows;
   out.unknown.term = !heard_of;
   out.unknown.role = !role;
   out.unknown.vote = !vote;

@@ -10,6 +10,8 @@
 
 namespace explain {
 
+raft::EntryPtr entry_of(const check::TraceEntry& told);
+
 // The log entries that the trace has reported, without gaps.
 class TraceLog final : public sim::LogView {
  public:

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "app/checking/readers/trace_runs.h"
+#include "app/pictures/explain/causes.h"
 #include "app/pictures/explain/trace_node.h"
 #include "app/pictures/explain/trace_words.h"
 #include "app/pictures/scene/ring.h"
@@ -19,11 +20,6 @@ using Nodes = std::map<raft::NodeId, TraceNode>;
 
 // The number of evenly spaced copies of the state. Going back replays only from the nearest copy.
 constexpr std::size_t kCheckpoints = 16;
-
-bool of_message(FactKind kind) {
-  return kind == FactKind::kSend || kind == FactKind::kReceive || kind == FactKind::kDrop ||
-         kind == FactKind::kDuplicate;
-}
 
 std::optional<raft::Role> core_role(const TraceRecord& record) {
   if (!record.role) return std::nullopt;
@@ -56,13 +52,7 @@ std::optional<raft::Message> content_of(const TraceRecord& sent, const sim::Mess
   out.index = sent.index.value_or(raft::Index{});
   out.log_term = sent.entry_term.value_or(raft::Term{});
   out.commit = sent.leader_commit.value_or(raft::Index{});
-  for (const check::TraceEntry& told : sent.entries) {
-    raft::Entry entry;
-    entry.index = told.index;
-    entry.term = told.term;
-    entry.data = told.text;
-    out.entries.push_back(std::make_shared<const raft::Entry>(std::move(entry)));
-  }
+  for (const check::TraceEntry& told : sent.entries) out.entries.push_back(entry_of(told));
   return out;
 }
 
@@ -130,7 +120,7 @@ sim::Fact TraceRun::State::fact_of(std::size_t place) const {
     fact.core.index = record.index.value_or(raft::Index{});
     fact.core.term = record.entry_term.value_or(record.term);
   }
-  if (!of_message(fact.kind)) return fact;
+  if (!is_about_message(fact.kind)) return fact;
   fact.message = record.message.value_or(0);
   const auto type = types.find(record.type);
   if (type != types.end()) fact.message_type = *type;
@@ -363,10 +353,8 @@ void TraceRun::seek(std::size_t lines) {
     std::tie(s.nodes, s.committed) = s.checkpoints[place];
     s.done = place * s.every;
     s.flying.clear();
-    s.now = {};
     for (std::size_t i = 0; i < s.done; ++i) {
       const TraceRecord& record = s.records[i];
-      s.now = std::max(s.now, record.at);
       if (record.known != FactKind::kSend || !record.message) continue;
       const auto end = s.arrivals.find(*record.message);
       if (end != s.arrivals.end() && end->second >= s.done && end->second > i)

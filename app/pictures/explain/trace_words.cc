@@ -1,5 +1,6 @@
 #include "app/pictures/explain/trace_words.h"
 
+#include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/ring.h"
 
 namespace explain {
@@ -60,11 +61,10 @@ words::Narration message(const TraceRecord& record, const sim::Fact& fact) {
     return words::subject_and_deed(from, phrase("sends {1} to {2}", what, to));
   if (record.known == FactKind::kReceive)
     return words::subject_and_deed(to, phrase("receives {1} from {2}", what, from));
-  return {record.known == FactKind::kDrop ? phrase("{1} from {2} to {3} is lost", what, from, to)
-                                          : phrase("{1} from {2} to {3} is a copy", what, from, to),
-          {},
-          "",
-          {}};
+  const Phrase fate = record.known == FactKind::kDrop
+                          ? phrase("{1} from {2} to {3} is lost", what, from, to)
+                          : phrase("{1} from {2} to {3} is a copy", what, from, to);
+  return {fate, {}, "", {}};
 }
 
 // Returns a simpler text for a line that lacks the data for words::narrate(). Returns an empty
@@ -101,17 +101,8 @@ words::Narration sentence(const TraceRecord& record, const sim::Fact& fact) {
   const Phrase who =
       record.node == raft::kNoNode ? phrase("the network") : name(std::optional(record.node));
   if (!record.known) return {phrase("{1}: {2}", who, record.kind.substr(0, 80)), {}, "", {}};
-  switch (*record.known) {
-    case FactKind::kSend:
-    case FactKind::kReceive:
-    case FactKind::kDrop:
-    case FactKind::kDuplicate:
-      return message(record, fact);
-    case FactKind::kNote:
-      return {phrase("{1}: note", who), {}, "", {}};
-    default:
-      break;
-  }
+  if (is_about_message(*record.known)) return message(record, fact);
+  if (record.known == FactKind::kNote) return {phrase("{1}: note", who), {}, "", {}};
   if (Phrase deed = own_deed(record); !deed.empty())
     return words::subject_and_deed(who, std::move(deed));
   const words::Narration ours = words::narrate(fact);
