@@ -15,9 +15,7 @@ add_custom_command(OUTPUT ${PLAYER}
 
 # `export` is a word of CMake and of C++.
 raftarium_library(exporter
-  app_page.cc
   export.cc
-  faces.cc
   font_files.cc
   job.cc
   markup.cc
@@ -28,7 +26,6 @@ raftarium_library(exporter
   page_sprites.cc
   picture.cc
   run_json.cc
-  summary.cc
   vector_clocks.cc
   walk.cc
   ${by_platform}

@@ -31,8 +31,7 @@ class BackEnd {
           if (shape.box.w <= 0) break;
           cairo_new_path(to_);
           // From the top, where dashes begin.
-          cairo_arc(to_, real(shape.box.x), real(shape.box.y), real(shape.box.w), -kPi / 2,
-                    3 * kPi / 2);
+          cairo_arc(to_, shape.box.x, shape.box.y, shape.box.w, -kPi / 2, 3 * kPi / 2);
           cairo_close_path(to_);
           paint(shape.paint);
           break;
@@ -42,18 +41,18 @@ class BackEnd {
         case ShapeKind::kText:
           if (!shape.style.color.visible() || shape.count == 0) break;
           source(shape.style.color);
-          fonts_.show(to_, list_.text_of(shape), real(shape.box.x), real(shape.box.y), shape.style);
+          fonts_.show(to_, list_.text_of(shape), shape.box.x, shape.box.y, shape.style);
           break;
         case ShapeKind::kClip:
           cairo_save(to_);
           ++clips;
-          cairo_rectangle(to_, real(shape.box.x), real(shape.box.y), real(shape.box.w),
-                          real(shape.box.h));
+          cairo_rectangle(to_, shape.box.x, shape.box.y, shape.box.w, shape.box.h);
           cairo_clip(to_);
           break;
         case ShapeKind::kUnclip:
-          if (clips > 0) cairo_restore(to_);
-          if (clips > 0) --clips;
+          if (clips == 0) break;
+          cairo_restore(to_);
+          --clips;
           break;
       }
     }
@@ -62,8 +61,7 @@ class BackEnd {
   }
 
  private:
-  static double real(float value) { return static_cast<double>(value); }
-  double thick(const Paint& paint) const { return std::max(1.0 / k_, real(paint.width)); }
+  double thick(const Paint& paint) const { return std::max(1.0 / k_, double{paint.width}); }
   double snapped(double value) const { return pixels_ ? std::round(value * k_) / k_ : value; }
 
   void source(scene::Color c) const {
@@ -85,7 +83,7 @@ class BackEnd {
     cairo_set_line_join(to_, CAIRO_LINE_JOIN_ROUND);
     cairo_set_line_cap(to_, how.round ? CAIRO_LINE_CAP_ROUND : CAIRO_LINE_CAP_BUTT);
     if (how.dash_on > 0) {
-      const double dashes[] = {real(how.dash_on), std::max(0.5 / k_, real(how.dash_off))};
+      const double dashes[] = {how.dash_on, std::max(0.5 / k_, double{how.dash_off})};
       cairo_set_dash(to_, dashes, 2, 0);
     } else {
       cairo_set_dash(to_, nullptr, 0, 0);
@@ -94,12 +92,12 @@ class BackEnd {
   }
 
   void rect(const Shape& shape) const {
-    const double x = snapped(real(shape.box.x)), y = snapped(real(shape.box.y));
+    const double x = snapped(shape.box.x), y = snapped(shape.box.y);
     const double least = pixels_ ? 1 / k_ : 0;
-    const double w = std::max(least, snapped(real(shape.box.right())) - x);
-    const double h = std::max(least, snapped(real(shape.box.bottom())) - y);
+    const double w = std::max(least, snapped(shape.box.right()) - x);
+    const double h = std::max(least, snapped(shape.box.bottom()) - y);
     if (w <= 0 || h <= 0) return;
-    const double r = std::min(real(shape.radius), std::min(w, h) / 2);
+    const double r = std::min(double{shape.radius}, std::min(w, h) / 2);
     // A stroke of an odd width is sharp when it lies on the middle of pixels.
     const bool outline = !shape.paint.fill.visible() && shape.paint.stroke.visible();
     const double shift =
@@ -129,8 +127,7 @@ class BackEnd {
     if (axis && pixels_) {
       // Hairlines and rules: whole pixels.
       const double width = std::max(1.0, std::round(thick(shape.paint) * k_)) / k_;
-      double x0 = real(points[0].x), y0 = real(points[0].y), x1 = real(points[1].x),
-             y1 = real(points[1].y);
+      double x0 = points[0].x, y0 = points[0].y, x1 = points[1].x, y1 = points[1].y;
       if (x0 == x1) {
         x0 = x1 = snapped(x0 - width / 2) + width / 2;
       } else {
@@ -142,9 +139,8 @@ class BackEnd {
       cairo_new_path(to_);
       return;
     }
-    cairo_move_to(to_, real(points[0].x), real(points[0].y));
-    for (std::uint32_t i = 1; i < shape.count; ++i)
-      cairo_line_to(to_, real(points[i].x), real(points[i].y));
+    cairo_move_to(to_, points[0].x, points[0].y);
+    for (std::uint32_t i = 1; i < shape.count; ++i) cairo_line_to(to_, points[i].x, points[i].y);
     if (shape.closed) cairo_close_path(to_);
     paint(shape.paint);
   }

@@ -7,8 +7,21 @@
 
 namespace exporter {
 
-// `scale`: pixels (or whatever the surface counts in) of a unit. `pixels`: rectangles and rules lie
-// on whole ones, so that they are sharp.
+// Owns a surface, and the context that draws on it.
+struct Canvas {
+  explicit Canvas(cairo_surface_t* made) : surface(made), to(cairo_create(made)) {}
+  ~Canvas() {
+    cairo_destroy(to);
+    cairo_surface_destroy(surface);
+  }
+  Canvas(const Canvas&) = delete;
+  Canvas& operator=(const Canvas&) = delete;
+  cairo_surface_t* surface;
+  cairo_t* to;
+};
+
+// `scale` is the size of a scene unit on the surface. If `pixels` is set, rectangles and straight
+// lines snap to whole pixels, so that they are sharp.
 void draw(const scene::DisplayList& list, cairo_t* to, const FontSet& fonts, double scale,
           bool pixels);
 

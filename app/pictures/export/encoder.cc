@@ -74,18 +74,13 @@ Encoder::Encoder(Encoder&& other) noexcept
       pipe_(std::exchange(other.pipe_, -1)),
       messages_(std::exchange(other.messages_, -1)) {}
 
-Encoder::~Encoder() { stop(); }
-
-void Encoder::stop() {
+Encoder::~Encoder() {
   if (pipe_ >= 0) ::close(pipe_);
-  pipe_ = -1;
   if (child_ > 0) {
     ::kill(child_, SIGKILL);
     os::wait_for(child_);
   }
-  child_ = -1;
   if (messages_ >= 0) ::close(messages_);
-  messages_ = -1;
 }
 
 Result<Encoder> Encoder::start(const Film& film, const std::string& path) {
@@ -130,8 +125,7 @@ Status Encoder::write(const unsigned char* pixels, std::size_t size) {
 }
 
 Status Encoder::finish() {
-  ::close(pipe_);
-  pipe_ = -1;
+  ::close(std::exchange(pipe_, -1));
   const int status = os::wait_for(std::exchange(child_, -1));
   if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) return failed();
   return ok();

@@ -32,7 +32,6 @@ class Encoder {
  private:
   Encoder() = default;
   Error failed() const;
-  void stop();
 
   pid_t child_ = -1;
   int pipe_ = -1;      // to write to

@@ -1,6 +1,5 @@
 #include "app/pictures/export/export.h"
 
-#include "app/pictures/export/app_page.h"
 #include "app/pictures/export/film.h"
 #include "app/pictures/export/page.h"
 #include "app/pictures/export/run_json.h"

@@ -11,20 +11,6 @@
 namespace exporter {
 namespace {
 
-struct Canvas {
-  Canvas(int width, int height)
-      : surface(cairo_image_surface_create(CAIRO_FORMAT_RGB24, width, height)),
-        to(cairo_create(surface)) {}
-  ~Canvas() {
-    cairo_destroy(to);
-    cairo_surface_destroy(surface);
-  }
-  Canvas(const Canvas&) = delete;
-  Canvas& operator=(const Canvas&) = delete;
-  cairo_surface_t* surface;
-  cairo_t* to;
-};
-
 std::uint64_t moving_frames(const Options& options, const Range& range) {
   const std::uint64_t span = (range.to.at - range.from.at).millis;
   // Rounded up: the last one stands at the end.
@@ -41,25 +27,17 @@ Status write_film(session::Session& session, const Options& options, const Range
                   const std::string& path, const session::Progress& progress) {
   auto fonts = FontSet::load();
   if (!fonts) return Error{Code::kIo, fonts.error().message};
-  const session::Recording recording = session.recording();
-  PictureOptions picture;
-  picture.view = options.view;
-  picture.width = options.width != 0 ? options.width : 1280;
-  picture.height = options.width != 0 ? options.height : 720;
-  picture.theme = options.theme != nullptr ? options.theme : &scene::dark_theme();
-  picture.title = recording.title;
-  picture.notes = notes_of(recording);
-  picture.steady = true;
-  Picture maker(**fonts, picture);
+  Picture picture(**fonts, options, range, session.recording());
+  const int width = picture.width(), height = picture.height();
 
   // Errors of the place are told before anything is drawn.
   RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
-  RAFT_TRY_ASSIGN(Encoder encoder, Encoder::start({picture.width, picture.height, options.fps,
-                                                   options.format == Format::kGif},
-                                                  file.place()));
-  Canvas canvas(picture.width, picture.height);
+  RAFT_TRY_ASSIGN(
+      Encoder encoder,
+      Encoder::start({width, height, options.fps, options.format == Format::kGif}, file.place()));
+  const Canvas canvas(cairo_image_surface_create(CAIRO_FORMAT_RGB24, width, height));
   const auto size = static_cast<std::size_t>(cairo_image_surface_get_stride(canvas.surface)) *
-                    static_cast<std::size_t>(picture.height);
+                    static_cast<std::size_t>(height);
   const auto write = [&]() -> Status {
     return encoder.write(cairo_image_surface_get_data(canvas.surface), size);
   };
@@ -75,8 +53,8 @@ Status write_film(session::Session& session, const Options& options, const Range
       if (!session.step_event()) break;
     }
     if (session.position().at < at) session.run_until(at);
-    if (!session.difference().empty()) return Error{Code::kCorruption, session.difference()};
-    draw(maker.build(session), canvas.to, **fonts, maker.scale(), true);
+    RAFT_TRY(same_run(session));
+    draw(picture.build(session), canvas.to, **fonts, picture.scale(), true);
     cairo_surface_flush(canvas.surface);
     RAFT_TRY(write());
     if (progress && !progress(i * 1000 / all)) return Error{Code::kUnavailable, "cancelled"};

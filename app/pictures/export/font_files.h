@@ -1,12 +1,44 @@
-// The fonts of window and exports on this computer.
+// Finds the font files that the window and exports use, and chooses one for each text.
 #pragma once
 
+#include <array>
+#include <cstddef>
+#include <memory>
 #include <string>
+#include <string_view>
 
-#include "app/pictures/export/faces.h"
+#include "app/pictures/scene/display_list.h"
 #include "raft/result.h"
 
 namespace exporter {
+
+struct FaceFile {
+  const char* file;
+  const char* folder;   // Debian's path below a fonts folder
+  const char* package;  // Debian's package
+  const char* like;     // the fontconfig pattern for a substitute
+  char32_t must_have = U'A';
+};
+
+constexpr std::array<FaceFile, 5> kFaceFiles = {{
+    {"Inter-Regular.otf", "opentype/inter", "fonts-inter", "Inter,sans-serif"},
+    {"Inter-Medium.otf", "opentype/inter", "fonts-inter", "Inter,sans-serif:medium"},
+    {"Inter-SemiBold.otf", "opentype/inter", "fonts-inter", "Inter,sans-serif:demibold"},
+    {"JetBrainsMono-Regular.ttf", "truetype/jetbrains-mono", "fonts-jetbrains-mono",
+     "JetBrains Mono,monospace"},
+    {"JetBrainsMono-Bold.ttf", "truetype/jetbrains-mono", "fonts-jetbrains-mono",
+     "JetBrains Mono,monospace:bold"},
+}};
+// This font is optional. Only Chinese keys, values and titles need it.
+constexpr FaceFile kWide = {"wqy-microhei.ttc", "truetype/wqy", "fonts-wqy-microhei",
+                            "sans-serif:lang=zh-cn", U'选'};
+constexpr std::size_t kWideIndex = kFaceFiles.size();
+constexpr char32_t kMissing = 0x25A1;
+
+std::size_t face_index(scene::Face face, int weight);
+
+// Removes the first UTF-8 character from `text` and returns it. Sets `bytes` to its length.
+char32_t next_character(std::string_view& text, int& bytes);
 
 struct FontData {
   std::string path;
@@ -20,5 +52,8 @@ struct FontData {
 // stays for as long as the program runs. Errors: kNotFound names the font, the folders searched and
 // the package that has it.
 Result<const FontData*> font_for(const FaceFile& face);
+
+// Measures texts in these fonts. Errors: kNotFound and kCorruption name the font and its package.
+Result<std::unique_ptr<scene::TextMeasure>> load_text_measure();
 
 }  // namespace exporter

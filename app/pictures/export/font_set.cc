@@ -9,9 +9,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "app/pictures/export/faces.h"
 #include "app/pictures/export/font_files.h"
-#include "app/pictures/export/text_measure.h"
 
 namespace exporter {
 namespace {

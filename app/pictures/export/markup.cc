@@ -4,23 +4,13 @@
 
 namespace exporter {
 
-namespace {
-
-// Halves of pairs, and the two last characters of a plane: XML has no place for them.
-bool is_no_character(std::string_view text) {
-  if (text.size() < 3) return false;
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  return (byte(0) == 0xED && byte(1) >= 0xA0) ||
-         (byte(0) == 0xEF && byte(1) == 0xBF && byte(2) >= 0xBE);
-}
-
-}  // namespace
-
 std::string escaped(std::string_view text) {
   std::string out;
   const std::string clean = scene::printable(text);
   for (std::size_t i = 0; i < clean.size(); ++i) {
-    if (is_no_character(std::string_view(clean).substr(i, 3))) {
+    // XML does not allow U+FFFE and U+FFFF, so they become U+FFFD.
+    const std::string_view next = std::string_view(clean).substr(i, 3);
+    if (next == "\xEF\xBF\xBE" || next == "\xEF\xBF\xBF") {
       out += "\xEF\xBF\xBD";
       i += 2;
       continue;

@@ -1,31 +1,16 @@
 #include "app/pictures/export/options.h"
 
+#include <iterator>
+
 #include "app/simulation/session/position_text.h"
 
 namespace exporter {
 
 std::string_view format_name(Format format) {
-  switch (format) {
-    case Format::kHtml:
-      return "html";
-    case Format::kApp:
-      return "app";
-    case Format::kSvg:
-      return "svg";
-    case Format::kPng:
-      return "png";
-    case Format::kPdf:
-      return "pdf";
-    case Format::kGif:
-      return "gif";
-    case Format::kMp4:
-      return "mp4";
-    case Format::kJson:
-      return "json";
-    case Format::kTrace:
-      return "trace";
-  }
-  return "";
+  constexpr std::string_view kNames[] = {"html", "app", "svg",  "png",  "pdf",
+                                         "gif",  "mp4", "json", "trace"};
+  static_assert(std::size(kNames) == std::size(kFormats));
+  return kNames[static_cast<std::size_t>(format)];
 }
 
 std::string_view format_ending(Format format) {
@@ -115,7 +100,7 @@ Result<Range> find_range(session::Session& session, const Options& options,
                                              ", lies behind --to, " +
                                              session::position_text(out.to)};
   }
-  if (session::is_before(out.at, out.from) || session::is_before(out.to, out.at)) {
+  if (!out.contains(out.at)) {
     return Error{Code::kInvalidArgument, "--at, " + session::position_text(out.at) +
                                              ", does not lie between --from and --to"};
   }

@@ -30,6 +30,9 @@ Status check(const Options& options);
 // The positions that options speak of.
 struct Range {
   sim::Position from, to, at;
+  bool contains(const sim::Position& position) const {
+    return !session::is_before(position, from) && !session::is_before(to, position);
+  }
 };
 // The session stands at `to` then. Errors: those of Session::seek(); kInvalidArgument if `from`
 // lies behind `to`.

@@ -1,11 +1,14 @@
 #include "app/pictures/export/page.h"
 
+#include "app/pictures/export/font_files.h"
 #include "app/pictures/export/markup.h"
 #include "app/pictures/export/page_data.h"
 #include "app/pictures/export/player.h"
-#include "app/pictures/export/text_measure.h"
 #include "app/simulation/own_core/base64.h"
+#include "app/simulation/session/link.h"
 #include "app/support/files/deflate.h"
+#include "app/support/files/program_files.h"
+#include "app/support/files/whole_file.h"
 
 namespace exporter {
 namespace {
@@ -43,6 +46,25 @@ Result<std::string> page(session::Session& session, const Options& options, cons
     if (name == "data") out += own::base64(files::deflated(data));
     rest.remove_prefix(close + 2);
   }
+}
+
+Result<std::string> app_page(const session::Session& session, const sim::Position& at) {
+  constexpr std::uint64_t kMostPageBytes = 64u << 20;
+  // This tag must match app/front_ends/web/page/page.html.
+  constexpr std::string_view kPlace = "<script type=\"text/plain\" id=\"run\">";
+  const std::string path = files::program_file("build/web/raftarium.html", "raftarium.html");
+  if (path.empty())
+    return Error{Code::kIo,
+                 "the page with the program is not here: scripts/web in the source tree builds it"};
+  RAFT_TRY_ASSIGN(std::string html, files::read_file(path, kMostPageBytes));
+  const std::size_t place = html.find(kPlace);
+  if (place == std::string::npos)
+    return Error{Code::kIo, path + ": has no place for a run; scripts/web builds it anew"};
+  // The page may already hold another run.
+  const std::size_t begin = place + kPlace.size();
+  html.replace(begin, html.find('<', begin) - begin,
+               session::link_fragment(session.recording(), at));
+  return html;
 }
 
 }  // namespace exporter

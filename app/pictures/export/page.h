@@ -1,4 +1,4 @@
-// A run as a page: one file of HTML that plays it, without the network.
+// A run as one HTML file that needs no network.
 #pragma once
 
 #include "app/pictures/export/options.h"
@@ -8,5 +8,9 @@ namespace exporter {
 // The file's bytes. Errors: kNotFound for a font that is not installed; those of walk().
 Result<std::string> page(session::Session& session, const Options& options, const Range& range,
                          const session::Progress& progress);
+
+// Returns the whole program as the page that `scripts/web` builds. It opens the session's recording
+// at `at`. Errors: kIo if the page is not installed.
+Result<std::string> app_page(const session::Session& session, const sim::Position& at);
 
 }  // namespace exporter

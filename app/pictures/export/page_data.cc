@@ -1,12 +1,10 @@
 #include "app/pictures/export/page_data.h"
 
 #include <algorithm>
-#include <cstdio>
 
 #include "app/pictures/explain/run_words.h"
 #include "app/pictures/export/page_sprites.h"
 #include "app/pictures/export/picture.h"
-#include "app/pictures/export/summary.h"
 #include "app/pictures/export/walk.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/tape.h"
@@ -23,7 +21,6 @@ std::string page_string(std::string_view text) {
   return session::json_string(scenario::printable_lines(text));
 }
 
-constexpr scene::Box kRing{0, 0, 1060, 640};
 constexpr float kLogsWidth = 1060;
 constexpr scene::Box kTape{0, 0, 1060, 64};
 
@@ -73,37 +70,31 @@ constexpr std::string_view kColumns[] = {"Status",  "Role",    "Term",  "Vote", 
                                          "Applied", "Durable", "First", "Last", "Log",    "Store"};
 
 std::vector<std::string> cells_of(const sim::NodeView& node) {
-  const auto number = [](std::uint64_t value) { return std::to_string(value); };
   return {std::string(sim::node_state_name(node.state)),
           std::string(sim::role_name(node.role)),
-          number(node.term.value),
+          std::to_string(node.term.value),
           node_word(node.vote),
           node_word(node.leader),
-          number(node.commit.value),
-          number(node.applied.value),
-          number(node.durable.value),
-          number(node.first.value),
-          number(node.last.value),
+          std::to_string(node.commit.value),
+          std::to_string(node.applied.value),
+          std::to_string(node.durable.value),
+          std::to_string(node.first.value),
+          std::to_string(node.last.value),
           log_words(node),
           store_words(node)};
 }
 
 // Worth a line in the list: what is said each tick, and what nobody decided, is not.
 bool is_listed(const sim::Fact& fact) {
-  const bool heartbeat = fact.message_type == "heartbeat" || fact.message_type == "heartbeat-reply";
   switch (fact.kind) {
     case sim::FactKind::kReceive:
       return false;
     case sim::FactKind::kSend:
     case sim::FactKind::kDrop:
     case sim::FactKind::kDuplicate:
-      return !heartbeat;
-    case sim::FactKind::kNote:
-      return !fact.has_core || (fact.core.kind != raft::EventKind::kProgressChanged &&
-                                fact.core.kind != raft::EventKind::kReadConfirmed &&
-                                fact.core.reason != raft::Reason::kStaleReply);
+      return !scene::is_heartbeat_type(fact.message_type);
     default:
-      return true;
+      return !fact.has_core || !explain::is_routine_note(fact);
   }
 }
 
@@ -122,8 +113,8 @@ class PageData {
       : options_(options),
         range_(range),
         book_(measure, themes_of(options)),
-        ring_(book_, "ring", kRing.w, kRing.h),
-        sprites_(book_, kRing) {}
+        ring_(book_, "ring", kPageRing.w, kPageRing.h),
+        sprites_(book_) {}
 
   Status make(session::Session& session, const session::Progress& progress);
   std::string json(session::Session& session);
@@ -136,9 +127,9 @@ class PageData {
       return {&scene::light_theme(), &scene::dark_theme()};
     return {&scene::dark_theme(), &scene::light_theme()};
   }
-  void moment(session::Session& session);
+  void moment(session::Session& session, const std::deque<sim::Fact>& fresh);
   void take_table(const sim::ClusterView& view);
-  void take_facts(session::Session& session);
+  void take_facts(session::Session& session, const std::deque<sim::Fact>& fresh);
   std::size_t string(std::string_view text) { return strings_.number(page_string(text)); }
   std::string marks_json(const session::Recording& recording);
   std::string colors_json() const;
@@ -152,14 +143,12 @@ class PageData {
   Sprites sprites_;
   Dictionary strings_;
   std::size_t moments_ = 0;
-  std::uint64_t last_fact_ = 0;
   std::size_t violations_ = 0;
   sim::Instant before_;
   Numbers times_;
   Numbers event_moments_, event_what_, event_why_, event_weight_;
   Numbers told_;
   std::vector<std::vector<std::string>> table_;
-  std::vector<std::string> rows_;
   std::string table_changes_;
   std::string summary_;
   Numbers summaries_;
@@ -171,25 +160,22 @@ Status PageData::make(session::Session& session, const session::Progress& progre
   logs_height_ = 92 + 42 * static_cast<float>(rows);
   logs_.emplace(book_, "logs", kLogsWidth, logs_height_);
   before_ = range_.from.at;
-  return walk(session, range_.from, range_.to, progress, [&] { moment(session); });
+  return walk(session, range_, progress, [&](const auto& fresh) { moment(session, fresh); });
 }
 
-void PageData::moment(session::Session& session) {
+void PageData::moment(session::Session& session, const std::deque<sim::Fact>& fresh) {
   const sim::ClusterView& view = session.view();
   times_.add((view.position.at - before_).millis);
   before_ = view.position.at;
-  const sim::ClusterView ground = grounded(view);
-  std::vector<raft::NodeId> broken;
+  // Messages in flight are sprites, and not part of the ring.
+  sim::ClusterView ground = view;
+  std::erase_if(ground.messages, [](const auto& message) { return message.due.has_value(); });
+  scene::RingInput ring;
   for (const check::Violation& violation : session.violations()) {
-    if (!violation.expected && broken.empty()) broken = violation.nodes;
+    if (!violation.expected && ring.broken.empty()) ring.broken = violation.nodes;
   }
   ring_.add(moments_, [&](const scene::Theme& theme, scene::DisplayList& list) {
-    scene::RingInput input;
-    input.stage = kRing;
-    input.labels = false;
-    input.broken = broken;
-    std::vector<scene::HitRegion> hits;
-    scene::build_ring(ground, input, theme, list, hits);
+    draw_page_ring(ground, ring, theme, list);
   });
   logs_->add(moments_, [&](const scene::Theme& theme, scene::DisplayList& list) {
     scene::LogsInput input;
@@ -199,7 +185,7 @@ void PageData::moment(session::Session& session) {
   });
   sprites_.add(moments_, session);
   take_table(view);
-  take_facts(session);
+  take_facts(session, fresh);
   ++moments_;
 }
 
@@ -227,10 +213,7 @@ void PageData::take_table(const sim::ClusterView& view) {
   summaries_.add(string(summary));
 }
 
-void PageData::take_facts(session::Session& session) {
-  const bool tell = moments_ > 0 || range_.from.events == 0;
-  std::deque<sim::Fact> fresh;
-  new_facts(session, last_fact_, [&](const sim::Fact& fact) { fresh.push_back(fact); });
+void PageData::take_facts(session::Session& session, const std::deque<sim::Fact>& fresh) {
   const auto list = [&](const std::string& what, const std::string& why, bool weighty) {
     event_moments_.add(moments_);
     event_what_.add(string(what));
@@ -238,20 +221,20 @@ void PageData::take_facts(session::Session& session) {
     event_weight_.add(weighty ? 1 : 0);
   };
   for (const sim::Fact& fact : fresh) {
-    if (!tell || !is_listed(fact)) continue;
+    if (!is_listed(fact)) continue;
     const words::Narration words = words::narrate(fact);
     std::string why = words.reason.english();
     if (!words.rule.empty()) why += (why.empty() ? "" : " ") + ("(" + words.rule + ")");
     list(words.what.english(), why, fact.kind == sim::FactKind::kCommand);
   }
+  const bool tell = moments_ > 0 || range_.from.events == 0;
   const auto& violations = session.violations();
   for (; violations_ < violations.size(); ++violations_) {
     if (tell) list("Broken: " + session::violation_text(violations[violations_]), "", true);
   }
   // At the first moment the newest of all that was.
   const scene::Told told =
-      explain::narration(tell && moments_ > 0 ? fresh : session.facts(),
-                         [](const sim::Fact& fact) { return words::narrate(fact); });
+      explain::narration(moments_ > 0 ? fresh : session.facts(), words::narrate);
   if (told.what.empty()) return;
   told_.add(moments_);
   told_.add(string(told.what.english()));
@@ -262,9 +245,7 @@ void PageData::take_facts(session::Session& session) {
 std::string PageData::marks_json(const session::Recording& recording) {
   std::string out;
   for (const session::Mark& mark : session::Line(recording, recording.active).marks()) {
-    if (mark.kind == session::MarkKind::kExpectation) continue;
-    if (session::is_before(mark.at, range_.from) || session::is_before(range_.to, mark.at))
-      continue;
+    if (mark.kind == session::MarkKind::kExpectation || !range_.contains(mark.at)) continue;
     out += (out.empty() ? "[" : ",[") + std::to_string(mark.at.events - range_.from.events) + "," +
            std::to_string(mark.at.at.millis) + "," +
            (mark.kind == session::MarkKind::kNote ? "0," : "1,") +
@@ -276,11 +257,6 @@ std::string PageData::marks_json(const session::Recording& recording) {
 // Of the page around the pictures.
 std::string PageData::colors_json() const {
   std::string out;
-  const auto hex = [](scene::Color c) {
-    char text[8];
-    std::snprintf(text, sizeof text, "#%02x%02x%02x", c.r, c.g, c.b);
-    return std::string(text);
-  };
   for (const scene::Theme* theme : book_.themes()) {
     out += out.empty() ? "" : ",";
     out += "{\"name\":\"" + std::string(theme->name) + "\"";
@@ -296,7 +272,7 @@ std::string PageData::colors_json() const {
                                       {"accent", theme->accent},
                                       {"on-accent", theme->on_accent},
                                       {"danger", theme->danger}}) {
-      out += ",\"" + std::string(name) + "\":\"" + hex(color) + "\"";
+      out += ",\"" + std::string(name) + "\":" + color_json(color);
     }
     out += "}";
   }

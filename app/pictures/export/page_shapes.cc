@@ -15,7 +15,18 @@ using scene::ShapeKind;
 // Tenths of a unit: nobody sees less.
 std::string tenths(float value) { return std::to_string(std::lround(value * 10)); }
 
-std::string color_text(scene::Color c) {
+bool same_shape(const DisplayList& a, std::size_t i, const DisplayList& b, std::size_t j) {
+  const Shape &x = a.shapes()[i], &y = b.shapes()[j];
+  Shape moved = y;
+  moved.first = x.first;  // equal points or texts may lie at different offsets
+  if (x != moved) return false;
+  if (x.kind == ShapeKind::kText) return a.text_of(x) == b.text_of(y);
+  return x.kind != ShapeKind::kPath || std::equal(a.points(x), a.points(x) + x.count, b.points(y));
+}
+
+}  // namespace
+
+std::string color_json(scene::Color c) {
   constexpr char kHex[] = "0123456789abcdef";
   std::string out = "\"#";
   for (const std::uint8_t part : {c.r, c.g, c.b, c.a}) {
@@ -25,42 +36,6 @@ std::string color_text(scene::Color c) {
   }
   return out + "\"";
 }
-
-bool same_color(const scene::Paint& a, const scene::Paint& b) {
-  return a.fill == b.fill && a.stroke == b.stroke && a.width == b.width && a.dash_on == b.dash_on &&
-         a.dash_off == b.dash_off && a.round == b.round;
-}
-
-}  // namespace
-
-bool same_shape(const DisplayList& a, std::size_t i, const DisplayList& b, std::size_t j) {
-  const Shape &x = a.shapes()[i], &y = b.shapes()[j];
-  if (x.kind != y.kind || x.count != y.count) return false;
-  const bool placed = x.box.x == y.box.x && x.box.y == y.box.y && x.box.w == y.box.w &&
-                      x.box.h == y.box.h && x.radius == y.radius;
-  switch (x.kind) {
-    case ShapeKind::kUnclip:
-      return true;
-    case ShapeKind::kClip:
-      return placed;
-    case ShapeKind::kRect:
-    case ShapeKind::kCircle:
-      return placed && same_color(x.paint, y.paint);
-    case ShapeKind::kPath: {
-      if (x.closed != y.closed || !same_color(x.paint, y.paint)) return false;
-      const scene::Point *p = a.points(x), *q = b.points(y);
-      return std::equal(p, p + x.count, q,
-                        [](scene::Point m, scene::Point n) { return m.x == n.x && m.y == n.y; });
-    }
-    case ShapeKind::kText:
-      return placed && x.style.color == y.style.color && x.style.size == y.style.size &&
-             x.style.face == y.style.face && x.style.weight == y.style.weight &&
-             a.text_of(x) == b.text_of(y);
-  }
-  return false;
-}
-
-// ---------------------------------------------------------------- dictionaries
 
 std::size_t Dictionary::number(const std::string& json) {
   const auto [place, fresh] = numbers_.try_emplace(json, order_.size());
@@ -80,14 +55,12 @@ std::string list_json(const Ids& ids) {
   return out + "]";
 }
 
-// ---------------------------------------------------------------- shapes
-
 std::string ShapeBook::paint_json(const Shape& shape) {
   if (shape.kind == ShapeKind::kText)
-    return "[" + std::to_string(colors_.number(color_text(shape.style.color))) + "]";
+    return "[" + std::to_string(colors_.number(color_json(shape.style.color))) + "]";
   const scene::Paint& p = shape.paint;
   const auto color = [&](scene::Color c) {
-    return c.visible() ? std::to_string(colors_.number(color_text(c))) : std::string("-1");
+    return c.visible() ? std::to_string(colors_.number(color_json(c))) : std::string("-1");
   };
   std::string out = "[" + color(p.fill);
   if (p.stroke.visible()) {
@@ -140,7 +113,7 @@ std::size_t ShapeBook::id(const DisplayList& main, const std::vector<DisplayList
     case ShapeKind::kUnclip:
       break;
   }
-  std::string paint;
+  std::string paint = "-1";
   if (shape.kind != ShapeKind::kClip && shape.kind != ShapeKind::kUnclip) {
     paint = paint_json(shape);
     for (const DisplayList& other : others) {
@@ -150,8 +123,6 @@ std::size_t ShapeBook::id(const DisplayList& main, const std::vector<DisplayList
       paint += "," + paint_json(twin ? other.shapes()[i] : shape);
     }
     paint = std::to_string(paints_.number("[" + paint + "]"));
-  } else {
-    paint = "-1";
   }
   const std::size_t form = geoms_.number(geom + "]");
   const std::size_t number = shapes_.number(std::to_string(form) + "," + paint);
@@ -198,25 +169,22 @@ std::string ShapeBook::json() const {
          ",\"colors\":" + colors_.json();
 }
 
-// ---------------------------------------------------------------- layers
-
 void Layer::add(std::size_t moment, const Build& build) {
   DisplayList now(book_->measure());
   build(*book_->themes().front(), now);
   const std::size_t size = now.shapes().size(), before = shown_.shapes().size();
   std::string change;
-  if (begun_ && size == before) {
+  if (size == before) {
     std::vector<std::size_t> slots;
     for (std::size_t i = 0; i < size; ++i) {
       if (!same_shape(now, i, shown_, i)) slots.push_back(i);
     }
     if (slots.empty()) return;
-    const std::vector<std::size_t>& changed = slots;
     Ids fresh;
     // The other themes are built once for all slots.
-    book_->append_ids(now, changed.front(), changed.back() + 1, build, fresh);
-    for (const std::size_t slot : changed) {
-      const std::size_t id = fresh[slot - changed.front()];
+    book_->append_ids(now, slots.front(), slots.back() + 1, build, fresh);
+    for (const std::size_t slot : slots) {
+      const std::size_t id = fresh[slot - slots.front()];
       if (ids_[slot] == id) continue;  // less than anybody sees
       change += "," + std::to_string(slot) + "," + std::to_string(id);
       ids_[slot] = id;
@@ -225,9 +193,8 @@ void Layer::add(std::size_t moment, const Build& build) {
   } else {
     std::size_t head = 0, tail = 0;
     const std::size_t least = std::min(size, before);
-    while (begun_ && head < least && same_shape(now, head, shown_, head)) ++head;
-    while (begun_ && tail < least - head &&
-           same_shape(now, size - 1 - tail, shown_, before - 1 - tail))
+    while (head < least && same_shape(now, head, shown_, head)) ++head;
+    while (tail < least - head && same_shape(now, size - 1 - tail, shown_, before - 1 - tail))
       ++tail;
     Ids middle;
     book_->append_ids(now, head, size - tail, build, middle);
@@ -238,7 +205,6 @@ void Layer::add(std::size_t moment, const Build& build) {
     ids.insert(ids.end(), ids_.end() - static_cast<std::ptrdiff_t>(tail), ids_.end());
     ids_ = std::move(ids);
   }
-  begun_ = true;
   shown_ = std::move(now);
   if (change.empty()) return;
   changes_ += (changes_.empty() ? "[" : ",[") + std::to_string(moment - last_) + "," + change + "]";

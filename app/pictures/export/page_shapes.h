@@ -30,6 +30,8 @@ using Build = std::function<void(const scene::Theme&, scene::DisplayList&)>;
 using Ids = std::vector<std::size_t>;
 
 std::string list_json(const Ids& ids);
+// "#rrggbb" in quotes, with two more digits if the colour is not opaque.
+std::string color_json(scene::Color c);
 
 class ShapeBook {
  public:
@@ -80,11 +82,6 @@ class Layer {
   Ids ids_;
   std::string changes_;   // each begins with the moments since the one before
   std::size_t last_ = 0;  // moment of the last one
-  bool begun_ = false;
 };
-
-// Whether both are drawn alike.
-bool same_shape(const scene::DisplayList& a, std::size_t i, const scene::DisplayList& b,
-                std::size_t j);
 
 }  // namespace exporter

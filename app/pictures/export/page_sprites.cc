@@ -68,11 +68,12 @@ void split(const Poses& poses, const Pose& a, const Pose& b,
 
 }  // namespace
 
-sim::ClusterView grounded(const sim::ClusterView& view) {
-  sim::ClusterView out = view;
-  std::erase_if(out.messages,
-                [](const sim::MessageView& message) { return message.due.has_value(); });
-  return out;
+void draw_page_ring(const sim::ClusterView& view, scene::RingInput input, const scene::Theme& theme,
+                    DisplayList& list) {
+  input.stage = kPageRing;
+  input.labels = false;
+  std::vector<scene::HitRegion> hits;
+  scene::build_ring(view, input, theme, list, hits);
 }
 
 std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
@@ -93,11 +94,7 @@ std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
   sim::ClusterView lone = view;
   lone.messages.clear();
   const auto build = [&](const scene::Theme& theme, DisplayList& list) {
-    scene::RingInput input;
-    input.stage = stage_;
-    input.labels = false;
-    std::vector<scene::HitRegion> hits;
-    scene::build_ring(lone, input, theme, list, hits);
+    draw_page_ring(lone, {}, theme, list);
   };
   DisplayList empty(book_->measure());
   build(*book_->themes().front(), empty);
@@ -142,10 +139,8 @@ std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
   sim::ClusterView lone = view;
   lone.messages.clear();
   scene::RingInput input;
-  input.stage = stage_;
   const auto build = [&](const scene::Theme& theme, DisplayList& list) {
-    std::vector<scene::HitRegion> hits;
-    scene::build_ring(lone, input, theme, list, hits);
+    draw_page_ring(lone, input, theme, list);
   };
   DisplayList empty(book_->measure()), list(book_->measure());
   build(*book_->themes().front(), empty);
@@ -167,7 +162,7 @@ void Sprites::add(std::size_t moment, session::Session& session) {
       still.insert(flying_.extract(before));
       continue;
     }
-    Flying flying{std::nullopt, message.sent, *message.due};
+    Flying flying{std::nullopt, *message.due};
     if (const auto sprite = sprite_of(view, message)) {
       flying.object = objects_.size();
       objects_.push_back(

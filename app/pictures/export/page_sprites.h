@@ -13,10 +13,14 @@
 
 namespace exporter {
 
+inline constexpr scene::Box kPageRing{0, 0, 1060, 640};
+// Draws the ring at the size of the page, without a label for the newest message.
+void draw_page_ring(const sim::ClusterView& view, scene::RingInput input, const scene::Theme& theme,
+                    scene::DisplayList& list);
+
 class Sprites {
  public:
-  // `stage`: the ring's place.
-  Sprites(ShapeBook& book, scene::Box stage) : book_(&book), stage_(stage) {}
+  explicit Sprites(ShapeBook& book) : book_(&book) {}
 
   // Moments in order; the session stands at it.
   void add(std::size_t moment, session::Session& session);
@@ -33,7 +37,7 @@ class Sprites {
   };
   struct Flying {
     std::optional<std::size_t> object;  // nullopt: the ring does not show it
-    sim::Instant sent, due;
+    sim::Instant due;
   };
   std::optional<std::size_t> sprite_of(const sim::ClusterView& view,
                                        const sim::MessageView& message);
@@ -41,15 +45,11 @@ class Sprites {
                                        const scene::LostMessage& lost);
 
   ShapeBook* book_;
-  scene::Box stage_;
   std::map<std::string, std::optional<std::size_t>> known_;
   Dictionary sprites_;
   std::vector<Object> objects_;
   std::map<std::uint64_t, Flying> flying_;
   std::set<std::uint64_t> lost_;
 };
-
-// The view without what flies.
-sim::ClusterView grounded(const sim::ClusterView& view);
 
 }  // namespace exporter

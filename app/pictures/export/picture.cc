@@ -4,7 +4,7 @@
 
 #include "app/pictures/explain/plain_words.h"
 #include "app/pictures/explain/run_words.h"
-#include "app/pictures/export/summary.h"
+#include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/sequence.h"
@@ -19,9 +19,26 @@ constexpr double kWidth = 1200, kHeight = 750;
 
 const scene::Style kNoteStyle{.size = 17, .weight = 500};
 
-words::Narration words_of(const sim::Fact& fact) { return explain::plain_words(fact); }
+const scene::Theme& theme_of(const Options& options) {
+  if (options.theme != nullptr) return *options.theme;
+  return options.format == Format::kPdf ? scene::light_theme() : scene::dark_theme();
+}
+
+std::pair<int, int> pixels_of(const Options& options) {
+  if (options.width != 0) return {options.width, options.height};
+  if (options.format == Format::kPdf) return {1123, 794};  // A4 landscape at 96 pixels an inch
+  if (is_film(options.format)) return {1280, 720};
+  return {1600, 1000};
+}
 
 }  // namespace
+
+std::string summary_of(const sim::ClusterView& view) {
+  const std::string leader =
+      view.leader == raft::kNoNode ? "no leader" : "leader " + scene::leader_words(view).english();
+  return "term " + std::to_string(view.term.value) + " · " + leader + " · commit " +
+         std::to_string(view.commit.value);
+}
 
 std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Position& at) {
   std::string_view text;
@@ -32,27 +49,16 @@ std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Pos
   return text;
 }
 
-std::vector<session::Mark> notes_of(const session::Recording& recording) {
-  std::vector<session::Mark> out = session::Line(recording, recording.active).marks();
-  std::erase_if(out,
-                [](const session::Mark& mark) { return mark.kind != session::MarkKind::kNote; });
-  return out;
-}
-
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
                                  float room, std::size_t most, const scene::Style& style) {
   std::vector<std::string> lines;
   std::string line;
-  const auto wide = [&](const std::string& words) {
-    return measure.width(scene::printable(words), style.size, style.face, style.weight);
-  };
   while (!text.empty() && lines.size() < most) {
     const std::size_t end = std::min(text.find_first_of(" \n"), text.size());
     const std::string longer = line + (line.empty() ? "" : " ") + std::string(text.substr(0, end));
-    if (!line.empty() && wide(longer) > room) {
+    if (!line.empty() && measure.width_in(scene::printable(longer), style) > room) {
       if (lines.size() + 1 == most) {  // the rest has to fit, or is cut
         line += " " + std::string(text);
-        text = {};
         break;
       }
       lines.push_back(std::move(line));
@@ -68,13 +74,22 @@ std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_
   return lines;
 }
 
-Picture::Picture(const scene::TextMeasure& measure, PictureOptions options)
-    : options_(std::move(options)), list_(measure) {
-  const double natural = std::min(options_.width / kWidth, options_.height / kHeight);
+Picture::Picture(const scene::TextMeasure& measure, const Options& options, const Range& range,
+                 const session::Recording& recording)
+    : view_(options.view),
+      film_(is_film(options.format)),
+      theme_(theme_of(options)),
+      width_(pixels_of(options).first),
+      height_(pixels_of(options).second),
+      title_(recording.title),
+      notes_(session::Line(recording, recording.active).marks()),
+      list_(measure) {
+  std::erase_if(notes_, [](const auto& mark) { return mark.kind != session::MarkKind::kNote; });
+  if (options.from && !film_) from_ = range.from;
+  const double natural = std::min(width_ / kWidth, height_ / kHeight);
   // Letters stay large enough to be read.
-  scale_ = std::max(natural, 0.75) * static_cast<double>(options_.theme->zoom);
-  page_ = {0, 0, static_cast<float>(options_.width / scale_),
-           static_cast<float>(options_.height / scale_)};
+  scale_ = std::max(natural, 0.75) * static_cast<double>(theme_.zoom);
+  page_ = {0, 0, static_cast<float>(width_ / scale_), static_cast<float>(height_ / scale_)};
   small_ = page_.w < 960 || page_.h < 600;
 }
 
@@ -99,14 +114,14 @@ void Picture::follow_ticks(const sim::ClusterView& view) {
 }
 
 const scene::DisplayList& Picture::build(session::Session& session) {
-  const scene::Theme& t = theme();
   list_.clear();
-  list_.rect(page_, 0, {.fill = t.canvas});
-  const float head = options_.title.empty() ? 0 : kHead;
+  list_.rect(page_, 0, {.fill = theme_.canvas});
+  const float head = title_.empty() ? 0 : kHead;
   std::vector<std::string> note;
-  const std::string_view said = note_at(options_.notes, session.position());
+  const std::string_view said = note_at(notes_, session.position());
   if (!said.empty()) note = wrapped(list_.measure(), said, page_.w - 2 * kMargin, 2, kNoteStyle);
-  const std::size_t lines = options_.steady && !options_.notes.empty() ? 2 : note.size();
+  // In a film, the caption keeps its height from frame to frame.
+  const std::size_t lines = film_ && !notes_.empty() ? 2 : note.size();
   const float foot = kFoot + (lines == 0 ? 0 : 8) + kLine * static_cast<float>(lines);
   const scene::Box stage{0, head, page_.w, std::max(1.0f, page_.h - head - foot)};
   draw_view(session, stage);
@@ -118,7 +133,7 @@ const scene::DisplayList& Picture::build(session::Session& session) {
 void Picture::draw_view(session::Session& session, const scene::Box& box) {
   const sim::ClusterView& view = session.view();
   follow_ticks(view);
-  switch (options_.view) {
+  switch (view_) {
     case View::kRing: {
       scene::RingInput input;
       input.stage = box;
@@ -131,7 +146,7 @@ void Picture::draw_view(session::Session& session, const scene::Box& box) {
         break;
       }
       std::vector<scene::HitRegion> hits;
-      scene::build_ring(view, input, theme(), list_, hits);
+      scene::build_ring(view, input, theme_, list_, hits);
       return;
     }
     case View::kSequence:
@@ -140,10 +155,9 @@ void Picture::draw_view(session::Session& session, const scene::Box& box) {
       scene::LogsInput input;
       input.panel = box;
       input.small = small_;
-      const scene::LogsLayout layout = scene::layout_logs(view, box, small_);
-      input.first = scene::log_scroll_end(view, layout);
-      list_.rect(box, 0, {.fill = theme().panel});
-      scene::build_logs(view, input, theme(), list_);
+      input.first = scene::log_scroll_end(view, scene::layout_logs(view, box, small_));
+      list_.rect(box, 0, {.fill = theme_.panel});
+      scene::build_logs(view, input, theme_, list_);
       return;
     }
   }
@@ -161,11 +175,10 @@ void Picture::draw_sequence(session::Session& session, const scene::Box& box) {
   input.axis = &axis;
   for (const sim::NodeView& node : view.nodes) input.nodes.push_back(node.id);
   input.now = view.position.at;
-  input.words = [](const sim::Fact& fact) { return words_of(fact).what; };
   const double wide = static_cast<double>(scene::layout_sequence(input).plot.w);
   const double now = axis.place_of(input.now);
-  if (options_.from) {
-    const double first = axis.place_of(options_.from->at);
+  if (from_) {
+    const double first = axis.place_of(from_->at);
     input.ticks = std::max(0.5, (now - first) * 1.04);
     input.left = first - (now - first) * 0.01;
   } else {
@@ -174,32 +187,30 @@ void Picture::draw_sequence(session::Session& session, const scene::Box& box) {
     input.left = now - input.ticks * 0.94;
   }
   std::vector<scene::HitRegion> hits;
-  scene::build_sequence(input, theme(), list_, hits);
+  scene::build_sequence(input, theme_, list_, hits);
 }
 
 void Picture::draw_head(session::Session& session, const scene::Box& box) {
-  const scene::Theme& t = theme();
   const sim::ClusterView& view = session.view();
-  list_.rect(box, 0, {.fill = t.panel});
-  list_.line({box.x, box.bottom()}, {box.right(), box.bottom()}, {.stroke = t.divider});
+  list_.rect(box, 0, {.fill = theme_.panel});
+  list_.line({box.x, box.bottom()}, {box.right(), box.bottom()}, {.stroke = theme_.divider});
   const std::string state = summary_of(view);
-  const scene::Style muted{.size = 14, .color = t.ink2, .anchor = scene::Anchor::kEnd};
+  const scene::Style muted{.size = 14, .color = theme_.ink2, .anchor = scene::Anchor::kEnd};
   list_.text(box.right() - kMargin, box.y + 28, state, muted);
   const float room = box.w - 2 * kMargin - list_.width(state, muted) - 24;
   if (room > 40) {
-    list_.text_within(kMargin, box.y + 28, options_.title, room,
-                      {.size = 16, .color = t.ink, .weight = 600});
+    list_.text_within(kMargin, box.y + 28, title_, room,
+                      {.size = 16, .color = theme_.ink, .weight = 600});
   }
 }
 
 void Picture::draw_caption(session::Session& session, const scene::Box& box,
                            const std::vector<std::string>& note) {
-  const scene::Theme& t = theme();
-  list_.rect(box, 0, {.fill = t.panel});
-  list_.line({box.x, box.y}, {box.right(), box.y}, {.stroke = t.divider});
+  list_.rect(box, 0, {.fill = theme_.panel});
+  list_.line({box.x, box.y}, {box.right(), box.y}, {.stroke = theme_.divider});
   float y = box.y + 8;
   scene::Style said = kNoteStyle;
-  said.color = t.ink;
+  said.color = theme_.ink;
   for (const std::string& line : note) {
     y += kLine;
     list_.text_within(kMargin, y, line, box.w - 2 * kMargin, said);
@@ -207,16 +218,16 @@ void Picture::draw_caption(session::Session& session, const scene::Box& box,
   const float foot = box.bottom() - 17;
   const sim::Position at = session.position();
   const scene::Style when{
-      .size = 14, .color = t.ink2, .face = scene::Face::kMono, .anchor = scene::Anchor::kEnd};
+      .size = 14, .color = theme_.ink2, .face = scene::Face::kMono, .anchor = scene::Anchor::kEnd};
   const std::string clock = "tick " + sim::screen_text(at.at);
   list_.text(box.right() - kMargin, foot, clock, when);
   const float end = box.right() - kMargin - list_.width(clock, when) - 20;
-  const scene::Told told = explain::narration(session.facts(), words_of);
+  const scene::Told told = explain::narration(session.facts(), explain::plain_words);
   if (told.what.empty()) return;
   const float x = list_.text_within(kMargin, foot, told.what.text(), end - kMargin,
-                                    {.size = 15, .color = t.ink, .weight = 600});
+                                    {.size = 15, .color = theme_.ink, .weight = 600});
   if (!told.why.empty() && end - x > 80)
-    list_.text_within(x, foot, "; " + told.why.text(), end - x, {.size = 15, .color = t.ink2});
+    list_.text_within(x, foot, "; " + told.why.text(), end - x, {.size = 15, .color = theme_.ink2});
 }
 
 }  // namespace exporter

@@ -11,20 +11,11 @@
 
 namespace exporter {
 
-struct PictureOptions {
-  View view = View::kRing;
-  int width = 1600, height = 1000;      // pixels
-  const scene::Theme* theme = nullptr;  // never null
-  std::string title;                    // above the picture; empty: none
-  std::vector<session::Mark> notes;     // what its author says, by position
-  std::optional<sim::Position> from;    // the sequence begins there
-  bool steady = false;                  // of a film: the caption keeps its height
-};
+// The headline of a picture or page: "term 2 · leader n3 · commit 7".
+std::string summary_of(const sim::ClusterView& view);
 
 // What an author says up to a moment, the newest; empty: nothing.
 std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Position& at);
-// The notes (`say`) of the active branch.
-std::vector<session::Mark> notes_of(const session::Recording& recording);
 // At most `most` lines that fit into `room`.
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
                                  float room, std::size_t most, const scene::Style& style);
@@ -32,11 +23,13 @@ std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_
 class Picture {
  public:
   // `measure` must outlive the picture.
-  Picture(const scene::TextMeasure& measure, PictureOptions options);
+  Picture(const scene::TextMeasure& measure, const Options& options, const Range& range,
+          const session::Recording& recording);
 
-  // Pixels of a unit.
+  // These are in pixels. The scale is the size of a scene unit.
+  int width() const { return width_; }
+  int height() const { return height_; }
   double scale() const { return scale_; }
-  const scene::Theme& theme() const { return *options_.theme; }
   // The session's moment; in a film in the order of time. Valid until the next call.
   const scene::DisplayList& build(session::Session& session);
 
@@ -48,7 +41,13 @@ class Picture {
                     const std::vector<std::string>& note);
   void follow_ticks(const sim::ClusterView& view);
 
-  PictureOptions options_;
+  View view_;
+  bool film_;
+  const scene::Theme& theme_;
+  int width_, height_;
+  std::string title_;                  // above the picture; empty: none
+  std::vector<session::Mark> notes_;   // the author's `say` commands, by position
+  std::optional<sim::Position> from_;  // where a still of the sequence view begins
   double scale_ = 1;
   bool small_ = false;
   scene::Box page_;

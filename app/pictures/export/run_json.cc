@@ -21,10 +21,11 @@ std::string position_json(const sim::Position& at) {
 }
 
 // The line of a trace with more fields behind its own.
-std::string with_fields(const sim::Fact& fact, std::string_view more) {
+std::string fact_json(const sim::Fact& fact, const std::string& more) {
   std::string line = check::write_trace(fact);
   line.pop_back();
-  return session::without_unseen(line) + std::string(more) + "}";
+  return session::without_unseen(line) + more +
+         ",\"text\":" + json_string(words::english_sentence(fact)) + "}";
 }
 
 std::string_view mark_word(session::MarkKind kind) {
@@ -90,10 +91,6 @@ class List {
   std::string out_;
 };
 
-bool inside(const sim::Position& at, const Range& range) {
-  return !session::is_before(at, range.from) && !session::is_before(range.to, at);
-}
-
 }  // namespace
 
 Result<std::string> run_json(session::Session& session, const Range& range,
@@ -111,28 +108,20 @@ Result<std::string> run_json(session::Session& session, const Range& range,
   List commands, marks, milestones, facts;
   for (std::size_t i = 0; i < line.commands(); ++i) {
     const session::RecordedCommand& command = line.command(i);
-    if (!inside(command.at, range)) continue;
+    if (!range.contains(command.at)) continue;
     commands.add("{" + position_json(command.at) + ",\"command\":" + json_string(command.line) +
                  "}");
   }
   for (const session::Mark& mark : line.marks()) {
-    if (!inside(mark.at, range)) continue;
+    if (!range.contains(mark.at)) continue;
     marks.add("{" + position_json(mark.at) + ",\"kind\":\"" + std::string(mark_word(mark.kind)) +
               "\",\"text\":" + json_string(mark.text) + "}");
   }
-  std::uint64_t last = 0;
-  bool first = true;
-  RAFT_TRY(walk(session, range.from, range.to, progress, [&] {
-    // What lies before the range is not told, except for the boot.
-    const bool tell = !first || range.from.events == 0;
-    first = false;
-    new_facts(session, last, [&](const sim::Fact& fact) {
-      if (tell)
-        facts.add(with_fields(fact, ",\"text\":" + json_string(words::english_sentence(fact))));
-    });
+  RAFT_TRY(walk(session, range, progress, [&](const std::deque<sim::Fact>& fresh) {
+    for (const sim::Fact& fact : fresh) facts.add(fact_json(fact, ""));
   }));
   for (const session::Milestone& milestone : session.milestones()) {
-    if (!inside(milestone.at, range)) continue;
+    if (!range.contains(milestone.at)) continue;
     milestones.add("{" + position_json(milestone.at) + ",\"kind\":\"" +
                    std::string(milestone_word(milestone.kind)) +
                    "\",\"node\":" + std::to_string(milestone.node.value) + "," +
@@ -149,25 +138,19 @@ Result<std::string> run_trace(session::Session& session, const Range& range,
                               const session::Progress& progress) {
   std::string out;
   VectorClocks clocks;
-  std::uint64_t last = 0;
-  bool first = true;
-  RAFT_TRY(walk(session, range.from, range.to, progress, [&] {
-    const bool tell = !first || range.from.events == 0;
-    const auto write = [&](const sim::Fact& fact) {
-      const std::string clock = clocks.count(fact);
-      std::string more;
-      // In this order: the expression for ShiViz relies on it (docs/formats.md).
-      if (!clock.empty())
-        more = ",\"host\":\"" + VectorClocks::host(fact) + "\",\"clock\":" + clock;
-      out += with_fields(fact, more + ",\"text\":" + json_string(words::english_sentence(fact))) +
-             "\n";
-    };
-    if (std::exchange(first, false) && tell) {
+  const auto write = [&](const sim::Fact& fact) {
+    const std::string clock = clocks.count(fact);
+    std::string more;
+    // The regular expression for ShiViz relies on this order (docs/formats.md).
+    if (!clock.empty()) more = ",\"host\":\"" + VectorClocks::host(fact) + "\",\"clock\":" + clock;
+    out += fact_json(fact, more) + "\n";
+  };
+  bool boots = range.from.events == 0;
+  RAFT_TRY(walk(session, range, progress, [&](const std::deque<sim::Fact>& fresh) {
+    if (std::exchange(boots, false)) {
       for (const sim::Fact& fact : session::start_facts(session.cluster())) write(fact);
     }
-    new_facts(session, last, [&](const sim::Fact& fact) {
-      if (tell) write(fact);
-    });
+    for (const sim::Fact& fact : fresh) write(fact);
   }));
   return out;
 }

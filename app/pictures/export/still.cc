@@ -17,23 +17,14 @@ cairo_status_t append(void* closure, const unsigned char* data, unsigned length)
   return CAIRO_STATUS_SUCCESS;
 }
 
-Status finish(cairo_t* to, cairo_surface_t* surface) {
-  cairo_status_t status = cairo_status(to);
-  cairo_destroy(to);
-  cairo_surface_finish(surface);
-  if (status == CAIRO_STATUS_SUCCESS) status = cairo_surface_status(surface);
+Status finish(const Canvas& canvas) {
+  cairo_status_t status = cairo_status(canvas.to);
+  cairo_surface_finish(canvas.surface);
+  if (status == CAIRO_STATUS_SUCCESS) status = cairo_surface_status(canvas.surface);
   if (status == CAIRO_STATUS_SUCCESS) return ok();
   return Error{Code::kIo,
                std::string("the picture cannot be drawn: ") + cairo_status_to_string(status)};
 }
-
-struct Surface {
-  explicit Surface(cairo_surface_t* made) : it(made) {}
-  ~Surface() { cairo_surface_destroy(it); }
-  Surface(const Surface&) = delete;
-  Surface& operator=(const Surface&) = delete;
-  cairo_surface_t* it;
-};
 
 // What the picture shows, for readers that do not see it.
 std::string description(session::Session& session, const Options& options) {
@@ -66,61 +57,43 @@ Result<std::string> still(session::Session& session, const Options& options, con
   RAFT_TRY_ASSIGN(const std::unique_ptr<FontSet> fonts, FontSet::load());
   RAFT_TRY(options.from ? approach(session, range.to, range.from.at) : approach(session, range.to));
   const session::Recording recording = session.recording();
-  PictureOptions picture;
-  picture.view = options.view;
-  // A4 across, at 96 pixels an inch.
-  const bool page = options.format == Format::kPdf;
-  picture.width = options.width != 0 ? options.width : page ? 1123 : 1600;
-  picture.height = options.width != 0 ? options.height : page ? 794 : 1000;
-  picture.theme = options.theme != nullptr ? options.theme
-                  : page                   ? &scene::light_theme()
-                                           : &scene::dark_theme();
-  picture.title = recording.title;
-  picture.notes = notes_of(recording);
-  if (options.from) picture.from = range.from;
-  Picture maker(*fonts, picture);
-  const scene::DisplayList& list = maker.build(session);
+  Picture picture(*fonts, options, range, recording);
+  const scene::DisplayList& list = picture.build(session);
   const std::string title = recording.title.empty() ? "Raftarium" : recording.title;
 
   std::string bytes;
-  const double w = picture.width, h = picture.height;
+  const int w = picture.width(), h = picture.height();
   switch (options.format) {
     case Format::kPng: {
-      Surface surface(
-          cairo_image_surface_create(CAIRO_FORMAT_RGB24, picture.width, picture.height));
-      cairo_t* to = cairo_create(surface.it);
-      draw(list, to, *fonts, maker.scale(), true);
-      cairo_surface_flush(surface.it);
-      if (cairo_surface_write_to_png_stream(surface.it, append, &bytes) != CAIRO_STATUS_SUCCESS) {
-        cairo_destroy(to);
+      const Canvas canvas(cairo_image_surface_create(CAIRO_FORMAT_RGB24, w, h));
+      draw(list, canvas.to, *fonts, picture.scale(), true);
+      cairo_surface_flush(canvas.surface);
+      if (cairo_surface_write_to_png_stream(canvas.surface, append, &bytes) != CAIRO_STATUS_SUCCESS)
         return Error{Code::kIo, "the picture cannot be drawn"};
-      }
-      RAFT_TRY(finish(to, surface.it));
+      RAFT_TRY(finish(canvas));
       return bytes;
     }
     case Format::kPdf: {
       constexpr double kPoints = 72.0 / 96;
-      Surface surface(
+      const Canvas canvas(
           cairo_pdf_surface_create_for_stream(append, &bytes, w * kPoints, h * kPoints));
       const auto about = [&](cairo_pdf_metadata_t key, const std::string& text) {
-        cairo_pdf_surface_set_metadata(surface.it, key, scene::printable(text).c_str());
+        cairo_pdf_surface_set_metadata(canvas.surface, key, scene::printable(text).c_str());
       };
       about(CAIRO_PDF_METADATA_TITLE, title);
       if (!recording.author.empty()) about(CAIRO_PDF_METADATA_AUTHOR, recording.author);
       about(CAIRO_PDF_METADATA_SUBJECT, description(session, options));
       about(CAIRO_PDF_METADATA_CREATOR, "Raftarium");
-      cairo_t* to = cairo_create(surface.it);
-      draw(list, to, *fonts, maker.scale() * kPoints, false);
-      cairo_show_page(to);
-      RAFT_TRY(finish(to, surface.it));
+      draw(list, canvas.to, *fonts, picture.scale() * kPoints, false);
+      cairo_show_page(canvas.to);
+      RAFT_TRY(finish(canvas));
       return bytes;
     }
     default: {
-      Surface surface(cairo_svg_surface_create_for_stream(append, &bytes, w, h));
-      cairo_svg_surface_set_document_unit(surface.it, CAIRO_SVG_UNIT_PX);
-      cairo_t* to = cairo_create(surface.it);
-      draw(list, to, *fonts, maker.scale(), false);
-      RAFT_TRY(finish(to, surface.it));
+      const Canvas canvas(cairo_svg_surface_create_for_stream(append, &bytes, w, h));
+      cairo_svg_surface_set_document_unit(canvas.surface, CAIRO_SVG_UNIT_PX);
+      draw(list, canvas.to, *fonts, picture.scale(), false);
+      RAFT_TRY(finish(canvas));
       return with_words(std::move(bytes), title, description(session, options));
     }
   }

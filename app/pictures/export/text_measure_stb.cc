@@ -1,14 +1,10 @@
-// Without FreeType: stb reads the same widths from the same files.
-#include "app/pictures/export/text_measure.h"
-
+// Measures texts in the browser, which has no FreeType. stb reads the same widths from the files.
 #include <stb/stb_truetype.h>
 
 #include <array>
 #include <map>
-#include <string>
 #include <utility>
 
-#include "app/pictures/export/faces.h"
 #include "app/pictures/export/font_files.h"
 
 namespace exporter {

@@ -1,26 +1,13 @@
 #include "app/pictures/export/walk.h"
 
+#include "app/pictures/scene/fact_sign.h"
+
 namespace exporter {
-
-void new_facts(const session::Session& session, std::uint64_t& last,
-               const std::function<void(const sim::Fact&)>& each) {
-  const std::deque<sim::Fact>& facts = session.facts();
-  auto fact = facts.end();
-  while (fact != facts.begin() && std::prev(fact)->id > last) --fact;
-  for (; fact != facts.end(); ++fact) {
-    last = fact->id;
-    each(*fact);
-  }
-}
-
-namespace {
 
 Status same_run(const session::Session& session) {
   if (session.difference().empty()) return ok();
   return Error{Code::kCorruption, session.difference()};
 }
-
-}  // namespace
 
 Status approach(session::Session& session, const sim::Position& at, sim::Instant since) {
   RAFT_TRY(session.seek(session::AtTick{std::min(since, at.at)}));
@@ -32,15 +19,24 @@ Status approach(session::Session& session, const sim::Position& at, sim::Instant
   return same_run(session);
 }
 
-Status walk(session::Session& session, const sim::Position& from, const sim::Position& to,
-            const session::Progress& progress, const std::function<void()>& each) {
+Status walk(session::Session& session, const Range& range, const session::Progress& progress,
+            const std::function<void(const std::deque<sim::Fact>&)>& each) {
+  const sim::Position &from = range.from, &to = range.to;
   RAFT_TRY(session.seek(session::AtPosition{from}));
-  each();
+  std::uint64_t last = 0;
+  const auto new_facts = [&] {
+    std::deque<sim::Fact> fresh(scene::fact_after(session.facts(), last), session.facts().end());
+    if (!fresh.empty()) last = fresh.back().id;
+    return fresh;
+  };
+  std::deque<sim::Fact> first = new_facts();
+  if (from.events != 0) first.clear();
+  each(first);
   const std::uint64_t all = std::max<std::uint64_t>(1, to.events - from.events);
   for (std::uint64_t done = 0; session.position().events < to.events; ++done) {
     if (!session.step_event()) break;
     RAFT_TRY(same_run(session));
-    each();
+    each(new_facts());
     if (done % 64 == 0 && progress && !progress(done * 1000 / all))
       return Error{Code::kUnavailable, "cancelled"};
   }

@@ -2,16 +2,15 @@
 #pragma once
 
 #include <algorithm>
+#include <deque>
 #include <functional>
 
 #include "app/pictures/export/options.h"
 
 namespace exporter {
 
-// Facts with an id above `last`, oldest first; `last` moves on. REQUIRES: it is called so often
-// that none has left session::kFactWindow meanwhile.
-void new_facts(const session::Session& session, std::uint64_t& last,
-               const std::function<void(const sim::Fact&)>& each);
+// Errors: kCorruption if the run differs from its recording.
+Status same_run(const session::Session& session);
 
 // To `at`, over what lies some way before it, so that its facts are there: a picture of a moment is
 // the same whichever way one has come. Errors: those of Session::seek().
@@ -21,10 +20,10 @@ inline Status approach(session::Session& session, const sim::Position& at) {
   return approach(session, at, {at.at.millis - std::min(at.at.millis, kBefore)});
 }
 
-// Calls `each` at `from` and right behind every further event, then lets time pass up to `to`.
-// Errors: those of Session::seek(); kCorruption if the run differs from what was recorded;
-// kUnavailable if `progress` says no.
-Status walk(session::Session& session, const sim::Position& from, const sim::Position& to,
-            const session::Progress& progress, const std::function<void()>& each);
+// Calls `each` at the start of the range and after every event, then lets time pass up to its end.
+// `each` gets the new facts. The first call gets none, unless the range starts at boot. Errors:
+// those of Session::seek() and same_run(); kUnavailable if `progress` returns false.
+Status walk(session::Session& session, const Range& range, const session::Progress& progress,
+            const std::function<void(const std::deque<sim::Fact>&)>& each);
 
 }  // namespace exporter
