@@ -30,7 +30,7 @@ class BackEnd {
         case ShapeKind::kCircle:
           if (shape.box.w <= 0) break;
           cairo_new_path(to_);
-          // From the top, where dashes begin.
+          // Start at the top, where the dashes begin.
           cairo_arc(to_, shape.box.x, shape.box.y, shape.box.w, -kPi / 2, 3 * kPi / 2);
           cairo_close_path(to_);
           paint(shape.paint);
@@ -125,7 +125,7 @@ class BackEnd {
                       (points[0].x == points[1].x || points[0].y == points[1].y) &&
                       shape.paint.dash_on <= 0;
     if (axis && pixels_) {
-      // Hairlines and rules: whole pixels.
+      // Snap horizontal and vertical lines to whole pixels.
       const double width = std::max(1.0, std::round(thick(shape.paint) * k_)) / k_;
       double x0 = points[0].x, y0 = points[0].y, x1 = points[1].x, y1 = points[1].y;
       if (x0 == x1) {

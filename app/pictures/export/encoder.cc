@@ -13,7 +13,7 @@
 namespace exporter {
 namespace {
 
-// A reader that is gone is an error of write(), not the end of the program.
+// While this exists, writing to a closed pipe fails instead of ending the program.
 class WithoutPipeSignal {
  public:
   WithoutPipeSignal() {
@@ -50,19 +50,18 @@ std::vector<std::string> words_of(const Encoder::Film& film, const std::string& 
     words.insert(words.end(), more.begin(), more.end());
   };
   if (film.gif) {
-    // A palette for each picture: one for all would hold the whole film in memory.
+    // Use a palette for each frame. One shared palette would keep the whole film in memory.
     add({"-vf", "split[a][b];[a]palettegen=stats_mode=single[p];[b][p]paletteuse=new=1:dither=none",
          "-f", "gif"});
   } else {
-    // A film that does not say how its colours are meant is read by its size: players take another
-    // matrix from 720 rows on. So it is said, and done.
+    // Convert to BT.709 and say so in the file. Otherwise players guess the colours from its size.
     add({"-vf", "pad=ceil(iw/2)*2:ceil(ih/2)*2,scale=out_color_matrix=bt709:out_range=tv"});
     add({"-color_primaries", "bt709", "-color_trc", "bt709"});
     add({"-colorspace", "bt709", "-color_range", "tv"});
     add({"-c:v", "libx264", "-preset", "veryfast", "-crf", "20", "-pix_fmt", "yuv420p"});
     add({"-movflags", "+faststart", "-f", "mp4"});
   }
-  // With the protocol, so that no name is taken for an option or an address.
+  // The prefix keeps ffmpeg from reading the name as an option or a URL.
   words.push_back("file:" + path);
   return words;
 }

@@ -17,16 +17,16 @@ class Encoder {
     std::uint64_t fps = 25;
     bool gif = false;
   };
-  // Starts it; it writes `path` itself. Errors: kIo, also if it is not installed.
+  // Starts ffmpeg, which writes `path` itself. Errors: kIo, also if it is not installed.
   static Result<Encoder> start(const Film& film, const std::string& path);
   Encoder(Encoder&& other) noexcept;
   Encoder& operator=(Encoder&&) = delete;
-  // Ends it if it still runs.
+  // Kills ffmpeg if it still runs.
   ~Encoder();
 
-  // A picture: rows of blue, green, red and a byte that does not count.
+  // Writes one frame. Each pixel has blue, green, red and an unused byte.
   Status write(const unsigned char* pixels, std::size_t size);
-  // No more pictures: waits until the film is written.
+  // Ends the input, and waits until the film is written.
   Status finish();
 
  private:
@@ -34,8 +34,8 @@ class Encoder {
   Error failed() const;
 
   pid_t child_ = -1;
-  int pipe_ = -1;      // to write to
-  int messages_ = -1;  // what it complains about
+  int pipe_ = -1;      // its standard input
+  int messages_ = -1;  // a temporary file with its error messages
 };
 
 }  // namespace exporter

@@ -1,4 +1,4 @@
-// A run, or a moment of it, as a file for those who do not have the program.
+// Exports a run, or one moment of it, as a file for people who do not have the program.
 #pragma once
 
 #include <string>
@@ -7,10 +7,9 @@
 
 namespace exporter {
 
-// Writes `path`, all or nothing. The session is moved about. REQUIRES: check() holds. Errors:
+// Writes `path` completely or not at all. Moves the session. REQUIRES: check() has passed. Errors:
 // kInvalidArgument and kNotFound for positions (find_range()), kCorruption if the replay differs,
-// kUnavailable if `progress` says no, kIo for the rest (a font or a program that is missing, a file
-// that cannot be written).
+// kUnavailable if `progress` returns false, kIo for a missing font or program or a failed write.
 Status write_export(session::Session& session, const Options& options, const std::string& path,
                     const session::Progress& progress = {});
 

@@ -13,7 +13,7 @@ namespace {
 
 std::uint64_t moving_frames(const Options& options, const Range& range) {
   const std::uint64_t span = (range.to.at - range.from.at).millis;
-  // Rounded up: the last one stands at the end.
+  // Round up, so that the last frame shows the end of the range.
   return (span * options.fps + options.millis_per_second - 1) / options.millis_per_second;
 }
 
@@ -30,7 +30,7 @@ Status write_film(session::Session& session, const Options& options, const Range
   Picture picture(**fonts, options, range, session.recording());
   const int width = picture.width(), height = picture.height();
 
-  // Errors of the place are told before anything is drawn.
+  // Open the file first, so that a bad path is reported before anything is drawn.
   RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
   RAFT_TRY_ASSIGN(
       Encoder encoder,

@@ -38,7 +38,7 @@ std::vector<std::filesystem::path> font_folders() {
   return folders;
 }
 
-// Nullopt: it is not there, or stb_truetype cannot read it. ImGui draws with that.
+// Returns nullopt if the file is missing, or if stb_truetype, which ImGui uses, cannot read it.
 std::optional<FontData> read_font(const os::FontFile& file) {
   constexpr std::uint64_t kLeastBytes = 1024, kMostBytes = 128u << 20;
   std::error_code error;

@@ -47,10 +47,9 @@ struct FontData {
   float line = 0;  // ascent plus descent, over the em
 };
 
-// The face's own file, from the user's folders or the system's (XDG base directories). If that is
-// missing or cannot be read, the most similar font of the system. What is found is read once, and
-// stays for as long as the program runs. Errors: kNotFound names the font, the folders searched and
-// the package that has it.
+// Looks for the file in the user's and the system's folders (XDG base directories), then for the
+// most similar system font. The result is cached until the program ends. Errors: kNotFound names
+// the font, the folders searched and the package.
 Result<const FontData*> font_for(const FaceFile& face);
 
 // Measures texts in these fonts. Errors: kNotFound and kCorruption name the font and its package.

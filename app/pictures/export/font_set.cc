@@ -5,7 +5,6 @@
 #include FT_FREETYPE_H
 
 #include <array>
-#include <string>
 #include <unordered_map>
 #include <vector>
 
@@ -54,7 +53,7 @@ FontSet::~FontSet() {
   for (cairo_font_face_t* face : faces_->cairo) {
     if (face != nullptr) cairo_font_face_destroy(face);
   }
-  // Cairo keeps what it has drawn with; without its caches the faces are free to go.
+  // Cairo's caches still refer to the faces, so clear them before freeing the faces.
   cairo_debug_reset_static_data();
   for (const FT_Face face : faces_->ft) {
     if (face != nullptr) FT_Done_Face(face);
@@ -92,7 +91,7 @@ void FontSet::show(cairo_t* to, std::string_view text, double x, double y,
                    const scene::Style& style) const {
   const std::size_t index = face_index(style.face, style.weight);
   cairo_set_font_size(to, static_cast<double>(style.size));
-  // Stretches of one face.
+  // Draw each run of characters that come from the same font.
   while (!text.empty()) {
     const std::string_view begin = text;
     std::vector<cairo_glyph_t> glyphs;

@@ -1,4 +1,4 @@
-// The faces of exported pictures, drawn by Cairo: those of the window, from the same files.
+// Measures and draws the text of exported pictures with Cairo, in the same fonts as the window.
 #pragma once
 
 #include <cairo.h>
@@ -13,16 +13,16 @@ namespace exporter {
 
 class FontSet final : public scene::TextMeasure {
  public:
-  // Errors: kNotFound and kCorruption name font and package.
+  // Errors: kNotFound and kCorruption name the font and its package.
   static Result<std::unique_ptr<FontSet>> load();
   ~FontSet() override;
   FontSet(const FontSet&) = delete;
   FontSet& operator=(const FontSet&) = delete;
 
-  // In units. What no face has counts as a hollow box.
+  // Returns scene units. A character that no font has counts as a hollow box.
   float width(std::string_view text, float size, scene::Face face, int weight) const override;
-  // `y` is the baseline, both in user space. Vector files keep the text beside its glyphs, so that
-  // it can be searched and copied.
+  // `x` and the baseline `y` are in Cairo's user space. Vector files keep the text with its glyphs,
+  // so that it can be searched and copied.
   void show(cairo_t* to, std::string_view text, double x, double y,
             const scene::Style& style) const;
 

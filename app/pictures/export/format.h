@@ -1,4 +1,4 @@
-// What a run can be exported as, and which picture of it.
+// The formats of exports, and the views that they can show.
 #pragma once
 
 #include <cstdint>
@@ -13,10 +13,10 @@ inline constexpr Format kFormats[] = {Format::kHtml, Format::kApp,  Format::kSvg
                                       Format::kMp4,  Format::kJson, Format::kTrace};
 // "html", "svg", …: the option without its dashes.
 std::string_view format_name(Format format);
-// What its files are called behind the dot.
+// The file extension, without the dot.
 std::string_view format_ending(Format format);
 bool is_still(Format format);  // one moment as a picture
-bool is_page(Format format);   // stands at a moment, and has the rest of the run, too
+bool is_page(Format format);   // opens at one moment, but holds the whole run
 bool is_film(Format format);
 
 enum class View : std::uint8_t { kRing, kSequence, kLogs };

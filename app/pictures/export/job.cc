@@ -25,7 +25,7 @@ Status work(const session::Recording& recording, const Options& options, const s
 
 Result<Job> Job::start(const session::Recording& recording, const Options& options,
                        const std::string& path) {
-  // What the child would have to say at once.
+  // Report wrong options without starting a process.
   RAFT_TRY(check(options));
   RAFT_TRY_ASSIGN(session::Child child,
                   session::Child::start([&](const session::Child::Parent& parent) {

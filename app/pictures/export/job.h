@@ -1,4 +1,4 @@
-// An export beside a window that goes on drawing.
+// Runs an export in a child process, so that the window can keep drawing.
 #pragma once
 
 #include <cstdint>
@@ -11,11 +11,11 @@ namespace exporter {
 
 class Job {
  public:
-  // Begins to write `path`. Given up, there is no file. Errors: kIo if no process can be made.
+  // Starts writing `path`. A cancelled job leaves no file. Errors: kIo if no process can start.
   static Result<Job> start(const session::Recording& recording, const Options& options,
                            const std::string& path);
 
-  // Takes over what it has told. True while it runs.
+  // Reads the child's reports. Returns true while it runs.
   bool poll();
   std::uint64_t permille() const { return permille_; }
   // REQUIRES: !poll(). Errors: those of write_export().

@@ -1,4 +1,4 @@
-// Texts of strangers within XML and HTML.
+// Escapes untrusted text for XML and HTML.
 #pragma once
 
 #include <string>
@@ -6,7 +6,7 @@
 
 namespace exporter {
 
-// Control characters and what is no UTF-8 stand as \xHH; & < > " ' as entities.
+// Control characters and invalid UTF-8 become \xHH, and & < > " ' become entities.
 std::string escaped(std::string_view text);
 
 }  // namespace exporter

@@ -13,7 +13,7 @@
 namespace exporter {
 namespace {
 
-// As a policy names it: sha256-…
+// The file's hash in the form for a Content-Security-Policy: sha256-…
 std::string hash_source(const PlayerFile& file) {
   std::string bytes;
   const auto digit = [](char c) { return c <= '9' ? c - '0' : c - 'a' + 10; };
@@ -29,7 +29,7 @@ Result<std::string> page(session::Session& session, const Options& options, cons
   RAFT_TRY_ASSIGN(const std::unique_ptr<scene::TextMeasure> fonts, load_text_measure());
   RAFT_TRY_ASSIGN(const std::string data, page_data(session, options, range, *fonts, progress));
   const session::Recording recording = session.recording();
-  // One pass: what is put in is not looked at again.
+  // Fill the template in one pass, so that "{{" in inserted text is left alone.
   std::string out;
   std::string_view rest = kPageFile.text;
   while (true) {

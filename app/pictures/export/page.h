@@ -5,7 +5,7 @@
 
 namespace exporter {
 
-// The file's bytes. Errors: kNotFound for a font that is not installed; those of walk().
+// Returns a page that plays the run. Errors: kNotFound for a missing font; those of walk().
 Result<std::string> page(session::Session& session, const Options& options, const Range& range,
                          const session::Progress& progress);
 

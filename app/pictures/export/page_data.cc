@@ -16,7 +16,7 @@
 namespace exporter {
 namespace {
 
-// What the page shows as text: nothing in it that nobody sees.
+// Returns a JSON string in which invisible characters are escaped.
 std::string page_string(std::string_view text) {
   return session::json_string(scenario::printable_lines(text));
 }
@@ -26,13 +26,13 @@ constexpr scene::Box kTape{0, 0, 1060, 64};
 
 std::string node_word(raft::NodeId id) { return id.value == 0 ? "none" : raft::node_name(id); }
 
-// Of a value that may be a mebibyte as much as one reads.
+// Shortens a value, which may be as large as a mebibyte.
 std::string head_of(std::string_view text, std::size_t most) {
   std::string out(text.substr(0, most));
   return text.size() > most ? out + "…" : out;
 }
 
-// 3/2 | 4:2 5:2: a snapshot up to 3 of term 2, then entries with their terms, the newest.
+// "snapshot 3:2 | 4:2 5:2": the snapshot and the newest entries, each as index:term.
 std::string log_words(const sim::NodeView& node) {
   constexpr std::uint64_t kMost = 16;
   std::string out;
@@ -84,7 +84,7 @@ std::vector<std::string> cells_of(const sim::NodeView& node) {
           store_words(node)};
 }
 
-// Worth a line in the list: what is said each tick, and what nobody decided, is not.
+// True if the fact gets a line in the event list. Heartbeats, receipts and routine notes do not.
 bool is_listed(const sim::Fact& fact) {
   switch (fact.kind) {
     case sim::FactKind::kReceive:
@@ -122,7 +122,7 @@ class PageData {
  private:
   static Themes themes_of(const Options& options) {
     if (options.theme == &scene::projector_theme()) return {options.theme};
-    // The first is what is shown where the reader has no wish.
+    // The first theme is shown if the reader has no preference.
     if (options.theme == &scene::light_theme())
       return {&scene::light_theme(), &scene::dark_theme()};
     return {&scene::dark_theme(), &scene::light_theme()};
@@ -155,7 +155,7 @@ class PageData {
 };
 
 Status PageData::make(session::Session& session, const session::Progress& progress) {
-  // As high as its rows need, with whom the run brings in.
+  // The session is at the end of the range, so this includes nodes that are added during the run.
   const std::size_t rows = std::max<std::size_t>(session.view().nodes.size(), 1);
   logs_height_ = 92 + 42 * static_cast<float>(rows);
   logs_.emplace(book_, "logs", kLogsWidth, logs_height_);
@@ -232,7 +232,7 @@ void PageData::take_facts(session::Session& session, const std::deque<sim::Fact>
   for (; violations_ < violations.size(); ++violations_) {
     if (tell) list("Broken: " + session::violation_text(violations[violations_]), "", true);
   }
-  // At the first moment the newest of all that was.
+  // The first moment shows the newest of all earlier facts.
   const scene::Told told =
       explain::narration(moments_ > 0 ? fresh : session.facts(), words::narrate);
   if (told.what.empty()) return;
@@ -241,7 +241,7 @@ void PageData::take_facts(session::Session& session, const std::deque<sim::Fact>
   told_.add(string(told.why.english()));
 }
 
-// Notes, bookmarks and milestones by instant and number of events: the page finds their moments.
+// Lists the notes and bookmarks, each with its moment and time.
 std::string PageData::marks_json(const session::Recording& recording) {
   std::string out;
   for (const session::Mark& mark : session::Line(recording, recording.active).marks()) {
@@ -254,7 +254,7 @@ std::string PageData::marks_json(const session::Recording& recording) {
   return "[" + out + "]";
 }
 
-// Of the page around the pictures.
+// The colours of the page around the pictures.
 std::string PageData::colors_json() const {
   std::string out;
   for (const scene::Theme* theme : book_.themes()) {

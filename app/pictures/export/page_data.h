@@ -1,5 +1,5 @@
-// Everything that a page shows, as JSON: pictures, tables, lists, and when they change. Told in
-// moments: 0 is where the range begins, each further one is right behind a world event.
+// Everything that a page shows, as JSON: pictures, tables, lists, and when they change. Time is
+// counted in moments: 0 is the start of the range, and each event adds one.
 #pragma once
 
 #include <string>

@@ -12,7 +12,7 @@ using scene::DisplayList;
 using scene::Shape;
 using scene::ShapeKind;
 
-// Tenths of a unit: nobody sees less.
+// Rounds to tenths of a unit, because smaller differences are invisible.
 std::string tenths(float value) { return std::to_string(std::lround(value * 10)); }
 
 bool same_shape(const DisplayList& a, std::size_t i, const DisplayList& b, std::size_t j) {
@@ -92,7 +92,7 @@ std::size_t ShapeBook::id(const DisplayList& main, const std::vector<DisplayList
       const scene::Point* points = main.points(shape);
       long x = 0, y = 0;
       for (std::uint32_t k = 0; k < shape.count; ++k) {
-        // Steps from point to point are short numbers.
+        // Store the steps from point to point, because they are shorter numbers.
         const long px = std::lround(points[k].x * 10), py = std::lround(points[k].y * 10);
         add(std::to_string(px - x));
         add(std::to_string(py - y));
@@ -117,7 +117,7 @@ std::size_t ShapeBook::id(const DisplayList& main, const std::vector<DisplayList
   if (shape.kind != ShapeKind::kClip && shape.kind != ShapeKind::kUnclip) {
     paint = paint_json(shape);
     for (const DisplayList& other : others) {
-      // Themes draw the same shapes; where one did not, the first stands for it.
+      // All themes should draw the same shapes. If one does not, use the first theme's paint.
       const bool twin =
           other.shapes().size() == main.shapes().size() && other.shapes()[i].kind == shape.kind;
       paint += "," + paint_json(twin ? other.shapes()[i] : shape);
@@ -185,7 +185,7 @@ void Layer::add(std::size_t moment, const Build& build) {
     book_->append_ids(now, slots.front(), slots.back() + 1, build, fresh);
     for (const std::size_t slot : slots) {
       const std::size_t id = fresh[slot - slots.front()];
-      if (ids_[slot] == id) continue;  // less than anybody sees
+      if (ids_[slot] == id) continue;  // the change was rounded away
       change += "," + std::to_string(slot) + "," + std::to_string(id);
       ids_[slot] = id;
     }

@@ -1,5 +1,5 @@
-// Display lists as data for the page: every shape once, a list as the numbers of its shapes, and
-// from one moment to the next only what differs. In several themes at once: they share geometry.
+// Encodes display lists for the page. Each shape is stored once, a list is the numbers of its
+// shapes, and each moment stores only its changes. The themes share the geometry.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@
 
 namespace exporter {
 
-// Texts of a list of JSON values, each once.
+// Numbers JSON values, and stores each of them once.
 class Dictionary {
  public:
   std::size_t number(const std::string& json);
@@ -41,13 +41,14 @@ class ShapeBook {
 
   const Themes& themes() const { return themes_; }
   const scene::TextMeasure& measure() const { return *measure_; }
-  // The picture, in all themes.
+  // Returns the numbers of the picture's shapes, which it stores in all themes.
   Ids ids(const Build& build);
-  // Of the shapes of the first theme's list from `first` to `end`. REQUIRES: `build` makes it.
+  // Appends the numbers of the shapes from `first` to `end` of `main`. REQUIRES: `build` makes
+  // `main` in the first theme.
   void append_ids(const scene::DisplayList& main, std::size_t first, std::size_t end,
                   const Build& build, Ids& out);
-  // "geoms":…,"paints":…,"forms":…,"looks":…,"texts":…,"colors":…: of shape i the form is the sum
-  // of `forms` up to i, the look (a paint, -1 for none) the i-th of `looks`.
+  // Returns the fields geoms, paints, forms, looks, texts and colors. Shape i has the geometry
+  // whose number is the sum of `forms` up to i, and the paint looks[i] (-1: none).
   std::string json() const;
 
  private:
@@ -59,8 +60,8 @@ class ShapeBook {
   const scene::TextMeasure* measure_;
   Themes themes_;  // not empty
   Dictionary geoms_, paints_, shapes_, texts_, colors_;
-  Ids forms_;          // of each shape
-  std::string looks_;  // the same, as JSON
+  Ids forms_;          // the geometry of each shape
+  std::string looks_;  // the paint of each shape, as JSON
 };
 
 // A picture that changes from moment to moment.
@@ -69,8 +70,8 @@ class Layer {
   Layer(ShapeBook& book, std::string name, float w, float h)
       : book_(&book), name_(std::move(name)), w_(w), h_(h), shown_(book.measure()) {}
 
-  // Moments in order. `build` is called once per theme, but for the first only if it differs from
-  // the moment before.
+  // Call this for each moment in order. It calls `build` for the first theme, and for the others
+  // only if the picture has changed.
   void add(std::size_t moment, const Build& build);
   std::string json() const;
 
@@ -80,8 +81,8 @@ class Layer {
   float w_, h_;
   scene::DisplayList shown_;  // in the first theme
   Ids ids_;
-  std::string changes_;   // each begins with the moments since the one before
-  std::size_t last_ = 0;  // moment of the last one
+  std::string changes_;   // each begins with the number of moments since the previous one
+  std::size_t last_ = 0;  // the moment of the last change
 };
 
 }  // namespace exporter

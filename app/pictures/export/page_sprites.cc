@@ -11,8 +11,8 @@ namespace {
 
 using scene::DisplayList;
 
-// A sprite at a share of its way: the shapes that it adds to the ring, which end before the last
-// one, the end of the clip.
+// A sprite at some share of its way. It is the shapes [first, end) that the message adds to the
+// ring, just before the final pop_clip().
 struct Pose {
   double share = 0;
   DisplayList list;
@@ -43,7 +43,7 @@ std::vector<scene::Point> places(const Pose& pose) {
   return out;
 }
 
-// Whether all points of `middle` lie half way; a unit off is not seen.
+// True if each point of `middle` lies half way between `a` and `b`, to within one unit.
 bool straight(const Pose& a, const Pose& middle, const Pose& b) {
   const auto p = places(a), m = places(middle), q = places(b);
   for (std::size_t i = 0; i < m.size(); ++i) {
@@ -56,7 +56,7 @@ bool straight(const Pose& a, const Pose& middle, const Pose& b) {
 
 constexpr double kShortest = 1.0 / 16;
 
-// The way from `a` to `b` as stretches in which everything goes straight.
+// Splits the way from `a` to `b` into stretches in which all points move in straight lines.
 void split(const Poses& poses, const Pose& a, const Pose& b,
            const std::function<void(const Pose&, const Pose&)>& emit) {
   const Pose middle = poses((a.share + b.share) / 2);
@@ -83,7 +83,7 @@ std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
                     "|" + std::to_string(static_cast<int>(message.fate)) +
                     (message.duplicate ? "d" : "") + (message.message == nullptr ? "c" : "") + "|" +
                     message.text + "|" + std::to_string(view.nodes.size());
-  // Its label tells what it says.
+  // A refusal has a label with its details, so it gets its own sprite.
   if (message.refusal) key += "|m" + std::to_string(message.id);
   if (message.message != nullptr) key += "|" + std::to_string(message.message->entries.size());
   if (const sim::NodeView* sender = view.node(message.from.node))
@@ -170,7 +170,7 @@ void Sprites::add(std::size_t moment, session::Session& session) {
     }
     still.emplace(message.id, flying);
   }
-  // What is left has arrived, is held, or goes on at another pace.
+  // The remaining messages have arrived, are held, or have a new arrival time.
   for (const auto& [id, flying] : flying_) {
     if (flying.object) objects_[*flying.object].end = moment;
   }
@@ -186,7 +186,7 @@ void Sprites::add(std::size_t moment, session::Session& session) {
 }
 
 std::string Sprites::json() const {
-  // A column each, and differences: less than half the size when it is compressed.
+  // Columns of differences compress to less than half the size of plain rows.
   std::string sprites, firsts, lengths, ages, lasts;
   std::size_t before = 0;
   for (const Object& object : objects_) {

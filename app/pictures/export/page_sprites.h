@@ -1,5 +1,5 @@
-// What flies in a page: messages between two moments, and the lost ones that are seen to break. The
-// page's player knows of shapes that go from one form to another, and of nothing else.
+// Encodes the flying and the lost messages of a page as sprites. A sprite is a list of shapes that
+// the player moves from one form to another.
 #pragma once
 
 #include <map>
@@ -22,17 +22,17 @@ class Sprites {
  public:
   explicit Sprites(ShapeBook& book) : book_(&book) {}
 
-  // Moments in order; the session stands at it.
+  // Call this for each moment in order, with the session at that moment.
   void add(std::size_t moment, session::Session& session);
-  // ,"sprites":…,"objects":… : objects as runs of five numbers: sprite, first moment, moment behind
-  // the last (-1: none), instants between which it goes from its first form to its last.
+  // Returns the fields sprites and objects. An object is one use of a sprite. It has a first
+  // moment, a number of moments (-1: until the end), and the times between which it moves.
   std::string json() const;
 
  private:
   struct Object {
     std::size_t sprite = 0, first = 0;
     std::optional<std::size_t> end;
-    sim::Instant begun;  // when `first` was
+    sim::Instant begun;  // the time of the moment `first`
     sim::Instant from, to;
   };
   struct Flying {

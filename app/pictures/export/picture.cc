@@ -14,7 +14,7 @@ namespace exporter {
 namespace {
 
 constexpr float kMargin = 24, kHead = 44, kLine = 26, kFoot = 44;
-// Of a picture that is drawn at its natural size.
+// The size in pixels at which a scene unit is one pixel.
 constexpr double kWidth = 1200, kHeight = 750;
 
 const scene::Style kNoteStyle{.size = 17, .weight = 500};
@@ -57,7 +57,7 @@ std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_
     const std::size_t end = std::min(text.find_first_of(" \n"), text.size());
     const std::string longer = line + (line.empty() ? "" : " ") + std::string(text.substr(0, end));
     if (!line.empty() && measure.width_in(scene::printable(longer), style) > room) {
-      if (lines.size() + 1 == most) {  // the rest has to fit, or is cut
+      if (lines.size() + 1 == most) {  // the last line takes the rest
         line += " " + std::string(text);
         break;
       }

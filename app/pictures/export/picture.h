@@ -1,4 +1,4 @@
-// One moment of a run as a display list: stills, films and pages are made of it.
+// Draws one moment of a run as a display list, for stills and films.
 #pragma once
 
 #include <map>
@@ -14,9 +14,9 @@ namespace exporter {
 // The headline of a picture or page: "term 2 · leader n3 · commit 7".
 std::string summary_of(const sim::ClusterView& view);
 
-// What an author says up to a moment, the newest; empty: nothing.
+// The author's latest note up to `at`; empty if there is none.
 std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Position& at);
-// At most `most` lines that fit into `room`.
+// Wraps the text at `room` into at most `most` lines. The last line takes all the rest.
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
                                  float room, std::size_t most, const scene::Style& style);
 
@@ -30,7 +30,8 @@ class Picture {
   int width() const { return width_; }
   int height() const { return height_; }
   double scale() const { return scale_; }
-  // The session's moment; in a film in the order of time. Valid until the next call.
+  // Draws the session's current moment. A film calls this in time order. The result is valid until
+  // the next call.
   const scene::DisplayList& build(session::Session& session);
 
  private:

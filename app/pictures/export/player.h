@@ -1,5 +1,4 @@
-// The page's player, as it lies in app/pictures/export/player: embedded in the program at build
-// time.
+// The files of app/pictures/export/player, which the build embeds in the program.
 #pragma once
 
 #include <string_view>

@@ -20,7 +20,7 @@ std::string position_json(const sim::Position& at) {
   return "\"tick\":" + sim::short_text({at.at.millis}) + ",\"event\":" + std::to_string(at.events);
 }
 
-// The line of a trace with more fields behind its own.
+// The fact as a line of a trace, followed by the fields in `more` and its sentence.
 std::string fact_json(const sim::Fact& fact, const std::string& more) {
   std::string line = check::write_trace(fact);
   line.pop_back();
@@ -74,7 +74,7 @@ std::string_view milestone_word(session::MilestoneKind kind) {
     case MilestoneKind::kOverwrite:
     case MilestoneKind::kFirstCommit:
     case MilestoneKind::kDifference:
-      break;  // facts tell them, and readers know the words above
+      break;  // the facts show these, and readers of the file know only the words above
   }
   return "";
 }

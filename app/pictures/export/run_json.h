@@ -5,7 +5,7 @@
 
 namespace exporter {
 
-// Both: the session may stand anywhere. Errors: those of walk().
+// The session may be at any position. Errors: those of walk().
 Result<std::string> run_json(session::Session& session, const Range& range,
                              const session::Progress& progress);
 Result<std::string> run_trace(session::Session& session, const Range& range,

@@ -26,7 +26,7 @@ Status finish(const Canvas& canvas) {
                std::string("the picture cannot be drawn: ") + cairo_status_to_string(status)};
 }
 
-// What the picture shows, for readers that do not see it.
+// Describes the picture for screen readers.
 std::string description(session::Session& session, const Options& options) {
   const sim::ClusterView& view = session.view();
   std::string out = "The " + std::string(view_name(options.view)) + " at " +
@@ -41,7 +41,7 @@ std::string description(session::Session& session, const Options& options) {
   return out;
 }
 
-// Cairo draws letters as shapes; title and description make up for it.
+// Adds a title and a description, because Cairo draws the letters of an SVG as shapes.
 std::string with_words(std::string svg, const std::string& title, const std::string& words) {
   const std::size_t open = svg.find("<svg ");
   const std::size_t end = open == std::string::npos ? open : svg.find('>', open);

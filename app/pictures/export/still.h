@@ -5,8 +5,8 @@
 
 namespace exporter {
 
-// The file's bytes. The session stands at the moment then. Errors: kNotFound for a font that
-// is not installed, kIo for a picture that cannot be made; those of approach().
+// Returns the file's bytes, and leaves the session at that moment. Errors: kNotFound for a missing
+// font, kIo if the picture cannot be drawn; those of approach().
 Result<std::string> still(session::Session& session, const Options& options, const Range& range);
 
 }  // namespace exporter

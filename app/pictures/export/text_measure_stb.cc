@@ -12,7 +12,7 @@ namespace {
 
 struct Face {
   stbtt_fontinfo font{};
-  float em = 0;  // what one unit of the file is of an em; 0: there is no such face
+  float em = 0;  // the size of a font unit in ems; 0: the font is missing
 };
 
 class StbMeasure final : public scene::TextMeasure {

@@ -7,7 +7,7 @@
 namespace exporter {
 
 std::string VectorClocks::host(const sim::Fact& fact) {
-  // The network copies, not the sender.
+  // The network makes a duplicate, not the sender.
   if (fact.kind == sim::FactKind::kDuplicate) return {};
   if (fact.node.value != 0) return raft::node_name(fact.node);
   if (fact.client != 0) return "c" + std::to_string(fact.client);
@@ -16,7 +16,7 @@ std::string VectorClocks::host(const sim::Fact& fact) {
 
 std::string VectorClocks::count(const sim::Fact& fact) {
   using sim::FactKind;
-  // What a message carries; receipts, losses and copies name as their cause how it was made.
+  // Find the clock that the message carries. The cause of a receipt, loss or copy is its send.
   const auto carried = sent_.find(fact.cause);
   const bool ends = fact.kind == FactKind::kReceive || fact.kind == FactKind::kDrop;
   if (fact.kind == FactKind::kDuplicate && carried != sent_.end()) {

@@ -1,4 +1,4 @@
-// What each fact can know of the others: a counter per place where facts happen, merged wherever a
+// Gives each fact a vector clock. Each node and client has a counter, and the clocks merge when a
 // message arrives.
 #pragma once
 
@@ -12,10 +12,10 @@ namespace exporter {
 
 class VectorClocks {
  public:
-  // "n3", "c1"; empty for the network and for whoever acts from outside, which have no clock.
+  // Returns "n3" or "c1"; empty for the network and the user, which have no clock.
   static std::string host(const sim::Fact& fact);
-  // Counts the fact. The clock after it, as a JSON object with the places in order:
-  // {"c1":2,"n1":7}; empty without a host. REQUIRES: every fact once, in order.
+  // Counts the fact and returns the clock after it as JSON, such as {"c1":2,"n1":7}; empty if it
+  // has no host. REQUIRES: it gets every fact once, in order.
   std::string count(const sim::Fact& fact);
 
  private:

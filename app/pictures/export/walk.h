@@ -1,4 +1,4 @@
-// Along a range of a run, event by event, with the facts of each.
+// Steps through a range of a run, event by event.
 #pragma once
 
 #include <algorithm>
@@ -12,8 +12,8 @@ namespace exporter {
 // Errors: kCorruption if the run differs from its recording.
 Status same_run(const session::Session& session);
 
-// To `at`, over what lies some way before it, so that its facts are there: a picture of a moment is
-// the same whichever way one has come. Errors: those of Session::seek().
+// Moves to `at` by replaying from `since`, so that the facts in between are available. A picture
+// then does not depend on where the session was before. Errors: those of Session::seek().
 Status approach(session::Session& session, const sim::Position& at, sim::Instant since);
 inline Status approach(session::Session& session, const sim::Position& at) {
   constexpr std::uint64_t kBefore = 100000;  // thousandths of a tick

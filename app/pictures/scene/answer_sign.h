@@ -1,5 +1,5 @@
-// What became of a client's request, as a small sign: each has a shape of its own, so that nobody
-// needs its colour.
+// A small sign for the outcome of a client's request. Each has its own shape, so that it can be
+// read without colour.
 #pragma once
 
 #include "app/pictures/scene/glyphs.h"
@@ -7,7 +7,7 @@
 namespace scene {
 
 enum class AnswerSign : std::uint8_t {
-  kCheck,      // as it should be
+  kCheck,      // a correct answer
   kClockBack,  // an old value
   kWarning,
   kDotted,  // not judged
@@ -15,7 +15,7 @@ enum class AnswerSign : std::uint8_t {
   kMinus,
   kQuestion,
 };
-// About 20 wide.
+// The sign is about 20 units wide.
 void draw_answer_sign(const Pen& pen, AnswerSign sign, float x, float y, Color color);
 
 }  // namespace scene

@@ -15,7 +15,7 @@ namespace {
 
 constexpr float kBand = 18;
 
-// Figures of an axis: no more digits than needed.
+// Formats a number of an axis, without decimals if it is whole.
 std::string figure(double value) {
   char text[32];
   const bool whole = std::abs(value - std::round(value)) < 0.005;
@@ -23,7 +23,7 @@ std::string figure(double value) {
   return text;
 }
 
-// 1, 2 or 5 times a power of ten, at least as much as `value`.
+// Rounds up to 1, 2 or 5 times a power of ten.
 double round_up(double value) {
   double step = 0.001;
   for (int i = 0; step < value && i < 60; ++i) step *= i % 3 == 1 ? 2.5 : 2;
@@ -105,7 +105,7 @@ class Plot {
       list_.line({plot_.x, y_of(value)}, {plot_.right(), y_of(value)}, {.stroke = t_.divider});
       list_.text(plot_.x - 6, y_of(value) + 4.5f, figure(value), side);
     }
-    // Where ten and more share a column of pixels they become a bar of their range.
+    // Ten or more dots in one column of pixels are drawn as a bar over their range.
     const double column = (in_.to - in_.from) / static_cast<double>(plot_.w) * 2;
     for (std::size_t i = 0; i < points.size();) {
       if (!shown(points[i].tick)) {
@@ -141,7 +141,7 @@ class Plot {
     list_.text(plot_.right() - 2, y + 16, text, words);
   }
 
-  // The highest value of the rows, so that they can be compared.
+  // All rows share one scale, so that they can be compared.
   double most_of_rows() const {
     double most = 0;
     for (const ChartRow& row : in_.rows) {
@@ -152,8 +152,7 @@ class Plot {
     return std::max(most, 1.0);
   }
 
-  // A row that is alone has its figure where its line ends; among others it stands at the row's
-  // foot.
+  // A single row shows its value at the height where its line ends, other rows at their bottom.
   float words_y(const ChartRow& row, float base, float high, double most) const {
     if (in_.rows.size() > 1 || in_.kind != ChartKind::kSteps || row.points.empty()) return base - 1;
     const auto up = static_cast<float>(row.points.back().value / most) * high;

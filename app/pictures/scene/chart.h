@@ -1,6 +1,5 @@
-// Small plots on one time axis: title at the left, unit and the figure now at the right, no legend,
-// no frame. Dots and bars have the colour of the term they belong to; rows tell nodes and kinds
-// apart.
+// Small charts on one time axis. Dots and bars have the colour of their term. Each node, or each
+// kind of message, has its own row.
 #pragma once
 
 #include <optional>
@@ -21,12 +20,12 @@ struct ChartDot {
 // A step line or bars, by ascending tick.
 struct ChartRow {
   std::string label;
-  std::string now;     // the figure at the present
+  std::string now;     // the current value
   bool leads = false;  // a crown beside the label
   std::vector<ChartDot> points;
 };
 
-// A span above the rows, with its name where there is room.
+// A stretch of time above the rows. Its label is shown if it fits.
 struct ChartBand {
   double from = 0, to = 0;  // ticks
   raft::Term term;
@@ -45,11 +44,11 @@ struct ChartInput {
   bool banded = false;         // kSteps: a line of bands lies above the rows
   std::vector<ChartBand> bands;
   std::vector<double> cuts;  // ticks
-  bool median = false;       // kDots: a line with its figure
-  std::string empty;         // said where there is nothing to draw
+  bool median = false;       // kDots: draw the median as a line with its value
+  std::string empty;         // shown if there is nothing to draw
 };
 
-// The median of what lies in the span; nullopt without values.
+// The median of the values between two ticks; nullopt if there are none.
 std::optional<double> median_of(const std::vector<ChartDot>& points, double from, double to);
 
 void build_chart(const ChartInput& input, const Theme& theme, DisplayList& list);

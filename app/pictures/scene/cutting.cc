@@ -1,6 +1,5 @@
 #include "app/pictures/scene/cutting.h"
 
-#include <algorithm>
 #include <string>
 
 #include "app/pictures/scene/ring_parts.h"
@@ -39,8 +38,8 @@ Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point
           between.emplace_back(island[i], island[j]);
       }
     }
-    // Who crosses one link of several means that one; a longer line parts the nodes, wherever
-    // exactly it ends.
+    // A line across just one of several links cuts that link. A longer line splits the nodes,
+    // wherever it ends.
     const bool parts = !crossed.empty() && (crossed.size() > 1 || between.size() == 1);
     const auto& links = parts ? between : crossed;
     out.links.insert(out.links.end(), links.begin(), links.end());

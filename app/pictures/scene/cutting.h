@@ -1,5 +1,4 @@
-// What a line that somebody draws across the ring parts: one link, or the nodes at its one side
-// from those at the other.
+// Finds what a line drawn across the ring cuts: one link, or all links between its two sides.
 #pragma once
 
 #include <utility>
@@ -10,15 +9,15 @@
 namespace scene {
 
 struct Parting {
-  std::vector<std::pair<NodeId, NodeId>> links;  // whole so far, cut both ways then
-  std::vector<std::vector<NodeId>> islands;      // as they will be
-  bool parts = false;  // nodes from nodes; else the links alone are cut, and all still hear all
+  std::vector<std::pair<NodeId, NodeId>> links;  // working links that will be cut both ways
+  std::vector<std::vector<NodeId>> islands;      // after the cut
+  bool parts = false;  // true: the network splits; false: only a link is cut
   bool empty() const { return links.empty(); }
 };
 
 Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point from, Point to);
 
-// The line, and what it will come to.
+// Draws the line and a preview of its effect.
 void draw_parting(const sim::ClusterView& view, const RingLayout& layout, const Parting& parting,
                   Point from, Point to, const Theme& theme, DisplayList& list);
 

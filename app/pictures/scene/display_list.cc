@@ -59,7 +59,7 @@ std::string printable(std::string_view text) {
 
 std::string shortened(const TextMeasure& measure, std::string_view text, float room,
                       const Style& style) {
-  // A value may be a mebibyte; nobody sees more than the head of it.
+  // A value may be as large as a mebibyte, so measure only its start.
   std::string clean = printable(text.substr(0, 600));
   if (text.size() <= 600 && measure.width_in(clean, style) <= room) return clean;
   std::size_t low = 0, high = clean.size();
@@ -94,6 +94,7 @@ Point polar(float x, float y, float r, float degrees) {
 std::vector<Point> polygon(float x, float y, float r, int corners, float degrees) {
   const float step = 360 / static_cast<float>(corners);
   std::vector<Point> points;
+  points.reserve(static_cast<std::size_t>(corners));
   for (int i = 0; i < corners; ++i)
     points.push_back(polar(x, y, r, degrees + step * static_cast<float>(i)));
   return points;

@@ -1,6 +1,5 @@
-// A picture as data: shapes and texts in scene units, in the order in which they are drawn. A unit
-// is a sixteenth of an em, so that the same list serves every size of window and page. Back ends
-// (the window, later pages and films) draw it; nothing here knows ImGui.
+// A picture as data: shapes and texts in drawing order. A scene unit is a sixteenth of an em, so
+// the same list works at every size. The window and the exports draw it; nothing here uses ImGui.
 #pragma once
 
 #include <cstdint>
@@ -17,9 +16,9 @@ struct Color {
   std::uint8_t r = 0, g = 0, b = 0, a = 0;  // a 0: not drawn
   bool operator==(const Color&) const = default;
   bool visible() const { return a != 0; }
-  // The same at `share` of its opacity.
+  // Multiplies the opacity by `share`.
   Color faded(float share) const;
-  // As it comes out on an opaque ground.
+  // Blends the colour over an opaque background.
   Color over(Color ground) const;
 };
 
@@ -42,7 +41,7 @@ bool overlaps_any(const Box& box, const std::vector<Box>& others);
 enum class Face : std::uint8_t { kSans, kMono };
 enum class Anchor : std::uint8_t { kStart, kMiddle, kEnd };
 
-// How a shape is filled and stroked; the stroke lies centred on the edge.
+// How a shape is filled and stroked. The stroke is centred on the edge.
 struct Paint {
   Color fill{};
   Color stroke{};
@@ -64,7 +63,7 @@ struct Style {
   bool operator==(const Style&) const = default;
 };
 
-// How wide text comes out; given by whoever owns the fonts.
+// Measures text. The code that owns the fonts implements it.
 class TextMeasure {
  public:
   virtual ~TextMeasure() = default;
@@ -74,7 +73,7 @@ class TextMeasure {
   }
 };
 
-// Good enough where there are no fonts: tests, and layouts made without a window.
+// Estimates widths without fonts, for tests.
 class RoughMeasure final : public TextMeasure {
  public:
   float width(std::string_view text, float size, Face face, int weight) const override;
@@ -103,9 +102,9 @@ class DisplayList {
   explicit DisplayList(const TextMeasure& measure) : measure_(&measure) {}
 
   void clear();
-  // Whether both draw the same.
+  // True if both lists draw the same picture.
   bool looks_as(const DisplayList& other) const;
-  // What they draw changes places; each goes on measuring as it did.
+  // Swaps the contents. Each list keeps its TextMeasure.
   void swap_shapes(DisplayList& other);
   const std::vector<Shape>& shapes() const { return shapes_; }
   const Point* points(const Shape& shape) const { return points_.data() + shape.first; }
@@ -122,19 +121,18 @@ class DisplayList {
   }
   // Degrees, 0 = twelve o'clock, clockwise.
   void arc(float x, float y, float r, float from, float to, Paint paint);
-  // `y` is the baseline. Returns the right end. Control characters and broken UTF-8 are shown as
-  // \xHH, whoever made the text.
+  // `y` is the baseline. Returns the right end. The text goes through printable().
   float text(float x, float y, std::string_view text, Style style);
-  // Several styles in one line; the anchor counts for the whole. Returns the right end.
+  // Draws one line in several styles. The anchor applies to all of it. Returns the right end.
   float runs(float x, float y, const std::vector<Run>& runs, Anchor anchor = Anchor::kStart);
-  // The same, cut to `room` with an ellipsis where it does not fit.
+  // Like text(), but shortens the text with an ellipsis if it is wider than `room`.
   float text_within(float x, float y, std::string_view text, float room, Style style);
-  // Moves the shapes from `first` on below those from `below` on: a background that is drawn last.
+  // Moves the shapes from `first` on under those from `below` on, for a background drawn last.
   void send_back(std::size_t first, std::size_t below);
   void push_clip(Box box);
   void pop_clip();
 
-  // Everything drawn until pop_alpha() is faded by it; they nest.
+  // Fades everything that is drawn until pop_alpha(). Calls can be nested.
   void push_alpha(float alpha);
   void pop_alpha();
 
@@ -151,14 +149,14 @@ class DisplayList {
   std::vector<float> alphas_;
 };
 
-// ASCII without control characters: what most texts are.
+// True for ASCII without control characters.
 bool is_plain(std::string_view text);
-// Control characters, and bytes that are no UTF-8, as \xHH.
+// Replaces control characters and invalid UTF-8 with escapes such as \x0A.
 std::string printable(std::string_view text);
-// As much of `text` as fits into `room`, ending in … if something is missing.
+// Returns as much of `text` as fits into `room`, with … at the end if it was cut.
 std::string shortened(const TextMeasure& measure, std::string_view text, float room,
                       const Style& style);
-// 18 442: groups of three (event numbers).
+// Groups the digits in threes: "18 442".
 std::string grouped(std::uint64_t number);
 // The point at `degrees` (0 = twelve o'clock, clockwise) on a circle.
 Point polar(float x, float y, float r, float degrees);

@@ -8,13 +8,13 @@
 namespace scene {
 namespace {
 
-// Values may be a mebibyte, and are drawn in each frame.
+// A value may be as large as a mebibyte, and labels are drawn in every frame.
 constexpr std::size_t kMost = 40;
 std::string cut(const std::string& text) {
   if (text.size() <= kMost) return text;
   std::size_t end = kMost;
   while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80)
-    --end;  // in a character
+    --end;  // do not cut inside a character
   return text.substr(0, end) + "…";
 }
 
@@ -47,16 +47,16 @@ std::string entry_label(const raft::Entry& entry) {
   if (entry.type != raft::EntryType::kNormal) {
     const auto change = raft::decode_conf_change(entry.type, entry.data);
     if (!change) return "?";
-    if (change->changes.empty()) return "C-new";  // as the paper calls it: the joint one ends
+    if (change->changes.empty()) return "C-new";  // the paper's name: it ends the joint one
     std::string changes;
-    // "+n4": as the console has it.
+    // "+n4", as in the console.
     for (const raft::ConfChangeSingle& one : change->changes)
       changes += (changes.empty() ? "" : " ") + sim::change_text(one).insert(1, "n");
     return changes;
   }
   if (entry.data.empty()) return "no-op";
   const auto command = kv::decode(entry.data);
-  return command ? operation(*command) : cut(entry.data);  // a trace has text of its own
+  return command ? operation(*command) : cut(entry.data);  // an entry from a trace is plain text
 }
 
 }  // namespace scene

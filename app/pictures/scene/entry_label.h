@@ -1,4 +1,4 @@
-// What an entry writes, as short as it can be said in any language: "x=1", "no-op", "+n6".
+// A very short label for a log entry: "x=1", "no-op", "+n6".
 #pragma once
 
 #include <string>
@@ -7,7 +7,7 @@
 
 namespace scene {
 
-// Of long keys and values the beginning. Whoever draws it shortens it to the room there is.
+// Long keys and values are cut. The caller shortens the label further if it does not fit.
 std::string entry_label(const raft::Entry& entry);
 
 }  // namespace scene

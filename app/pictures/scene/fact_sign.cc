@@ -31,7 +31,7 @@ void draw_role(const Pen& pen, float x, float y, const Fact& fact, float r) {
 
 const Fact* find_fact(const std::deque<Fact>& facts, std::uint64_t id) {
   if (facts.empty() || id < facts.front().id) return nullptr;
-  // Nearly always they are numbered without a gap.
+  // The ids nearly always have no gaps.
   const std::uint64_t place = id - facts.front().id;
   if (place < facts.size() && facts[static_cast<std::size_t>(place)].id == id)
     return &facts[static_cast<std::size_t>(place)];
@@ -46,7 +46,7 @@ std::deque<Fact>::const_iterator fact_after(const std::deque<Fact>& facts, std::
 
 MessageGlyph message_glyph(const Fact& fact, float r) {
   MessageGlyph glyph{.type = fact.message_type, .r = r};
-  // A trace has no content, but what its line tells; has_core: whether the answer is among that.
+  // A fact from a trace has no `content`. Its `has_core` says whether the answer is known.
   glyph.term = fact.content ? fact.content->term : fact.core.term;
   glyph.sender_term = glyph.term;
   if (is_reply_type(fact.message_type)) {

@@ -12,7 +12,7 @@ std::vector<Point> diamond(float x, float y, float q) {
   return {{x, y - q}, {x + q, y}, {x, y + q}, {x - q, y}};
 }
 
-// A cross over a message that is lost; a plus or a minus in a reply.
+// Draws a cross over a lost message, or a plus or minus in a reply.
 void draw_outcome(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
   DisplayList& list = pen.list;
   const Theme& t = pen.t;
@@ -50,7 +50,7 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
     body.dash_on = 4;
     body.dash_off = 3;
   }
-  const float more = 0.2f * r + 2;  // second outline of a copy
+  const float more = 0.2f * r + 2;  // a duplicate has a second outline, this far outside
   const Paint copy = pen.stroked(color, 1.5f);
   const TermGround ground = solid ? TermGround::kFilled : TermGround::kOutlined;
   const auto hatch = [&](float inner) { hatch_term(pen, {x, y}, inner, glyph.term, ground); };
@@ -73,7 +73,7 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
     if (solid) list.path(diamond(x, y, q * 0.52f), true, pen.filled(t.term(glyph.sender_term)));
   } else if (glyph.type.starts_with("append")) {
     const float a = r * 0.92f;
-    // A small one has sharp corners: round ones would not be seen.
+    // Round corners would not be visible on a small sign.
     list.rect({x - a, y - a, 2 * a, 2 * a}, r < 8 ? 0 : r * 0.3f, body);
     hatch(a);
     if (glyph.duplicate)
@@ -140,7 +140,7 @@ void draw_hollow_crown(const Pen& pen, float x, float y, float w, Color color) {
 void draw_crown(const Pen& pen, float x, float y, float w, Color color) {
   const float h = w * 0.62f;
   const Paint fill{.fill = color};
-  // Convex pieces: three teeth on a base.
+  // Filled paths must be convex, so draw the three teeth and the base separately.
   pen.list.path(
       {{x - w / 2, y}, {x - w / 2, y - h}, {x - w * 0.22f, y - h * 0.45f}, {x - w * 0.22f, y}},
       true, fill);

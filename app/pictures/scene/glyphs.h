@@ -1,5 +1,5 @@
-// The small signs that the pictures share: messages, marks, icons. Solid means settled, outlined
-// not yet, dashed that it could still vanish. Positions in scene units; `x`, `y` is the centre.
+// The small signs that the pictures share: messages, marks and icons. A solid shape is settled, an
+// outlined one is not yet, and a dashed one can still vanish. `x` and `y` give the centre.
 #pragma once
 
 #include <string>
@@ -11,12 +11,12 @@
 
 namespace scene {
 
-// Draws with one theme onto one list: what every picture is handed.
+// The list to draw on, and the theme to draw with.
 struct Pen {
   DisplayList& list;
   const Theme& t;
 
-  // The thin edge that light themes give to filled shapes.
+  // Light themes give filled shapes a thin edge.
   Paint filled(Color color) const {
     if (!t.outlined) return {.fill = color};
     return {.fill = color, .stroke = t.ink, .width = 1.2f * t.line};
@@ -44,7 +44,7 @@ enum class Answer : std::uint8_t { kRequest, kYes, kNo, kUnknown };
 struct MessageGlyph {
   std::string_view type{};  // scenario name: append, vote-reply, …
   raft::Term term{};
-  raft::Term sender_term{};  // of pre-votes: what the sender itself believes in
+  raft::Term sender_term{};  // for pre-votes: the sender's current term
   Answer answer = Answer::kRequest;
   std::string label{};  // number of entries, or a client's request
   float r = 13;
@@ -54,21 +54,21 @@ struct MessageGlyph {
 };
 void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph);
 
-void draw_crown(const Pen& pen, float x, float y, float width, Color color);  // y: foot
-// Of whom too few obey.
+void draw_crown(const Pen& pen, float x, float y, float width, Color color);  // y: bottom
+// The crown of a leader that has no majority.
 void draw_hollow_crown(const Pen& pen, float x, float y, float width, Color color);
-// Match: disc. Next: filled triangle in replicate, hollow in probe, hollow square in snapshot
-// state.
+// The match index is a disc. The next index is a filled triangle in replicate state, a hollow one
+// in probe state, and a hollow square in snapshot state.
 enum class NextKind : std::uint8_t { kProbe, kReplicate, kSnapshot };
 void draw_match_mark(const Pen& pen, float x, float y, float r);
 void draw_next_mark(const Pen& pen, float x, float y, NextKind kind, float r);
-// Two short bars across a lane of that heading.
+// Two short bars across a lane that runs in the direction `degrees`.
 void draw_cut_mark(const Pen& pen, float x, float y, float degrees, float scale);
 void draw_warning(const Pen& pen, float x, float y, float scale, Color color, bool solid);
 // Four short arcs around something that is selected.
 void draw_selection(const Pen& pen, float x, float y, float r, float width);
 
-// Two bars, one stroke through them, in a disc: not the same in both runs.
+// A "not equal" sign in a disc, for something that differs between two runs.
 void draw_not_equal(const Pen& pen, float x, float y, float r, bool filled);
 
 enum class Icon : std::uint8_t {

@@ -76,7 +76,7 @@ void draw_bar(const HistoryInput& input, const HistoryLayout& g, const Pen& pen,
   const bool bad = bar.look == BarLook::kNoPlace;
   const bool refused = bar.look == BarLook::kRefused;
   const Box box{a, y - kBar / 2, b - a, kBar};
-  // Nothing came of it, but it waited.
+  // A refused request had no effect, but its bar shows how long the client waited.
   if (refused) {
     pen.list.rect(box, 4, pen.stroked(t.ink3, 1.2f));
   } else {
@@ -101,7 +101,7 @@ void draw_bar(const HistoryInput& input, const HistoryLayout& g, const Pen& pen,
   }
   if (bad) {
     draw_icon(pen, Icon::kCross, (a + b) / 2, y, t.danger, 0.9f);
-    // Its span, down to what the value was.
+    // Shade its time span down to the row of values.
     pen.list.rect({a, box.bottom(), b - a, g.value_y - box.bottom()}, 0,
                   {.fill = t.danger.faded(0.09f)});
   } else if (bar.effect && !refused) {
@@ -118,7 +118,7 @@ void draw_bar(const HistoryInput& input, const HistoryLayout& g, const Pen& pen,
                                        : t.ink,
                     .face = Face::kMono};
   const float w = pen.list.width(bar.label, style);
-  // Of two labels that would overlap the later one waits for the mouse.
+  // If two labels would overlap, the later one appears only when it is hovered or selected.
   if (a > label_end || bar.request == input.selected || bar.request == input.hovered) {
     const float x = std::max(g.plot.x, std::min(a, g.plot.right() - w));
     pen.list.rect({x - 2, box.y - 18, w + 4, 16}, 2, {.fill = t.canvas.faded(0.86f)});
@@ -169,7 +169,7 @@ HistoryLayout layout_history(const HistoryInput& input) {
   const float room = g.value_y - g.lane_y - 6;
   g.lanes =
       std::min(input.lanes.size(), static_cast<std::size_t>(std::max(1.0f, room / g.lane_step)));
-  // Few lanes stand together, with the value right below them.
+  // If there are few lanes, move the values up to just below them.
   g.value_y =
       std::min(g.value_y,
                g.lane_y + g.lane_step * static_cast<float>(std::max<std::size_t>(1, g.lanes)) + 14);

@@ -1,6 +1,6 @@
-// What clients asked, as bars on one time axis: a row a client, from call to return, and where in
-// it the operation took effect. Below lies the value of the key, which shows what a right answer
-// was at each moment.
+// The clients' requests as bars from call to return, with one row for each client. A mark shows
+// when the operation took effect. The key's value below shows which answer was correct at each
+// moment.
 #pragma once
 
 #include <optional>
@@ -14,9 +14,9 @@ namespace scene {
 
 enum class BarLook : std::uint8_t {
   kDone,     // answered
-  kOpen,     // not yet
-  kUnknown,  // nobody knows: open to the right
-  kRefused,  // never took effect: a struck label, no bar
+  kOpen,     // not answered yet
+  kUnknown,  // the client gave up; the bar is open to the right
+  kRefused,  // never took effect; the label is struck out
   kNoPlace   // no order explains it
 };
 
@@ -33,7 +33,7 @@ struct HistoryBar {
 
 struct HistoryLane {
   std::uint64_t client = 0;
-  std::vector<HistoryBar> bars;  // by call
+  std::vector<HistoryBar> bars;  // sorted by the time of the call
 };
 
 // The key's value from an instant on; nullopt: absent.
@@ -59,12 +59,12 @@ struct HistoryLayout {
   Box plot;
   float band_y = 0, lane_y = 0, lane_step = 58, value_y = 0;
   double from = 0, to = 1;
-  std::size_t lanes = 0;  // that there is room for
+  std::size_t lanes = 0;  // how many fit
   float x_of(sim::Instant at) const;
 };
 HistoryLayout layout_history(const HistoryInput& input);
 
-// A bar that answers to the mouse.
+// The area of a bar, for the mouse.
 struct HistoryHit {
   std::uint64_t request = 0;
   Box box;

@@ -26,7 +26,7 @@ bool answers(const sim::ClusterView& view, const std::vector<NodeId>& nodes, Nod
   return is_up(view.node(id)) && holds(nodes, id);
 }
 
-// The highest leader among them; null: nobody leads.
+// The leader with the highest term among the nodes, or null.
 const sim::NodeView* leader_among(const sim::ClusterView& view, const std::vector<NodeId>& nodes) {
   const sim::NodeView* best = nullptr;
   for (const NodeId id : nodes) {
@@ -40,7 +40,7 @@ const sim::NodeView* leader_among(const sim::ClusterView& view, const std::vecto
 }  // namespace
 
 std::vector<std::vector<NodeId>> islands_of(const sim::ClusterView& view) {
-  // Bit b of cut[a]: nothing reaches n(b) from n(a).
+  // Bit b of cut[a] is set if the link from node a to node b is cut.
   std::array<std::uint32_t, sim::kMaxNodes + 1> cut{};
   for (const sim::LinkView& link : view.links) {
     const std::uint64_t from = link.from.node.value, to = link.to.node.value;
@@ -52,7 +52,7 @@ std::vector<std::vector<NodeId>> islands_of(const sim::ClusterView& view) {
   };
   std::vector<std::vector<NodeId>> out;
   std::vector<NodeId> seen;
-  // Nearly always the network is whole.
+  // Nearly always, no link is cut.
   if (std::all_of(cut.begin(), cut.end(), [](std::uint32_t bits) { return bits == 0; })) {
     for (const sim::NodeView& node : view.nodes) seen.push_back(node.id);
     out.push_back(std::move(seen));
@@ -75,8 +75,8 @@ std::vector<std::vector<NodeId>> islands_of(const sim::ClusterView& view) {
 
 namespace {
 
-// The nodes in the order of the places that they get: round the island as they went round the ring,
-// so turned that all of them move as little as possible.
+// Orders the nodes for the slots. They keep their order around the ring, rotated so that they move
+// as little as possible.
 std::vector<NodeId> turned(std::vector<NodeId> nodes, const std::vector<Point>& slots,
                            const std::map<NodeId, Point>& places) {
   const std::size_t n = nodes.size();
@@ -109,13 +109,13 @@ std::vector<NodeId> turned(std::vector<NodeId> nodes, const std::vector<Point>& 
   return best;
 }
 
-// Who is more has more room, and nobody less than `least`, which one node needs with its shore.
+// Larger islands are wider. None is narrower than `least`, the width that one node needs.
 std::vector<float> widths_of(const std::vector<Island>& islands, float lands, float least) {
   std::vector<float> out(islands.size(), 0);
   const auto share = [](const Island& island) {
     return island.nodes.size() == 1 ? 0.5f : island.nodes.size() == 2 ? 0.8f : 1.5f;
   };
-  // Each that is raised to the least leaves less to the others.
+  // Raising one island to `least` leaves less room for the others, so repeat.
   for (bool raised = true; raised;) {
     raised = false;
     float free = lands, shares = 0;
@@ -140,7 +140,7 @@ std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups
                                   const IslandRoom& room, std::map<NodeId, Point>& places) {
   std::vector<Island> out;
   for (const auto& nodes : groups) out.push_back({nodes, {}});
-  // As they lie in the ring, from left to right.
+  // Keep their left-to-right order from the ring.
   const auto middle = [&](const Island& island) {
     float sum = 0;
     for (const NodeId node : island.nodes) sum += places.at(node).x;
@@ -150,10 +150,10 @@ std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups
                    [&](const Island& a, const Island& b) { return middle(a) < middle(b); });
 
   const float shore = room.node + (room.small ? 8 : 22);
-  // Words have a side of the picture each while there are two islands.
+  // With two islands on a wide stage, each caption gets one side of the picture.
   const bool beside = !room.small && out.size() == 2 && room.stage.w > 1250;
   const float margin = beside ? 280 : 10, foot = beside ? 0 : 42;
-  // Of many islands each is small, and so is the water.
+  // With many islands, the water between them gets narrow.
   const auto count = static_cast<float>(out.size());
   const float water = std::clamp((room.stage.w - 2 * margin - 2 * shore * count) / (count - 1),
                                  4.0f, room.small ? 44.0f : 120.0f);
@@ -195,8 +195,8 @@ std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups
 
 namespace {
 
-// The list of members by which these nodes count. While members change, or have changed behind a
-// cut, it may be another than elsewhere.
+// The configuration that these nodes use. It may differ from that of other nodes during a change of
+// members, or if a partition kept the change from them.
 const raft::ConfState* members_among(const sim::ClusterView& view,
                                      const std::vector<NodeId>& nodes) {
   if (const sim::NodeView* leader = leader_among(view, nodes)) return &leader->config;
@@ -219,7 +219,7 @@ Strength strength_of(const sim::ClusterView& view, const std::vector<NodeId>& no
   };
   const raft::ConfState* members = members_among(view, nodes);
   if (members == nullptr || members->voters.empty()) {
-    // A trace need not tell who votes: all that are known do.
+    // A trace may omit the configuration. Then all known nodes count as voters.
     out.here = count(nodes);
     out.of = view.nodes.size();
     out.majority = out.here > out.of / 2;
@@ -267,7 +267,7 @@ std::string ruler_words(const sim::ClusterView& view, const Island& island, bool
                   : tr("{1} still leads term {2}", name, leader->term.value);
 }
 
-// Who can vote here, then a bar, then who is elsewhere or does not run.
+// Draws the voters that run on this island, then a bar, then the other voters.
 void draw_voters(const RingContext& c, const Island& island, const std::string& count, Point at) {
   const raft::ConfState* members = c.view.members();
   if (members == nullptr) return;
@@ -307,7 +307,7 @@ void draw_island_words(const RingContext& c) {
     const std::string title = tr(strength.majority ? "Majority" : "No majority");
     Point at = island.words;
     if (covers_majority(c.view)) {
-      // Which part can go on is what is asked.
+      // The lesson asks which part can go on, so do not show the answer.
       c.list.text(at.x, at.y, tr("A majority?"),
                   {.size = island.below ? 14.0f : 20.0f,
                    .color = c.t.ink2,

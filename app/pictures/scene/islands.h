@@ -1,4 +1,4 @@
-// A cut network as a picture: who still hears each other stands on an island, with water between.
+// Draws a partitioned network. Nodes that can reach each other stand on one island.
 #pragma once
 
 #include <map>
@@ -11,41 +11,41 @@ namespace scene {
 
 struct RingContext;
 
-// Groups of nodes of which nobody hears another group, in either direction; one: the network is
-// whole.
+// Returns groups of nodes between which all links are cut both ways. A connected network is one
+// group.
 std::vector<std::vector<raft::NodeId>> islands_of(const sim::ClusterView& view);
 
 struct Island {
   std::vector<raft::NodeId> nodes;
-  Point words;  // where they begin
+  Point words;  // the position of its caption
   Anchor anchor = Anchor::kStart;
-  bool below = false;  // they stand below the land, and are few
+  bool below = false;  // the caption is short and lies below the island
 };
 
 struct IslandRoom {
-  Box stage;       // without what stands above and below the picture
-  float node = 0;  // radius with its rings
+  Box stage;       // without the controls above and the narration below
+  float node = 0;  // a node's radius, including its rings
   bool small = false;
 };
-// Moves the nodes from where they stand in the ring to their islands.
+// Moves the nodes from their places in the ring to their islands.
 std::vector<Island> place_islands(const std::vector<std::vector<raft::NodeId>>& groups,
                                   const IslandRoom& room, std::map<raft::NodeId, Point>& places);
 
-// Whether the nodes can elect a leader and commit: a majority of every configuration by which they
-// count.
+// Whether a group of nodes can elect a leader and commit. It needs a majority of each
+// configuration.
 struct Strength {
-  // Voters that run here, of all; the latter two of a joint configuration.
+  // Running voters in the group, and all voters. The last two count the outgoing configuration.
   std::size_t here = 0, of = 0, here_too = 0, of_too = 0;
   bool majority = false;
 };
 Strength strength_of(const sim::ClusterView& view, const std::vector<raft::NodeId>& nodes);
-// What a majority is is not to be seen.
+// True if a lesson hides how many nodes make a majority.
 bool covers_majority(const sim::ClusterView& view);
-// It leads, and too few hear it to commit anything: others are cut off, or do not run.
+// True for a leader that reaches too few running voters to commit.
 bool leads_in_vain(const sim::ClusterView& view, const sim::NodeView& node);
 
 void draw_islands(const RingContext& c);
-// A majority or not, who leads, and the discs of who may vote.
+// Draws each island's caption: whether it has a majority, its leader, and its voters.
 void draw_island_words(const RingContext& c);
 
 }  // namespace scene

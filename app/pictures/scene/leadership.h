@@ -1,4 +1,4 @@
-// Who leads, as every headline says it: the main window's, the class's, and those of exports.
+// Describes the leader for the headlines of the window and of exports.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +22,7 @@ Leadership leadership_of(const sim::ClusterView& view);
 // The names of all leaders except one, with blanks between them.
 std::string leader_names(const sim::ClusterView& view, sim::NodeId except = {});
 
-// What follows the word "leader" next to the highest term: "n1", "n1 of term 1", "n1, no majority".
+// The text after the word "leader" in a headline: "n1", "n1 of term 1", "n1, no majority".
 words::Phrase leader_words(const sim::ClusterView& view);
 
 }  // namespace scene

@@ -13,10 +13,10 @@ using words::tr;
 
 namespace {
 
-// What fills a cell that is not yet committed.
+// The fill of a cell that is not yet committed.
 Color tinge(Color term, Color ground) { return term.faded(0.16f).over(ground); }
 
-// A dashed outline. Where there is no room for dashes, its upper and lower edge.
+// Draws a dashed outline, or only its top and bottom if the cell is too narrow for dashes.
 void draw_unsynced(DisplayList& list, Box box, float r, Paint outline) {
   if (box.w < 14) {
     list.line({box.x, box.y}, {box.right(), box.y}, outline);
@@ -28,7 +28,7 @@ void draw_unsynced(DisplayList& list, Box box, float r, Paint outline) {
   list.rect(box, r, outline);
 }
 
-// A circle's points, 18 degrees apart, from the right downwards.
+// The points of a circle, 18 degrees apart, clockwise from the right.
 constexpr int kArcSteps = 20;
 std::array<Point, kArcSteps> unit_circle() {
   constexpr float kStep = 2 * 3.14159265f / kArcSteps;
@@ -55,9 +55,9 @@ void find_conflict(const sim::NodeView& node, raft::Index index, const sim::Node
     return;
   }
   if (leader == nullptr || leader->id == node.id || leader->log == nullptr) return;
-  // A deposed leader replaces no newer entry. A term that is covered must not decide that.
+  // A deposed leader cannot replace newer entries. If a lesson hides its term, skip this test.
   if (leader->term < std::min(cell.term, node.term) && !leader->unknown.term) return;
-  // Past the end of the leader's log the entry is not wrong yet: the leader may only be younger.
+  // Past the end of the leader's log there is nothing to compare the entry with.
   if (index < leader->first || index > leader->last) return;
   const raft::EntryPtr theirs = leader->log->entry(index);
   if (theirs == nullptr || theirs->term == cell.term) return;

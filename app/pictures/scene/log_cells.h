@@ -1,4 +1,4 @@
-// Log entries as cells, and what belongs to a node's log in small: the strip, the disk.
+// Draws log entries as cells, and the small pictures of a node's log and disk.
 #pragma once
 
 #include <string>
@@ -13,9 +13,9 @@ enum class CellState : std::uint8_t {
   kCompacted,
   kUnsynced,  // appended, the disk may still lose it
   kDurable,
-  kCommitted,  // as this node knows it
+  kCommitted,  // as far as this node knows
   kApplied,
-  kHeld,      // a trace tells that it is there, not whether the disk has it
+  kHeld,      // in the log, but it is unknown whether the disk has it
   kConflict,  // differs from what is committed there, or from what a newer leader holds there
 };
 
@@ -24,25 +24,25 @@ struct CellView {
   raft::Term term;
   bool doomed = false;  // kConflict: the other entry is committed, so this one never will be
 };
-// `leader` may be null: nobody to compare with.
+// `leader` may be null if there is none.
 CellView cell_view(const sim::NodeView& node, std::uint64_t index, const sim::NodeView* leader);
 
 void draw_cell(const Pen& pen, Box box, CellView cell, float size);
-// Everything up to `index` stands in a snapshot.
+// Draws the block for a snapshot that covers the entries up to `index`.
 void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term term, float size,
                          bool tight);
-// A figure; a dash where nobody told it, and a question mark where it is covered.
+// The number, or a dash if a trace omits it, or a question mark if a lesson hides it.
 std::string figure_text(std::uint64_t value, sim::Untold untold);
-// In at most four characters up to a thousand million: 9999, 10k, 1M.
+// At most four characters for values below a billion: 9999, 10k, 1M.
 std::string short_count(std::uint64_t value);
-// The place of what a question keeps covered.
+// Draws a hatched box in place of something that a lesson hides.
 void draw_covered(const Pen& pen, Box box);
-// Behind the last durable entry, behind the last applied one; a commit bar may lie over both.
+// These mark the end of the durable, the applied and the committed entries. They may coincide.
 void draw_durable_line(const Pen& pen, float x, float y, float h);
 void draw_applied_line(const Pen& pen, float x, float y, float h);
 void draw_commit_bar(const Pen& pen, float x, float y, float h);
 
-// The last indexes of the cluster on one node, without numbers.
+// Draws `count` entries of a node's log from index `first` on, as small cells without numbers.
 void draw_strip(const Pen& pen, float x, float y, const sim::NodeView& node,
                 const sim::NodeView* leader, std::uint64_t first, std::uint64_t count, float cell_w,
                 float cell_h);

@@ -15,8 +15,8 @@ using words::tr;
 
 namespace {
 
-// The marks of whom: the chosen node if it leads, else the leader of the highest term. With two
-// leaders nobody's marks are the truth, so one is shown and named by its crown.
+// The leader whose match and next marks are shown: the selected node if it leads, or else the
+// leader with the highest term.
 const sim::NodeView* marking_leader(const sim::ClusterView& view, raft::NodeId selected) {
   const sim::NodeView* chosen = view.node(selected);
   if (chosen != nullptr && chosen->role == sim::RoleName::kLeader) return chosen;
@@ -29,11 +29,10 @@ struct TermSpan {
   raft::Term term;
 };
 
-// The terms along a log of `last` entries, to one of so many places. Terms only grow along a log:
-// where two places have the same, so have all between them, and few entries of a long log are
-// looked at.
+// Samples the terms of a log of `last` entries at up to `places` points. Terms only grow along a
+// log, so there is no need to look between two points that have the same term.
 std::vector<TermSpan> term_spans(const sim::NodeView& node, std::uint64_t last, int places) {
-  constexpr int kApart = 32;  // places that are looked at in any case
+  constexpr int kApart = 32;  // the largest distance between two samples
   const int end = std::max(1, places);
   const auto at = [&](int place) {
     const std::uint64_t index =
@@ -136,7 +135,7 @@ LogsLayout layout_logs(const sim::ClusterView& view, Box panel, bool small) {
   g.column = small ? 21 : 50;
   if (last >= 1000) g.column = std::max(g.column, small ? 30.0f : 50.0f);  // room for the index
   if (last >= 100000) g.column = std::max(g.column, small ? 46.0f : 58.0f);
-  // A narrow panel is for the cells; the figures are in the inspector, too.
+  // A narrow panel shows only the cells. The inspector has the numbers, too.
   g.figures = panel.w > (small ? 430.0f : 520.0f);
   const float figures =
       g.figures ? beyond + first_number + 2 * g.number_step + pad - (small ? 8 : 12) : pad;
@@ -178,7 +177,6 @@ LogsHit hit_logs(const sim::ClusterView& view, const LogsInput& input, Point p) 
 
 namespace {
 
-// One picture of the logs: its places, and what is drawn in them.
 struct Drawing {
   const sim::ClusterView& view;
   const LogsInput& input;
@@ -189,7 +187,7 @@ struct Drawing {
   std::uint64_t first = std::max<std::uint64_t>(1, input.first), end = first + g.columns;
   float head = input.panel.y + (input.small ? 25.0f : 28.0f);
 
-  // Far indexes are far apart as floats too: positions come from differences.
+  // A float cannot hold a large index exactly, so subtract the indexes first.
   float column_of(std::uint64_t index) const {
     return index >= first
                ? g.x0 + static_cast<float>(index - first) * g.column
@@ -225,7 +223,7 @@ void Drawing::draw_columns() const {
   }
 }
 
-// Wide indexes need room: then only every second or fifth has its number.
+// If the numbers are wider than a column, show only every second, fifth or tenth.
 void Drawing::draw_indexes() const {
   const Style index_style{
       .size = 13, .color = theme.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle};
@@ -276,7 +274,7 @@ void Drawing::draw_cells(const sim::NodeView& node, float y) const {
   }
 }
 
-// Up to where the log is durable, applied and committed.
+// Marks how far the log is durable, applied and committed.
 void Drawing::draw_lines(const sim::NodeView& node, float y) const {
   const auto boundary = [&](std::uint64_t index) -> std::optional<float> {
     if (index == 0 || index + 1 < first || index >= end) return std::nullopt;
@@ -289,7 +287,7 @@ void Drawing::draw_lines(const sim::NodeView& node, float y) const {
   if (const auto x = boundary(node.commit.value)) draw_commit_bar(pen, *x, y, g.cell_h);
 }
 
-// What the leader knows of it.
+// Marks the leader's match and next index for this node.
 void Drawing::draw_progress(const sim::NodeView& node, float y) const {
   const sim::NodeView* marker = marking_leader(view, input.selected);
   if (marker == nullptr || marker->id == node.id) return;
@@ -311,7 +309,6 @@ void Drawing::draw_progress(const sim::NodeView& node, float y) const {
   }
 }
 
-// What differs from another run.
 void Drawing::draw_boxes(const sim::NodeView& node, float y) const {
   for (const auto& [whose, index] : input.boxed) {
     if (whose != node.id || index < first || index >= end) continue;

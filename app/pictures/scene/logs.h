@@ -1,5 +1,5 @@
-// All logs side by side over shared index columns. Only what is in sight is built, so that a log of
-// a million entries costs as much as one of twenty.
+// All logs as rows with shared index columns. Only the visible part is built, so a log of a million
+// entries costs as much as one of twenty.
 #pragma once
 
 #include <cstdint>
@@ -19,15 +19,15 @@ struct LogsInput {
   std::uint64_t first = 1;  // index of the leftmost column, see log_scroll_end()
   std::optional<std::uint64_t> hovered_index;
   raft::NodeId selected;  // 0: none
-  // A figure that the last event changed: node, and which.
+  // The indexes of a node that the last event changed.
   struct Changed {
     raft::NodeId node;
     bool durable = false, commit = false, applied = false;
   };
   std::vector<Changed> changed;
-  // Cells with a box round them, also where nothing is: what differs from another run.
+  // Cells that differ from another run. They get a frame, even if they are empty.
   std::vector<std::pair<raft::NodeId, std::uint64_t>> boxed;
-  // Framed over all rows: what somebody is asked to look at.
+  // Indexes that a lesson points at. They get a frame across all rows.
   std::vector<std::uint64_t> pointed;
   std::string title;  // empty: "Logs"
 };
@@ -36,13 +36,13 @@ struct LogsLayout {
   float x0 = 0;       // left of the first column
   float column = 50;  // width of a column
   float cell_h = 28;
-  float top = 0, step = 0;  // of the first row; from row to row
+  float top = 0, step = 0;  // the top of the first row; the distance between rows
   std::uint64_t columns = 0;
-  float numbers = 0;  // right edge of the first figure column
+  float numbers = 0;  // right edge of the column "durable"
   float number_step = 72;
   bool figures = true;  // there is room for durable, commit and applied
   float gap = 2;
-  float left = 0;  // text of the rows
+  float left = 0;  // where the names begin
   Box bar;         // shows the whole log when it is longer than the panel
 };
 LogsLayout layout_logs(const sim::ClusterView& view, Box panel, bool small);
@@ -56,7 +56,7 @@ raft::Term term_at(const sim::NodeView& node, std::uint64_t index);
 // The term badge, name and crown at the start of a node's row. They shrink to fit `height`.
 void draw_row_name(const Pen& pen, Point at, const sim::NodeView& node, bool small, float height,
                    bool in_vain);
-// Leftmost column at which the tail is in sight; 1 while everything fits.
+// The leftmost index that makes the end of the logs visible; 1 while everything fits.
 std::uint64_t log_scroll_end(const sim::ClusterView& view, const LogsLayout& layout);
 
 struct LogsHit {

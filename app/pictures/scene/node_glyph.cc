@@ -44,14 +44,14 @@ void draw_role_ring(const Pen& pen, float x, float y, float r, const NodeGlyph& 
       list.arc(x, y, r + 9 * k, 180, 360, pen.stroked(pen.t.control, 2 * k));
       break;
     case RoleName::kNone:
-      break;  // nobody told it
+      break;  // not a member, or unknown
     case RoleName::kFollower:
       list.circle(x, y, r + 9 * k, pen.stroked(pen.t.mesh, 2 * k));
       break;
   }
 }
 
-// Down: what it was is lost but for the disk, so nothing of a term is shown.
+// A node that is down has only its disk, so no term is shown.
 void draw_down(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
   DisplayList& list = pen.list;
   const float r = glyph.r, k = r / 36;
@@ -73,7 +73,7 @@ void draw_core(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
   if (halted) list.circle(x, y, r, pen.stroked(pen.t.danger, 2 * k));
   const Color on = pen.t.on_term(glyph.term);
   const bool sign = halted || glyph.state == NodeState::kPaused;
-  // Below the name of a small node the term is not smaller than can be read.
+  // The term stays large enough to read, even in a small node.
   const float term_size = std::max(11.5f, 11.5f * k);
   const float up = sign ? 0 : 0.8f * (term_size - 11.5f * k);
   list.text(x, y + (sign ? -3 : 2.5f) * k - up, glyph.name,
@@ -90,7 +90,7 @@ void draw_core(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
     const std::string term = figure_text(glyph.term.value, glyph.term_untold);
     const Style style{.size = term_size, .color = on, .weight = 500, .anchor = Anchor::kMiddle};
     const std::string words = tr("term {1}", term);
-    // At that height a small disc has room for the number alone.
+    // A small disc may have room only for the number.
     list.text(x, y + 18.5f * k, list.width(words, style) < 1.78f * glyph.r ? words : term, style);
   }
 }
@@ -181,7 +181,7 @@ VotePips vote_pips(const sim::NodeView& node) {
           return std::find(voters.begin(), voters.end(), id) != voters.end();
         }));
   };
-  // While the configuration is joint these are of its incoming half.
+  // In a joint configuration, this counts only the incoming voters.
   pips.granted = among_voters(node.votes.granted);
   pips.refused = among_voters(node.votes.rejected);
   const std::size_t voters = node.config.voters.size();

@@ -17,9 +17,9 @@ namespace {
 using sim::NodeState;
 using sim::RoleName;
 
-constexpr std::size_t kFew = 5;  // more of them have their cards at the sides only
+constexpr std::size_t kFew = 5;  // more nodes have cards only at the sides
 
-// Of a phone held upright.
+// A stage narrower than this is on a phone held upright.
 constexpr float kNarrowStage = 520;
 
 float distance_to_segment(Point p, Point a, Point b) {
@@ -37,7 +37,7 @@ void draw_floor(const RingContext& c) {
   c.list.path(points, true, {.fill = c.t.floor});
 }
 
-// In the middle of the ring: who counts, unless that is plain to see.
+// Lists the members in the middle of the ring, unless all nodes are simply voters.
 void draw_members(const RingContext& c) {
   const raft::ConfState* members = c.view.members();
   if (members == nullptr || members->voters.empty()) return;
@@ -58,7 +58,7 @@ void draw_members(const RingContext& c) {
   if (!learners.empty()) lines.emplace_back(tr("learning") + " ", words::names(learners));
   const Style word{.size = 13, .color = c.t.ink3};
   const Style figure{.size = 13, .color = c.t.ink2, .face = Face::kMono};
-  // Where many stand the middle is theirs, and the corner is free.
+  // In a crowded ring, cards take up the middle, so use the corner.
   const bool corner = crowded(c);
   float y = corner ? c.input.stage.y + (c.input.small ? 56.0f : 72.0f) +
                          (c.view.partition.empty() ? 0.0f : 20.0f)
@@ -72,7 +72,7 @@ void draw_members(const RingContext& c) {
   }
 }
 
-// Its vote of this term, on the side of the node that got it, until the term ends.
+// Marks the node's vote in this term, on the side that faces the candidate.
 void draw_vote(const RingContext& c, const sim::NodeView& node) {
   const auto to = c.layout.places.find(node.vote);
   if (to == c.layout.places.end() || node.vote == node.id || node.state != NodeState::kUp) return;
@@ -115,13 +115,13 @@ void draw_nodes(const RingContext& c) {
   }
 }
 
-// How many wait at a node that is not shown to lead, below its card.
+// Shows below a node's card how many requests wait there.
 void draw_waiting_count(const RingContext& c, NodeId node, std::size_t requests) {
   const auto place = c.layout.places.find(node);
   if (place == c.layout.places.end() || inner_card(c, node)) return;
   const RingLayout& g = c.layout;
   const Point p = place->second;
-  if (!g.islands.empty()) return;  // their words tell it
+  if (!g.islands.empty()) return;  // the island's caption shows it
   if (g.below) {
     c.list.text(p.x, p.y + g.r + g.rim + g.cell_h + 26, waiting_words(requests),
                 {.size = 13, .color = c.t.ink2, .anchor = Anchor::kMiddle});
@@ -137,12 +137,12 @@ void draw_waiting_count(const RingContext& c, NodeId node, std::size_t requests)
   }
   const float x =
       on_left(c, node) ? p.x - g.r - g.card_gap - g.card_width() : p.x + g.r + g.card_gap;
-  // Without figures it has their place.
+  // If the card shows no indexes, the text takes their place.
   const float below = !g.figures ? g.cell_h + 18 : c.input.small ? 46.0f : 62.0f;
   c.list.text(x, p.y + below, waiting_words(requests), {.size = 13, .color = c.t.ink2});
 }
 
-// Requests that clients wait for, beside the node that they were sent to last.
+// Shows the open requests, each beside the node that it was last sent to.
 void draw_waiting(const RingContext& c) {
   std::map<NodeId, std::vector<const sim::RequestView*>> at;
   for (const sim::RequestView& request : c.view.requests) {
@@ -169,7 +169,7 @@ void draw_waiting(const RingContext& c) {
               (left ? w : 0),
           p.y - (c.input.small ? 58 : 72) - h, w, h};
   if (p.y > g.centre.y) {
-    // Above a lower node lies the card of the one above: beside its own card, or one line below it.
+    // Another card lies above a low node. Put the box beside the node's card, or show only a count.
     const float outer = g.r + g.card_gap + g.card_width() + 24;
     box.x = left ? p.x - outer - w : p.x + outer;
     box.y = p.y - h / 2 + 6;
@@ -200,7 +200,7 @@ void draw_waiting(const RingContext& c) {
   }
 }
 
-// What happened, and below it why.
+// Shows what happened, and the reason below it.
 void draw_story(const RingContext& c) {
   const Told& told = c.input.told;
   const bool small = c.input.small;
@@ -267,8 +267,8 @@ float message_share(const sim::MessageView& message, sim::Instant now) {
 
 namespace {
 
-// On a circle of radius 1, from the top clockwise. Many keep apart at the sides, where their cards
-// are.
+// Places on a unit circle, clockwise from the top. More than kFew nodes are spaced evenly in
+// height, so that their cards do not overlap.
 std::vector<Point> ring_places(std::size_t n) {
   std::vector<Point> places;
   if (n <= kFew) {
@@ -276,7 +276,7 @@ std::vector<Point> ring_places(std::size_t n) {
       places.push_back(polar(0, 0, 1, 360.0f * static_cast<float>(i) / static_cast<float>(n)));
     return places;
   }
-  const bool foot = n % 2 == 0;  // one stands at the foot, too
+  const bool foot = n % 2 == 0;  // one node stands at the bottom, too
   const std::size_t side = (n - 1) / 2;
   const float first = side > 2 ? -0.76f : -0.56f, last = !foot ? 0.84f : -first;
   const auto at = [&](std::size_t i) {
@@ -318,7 +318,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     g.cells = cells;
     return (stage.w / 2 - g.r - g.card_gap - g.card_width() - 16) / widest;
   };
-  // A narrow stage has smaller cards, so that the ring stays one.
+  // A narrow stage has smaller cards, which leaves room for the ring.
   float room = reach(8);
   if (room < 96) {
     g.figures = false;
@@ -331,8 +331,8 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     g.cells = 4;
     room = (stage.w / 2 - g.card_width() / 2 - 10) / widest;
   }
-  // Above: the crown; below: rim and narration.
-  // On a narrow stage the controls reach as far as the highest node.
+  // Leave room for the crown above, and for the rim and the narration below. On a narrow stage, the
+  // controls also reach over the top node.
   const bool under_controls = story && !g.below && stage.w < 620;
   const float above = 1.95f * g.r +
                       (g.below ? 30.0f
@@ -348,7 +348,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
   g.rx = std::clamp(room, 40.0f, 2 * g.ry);
   const float top = stage.h > above + below + 40 ? above : (stage.h - 1.8f * g.ry) / 2;
   g.centre = {stage.x + stage.w / 2, stage.y + top + g.ry};
-  // A low stage has smaller nodes, so that they keep apart.
+  // A low stage has smaller nodes, so that they do not overlap.
   const float fit = std::clamp(std::min(g.ry / (g.below ? 3.3f : 2.6f), g.rx / 2.6f), 16.0f, g.r);
   const float k = fit / g.r;
   if (k < 1) {
@@ -366,8 +366,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     const float head = small ? 50 : 56, foot = small ? 44 : 62;
     const Box land{stage.x, stage.y + head, stage.w, stage.h - head - foot};
     if (groups.size() > 1) {
-      // Two nodes above each other, with their rings and the words below, fit into a low picture,
-      // too.
+      // Shrink the nodes until two fit above each other, with their rings and the caption.
       const float most_r = std::max(14.0f, (land.h - 100) / 4.4f);
       if (most_r < g.r) {
         g.rim *= most_r / g.r;
@@ -377,7 +376,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
       g.islands = place_islands(groups, {land, g.r + (small ? 14.0f : 22.0f), small}, g.places);
     }
   }
-  // Neighbours keep apart, however many there are.
+  // Shrink the nodes until neighbours do not overlap.
   float apart = 2 * g.rx;
   for (std::size_t i = 1; i < view.nodes.size(); ++i) {
     const Point a = g.places.at(view.nodes[i - 1].id), b = g.places.at(view.nodes[i].id);
@@ -470,7 +469,7 @@ void build_ring(const sim::ClusterView& view, const RingInput& input, const Them
   }
   draw_nodes(c);
   const std::uint64_t last = last_index(view);
-  // The strips of all show the same indexes, the newest.
+  // All strips show the same, newest indexes.
   const std::uint64_t first = last > layout.cells ? last - layout.cells + 1 : 1;
   const sim::NodeView* leader = view.node(view.leader);
   for (const sim::NodeView& node : view.nodes) draw_card(c, node, leader, first);

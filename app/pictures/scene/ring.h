@@ -1,5 +1,5 @@
-// The ring: nodes on an ellipse, messages flying on two lanes per link, cuts, partitions, what each
-// node believes beside it. A pure function of view, selection and place.
+// The ring view: nodes on an ellipse, each with a card of text beside it, and messages on two lanes
+// for each link. The picture depends only on the view and the input.
 #pragma once
 
 #include <map>
@@ -29,38 +29,38 @@ struct RingLayout;
 
 struct RingInput {
   Box stage;
-  // Where everything stands now, while nodes move to other places; null: as layout_ring() has it.
+  // The current layout while nodes move to new places; null: use layout_ring().
   const RingLayout* layout = nullptr;
-  bool small = false;  // the sizes of a window below 70 em
+  bool small = false;  // use the sizes for a window narrower than 70 em
   Target selected, hovered;
   bool keyboard_focus = false;  // the selection was made with the keyboard
   bool show_heartbeat_replies = false;
-  // Roles and one large sentence, without disks, strips and figures.
+  // The story view shows roles and one large sentence, without disks, logs and indexes.
   bool story = false;
   bool inbox = false;     // messages wait beside their receivers instead of flying
-  bool all_held = false;  // nothing arrives by itself, so that no link needs to say it
-  // How far messages have flown, from 0 to 1, that wait when they are there.
+  bool all_held = false;  // all links are held, so none gets a pause sign
+  // How far each held message has flown towards the place where it waits, from 0 to 1.
   std::map<std::uint64_t, float> departed;
   std::vector<LostMessage> lost;
-  // Share of a tick that has passed at each node since its last one; makes the timer arcs run
-  // evenly.
+  // The part of a tick that has passed since each node's last tick. It makes the timers run
+  // smoothly.
   std::map<NodeId, float> tick_share;
   Told told;
   bool labels = true;
   bool jumps = false;             // reduced motion: messages go in ten steps, arcs by whole ticks
-  std::vector<NodeId> broken;     // nodes between which a property does not hold
-  std::vector<NodeId> differing;  // from another run
-  NodeId differs_first;           // of these: where the runs part
+  std::vector<NodeId> broken;     // the nodes involved in a violation
+  std::vector<NodeId> differing;  // nodes that differ from another run
+  NodeId differs_first;           // the one where the runs first differ
 };
 
-// A place that answers to the mouse: a disc, or a lane of some width.
+// An area for the mouse: a disc, or a lane of some width.
 struct HitRegion {
   Target target;
   bool is_lane = false;
   Point a, b;       // a: centre of a disc
   float reach = 0;  // radius, or half the width
 };
-// The last region that holds the point: what is drawn later lies on top.
+// Returns the target of the last region that contains the point, because that one lies on top.
 Target hit(const std::vector<HitRegion>& regions, Point p);
 
 struct RingLayout {
@@ -69,22 +69,20 @@ struct RingLayout {
   Point centre;
   float rx = 0, ry = 0;
   std::map<NodeId, Point> places;
-  std::vector<Island> islands;  // of a cut network; empty: it is whole, or drawn with all details
+  std::vector<Island> islands;  // only in the story view of a partitioned network
   std::uint64_t cells = 8;      // of the strip in a card
   bool figures = true;          // there is room for commit and applied in a card
-  bool below = false;  // cards are small and lie below their nodes: the stage is narrow and high
-  // Room for the longest role, too.
+  bool below = false;           // cards lie below their nodes, because the stage is narrow and high
+  // Wide enough for the strip and for the longest role.
   float card_width() const {
     const float strip = static_cast<float>(cells) * (cell_w + 2) - 2;
     return strip > 92 ? strip : 92;
   }
 };
-// Everything keeps within the stage: crowns below its controls, the lowest node above the
-// narration.
-// `story`: as RingInput has it.
+// Fits the ring between the stage's controls and the narration. RingInput explains the flags.
 RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool story = false);
 
-// Ends of a lane, shifted to the right of its direction and cut at the nodes' rims.
+// A lane between two nodes, shifted to the right of its direction and cut at their rims.
 struct Lane {
   Point from, to;
   Point at(float share) const {
@@ -94,10 +92,10 @@ struct Lane {
 };
 Lane lane(Point p, Point q, float rim, float offset);
 
-// What is on its way, the next due first; what is held has no time and comes last.
+// The messages in the order in which they are due. Held messages come last.
 std::vector<const sim::MessageView*> in_order_of_arrival(const sim::ClusterView& view);
 
-// How far a message has come; a lost one stops half way.
+// How far a message has flown, from 0 to 1.
 float message_share(const sim::MessageView& message, sim::Instant now);
 
 void build_ring(const sim::ClusterView& view, const RingInput& input, const Theme& theme,

@@ -1,4 +1,4 @@
-// What stands beside each node of the ring.
+// The cards: the text beside each node of the ring.
 #include <algorithm>
 #include <cmath>
 
@@ -62,7 +62,7 @@ void draw_just_printed(const RingContext& c, const sim::NodeView& node, float x,
   c.list.text(from, y, line, style);
 }
 
-// What is left of a node that is down, in as many words as there is room for.
+// Says what the disk of a crashed node keeps, in the longest form that fits.
 std::string down_note(const RingContext& c, const sim::NodeView& node, float room) {
   if (node.unknown.term.is_covered() || node.unknown.last.is_covered()) return tr("disk keeps ?");
   const std::uint64_t held =
@@ -102,7 +102,7 @@ bool has_inbox(const RingContext& c, NodeId node) {
   });
 }
 
-// Role and strip, below the node.
+// Draws the role and the strip below the node.
 void draw_card_below(const RingContext& c, const sim::NodeView& node, const sim::NodeView* leader,
                      std::uint64_t first) {
   const RingLayout& g = c.layout;
@@ -115,7 +115,7 @@ void draw_card_below(const RingContext& c, const sim::NodeView& node, const sim:
   draw_strip(c.pen(), p.x - w / 2, y + 7, node, leader, first, g.cells, g.cell_w, g.cell_h);
 }
 
-// On an island the picture says who leads and who follows; the words tell the rest.
+// On an island, only roles other than leader and follower get a label.
 void draw_island_card(const RingContext& c, const sim::NodeView& node) {
   if (node.state == NodeState::kUp &&
       (node.role == RoleName::kFollower || node.role == RoleName::kLeader))
@@ -125,12 +125,12 @@ void draw_island_card(const RingContext& c, const sim::NodeView& node) {
               {.size = 13, .color = c.t.ink2, .anchor = Anchor::kMiddle});
 }
 
-// The role, and one line that says how it came to that.
+// Draws the role, and one line that explains it.
 void draw_story_card(const RingContext& c, const sim::NodeView& node) {
   const Point p = c.layout.places.at(node.id);
   const RingLayout& g = c.layout;
   const bool left = on_left(c, node.id);
-  // Beyond the rings of a leader that is chosen.
+  // Leave room for the rings of a selected leader.
   const float beside = g.r + std::max(g.card_gap - 8, 24.0f);
   const float x = left ? p.x - beside : p.x + beside;
   const float y = card_baseline(c, node.id);
@@ -144,9 +144,8 @@ void draw_story_card(const RingContext& c, const sim::NodeView& node) {
     const bool told = members != nullptr && !members->voters.empty();
     const std::size_t of = told ? members->voters.size() : c.view.nodes.size();
     const std::uint64_t votes = node.votes_arrived;
-    // Fewer elect nobody: a vote was given twice, or a trace does not tell it. Behind a change of
-    // members nobody knows how many there were.
-    // Who is in a later term has a newer vote, and the old one is forgotten.
+    // Show the count only if it is a majority; a trace may omit votes. It is also misleading after
+    // a change of members, or once a node has moved on to a later term.
     const bool covered =
         std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
                     [](const sim::NodeView& one) { return one.unknown.vote.is_covered(); });
@@ -180,7 +179,7 @@ void draw_story_card(const RingContext& c, const sim::NodeView& node) {
 
 }  // namespace
 
-// Where many stand, there is no room beside the highest and the lowest: their words lie inside.
+// A crowded ring has no room beside the top and bottom nodes, so their cards lie inside it.
 bool inner_card(const RingContext& c, NodeId node) {
   return crowded(c) && std::abs(c.layout.places.at(node).x - c.layout.centre.x) < c.layout.r;
 }
@@ -203,7 +202,7 @@ void draw_yours(const RingContext& c, NodeId node) {
   c.list.text(p.x, y + 4.6f, word, style);
 }
 
-// Role, disk, strip and figures, on the outer side of the node.
+// Draws the role, disk, strip and indexes on the outer side of the node.
 void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeView* leader,
                std::uint64_t first) {
   if (!c.layout.islands.empty()) return draw_island_card(c, node);
@@ -235,13 +234,13 @@ void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeV
     if (node.pending_epochs > 0)
       list.arc(disk_x - 31, y - 5, 5, 20, 280, c.pen().rounded(c.t.ink, 2.2f));
   }
-  // The queue has the place of strip and figures.
+  // The inbox takes the place of the strip and the indexes.
   if (c.input.inbox && has_inbox(c, node.id)) return;
   draw_strip(c.pen(), x0, y + 10, node, leader, first, g.cells, g.cell_w, g.cell_h);
   const float base = y + g.cell_h + 28;
   if (node.state == NodeState::kDown && node.unknown.disk) return;
   if (node.state == NodeState::kDown) {
-    // Longer than the card: it goes on outwards, where nothing stands.
+    // The note may be longer than the card. It extends outwards, where there is room.
     const float room = left ? x0 + w - c.input.stage.x - 8 : c.input.stage.right() - x0 - 8;
     const std::string note = down_note(c, node, room);
     const Style word{.size = 13, .color = c.t.ink3};
@@ -278,7 +277,7 @@ void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeV
   } else {
     const float end = draw_pips(c.pen(), x0, base + 22, pips) + 12;
     const Style style{.size = 13, .color = c.t.ink2};
-    // At the left the node is in the way; the pips say it, too.
+    // On the left side, omit the text if it would run into the node.
     if (!left || end + list.width(words, style) < p.x - g.r - 8)
       list.text(end, base + 26, words, style);
   }

@@ -1,5 +1,5 @@
-// The inbox view: while time stands, what is on its way waits beside its receiver, the next due on
-// top, so that one chooses what arrives.
+// The inbox view: while time is stopped, messages wait in a list beside their receiver, with the
+// next one on top. The user chooses which one arrives.
 #include <algorithm>
 
 #include "app/pictures/scene/ring_parts.h"
@@ -32,7 +32,7 @@ Box inbox_place(const RingContext& c, NodeId node, std::size_t rows) {
   const float room = left ? near - c.input.stage.x - 6 : c.input.stage.right() - near - 6;
   const float w = std::min(wish, std::max(90.0f, room));
   const float h = row * static_cast<float>(rows) + 8;
-  // Below the line with the role; never below the narration.
+  // The list lies below the role, and stays above the narration.
   const sim::NodeView* view = c.view.node(node);
   const bool follows = view->role == sim::RoleName::kFollower && view->state == sim::NodeState::kUp;
   // In the story view, all nodes except followers have a second line.
@@ -61,7 +61,7 @@ void draw_inboxes(const RingContext& c) {
   for (const sim::NodeView& node : c.view.nodes) {
     const std::vector<const MessageView*> queue = queue_of(c.view, node.id);
     if (queue.empty()) continue;
-    // The chosen one is always among those shown.
+    // Scroll the list so that the selected message is visible.
     const auto chosen = std::find_if(queue.begin(), queue.end(), [&](const MessageView* message) {
       return c.input.selected.kind == Target::Kind::kMessage &&
              c.input.selected.message == message->id;
@@ -122,7 +122,7 @@ void draw_inboxes(const RingContext& c) {
                   tr("lost on arrival: {1} is down", node_label(node.id)),
                   {.size = 12, .color = c.t.ink3});
     }
-    // Where the chosen one comes from.
+    // Draw an arrow from the sender of the selected message.
     if (chosen == queue.end()) continue;
     const MessageView& message = **chosen;
     if (message.from.client != 0 || c.layout.places.count(message.from.node) == 0) continue;

@@ -21,7 +21,7 @@ bool parted(const sim::ClusterView& view, NodeId a, NodeId b) {
                      [&](const auto& group) { return holds(group, a) != holds(group, b); });
 }
 
-// Labels are dropped rather than drawn over one another or over a node.
+// Places labels, and omits those that would overlap a node or another label.
 class LabelPlaces {
  public:
   explicit LabelPlaces(const RingContext& c) : c_(c) {
@@ -46,7 +46,7 @@ class LabelPlaces {
 
   void keep_clear(const Box& box) { taken_.push_back(box); }
 
-  // In the middle of a lossy link: only where there is room.
+  // Shows the loss rate in the middle of a link, if there is room.
   void add_share(Point at, const std::string& words) {
     const Style style{
         .size = 13, .color = c_.t.ink2, .face = Face::kMono, .anchor = Anchor::kMiddle};
@@ -69,8 +69,8 @@ class LabelPlaces {
       if (free(box)) return put(box, words, style);
     }
     if (!force) return;
-    // What is chosen has its label in any case: over a message if need be, not over a node or
-    // another label.
+    // A selected message always gets its label. It may cover another message, but should avoid
+    // nodes and labels.
     taken_.resize(nodes_);
     taken_.insert(taken_.end(), labels_.begin(), labels_.end());
     for (const Box& box : {left, below, above}) {
@@ -84,17 +84,17 @@ class LabelPlaces {
   void put(const Box& box, const std::string& words, const Style& style) {
     c_.list.rect({box.x - 3, box.y, box.w + 6, box.h}, 4, {.fill = c_.t.canvas.faded(0.86f)});
     c_.list.text(box.x, box.y + 13, words, style);
-    // With its ground, and a gap to the next one.
+    // Reserve its background, and a gap to the next label.
     labels_.push_back({box.x - 5, box.y - 2, box.w + 10, box.h + 4});
     taken_.push_back(labels_.back());
   }
 
   const RingContext& c_;
   std::vector<Box> taken_, labels_;
-  std::size_t nodes_ = 0;  // the first boxes, of nodes and cards
+  std::size_t nodes_ = 0;  // the number of boxes in taken_ that belong to nodes and cards
 };
 
-// Four pieces of falling opacity behind the message; the way to go is only dotted.
+// Draws a fading trail behind the message, and a dotted line for the rest of its way.
 void draw_trail(const RingContext& c, const Lane& way, float share, Color color) {
   constexpr int kPieces = 4;
   constexpr float kLength = 0.22f;
@@ -137,7 +137,7 @@ constexpr float kLostShare = 0.5f, kCutShare = 0.47f;
 // How far along its way a held message waits.
 constexpr float kHeldShare = 0.86f;
 
-// Whether it is still on its way to where it waits.
+// Draws a held message that is still flying to its waiting place. Returns false for others.
 bool draw_departed(const RingContext& c, const MessageView& message) {
   const auto flown = c.input.departed.find(message.id);
   if (flown == c.input.departed.end() || message.unwritten) return false;
@@ -151,11 +151,11 @@ bool draw_departed(const RingContext& c, const MessageView& message) {
 }
 
 void draw_held(const RingContext& c) {
-  // What waits for its sender's disk stands where it will leave, what is held where it will arrive.
+  // Messages that wait for their sender's disk stand near the sender, held ones near the receiver.
   std::map<std::tuple<sim::Endpoint, sim::Endpoint, bool>, std::vector<const MessageView*>> queues;
   for (const MessageView& message : c.view.messages) {
     if (message.due) continue;
-    // In the inbox view what goes to a node waits beside it.
+    // The inbox view lists messages for a node beside it.
     if (c.input.inbox && message.to.client == 0 && !message.unwritten) continue;
     if (draw_departed(c, message)) continue;
     queues[{message.from, message.to, message.unwritten}].push_back(&message);
@@ -221,7 +221,7 @@ std::vector<Point> outline_of(const RingLayout& layout, const std::vector<NodeId
     for (const Point p : polygon(place->second.x, place->second.y, r, corners)) points.push_back(p);
   }
   if (points.empty()) return points;
-  // Finds their convex hull, one half in each pass.
+  // Find their convex hull, one half in each pass.
   std::sort(points.begin(), points.end(),
             [](Point a, Point b) { return a.x < b.x || (a.x == b.x && a.y < b.y); });
   std::vector<Point> out;
@@ -318,7 +318,7 @@ void draw_links(const RingContext& c) {
       const sim::LinkView* there = link_of(c.view, a, b);
       const bool lossy = there != nullptr && there->quality.loss.numerator > 0;
       if (parted(c.view, a, b) && !c.layout.islands.empty()) {
-        // Water.
+        // There is water between islands, and no line.
       } else if (parted(c.view, a, b)) {
         c.list.line(mesh.at(0), mesh.at(0.3f), {.stroke = color});
         c.list.line(mesh.at(0.7f), mesh.at(1), {.stroke = color});
@@ -354,7 +354,7 @@ void draw_links(const RingContext& c) {
       }
     }
   }
-  // Over the lines, and not over each other.
+  // Draw the loss rates last, so that they lie over the lines.
   LabelPlaces places(c);
   for (const auto& [at, words] : shares) places.add_share(at, words);
 }
@@ -363,12 +363,12 @@ namespace {
 
 bool is_client(const sim::Endpoint& end) { return end.client != 0; }
 
-// A way on which messages fly, and how many.
+// A lane with messages in flight.
 struct Road {
   Lane way;
   std::size_t messages = 0;
-  Color color;           // of the last one
-  bool crowded = false;  // they would hide each other: no trails, and signs small and bare
+  Color color;           // of the last message
+  bool crowded = false;  // the messages would overlap, so they are small and have no trails
 };
 
 struct Flying {
@@ -393,12 +393,12 @@ class Traffic {
       if (message.type == "heartbeat-reply" && !c.input.show_heartbeat_replies) continue;
       const auto road = road_of(message);
       if (!road) continue;
-      // A message that will be lost on the way is due at the middle of its lane and breaks there.
+      // A message that will be lost flies only to the middle of its lane.
       float share = message_share(message, c.view.position.at);
       if (c.input.jumps) share = std::floor(share * 10) / 10;
       if (message.fate == sim::Fate::kLostOnWay) share *= kLostShare;
       flying_.push_back({&message, *road, share});
-      if (!is_heartbeat_type(message.type)) newest_ = &message;  // by id: the last one
+      if (!is_heartbeat_type(message.type)) newest_ = &message;  // messages are sorted by id
     }
     for (Road& road : roads_) {
       const float length =
@@ -419,7 +419,7 @@ class Traffic {
     }
   }
 
-  // `taken`: what is wider than its place answers to the mouse.
+  // Adds to `taken` the boxes of signs that are wider than their hit regions.
   void draw_glyphs(std::vector<Label>& labels, std::vector<Box>& taken) const {
     for (const Flying& one : flying_) {
       const MessageView& message = *one.message;
@@ -427,7 +427,7 @@ class Traffic {
       MessageGlyph glyph = glyph_of(c_, message);
       const Target target = Target::of_message(message.id);
       const bool over = c_.input.hovered == target, chosen = glyph.selected || over;
-      // What a client asks is read nowhere else.
+      // Keep a client's messages at full size, because their text appears nowhere else.
       const bool client = is_client(message.from) || is_client(message.to);
       const bool crowded = roads_[one.road].crowded && !client;
       if (crowded && !chosen) {
@@ -438,10 +438,10 @@ class Traffic {
         c_.list.circle(p.x, p.y, glyph.r + 8, c_.pen().stroked(c_.t.accent.faded(0.6f), 1.5f));
       draw_message(c_.pen(), p.x, p.y, glyph);
       c_.hits.push_back({target, false, p, p, glyph.r + 6.4f});
-      // A request says itself what it is, where there is room.
+      // A request that carries its text needs no label beside it.
       const bool asks = !glyph.label.empty() && is_client(message.from);
       if (asks) {
-        // As wide as so many characters of the even face.
+        // Estimate the width of the text in the monospace font.
         const float w =
             7.8f * static_cast<float>(std::min<std::size_t>(glyph.label.size(), 14)) + 20;
         taken.push_back({p.x - w / 2, p.y - 12, w, 24});
@@ -458,7 +458,7 @@ class Traffic {
   }
 
   std::optional<std::size_t> road_of(const MessageView& message) {
-    // Clients of a node have one place.
+    // All clients of a node share one place.
     const Ends ends{message.from.node, is_client(message.from), message.to.node,
                     is_client(message.to)};
     auto known = numbers_.find(ends);
@@ -478,13 +478,12 @@ class Traffic {
 
   const RingContext& c_;
   std::vector<Road> roads_;
-  std::map<Ends, std::size_t> numbers_;  // of the roads
+  std::map<Ends, std::size_t> numbers_;  // indexes into roads_
   std::vector<Flying> flying_;
   const MessageView* newest_ = nullptr;
 };
 
-// What was lost lately, and where.
-// How far a message came.
+// How far along its lane a lost message is drawn.
 float lost_share(sim::Loss why) {
   switch (why) {
     case sim::Loss::kCut:
@@ -504,7 +503,7 @@ bool at_water(const RingContext& c, const LostMessage& lost) {
          (lost.why == sim::Loss::kCut || lost.why == sim::Loss::kCutMeanwhile);
 }
 
-// Of what the water takes the newest each way stands for all.
+// Between two islands, only the newest lost message in each direction is drawn.
 bool is_newest(const RingContext& c, std::size_t place) {
   const auto island = [&](const sim::Endpoint& end) {
     const auto& all = c.layout.islands;
@@ -533,7 +532,7 @@ std::vector<Point> draw_broken(const RingContext& c, std::vector<Label>& labels)
     draw_message(c.pen(), p.x, p.y, glyph);
     c.list.pop_alpha();
     broken.push_back(p);
-    if (at_water(c, lost)) continue;  // it says why
+    if (at_water(c, lost)) continue;  // the water shows the reason
     const std::string why = words::loss_words(lost.why).text();
     labels.push_back({p,
                       lost.why == sim::Loss::kOnTheWay ? tr("m{1} {2}", lost.id, why)
@@ -548,7 +547,7 @@ std::vector<Point> draw_broken(const RingContext& c, std::vector<Label>& labels)
 void draw_messages(const RingContext& c) {
   std::vector<Label> labels;
   const Traffic traffic(c);
-  // Ways first, so that no trail crosses a glyph.
+  // Draw the trails first, so that none crosses a sign.
   traffic.draw_ways();
   std::vector<Box> wide;
   traffic.draw_glyphs(labels, wide);
@@ -556,7 +555,7 @@ void draw_messages(const RingContext& c) {
   draw_held(c);
   if (c.input.inbox) draw_inboxes(c);
   LabelPlaces places(c);
-  // No label over another message.
+  // A label must not cover another message.
   for (const HitRegion& region : c.hits) {
     if (region.target.kind != Target::Kind::kMessage) continue;
     places.keep_clear(

@@ -1,4 +1,4 @@
-// A ring of more nodes than can have words: a trace may have a thousand.
+// A ring with too many nodes for cards. A trace may have a thousand.
 #include <algorithm>
 #include <cmath>
 
@@ -8,14 +8,14 @@
 namespace scene {
 namespace {
 
-// Below that a role cannot be drawn.
+// The smallest radius at which a role can be drawn.
 constexpr float kLeastGlyph = 12;
 
 bool is_chosen(const RingContext& c, const sim::NodeView& node) {
   return c.input.selected.is_at(node.id) || c.input.hovered.is_at(node.id);
 }
 
-// With its name on the inner side, where no node is.
+// Draws the node in full, with its name on the inner side of the ring.
 void draw_named(const RingContext& c, const sim::NodeView& node) {
   const Point p = c.layout.places.at(node.id);
   NodeGlyph glyph = glyph_of(node, std::max(c.layout.r, kLeastGlyph));
@@ -39,7 +39,7 @@ RingLayout layout_multitude(const sim::ClusterView& view, Box stage) {
   g.rx = std::clamp(stage.w / 2 - beside, 40.0f, 2 * g.ry);
   g.centre = {stage.x + stage.w / 2, stage.y + above + g.ry};
   const auto n = static_cast<float>(view.nodes.size());
-  // As far as they are from each other at the ends of an ellipse, where they are nearest.
+  // The radius follows from the spacing where the nodes are closest, at the ends of the ellipse.
   g.r = std::clamp(2.6f * std::min(g.rx, g.ry) / n, 1.2f, 14.0f);
   g.rim = g.r / 2;
   g.message_r = std::clamp(g.r, 3.0f, 8.0f);

@@ -1,4 +1,4 @@
-// What ring.cc and ring_links.cc share.
+// What the files of the ring view share.
 #pragma once
 
 #include "app/pictures/scene/ring.h"
@@ -20,7 +20,7 @@ Point client_place(const RingContext& c, NodeId node);
 bool holds(const std::vector<NodeId>& nodes, NodeId id);
 // The sign of the result says on which side of the line from a to b the point p lies.
 float side_of(Point a, Point b, Point p);
-// The convex outline around circles of radius `r` at the nodes. Each circle has so many corners.
+// The convex outline of circles around the nodes. Each circle is a polygon of `corners` points.
 std::vector<Point> outline_of(const RingLayout& layout, const std::vector<NodeId>& nodes, float r,
                               int corners);
 // Returns null if the view has no such link.
@@ -30,22 +30,21 @@ float card_baseline(const RingContext& c, NodeId node);
 // "2 requests wait".
 std::string waiting_words(std::size_t requests);
 bool on_left(const RingContext& c, NodeId node);
-// The words beside a node may go down to `y` without lying over the next one.
+// True if the node's card can reach down to `y` without covering the next node.
 bool has_room_down_to(const RingContext& c, NodeId node, float y);
-// More nodes than have room for a card each.
+// True if there is no room for a card beside every node.
 bool crowded(const RingContext& c);
-// The words of this one lie inside the ring.
+// True if this node's card lies inside the ring.
 bool inner_card(const RingContext& c, NodeId node);
 // The strips show the indexes from `first` on.
 void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeView* leader,
                std::uint64_t first);
-// Where the words of a node lie that has them inside the ring or below itself; nullopt: it has a
-// card.
+// The box of a card that lies inside the ring or below its node; nullopt for a card at the side.
 std::optional<Box> inner_words(const RingContext& c, const sim::NodeView& node);
-// That it runs the user's own program, at its lower rim; nothing of others.
+// Draws a badge on the node's lower rim if it runs the user's own program.
 void draw_yours(const RingContext& c, NodeId node);
-// So many that none has room for words. They are points, with names for the leader and who is
-// chosen; links are not drawn.
+// True if there are too many nodes for cards. They are drawn as dots without links, and only the
+// leader and the selected node have names.
 bool is_multitude(const sim::ClusterView& view);
 RingLayout layout_multitude(const sim::ClusterView& view, Box stage);
 void draw_multitude(const RingContext& c);
@@ -53,11 +52,11 @@ void draw_regions(const RingContext& c);
 void draw_links(const RingContext& c);
 void draw_wall(const RingContext& c);
 void draw_messages(const RingContext& c);
-// What a node is, and no more.
+// The node's glyph, without its timer and selection.
 NodeGlyph glyph_of(const sim::NodeView& node, float r);
 MessageGlyph glyph_of(const RingContext& c, const sim::MessageView& message);
 void draw_inboxes(const RingContext& c);
-// Nothing arrives between nodes unless somebody lets it.
+// True if all links between nodes are held.
 bool all_links_wait(const RingContext& c);
 
 }  // namespace scene

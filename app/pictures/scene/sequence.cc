@@ -15,13 +15,13 @@ namespace {
 
 using sim::FactKind;
 
-constexpr std::size_t kMostArrows = 4000;  // more in sight than anybody can follow
+constexpr std::size_t kMostArrows = 4000;  // nobody can follow more than this
 constexpr float kDim = 0.3f, kDimLabel = 0.55f;
-constexpr float kCell = 24;          // places are looked up by squares of it
-constexpr float kMostRadius = 12;    // of a sign that has its place
+constexpr float kCell = 24;          // the cell size of the grid that finds free places
+constexpr float kMostRadius = 12;    // of a sign in that grid
 constexpr float kRoomForWords = 44;  // between two lines
-constexpr float kRoomForArrow = 6;   // upright, among those that are under way at once
-constexpr float kRoomForSign = 45;   // a square of it, with what lies around the sign
+constexpr float kRoomForArrow = 6;   // height for each arrow that is in flight at once
+constexpr float kRoomForSign = 45;   // the side of the square that a sign needs
 
 std::vector<LineState>::const_iterator state_after(const std::vector<LineState>& line,
                                                    sim::Instant at) {
@@ -36,16 +36,15 @@ struct Seen {
   bool thin = false;  // one of a crowd
 };
 
-// Where more are under way at once than can be told apart, arrows are thin and have no signs: who
-// wants to read them zooms in. Decided for each tick of sending, so that what is over keeps its
-// look while the picture moves on.
+// Makes arrows thin and omits their signs where too many are in flight at once. It decides for each
+// tick of sending, so that old arrows keep their look while the picture scrolls.
 class Crowd {
  public:
-  // Room for `at_once` under way, and for the signs of `sent` in a tick.
+  // There is room for `at_once` arrows in flight, and for `sent` signs in each tick.
   Crowd(std::vector<Seen>& seen, float at_once, float sent, sim::Instant now)
       : seen_(seen), most_at_once_(at_once), most_sent_(sent), now_(now) {}
 
-  // The next arrow by time, before it is seen, if it is.
+  // Call this for each arrow in time order, before adding it to `seen`.
   void count(const Arrow& arrow) {
     const std::uint64_t tick = arrow.sent.millis / 1000;
     if (tick != tick_) end_tick();
@@ -56,7 +55,7 @@ class Crowd {
       ended_ += 1;
       flights_ += flight;
     } else if (ended_ > 0) {
-      flight = std::max(flight, flights_ / ended_);  // it will be as long as the others
+      flight = std::max(flight, flights_ / ended_);  // assume that it takes as long as the others
     }
     at_once_ += flight;
     sent_ += 1;
@@ -72,9 +71,9 @@ class Crowd {
   float most_at_once_, most_sent_;
   sim::Instant now_;
   std::uint64_t tick_ = 0;
-  float sent_ = 0, at_once_ = 0;   // of the tick: arrows, and the sum of their ticks under way
-  float ended_ = 0, flights_ = 0;  // the same of all that have ended
-  std::size_t next_ = 0;           // the first of the tick in `seen_`
+  float sent_ = 0, at_once_ = 0;   // in this tick: the arrows, and their total flight time
+  float ended_ = 0, flights_ = 0;  // the same for all arrows that have ended
+  std::size_t next_ = 0;           // the index in `seen_` of this tick's first arrow
 };
 
 class Picture {
@@ -118,7 +117,7 @@ class Picture {
   float zoom() const { return g_.plot.w / static_cast<float>(g_.ticks); }
   bool has_room_for_words() const { return g_.step >= kRoomForWords; }
   float x(sim::Instant at) const { return g_.x_of(in_.axis->place_of(at)); }
-  // Where the line of a node lies; null: it has none, as a client.
+  // The y of a node's line, or null for a client.
   const float* row(NodeId node) const {
     for (const auto& [other, y] : rows_) {
       if (other == node) return &y;
@@ -140,7 +139,7 @@ class Picture {
                {.fill = t_.select.faded(0.45f)});
   }
 
-  // What somebody did to the disks, as upright lines.
+  // Draws the user's commands as vertical lines.
   void draw_commands() {
     const float top = g_.plot.y + 6, foot = g_.plot.bottom();
     float label_end = g_.plot.x - 100;
@@ -164,7 +163,7 @@ class Picture {
   }
 
   void draw_axis() {
-    // A label every so many ticks that they keep apart.
+    // Choose a step that keeps the labels apart.
     double every = 1;
     const double steps[] = {0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 5000, 10000};
     for (const double step : steps) {
@@ -176,7 +175,7 @@ class Picture {
     const Style style{.size = 13, .color = t_.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle};
     float end = -1e9f;
     for (std::uint64_t at = first, n = 0; at <= to_.millis && n < 400; at += whole, ++n) {
-      // A long fold has a thousand ticks of the axis and no room for one.
+      // Skip the ticks inside a fold, which has no room for labels.
       const TimeAxis::Fold* inside = nullptr;
       for (const TimeAxis::Fold& fold : in_.axis->folds()) {
         if (at > fold.from.millis && at < fold.to.millis) inside = &fold;
@@ -253,13 +252,13 @@ class Picture {
     const Point a{x(arrow.sent), ya};
     Point b{x(arrow.ended), yb};
     if (arrow.end == 0) {
-      // On its way, or its end is not told: as far as half a tick has brought it.
+      // It is in flight, or its end is unknown. Draw at most half a tick of its way.
       const std::uint64_t since =
           in_.now > arrow.sent ? std::min<std::uint64_t>((in_.now - arrow.sent).millis, 500) : 0;
       b.x = x({arrow.sent.millis + since});
       b.y = ya + (yb - ya) * 0.5f * static_cast<float>(since) / 500;
     } else if (arrow.lost) {
-      // Lost at once at a cut, or somewhere on the way.
+      // A lost message ends half way. If it was lost at once, give its arrow some length.
       if (arrow.ended.millis < arrow.sent.millis + 40) b.x = x({arrow.sent.millis + 240});
       b = {a.x + (b.x - a.x) * 0.5f, a.y + (b.y - a.y) * 0.5f};
     }
@@ -269,7 +268,7 @@ class Picture {
   void draw_arrows() {
     const auto& arrows = in_.model->arrows();
     const auto sent_before = [](const Arrow& arrow, sim::Instant at) { return arrow.sent < at; };
-    // Whole ticks, so that all that was sent in them is counted.
+    // Use whole ticks, so that Crowd counts everything that was sent in them.
     const std::uint64_t early =
         (from_.millis - std::min(from_.millis, in_.model->longest_flight().millis + 500)) / 1000;
     const std::uint64_t late = to_.millis / 1000 + 1;
@@ -294,15 +293,14 @@ class Picture {
     crowd.end_tick();
     for (Seen& seen : seen_) {
       const Arrow& arrow = *seen.arrow;
-      // What is chosen, pointed at or a cause stands out of the crowd.
+      // Arrows that are selected, hovered or highlighted are never thin.
       if (marked(arrow) || hovered(arrow) || (in_.lit != nullptr && on(arrow))) seen.thin = false;
       draw_arrow(seen);
     }
   }
 
-  // A glyph that finds no free place on its arrow is left out, the least telling first: the arrow
-  // itself stays, and its colour tells the term. Signs and words of the lines have their places
-  // already.
+  // Places the signs on the arrows, the most important first. A sign that finds no free place is
+  // omitted. The marks and labels on the lines are already placed.
   void draw_messages() {
     if (zoom() < 26) return;
     const auto rank = [this](const Arrow& arrow) {
@@ -316,7 +314,7 @@ class Picture {
     }
   }
 
-  // Whether a disc there touches no other glyph and no words; then the place is taken.
+  // Reserves a disc and returns true, unless it touches another sign or a label.
   bool take_place(Point p, float r) {
     const float far = r + kMostRadius;
     const std::size_t left = column_of(p.x - far), right = column_of(p.x + far),
@@ -358,7 +356,7 @@ class Picture {
     taken_.push_back(box);
   }
 
-  // What lies beyond the stage counts to its outermost cells.
+  // Points outside the stage belong to its outermost cells.
   static std::size_t cell_of(float from, float at, std::size_t count) {
     const float place = (at - from) / kCell;
     return place <= 0 ? 0 : std::min(count - 1, static_cast<std::size_t>(place));
@@ -422,7 +420,7 @@ class Picture {
   }
 
   void draw_glyph(const Arrow& arrow, Point a, Point b) {
-    // Near the far end when the arrow crosses another line.
+    // If the arrow crosses another line, put the sign near its far end.
     const bool crosses = std::abs(b.y - a.y) > g_.step * 1.2f;
     const float wanted = arrow.end == 0 ? 1 : crosses && !arrow.lost ? 0.8f : 0.5f;
     const bool bare = zoom() < 60 || !has_room_for_words();
@@ -447,7 +445,7 @@ class Picture {
     if (faint) list_.pop_alpha();
   }
 
-  // From which zoom on a kind of mark is shown.
+  // The smallest zoom at which a kind of mark is shown.
   static float shown_from(FactKind kind) {
     switch (kind) {
       case FactKind::kCrash:
@@ -463,7 +461,7 @@ class Picture {
       case FactKind::kConfig:
         return 22;
       case FactKind::kDurable:
-        return 130;  // a tenth of a tick behind its append
+        return 130;  // it comes a tenth of a tick after its append
       default:
         return 56;
     }
@@ -601,7 +599,7 @@ class Picture {
     }
   }
 
-  // The chosen fact wears the selection's arcs, wherever it happened.
+  // Marks the selected fact on its node's line.
   void draw_chosen() {
     if (in_.selected.kind != Target::Kind::kFact) return;
     const sim::Fact* fact = find_fact(*in_.facts, in_.selected.fact);
@@ -634,7 +632,7 @@ class Picture {
                {.stroke = t_.accent.faded(0.7f), .width = 1.6f * t_.line});
   }
 
-  // What each node is now, or was where the picture ends that looks at the past.
+  // Draws each node at the left, in its state at the right edge of the picture.
   void draw_nodes() {
     const float cx = in_.stage.x + (in_.small ? 26.0f : 38.0f);
     const sim::Instant edge =
@@ -672,8 +670,8 @@ class Picture {
   sim::Instant from_, to_;
   std::vector<Seen> seen_;  // drawn, in order of sending
   std::vector<Box> taken_;  // by labels
-  // Glyphs that have their place, and words, by cells of the stage: each has the last one that lies
-  // in it, and from that the one before it: numbers from 1, 0 is none.
+  // The grid of placed signs and labels. Each cell has a linked list of each, newest first. A link
+  // is an index plus 1, and 0 ends the list.
   struct Placed {
     Point at;
     float r;
@@ -690,7 +688,7 @@ class Picture {
   std::vector<Spot> spots_;
   std::size_t columns_ = 1, rows_of_cells_ = 1;
   std::vector<Cell> cells_;
-  std::map<NodeId, float> small_mark_;  // where the last one ends
+  std::map<NodeId, float> small_mark_;  // x of each node's last append or sync mark
 };
 
 }  // namespace

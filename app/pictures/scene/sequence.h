@@ -1,5 +1,5 @@
-// The run as a space-time picture: a line per node, time to the right, a slanted arrow per message,
-// elections, commits, crashes and syncs on the lines. A pure function of model, span and selection.
+// The sequence view: a line for each node with time running to the right, and an arrow for each
+// message. Marks on the lines show elections, commits, crashes and syncs.
 #pragma once
 
 #include <functional>
@@ -15,31 +15,31 @@ namespace scene {
 struct SequenceInput {
   Box stage;
   bool small = false;
-  bool below = false;                    // under another view: no controls lie over its head
+  bool below = false;                    // it lies under another view, so no controls cover its top
   const SequenceModel* model = nullptr;  // never null
   const std::deque<sim::Fact>* facts = nullptr;  // never null; what the model was made from
   const TimeAxis* axis = nullptr;                // never null
-  std::vector<NodeId> nodes;                     // rows, from above
+  std::vector<NodeId> nodes;                     // the rows, from the top
   double left = 0;                               // place on the axis at the left edge
-  double ticks = 16;                             // places across the view, above 0
+  double ticks = 16;                             // the length of axis that is shown, above 0
   sim::Instant now;
   Target selected, hovered;
   bool show_heartbeat_replies = false;
-  // Facts that are lit, ascending; the rest is dimmed. Null: everything is lit.
+  // The ids of highlighted facts, ascending; the others are dimmed. Null: nothing is dimmed.
   const std::vector<std::uint64_t>* lit = nullptr;
-  // What the chosen fact is called.
+  // Gives the label of the selected fact.
   std::function<words::Phrase(const sim::Fact&)> words;
-  std::function<bool(const sim::Fact&)> hides;  // facts without a mark; empty: none
+  std::function<bool(const sim::Fact&)> hides;  // true: the fact gets no mark; may be empty
 };
 
 struct SequenceLayout {
   Box plot;        // lines and arrows
-  float row0 = 0;  // of the first line
+  float row0 = 0;  // y of the first line
   float step = 0;  // from line to line
   float r = 18;    // of the discs at the left
   double left = 0, ticks = 1;
 
-  // Places on the axis to scene units and back: two inverse functions.
+  // Convert places on the axis to scene units, and back.
   float x_of(double place) const;
   double place_at(float x) const;
 };

@@ -9,14 +9,14 @@ namespace {
 
 using sim::FactKind;
 
-// A span in which nothing but heartbeats went on is folded from this length on, but for its rims.
+// A quiet span is folded if more than kQuiet remains after leaving kRim unfolded at each end.
 constexpr std::uint64_t kQuiet = 4000, kRim = 1000;  // thousandths of a tick
 
 bool is_folded(sim::Instant from, sim::Instant to) {
   return to.millis > from.millis + kQuiet + 2 * kRim;
 }
 
-// Worth a mark of its own on the node's line; sends and receipts are the ends of arrows.
+// True if the fact gets a mark on its node's line. Sends and receipts are the ends of arrows.
 bool is_mark(const sim::Fact& fact) {
   switch (fact.kind) {
     case FactKind::kNote:
@@ -114,7 +114,7 @@ void SequenceModel::take(const sim::Fact& fact) {
       now.role = fact.core.role;
       break;
     default:
-      // Of the first fact that is kept: it did not begin there.
+      // Older facts may have been dropped, so take the role from the first one that is kept.
       if (line.empty()) now.role = fact.role;
       break;
   }
@@ -143,7 +143,7 @@ void SequenceModel::forget(const std::deque<sim::Fact>& facts) {
   while (!busy_.empty() && busy_.front() < first_) busy_.pop_front();
   while (!gaps_.empty() && gaps_.front().from < first_) gaps_.pop_front();
   for (auto& [node, line] : lines_) {
-    // The state in which the kept part begins stays.
+    // Keep the state that holds at the first remaining fact.
     auto keep = std::find_if(line.begin(), line.end(),
                              [&](const LineState& state) { return state.from > first_; });
     if (keep != line.begin()) line.erase(line.begin(), keep - 1);

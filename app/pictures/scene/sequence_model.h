@@ -1,5 +1,5 @@
-// What the sequence view draws, picked out of the facts once and kept in small pieces, so that
-// twenty thousand facts cost a frame no more than those in sight.
+// The data of the sequence view. It is extracted from each fact once, so that a frame costs only as
+// much as the facts in sight.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@
 
 namespace scene {
 
-// What a node is from `from` on, until the next.
+// A node's state from `from` until the next LineState.
 struct LineState {
   sim::Instant from;
   raft::Term term;
@@ -28,14 +28,14 @@ struct LineState {
 struct Arrow {
   std::uint64_t message = 0;
   std::uint64_t send = 0;  // fact
-  std::uint64_t end = 0;   // fact; 0: not told, or still under way
+  std::uint64_t end = 0;   // fact; 0: unknown, or still in flight
   NodeId from, to;         // clients have none
-  raft::Term term;         // that it carries
+  raft::Term term;         // the message's term
   sim::Instant sent, ended;
   bool lost = false;
   bool heartbeat = false;  // or its answer
   bool answer = false;
-  // What its sign shows, taken from the fact of its send.
+  // The contents of its sign, taken from the send fact.
   std::string_view type;  // as sim::Fact::message_type
   Answer says = Answer::kRequest;
   std::string label;
@@ -52,8 +52,7 @@ struct Mark {
 
 class SequenceModel {
  public:
-  // Takes over what is new and lets go what is no longer kept. Cost: in proportion to the new
-  // facts; all of them when time went back.
+  // Adds the new facts and drops those that are no longer kept. Starts over if time went back.
   void update(const std::deque<sim::Fact>& facts);
 
   const std::map<NodeId, std::vector<LineState>>& lines() const { return lines_; }
@@ -61,10 +60,10 @@ class SequenceModel {
     return std::span(arrows_).subspan(arrows_old_);
   }
   const std::deque<Mark>& marks() const { return marks_; }        // by instant
-  const std::deque<Mark>& commands() const { return commands_; }  // what somebody did
+  const std::deque<Mark>& commands() const { return commands_; }  // by instant
   // Instants at which something besides heartbeats happened, ascending.
   const std::deque<sim::Instant>& busy() const { return busy_; }
-  // Neighbours among them that lie so far apart that an axis folds what is between, ascending.
+  // Pairs of neighbours in busy() that are far enough apart for the axis to fold, ascending.
   struct Gap {
     sim::Instant from, to;
   };
@@ -78,11 +77,11 @@ class SequenceModel {
   void forget(const std::deque<sim::Fact>& facts);
 
   std::map<NodeId, std::vector<LineState>> lines_;
-  // Side by side, since each frame looks at hundreds. Those in front that are no longer kept go
-  // when they are as many as the others.
+  // This is a vector because each frame reads hundreds of arrows. The first `arrows_old_` are no
+  // longer needed, and are erased once they are more than half.
   std::vector<Arrow> arrows_;
   std::size_t arrows_old_ = 0;
-  std::uint64_t arrows_gone_ = 0;                  // before the first of the vector
+  std::uint64_t arrows_gone_ = 0;                  // the number of arrows erased so far
   std::map<std::uint64_t, std::uint64_t> flying_;  // message to the number of its arrow
   std::deque<Mark> marks_, commands_;
   std::deque<sim::Instant> busy_;
@@ -92,8 +91,8 @@ class SequenceModel {
   std::uint64_t last_ = 0;  // id of the newest fact seen
 };
 
-// Time along the view. Spans in which nothing but heartbeats went on are folded: they take as much
-// room as kFoldTicks. Places are kept as doubles, in ticks of the folded axis.
+// The time axis. A span with nothing but heartbeats is folded to a length of kFoldTicks. A place is
+// a position on the folded axis, in ticks.
 class TimeAxis {
  public:
   struct Fold {
@@ -103,7 +102,7 @@ class TimeAxis {
   TimeAxis() = default;
   TimeAxis(const SequenceModel& model, sim::Instant now, bool fold);
 
-  // Two inverse functions, but for what lies within a fold.
+  // These are inverse functions, apart from rounding inside a fold.
   double place_of(sim::Instant at) const;
   sim::Instant instant_at(double place) const;
   const std::vector<Fold>& folds() const { return folds_; }

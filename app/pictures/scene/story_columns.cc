@@ -8,9 +8,9 @@
 namespace scene {
 namespace {
 
-constexpr float kAgreed = 0.64f;      // of the others' width: where all agree there is less to see
-constexpr float kWidest = 330;        // more says no more
-constexpr std::uint64_t kNewest = 5;  // never fold
+constexpr float kAgreed = 0.64f;      // relative width of a column on which all nodes agree
+constexpr float kWidest = 330;        // a wider card would show nothing more
+constexpr std::uint64_t kNewest = 5;  // this many of the newest entries fold last
 constexpr std::size_t kMostBlocks = 4;
 constexpr float kLeastBlock = 64;
 
@@ -34,12 +34,12 @@ bool agreed(const sim::ClusterView& view, std::uint64_t index) {
   return same_term(view, index);
 }
 
-// The entries up to `end`, a block for each term. Terms only grow along a log, so that each border
-// is found by halving; of many the oldest are one.
+// Folds the entries up to `end` into one block for each term. Terms only grow along a log, so a
+// binary search finds each border. If there are many terms, the oldest share a block.
 std::vector<StoryColumn> blocks(const sim::NodeView& node, std::uint64_t end) {
   std::vector<StoryColumn> out;
   std::uint64_t last = end;
-  // What a snapshot holds is a block of its own.
+  // The entries in a snapshot get their own block.
   const std::uint64_t compacted = node.first.value > 1 ? std::min(end, node.first.value - 1) : 0;
   while (last > compacted && out.size() + 1 < kMostBlocks) {
     const raft::Term term = term_at(node, last);
@@ -107,7 +107,7 @@ std::vector<StoryColumn> story_columns(const sim::ClusterView& view,
   const sim::NodeView* longest = longest_log(view);
   if (last == 0 || longest == nullptr) return {};
 
-  // However many differ, no more cards than have room.
+  // Fold the entries that have no room for a card, even if logs differ there.
   const auto fit = static_cast<std::uint64_t>(std::max(1.0f, room.width / room.least));
   std::uint64_t folded = std::max(last > fit ? last - fit : 0, longest->first.value - 1);
   std::uint64_t oldest_gone = last;

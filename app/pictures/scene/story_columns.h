@@ -1,4 +1,4 @@
-// Which entries stand alone, and which fold.
+// Decides which entries get their own column in the story view, and which are folded into blocks.
 #pragma once
 
 #include <cstdint>
@@ -10,22 +10,23 @@
 namespace scene {
 
 struct ColumnRoom {
-  float width = 0;   // for all of them
-  float least = 84;  // below it no words fit into a card
+  float width = 0;   // for all columns
+  float least = 84;  // the narrowest card that can hold text
 };
-// Left to right, from 0 on.
+// Returns the columns from left to right, starting at x = 0.
 std::vector<StoryColumn> story_columns(const sim::ClusterView& view,
                                        const std::vector<GoneEntry>& gone, const ColumnRoom& room);
 
-// Whether no log contradicts another there, as far as each of them reaches.
+// True if no two logs conflict in this column.
 bool agree_on(const sim::ClusterView& view, const StoryColumn& column);
 
-// Entries next to each other in one log that look alike: of a term, and as safe as each other.
+// Adjacent entries of one log that have the same term and state.
 struct StoryPiece {
   std::uint64_t first = 0, last = 0;
   CellView cell;
 };
-// What a node has in a column. The last of `most` pieces has the rest, of several terms: term 0.
+// Splits a node's entries in a column into at most `most` pieces. If the last piece has to take all
+// the rest, its term is 0.
 std::vector<StoryPiece> pieces_of(const sim::NodeView& node, const sim::NodeView* leader,
                                   const StoryColumn& column, std::size_t most);
 

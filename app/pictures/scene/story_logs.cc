@@ -20,11 +20,11 @@ using words::tr;
 
 namespace {
 
-constexpr float kPeek = 17;   // of a replaced card below the one that has its place
+constexpr float kPeek = 17;   // how far a replaced card sticks out below its successor
 constexpr float kWater = 20;  // between islands
 constexpr float kNotes = 160;
 
-// How safe an entry is on a node, in three steps; of a trace nobody knows whether the disk has it.
+// How safe an entry is on a node. kHeld means that it is unknown whether the disk has it.
 enum class Safety : std::uint8_t { kLost, kHeld, kStored, kCommitted };
 
 Safety safety_of(CellState state) {
@@ -42,7 +42,7 @@ Safety safety_of(CellState state) {
   }
 }
 
-// Where there is no room for both, a key gives way to its value: "c…=green".
+// Shortens the key rather than the value if both do not fit: "c…=green".
 std::string fitting(const TextMeasure& measure, const std::string& words, float room,
                     const Style& style) {
   std::string all = shortened(measure, words, room, style);
@@ -60,8 +60,7 @@ std::string span_text(const StoryColumn& column) {
   return grouped(column.first) + "–" + grouped(column.last);
 }
 
-// What is written on the cards of a column. Most logs have the same entry there, which is read and
-// fitted into its card once.
+// The text on a column's cards. Most logs have the same entry there, so it is fitted only once.
 struct StoryLabel {
   raft::EntryPtr entry{};
   std::string text{};
@@ -141,7 +140,7 @@ void StoryDrawing::indexes(const sim::NodeView& node, float mid) {
   figure(layout.applied, node.applied, node.unknown.applied);
 }
 
-// What its entry writes, in letters of `most` or smaller ones.
+// Fits the entry's label into `room`, with a font size of at most `most`.
 void StoryDrawing::fit(StoryLabel& label, float room, float most) const {
   const std::string words = label.entry == nullptr ? "" : entry_label(*label.entry);
   Style says{.size = most, .face = Face::kMono};
@@ -151,7 +150,7 @@ void StoryDrawing::fit(StoryLabel& label, float room, float most) const {
   label.size = says.size;
 }
 
-// Returns the colour of what is written on it.
+// Draws a card's background, and returns the colour for its text.
 Color StoryDrawing::ground(Box box, raft::Term term, Safety safety) {
   seen.insert(safety);
   const float r = 4;
@@ -169,14 +168,14 @@ Color StoryDrawing::ground(Box box, raft::Term term, Safety safety) {
   return filled ? t.on_term(term) : t.ink;
 }
 
-// The term at the left edge, then what the entry writes.
+// Draws a card: the term at the left edge, then what the entry writes.
 void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safety) {
   const Color c = t.term(term), ink = ground(box, term, safety);
   const bool filled = safety == Safety::kCommitted;
   const std::string number = std::to_string(term.value);
   const float size = std::min(13.0f, box.h * 0.45f);
   const Style small{.size = size, .color = ink, .face = Face::kMono, .weight = 600};
-  if (box.h < 15) return;  // colour and place alone
+  if (box.h < 15) return;  // too low for text
   const float base = box.y + box.h / 2;
   const float edge = list.width(number, small) + 9;
   if (box.w < edge + 26) {
@@ -193,7 +192,7 @@ void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safe
             {.size = label.size, .color = ink, .face = Face::kMono, .anchor = Anchor::kMiddle});
 }
 
-// Entries that look alike, in the place of all of them.
+// Draws adjacent entries with the same term and state as one box.
 void StoryDrawing::piece(const StoryPiece& piece, Box box) {
   const Color ink = ground(box, piece.cell.term, safety_of(piece.cell.state));
   const float size = std::min(13.0f, box.h * 0.45f);
@@ -208,14 +207,14 @@ void StoryDrawing::piece(const StoryPiece& piece, Box box) {
   list.line({box.x + 18, mid}, {box.right() - 6, mid}, pen.stroked(t.danger, 2));
 }
 
-// As far as this node's log reaches into it.
+// Draws as much of a folded block as this node's log has.
 void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, Box box) {
   if (node.last.value < column.first) {
     list.circle(box.x + box.w / 2, box.y + box.h / 2, 1.5f * t.line, {.fill = t.control});
     return;
   }
   const auto length = static_cast<float>(column.last - column.first + 1);
-  // Where there is no room for cards, entries are folded on which nodes differ.
+  // If room is short, a block may hold entries on which nodes differ. Then draw it in pieces.
   constexpr float kLeastPiece = 14;
   const std::vector<StoryPiece> pieces = pieces_of(node, view.node(view.leader), column,
                                                    static_cast<std::size_t>(box.w / kLeastPiece));
@@ -243,7 +242,7 @@ void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, B
   list.text(
       box.x + 5, box.y + box.h / 2 + 4.5f, number,
       {.size = std::min(13.0f, box.h * 0.45f), .color = ink, .face = Face::kMono, .weight = 600});
-  // A tick for each entry, while one can count them.
+  // Draw a notch for each entry, if there are few enough to count.
   constexpr float kCountable = 60;
   if (length > kCountable || share < 1) return;
   for (std::uint64_t i = 1; i < column.last - column.first + 1; ++i) {
@@ -254,7 +253,7 @@ void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, B
   }
 }
 
-// Its place below the card that replaced it, or where a crash has left nothing.
+// Draws a removed entry below the card that replaced it, or in the gap that a crash left.
 void StoryDrawing::gone(const GoneEntry& entry, const StoryRow& row) {
   const auto column =
       std::find_if(layout.columns.begin(), layout.columns.end(),
@@ -285,7 +284,7 @@ void StoryDrawing::gone(const GoneEntry& entry, const StoryRow& row) {
   strike(under.x + under.w / 2, box.bottom() + kPeek / 2 - 1, under.w - 12);
 }
 
-// One block over all columns that its snapshot holds. Returns the last entry in it.
+// Draws one block over all columns that the node's snapshot covers. Returns their last index.
 std::uint64_t StoryDrawing::snapshot(const sim::NodeView& node, const StoryRow& row) {
   if (node.first.value < 2 || layout.columns.empty()) return 0;
   const StoryColumn* end = nullptr;
@@ -294,7 +293,7 @@ std::uint64_t StoryDrawing::snapshot(const sim::NodeView& node, const StoryRow& 
   }
   if (end == nullptr) return 0;
   const float x = layout.columns.front().x + 2;
-  // A disk alone does not tell the term.
+  // The snapshot's term is unknown while the node is down.
   const raft::Term term = node.snapshot_term.value == 0 ? end->term : node.snapshot_term;
   draw_snapshot_block(pen, {x, row.y, end->x + end->w - 2 - x, layout.cell_h},
                       raft::Index{node.first.value - 1}, term, input.small ? 12.0f : 14.0f,
@@ -317,7 +316,7 @@ void StoryDrawing::row(const StoryRow& row) {
                                              : layout.columns.back().x + layout.columns.back().w;
     return draw_covered(pen, {x + 2, row.y, end - x - 4, layout.cell_h});
   }
-  // What lies below first.
+  // Draw removed entries first, because the cards lie over them.
   for (const GoneEntry& entry : input.gone) {
     if (entry.node == node.id) gone(entry, row);
   }
@@ -358,7 +357,7 @@ void StoryDrawing::row(const StoryRow& row) {
   }
 }
 
-// Only what is to be seen; in few words where there is no room for more.
+// Explains the marks that are visible, with short texts if the long ones do not fit.
 void StoryDrawing::legend() {
   const Box& box = layout.legend;
   if (box.h <= 0) return;
@@ -373,8 +372,8 @@ void StoryDrawing::legend() {
     std::string words, brief;
     std::function<void(float)> draw;
   };
-  // Grey: an entry of whatever term.
-  const std::set<Safety> marks = seen;  // the samples are no entries
+  // The samples are grey, and stand for an entry of any term.
+  const std::set<Safety> marks = seen;  // a copy, because drawing a sample adds to `seen`
   const auto sample = [&](Safety safety) {
     return [this, mid, safety](float x) { ground({x, mid - 8, 26, 16}, {}, safety); };
   };
@@ -422,14 +421,14 @@ void StoryDrawing::legend() {
   }
 }
 
-// Of the column of the commit index, and of that of the applied one.
+// The width of the columns "commit" and "applied".
 float figure_width(const sim::ClusterView& view, const StoryLogsInput& input) {
   const float head = is_slim(input) ? 32.0f : 56.0f;
   const auto letters = static_cast<float>(index_text(last_index(view), input).size());
   return std::max(head, 9 * letters + 10);
 }
 
-// The nodes as they stand below each other.
+// The groups of rows, from the top.
 std::vector<std::vector<raft::NodeId>> groups_of(const sim::ClusterView& view,
                                                  const StoryLogsInput& input) {
   std::size_t grouped_nodes = 0;
@@ -463,7 +462,7 @@ StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput
 
   const auto groups = groups_of(view, input);
   const auto rows = static_cast<float>(std::max<std::size_t>(1, view.nodes.size()));
-  // Where many rows are low, each of them comes first.
+  // If the panel is low, the rows take the room of the legend and of the gaps.
   const bool crowded = panel.h < 26 * rows + 70;
   const float water = crowded ? 8 : kWater;
   if (input.legend && !crowded) {

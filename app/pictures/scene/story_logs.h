@@ -1,6 +1,5 @@
-// All logs side by side, each entry a card that says what it writes. Old entries on which all agree
-// fold into a block for each term, so that a log of a million entries is as easy to read as one of
-// five.
+// The logs of the story view. Each entry is a card that says what it writes. Old entries fold into
+// one block for each term, so that a very long log stays readable.
 #pragma once
 
 #include <cstdint>
@@ -14,28 +13,28 @@
 
 namespace scene {
 
-// An entry that is gone, shown for a while where it was.
+// A removed entry, which is still shown for a while in its place.
 struct GoneEntry {
   raft::NodeId node;
   std::uint64_t index = 0;
   raft::Term term;
-  raft::EntryPtr entry;  // null: nobody remembers what it wrote
-  bool crash = false;    // a crash took it, since the disk had not stored it; else it was replaced
+  raft::EntryPtr entry;  // null: its contents are unknown
+  bool crash = false;    // true: lost in a crash before the sync; false: replaced
 };
 
 struct StoryLogsInput {
   Box panel;
-  bool small = false;     // the sizes of a window below 70 em
-  bool legend = false;    // a line that explains the marks which are to be seen
-  bool foretells = true;  // what a newer leader will replace is struck out
+  bool small = false;     // use the sizes for a window narrower than 70 em
+  bool legend = false;    // show a line that explains the visible marks
+  bool foretells = true;  // strike out entries that a newer leader will replace
   raft::NodeId selected;
   std::optional<std::uint64_t> hovered_index;
   std::vector<GoneEntry> gone;
-  // Framed over all rows: what somebody is asked to look at.
+  // Indexes that a lesson points at. They get a frame across all rows.
   std::vector<std::uint64_t> pointed;
   // A few words at the right end of a row, where there is room.
   std::vector<std::pair<raft::NodeId, std::string>> notes;
-  // Nodes that hear of each other, each island a group of rows; empty: all in their order.
+  // The rows are grouped by these islands. Empty: the nodes appear in their order.
   std::vector<std::vector<raft::NodeId>> islands;
 };
 
@@ -55,13 +54,13 @@ struct StoryRow {
 struct StoryLayout {
   std::vector<StoryColumn> columns;
   std::vector<StoryRow> rows;
-  std::vector<float> waters;  // between islands: a dotted line
-  float left = 0;             // text of the rows
+  std::vector<float> waters;  // y of the dotted lines between islands
+  float left = 0;             // where the names begin
   float head = 0;             // baseline of the indexes
   float cell_h = 34;
-  float notes = 0;                // where they begin; 0: there is no room for them
+  float notes = 0;                // where the notes begin; 0: there is no room for them
   float commit = 0, applied = 0;  // where the columns of these indexes end
-  float cards = 0;                // where they begin
+  float cards = 0;                // where the cards begin
   float right = 0;
   Box legend;
 };
@@ -69,7 +68,7 @@ StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput
 
 struct StoryHit {
   std::optional<raft::NodeId> node;
-  const StoryColumn* column = nullptr;  // of the layout
+  const StoryColumn* column = nullptr;  // points into the layout
 };
 StoryHit hit_story_logs(const StoryLayout& layout, Point p);
 

@@ -129,7 +129,8 @@ Box kept_name(const TapeInput& input, std::size_t i) {
 
 namespace {
 
-// Joined by a curve from a dot at the fork; at rest, so that the open branch speaks.
+// Draws a curve from a dot at the fork to the lane. The lane is faded, so the open branch stands
+// out.
 void draw_kept(const Pen& pen, const TapeInput& input, std::size_t i, float lane_foot) {
   const KeptBranch& branch = input.kept[i];
   const Box box = kept_lane(input, i);
@@ -147,7 +148,7 @@ void draw_kept(const Pen& pen, const TapeInput& input, std::size_t i, float lane
   pen.list.rect({box.x + bend, cy - 6, std::max(2.0f, box.w - bend), 12}, 3, {.fill = faded});
 }
 
-// Where nobody led, up to `end`: a little below the round corners of the terms beside it.
+// Hatches the times without a leader up to `end`. It reaches under the bands' round corners.
 void draw_gaps(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y, float tip,
                float end) {
   float free = scale.x0;
@@ -164,13 +165,13 @@ void draw_gaps(const Pen& pen, const TapeInput& input, const TapeScale& scale, f
   hatch_until(end);
 }
 
-// A term in its colour, with as many words as there is room for before its first mark.
+// Draws each leader's band in its term's colour, with the longest label that fits before a mark.
 void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
                 float tip) {
   float last_drawn = -1;
   for (const TapeBand& band : input.bands) {
     const float from = scale.x_of(band.from), to = std::min(tip, scale.x_of(band.to));
-    // Where bands are narrower than a unit one per unit is enough.
+    // Draw at most one band for each unit of width.
     if (to - from < 1 && to - last_drawn < 1) continue;
     last_drawn = to;
     Paint paint = pen.filled(pen.t.term(band.term));
@@ -211,8 +212,8 @@ void draw_axis(const Pen& pen, const TapeScale& scale, float y) {
   }
 }
 
-// Marks closer than 1.2 em become one with their count; writes never do, but one per unit is
-// enough.
+// Marks closer than 1.2 em merge into one that shows their count. Writes never merge, but at most
+// one is drawn for each unit of width.
 void draw_events(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y) {
   float last_write = -10;
   std::vector<std::pair<float, TapeMark>> group;
@@ -281,7 +282,7 @@ void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list) {
               {.size = 12, .color = theme.ink2, .anchor = Anchor::kEnd});
   }
   if (tip - now >= 1) {
-    // The future that is known lies under a veil.
+    // Dim the recorded future.
     list.rect({now, y - 2, tip - now, kLaneHeight + 4}, 0, {.fill = theme.panel.faded(0.55f)});
     list.line({tip, y - 6}, {tip, y + kLaneHeight + 6}, {.stroke = theme.ink2, .width = 2});
   }

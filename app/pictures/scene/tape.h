@@ -1,4 +1,4 @@
-// The whole run as one band: who led when, where nobody did, and what was done to the cluster.
+// The tape shows the whole run as one band: which node led when, and what happened to the cluster.
 #pragma once
 
 #include <optional>
@@ -34,29 +34,29 @@ struct TapeEvent {
   TapeMark mark = TapeMark::kWrite;
 };
 
-// A branch that is not open: a thin lane from where it leaves to its end.
+// A branch that is not open. It is drawn as a thin lane from its fork to its end.
 struct KeptBranch {
   std::string name;
   std::size_t number = 0;
   sim::Instant fork, tip;
 };
 inline constexpr std::size_t kMostKeptLanes = 3;
-inline constexpr float kKeptLane = 18;  // height of one, with the gap to the next
+inline constexpr float kKeptLane = 18;  // the height of a lane, with the gap to the next
 
 struct TapeInput {
-  Box box;                      // of the lane with its axis; the label stands in it at the left
+  Box box;                      // includes the axis, and the label at the left
   std::string name;             // of the branch; empty: the only run there is
-  std::vector<TapeBand> bands;  // gaps between them: nobody leads
+  std::vector<TapeBand> bands;  // in the gaps between them there is no leader
   std::vector<TapeEvent> events;
   sim::Instant now;
-  std::vector<KeptBranch> kept;  // the first kMostKeptLanes are drawn
-  sim::Instant known;  // what lies between it and the tip nobody has played since it was opened
-  std::optional<sim::Instant> differs;  // where the run that it is compared with parts
-  std::optional<std::size_t> compared;  // kept[i]: at full strength
-  sim::Instant tip;  // not before `now`: what lies between has been, and will be again
+  std::vector<KeptBranch> kept;         // the first kMostKeptLanes are drawn
+  sim::Instant known;                   // the run has been played up to here since it was opened
+  std::optional<sim::Instant> differs;  // the first difference from the compared run
+  std::optional<std::size_t> compared;  // the index in `kept` of the compared branch
+  sim::Instant tip;                     // the end of the branch; not before `now`
 };
 
-// Time to scene units and back: two inverse functions.
+// Converts time to scene units, and back.
 struct TapeScale {
   float x0 = 0, x1 = 1;
   std::uint64_t span = 1;  // thousandths of a tick
@@ -65,10 +65,10 @@ struct TapeScale {
 };
 TapeScale tape_scale(const TapeInput& input);
 
-// Of the lane of kept[i], from the fork to the end, a little larger than what is seen.
+// The area of the lane of kept[i] for the mouse. It is a little larger than the visible lane.
 Box kept_lane(const TapeInput& input, std::size_t i);
 
-// Of its name at the left.
+// The area of its name at the left.
 Box kept_name(const TapeInput& input, std::size_t i);
 
 void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list);

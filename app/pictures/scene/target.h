@@ -1,4 +1,4 @@
-// What is chosen or pointed at in a picture, and the sentence below it.
+// What is selected or hovered in a picture, and the sentence below the picture.
 #pragma once
 
 #include <cstdint>
@@ -10,13 +10,12 @@ namespace scene {
 
 using raft::NodeId;
 
-// What is chosen or pointed at; at most one kind at a time.
 struct Target {
   enum class Kind : std::uint8_t { kNone, kNode, kMessage, kLink, kFact };
   Kind kind = Kind::kNone;
-  NodeId node{};  // of a fact: where it happened; 0: at a client or on the network
+  NodeId node{};  // for a fact: where it happened; 0: at a client or on the network
   std::uint64_t fact = 0;
-  std::uint64_t message = 0;  // of a fact: which one it is about
+  std::uint64_t message = 0;  // for a fact: the message that it is about
   NodeId from{}, to{};        // of a link, directed
   bool operator==(const Target&) const = default;
 

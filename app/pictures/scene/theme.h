@@ -1,5 +1,5 @@
-// The one table of colours. Colour is data: a term's colour means that term, danger means lost, cut
-// or wrong, warn means late; everything else is grey, and the accent is light itself.
+// The table of all colours. Colour carries meaning: each term has one, `danger` means lost, cut or
+// wrong, and `warn` means late. Everything else is grey, including the accent.
 #pragma once
 
 #include <array>
@@ -14,13 +14,13 @@ namespace scene {
 struct Theme {
   std::string_view name;
   float line = 1;         // factor on the widths of lines
-  float zoom = 1;         // factor on everything: the back row of a lecture hall reads along
+  float zoom = 1;         // factor on all sizes, so that a lecture hall can read them
   bool outlined = false;  // filled shapes have a thin edge, so that pale terms keep their contrast
   Color canvas, panel, raised, sunken, select;
   Color divider, mesh, control;
   Color ink, ink2, ink3, accent, on_accent;
   Color danger, warn, on_status;
-  Color floor;  // of the tank
+  Color floor;  // the ellipse under the ring
   std::array<Color, 8> terms;
   std::array<Color, 8> on_terms;
 
@@ -33,7 +33,7 @@ struct Theme {
 const Theme& dark_theme();
 const Theme& light_theme();
 const Theme& projector_theme();
-// dark, light, projector; nullptr for another name.
+// Finds "dark", "light" or "projector". Returns null for other names.
 const Theme* find_theme(std::string_view name);
 
 }  // namespace scene
