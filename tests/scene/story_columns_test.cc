@@ -37,6 +37,28 @@ TEST(StoryColumns, AFoldedColumnTellsWhereLogsDiffer) {
   EXPECT_GT(differ, 0u);
 }
 
+TEST(StoryColumns, AFoldedConflictIsStruckOutWithoutALeader) {
+  Sample sample;
+  const SampleLog stale(1, std::vector<std::uint64_t>(6, 1));
+  sim::CommittedTerms committed;
+  committed.learn(*sample.logs[1], {1}, {18});
+  sim::NodeView& node = sample.view.nodes[4];
+  node.log = &stale;
+  node.commit = node.applied = {4};
+  node.committed = &committed;
+  sample.view.nodes[1].role = sim::RoleName::kFollower;
+  sample.view.leader = {};
+
+  StoryLogsInput input;
+  input.panel = {0, 0, 700, 300};
+  const RoughMeasure measure;
+  DisplayList list(measure);
+  build_story_logs(sample.view, input, layout_story_logs(sample.view, input), dark_theme(), list);
+  int struck = 0;
+  for (const Shape& shape : list.shapes()) struck += shape.paint.stroke == dark_theme().danger;
+  EXPECT_EQ(struck, 1);
+}
+
 TEST(StoryColumns, PiecesAreOfOneTermAndAsSafeAsEachOther) {
   const Sample sample;
   const sim::NodeView& node =

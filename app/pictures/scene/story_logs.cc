@@ -201,8 +201,10 @@ void StoryDrawing::piece(const StoryPiece& piece, Box box) {
   const std::string number = term.value == 0 ? "…" : std::to_string(term.value);
   const float mid = box.y + box.h / 2;
   if (list.width(number, small) + 8 < box.w) list.text(box.x + 5, mid + 4.5f, number, small);
+  if (piece.cell.state != CellState::kConflict) return;
+  // Without a leader, a conflict is always one with a committed entry.
   const sim::NodeView* leader = view.node(view.leader);
-  if (piece.cell.state != CellState::kConflict || leader->commit.value < piece.last) return;
+  if (leader != nullptr && leader->commit.value < piece.last) return;
   contradicted = true;
   list.line({box.x + 18, mid}, {box.right() - 6, mid}, pen.stroked(t.danger, 2));
 }
