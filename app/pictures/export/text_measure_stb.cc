@@ -1,14 +1,10 @@
-// Without FreeType: stb reads the same widths from the same files.
-#include "app/pictures/export/text_measure.h"
-
+// Measures texts in the browser, which has no FreeType. stb reads the same widths from the files.
 #include <stb/stb_truetype.h>
 
 #include <array>
 #include <map>
-#include <string>
 #include <utility>
 
-#include "app/pictures/export/faces.h"
 #include "app/pictures/export/font_files.h"
 
 namespace exporter {
@@ -16,7 +12,7 @@ namespace {
 
 struct Face {
   stbtt_fontinfo font{};
-  float em = 0;  // what one unit of the file is of an em; 0: there is no such face
+  float em = 0;  // the size of a font unit in ems; 0: the font is missing
 };
 
 class StbMeasure final : public scene::TextMeasure {

@@ -15,7 +15,7 @@ namespace {
 
 constexpr float kBand = 18;
 
-// Figures of an axis: no more digits than needed.
+// Formats a number of an axis, without decimals if it is whole.
 std::string figure(double value) {
   char text[32];
   const bool whole = std::abs(value - std::round(value)) < 0.005;
@@ -23,7 +23,7 @@ std::string figure(double value) {
   return text;
 }
 
-// 1, 2 or 5 times a power of ten, at least as much as `value`.
+// Rounds up to 1, 2 or 5 times a power of ten.
 double round_up(double value) {
   double step = 0.001;
   for (int i = 0; step < value && i < 60; ++i) step *= i % 3 == 1 ? 2.5 : 2;
@@ -66,16 +66,9 @@ class Plot {
       if (x > plot_.x && x < plot_.right())
         list_.line({x, plot_.y}, {x, plot_.bottom()}, pen_.dotted(t_.danger, 1.6f, 4));
     }
-    switch (in_.kind) {
-      case ChartKind::kDots:
-        dots();
-        break;
-      case ChartKind::kBars:
-      case ChartKind::kSteps:
-        if (in_.banded) bands();
-        rows();
-        break;
-    }
+    if (in_.kind == ChartKind::kDots) return dots();
+    if (in_.banded) bands();
+    rows();
   }
 
  private:
@@ -89,8 +82,7 @@ class Plot {
   void axis() {
     const double step = round_up((in_.to - in_.from) * 58 / static_cast<double>(plot_.w));
     const Style style{.size = 13, .color = t_.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle};
-    list_.line({plot_.x, plot_.bottom()}, {plot_.right(), plot_.bottom()},
-               {.stroke = t_.divider, .width = 1});
+    list_.line({plot_.x, plot_.bottom()}, {plot_.right(), plot_.bottom()}, {.stroke = t_.divider});
     for (double at = std::ceil(std::max(0.0, in_.from) / step) * step; at <= in_.to; at += step) {
       const float x = x_of(at), half = list_.width(figure(at), style) / 2;
       if (x + half > in_.box.right() + 2) break;
@@ -110,11 +102,10 @@ class Plot {
     };
     const Style side{.size = 13, .color = t_.ink3, .face = Face::kMono, .anchor = Anchor::kEnd};
     for (const double value : {0.0, top / 2, top}) {
-      list_.line({plot_.x, y_of(value)}, {plot_.right(), y_of(value)},
-                 {.stroke = t_.divider, .width = 1});
+      list_.line({plot_.x, y_of(value)}, {plot_.right(), y_of(value)}, {.stroke = t_.divider});
       list_.text(plot_.x - 6, y_of(value) + 4.5f, figure(value), side);
     }
-    // Where ten and more share a column of pixels they become a bar of their range.
+    // Ten or more dots in one column of pixels are drawn as a bar over their range.
     const double column = (in_.to - in_.from) / static_cast<double>(plot_.w) * 2;
     for (std::size_t i = 0; i < points.size();) {
       if (!shown(points[i].tick)) {
@@ -130,8 +121,7 @@ class Plot {
       }
       const float x = x_of(points[i].tick);
       if (end - i >= 10) {
-        list_.line({x, y_of(low)}, {x, y_of(high)},
-                   {.stroke = color(points[i].term), .width = 2.2f * t_.line});
+        list_.line({x, y_of(low)}, {x, y_of(high)}, pen_.stroked(color(points[i].term), 2.2f));
         i = end;
       } else {
         for (; i < end; ++i)
@@ -142,7 +132,7 @@ class Plot {
     const auto middle = in_.median ? median_of(points, in_.from, in_.to) : std::nullopt;
     if (!middle) return;
     const float y = y_of(*middle);
-    list_.line({plot_.x, y}, {plot_.right(), y}, {.stroke = t_.ink, .width = 2 * t_.line});
+    list_.line({plot_.x, y}, {plot_.right(), y}, pen_.stroked(t_.ink, 2));
     const Style words{
         .size = 13, .color = t_.ink, .face = Face::kMono, .weight = 700, .anchor = Anchor::kEnd};
     const std::string text = figure(*middle);
@@ -151,7 +141,7 @@ class Plot {
     list_.text(plot_.right() - 2, y + 16, text, words);
   }
 
-  // The highest value of the rows, so that they can be compared.
+  // All rows share one scale, so that they can be compared.
   double most_of_rows() const {
     double most = 0;
     for (const ChartRow& row : in_.rows) {
@@ -162,8 +152,7 @@ class Plot {
     return std::max(most, 1.0);
   }
 
-  // A row that is alone has its figure where its line ends; among others it stands at the row's
-  // foot.
+  // A single row shows its value at the height where its line ends, other rows at their bottom.
   float words_y(const ChartRow& row, float base, float high, double most) const {
     if (in_.rows.size() > 1 || in_.kind != ChartKind::kSteps || row.points.empty()) return base - 1;
     const auto up = static_cast<float>(row.points.back().value / most) * high;
@@ -182,7 +171,7 @@ class Plot {
       if (row.leads) draw_crown(pen_, in_.box.x + 36, words, 12, t_.ink);
       list_.text(plot_.x - 8, words, row.now,
                  {.size = 13, .color = t_.ink, .face = Face::kMono, .anchor = Anchor::kEnd});
-      list_.line({plot_.x, base}, {plot_.right(), base}, {.stroke = t_.divider, .width = 1});
+      list_.line({plot_.x, base}, {plot_.right(), base}, {.stroke = t_.divider});
       if (in_.kind == ChartKind::kBars) {
         bars(row, base, high, most);
       } else {
@@ -197,8 +186,9 @@ class Plot {
       const float a = std::max(plot_.x, x_of(band.from)),
                   b = std::min(plot_.right(), x_of(band.to));
       if (b - a < 1) continue;
-      list_.rect({a, bands_y_, b - a, kBand}, 3, pen_.filled(color(band.term)));
-      hatch_term(pen_, {a, bands_y_, b - a, kBand}, band.term, TermGround::kFilled);
+      const Box box{a, bands_y_, b - a, kBand};
+      list_.rect(box, 3, pen_.filled(color(band.term)));
+      hatch_term(pen_, box, band.term, TermGround::kFilled);
       const Style style{
           .size = 13, .color = t_.on_term(band.term), .weight = 600, .anchor = Anchor::kMiddle};
       if (list_.width(band.label, style) + 8 < b - a)
@@ -230,8 +220,7 @@ class Plot {
       if (dot.value > 0)
         list_.rect({a, y_of(dot.value), b - a, base - y_of(dot.value)}, 0,
                    {.fill = line.faded(0.28f)});
-      list_.line({a, y_of(dot.value)}, {b, y_of(dot.value)},
-                 {.stroke = line, .width = 2 * t_.line});
+      list_.line({a, y_of(dot.value)}, {b, y_of(dot.value)}, pen_.stroked(line, 2));
     }
   }
 

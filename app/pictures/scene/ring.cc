@@ -4,9 +4,8 @@
 #include <cmath>
 #include <optional>
 
-#include "app/pictures/scene/log_cells.h"
+#include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring_parts.h"
-#include "app/support/words/narrate.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -18,9 +17,9 @@ namespace {
 using sim::NodeState;
 using sim::RoleName;
 
-constexpr std::size_t kFew = 5;  // more of them have their cards at the sides only
+constexpr std::size_t kFew = 5;  // more nodes have cards only at the sides
 
-// Of a phone held upright.
+// A stage narrower than this is on a phone held upright.
 constexpr float kNarrowStage = 520;
 
 float distance_to_segment(Point p, Point a, Point b) {
@@ -32,22 +31,13 @@ float distance_to_segment(Point p, Point a, Point b) {
 }
 
 void draw_floor(const RingContext& c) {
-  std::vector<Point> points;
-  for (int i = 0; i < 96; ++i) {
-    const Point unit = polar(0, 0, 1, static_cast<float>(i) * 3.75f);
-    points.push_back({c.layout.centre.x + unit.x * (c.layout.rx + 8),
-                      c.layout.centre.y + unit.y * (c.layout.ry + 8)});
-  }
+  std::vector<Point> points = polygon(0, 0, 1, 96);
+  const RingLayout& g = c.layout;
+  for (Point& p : points) p = {g.centre.x + p.x * (g.rx + 8), g.centre.y + p.y * (g.ry + 8)};
   c.list.path(points, true, {.fill = c.t.floor});
 }
 
-std::string names_of(const std::vector<NodeId>& nodes) {
-  std::string out;
-  for (const NodeId node : nodes) out += (out.empty() ? "" : " ") + node_label(node);
-  return out;
-}
-
-// In the middle of the ring: who counts, unless that is plain to see.
+// Lists the members in the middle of the ring, unless all nodes are simply voters.
 void draw_members(const RingContext& c) {
   const raft::ConfState* members = c.view.members();
   if (members == nullptr || members->voters.empty()) return;
@@ -58,17 +48,17 @@ void draw_members(const RingContext& c) {
   std::vector<std::pair<std::string, std::string>> lines;
   if (joint) {
     lines.emplace_back(tr("joint: majorities of both"), "");
-    lines.emplace_back(tr("old") + " ", names_of(members->outgoing));
-    lines.emplace_back(tr("new") + " ", names_of(members->voters));
+    lines.emplace_back(tr("old") + " ", words::names(members->outgoing));
+    lines.emplace_back(tr("new") + " ", words::names(members->voters));
   } else {
-    lines.emplace_back(tr("voters") + " ", names_of(members->voters));
+    lines.emplace_back(tr("voters") + " ", words::names(members->voters));
   }
   std::vector<NodeId> learners = members->learners;
   learners.insert(learners.end(), members->learners_next.begin(), members->learners_next.end());
-  if (!learners.empty()) lines.emplace_back(tr("learning") + " ", names_of(learners));
+  if (!learners.empty()) lines.emplace_back(tr("learning") + " ", words::names(learners));
   const Style word{.size = 13, .color = c.t.ink3};
   const Style figure{.size = 13, .color = c.t.ink2, .face = Face::kMono};
-  // Where many stand the middle is theirs, and the corner is free.
+  // In a crowded ring, cards take up the middle, so use the corner.
   const bool corner = crowded(c);
   float y = corner ? c.input.stage.y + (c.input.small ? 56.0f : 72.0f) +
                          (c.view.partition.empty() ? 0.0f : 20.0f)
@@ -82,17 +72,15 @@ void draw_members(const RingContext& c) {
   }
 }
 
-// Its vote of this term, on the side of the node that got it, until the term ends.
+// Marks the node's vote in this term, on the side that faces the candidate.
 void draw_vote(const RingContext& c, const sim::NodeView& node) {
   const auto to = c.layout.places.find(node.vote);
   if (to == c.layout.places.end() || node.vote == node.id || node.state != NodeState::kUp) return;
   const Point p = c.layout.places.at(node.id);
   const float dx = to->second.x - p.x, dy = to->second.y - p.y;
   const float length = std::max(1.0f, std::hypot(dx, dy)), rim = c.layout.r + 0.3f * c.layout.rim;
-  MessageGlyph glyph;
-  glyph.type = "vote";
-  glyph.term = node.term;
-  glyph.r = std::clamp(0.2f * c.layout.r, 5.0f, 9.0f);
+  const MessageGlyph glyph{
+      .type = "vote", .term = node.term, .r = std::clamp(0.2f * c.layout.r, 5.0f, 9.0f)};
   draw_message(c.pen(), p.x + dx / length * rim, p.y + dy / length * rim, glyph);
 }
 
@@ -107,43 +95,33 @@ void draw_nodes(const RingContext& c) {
       glyph.timer =
           (static_cast<float>(node.timer->elapsed) + extra) / static_cast<float>(node.timer->limit);
     }
-    const Target::Kind chosen = c.input.selected.kind;
-    glyph.selected = (chosen == Target::Kind::kNode || chosen == Target::Kind::kFact) &&
-                     c.input.selected.node == node.id;
-    glyph.hovered = c.input.hovered.kind == Target::Kind::kNode && c.input.hovered.node == node.id;
-    glyph.focused = glyph.selected && c.input.keyboard_focus;
+    glyph.selected = c.input.selected.is_at(node.id);
+    glyph.hovered =
+        (c.input.hovered.kind == Target::Kind::kNode && c.input.hovered.node == node.id) ||
+        (glyph.selected && c.input.keyboard_focus);
     draw_node(c.pen(), p.x, p.y, glyph);
     if (c.input.story) draw_vote(c, node);
     draw_yours(c, node.id);
-    const auto& broken = c.input.broken;
-    if (std::find(broken.begin(), broken.end(), node.id) != broken.end()) {
+    if (holds(c.input.broken, node.id)) {
       const Point at = polar(p.x, p.y, c.layout.r * 1.25f, 45);
       c.list.circle(at.x, at.y + 1, 12, {.fill = c.t.canvas});
       draw_warning(c.pen(), at.x, at.y, 1.1f, c.t.danger, true);
     }
-    const auto& differing = c.input.differing;
-    if (std::find(differing.begin(), differing.end(), node.id) != differing.end()) {
+    if (holds(c.input.differing, node.id)) {
       const Point at = polar(p.x, p.y, c.layout.r * 1.3f, 315);
       draw_not_equal(c.pen(), at.x, at.y, 9, node.id == c.input.differs_first);
     }
-    Target target;
-    target.kind = Target::Kind::kNode;
-    target.node = node.id;
-    c.hits.push_back({target, false, p, p, c.layout.r + 9});
+    c.hits.push_back({Target::of_node(node.id), false, p, p, c.layout.r + 9});
   }
 }
 
-std::string waiting_words(std::size_t requests) {
-  return tr(requests == 1 ? "{1} request waits" : "{1} requests wait", requests);
-}
-
-// How many wait at a node that is not shown to lead, below its card.
+// Shows below a node's card how many requests wait there.
 void draw_waiting_count(const RingContext& c, NodeId node, std::size_t requests) {
   const auto place = c.layout.places.find(node);
   if (place == c.layout.places.end() || inner_card(c, node)) return;
   const RingLayout& g = c.layout;
   const Point p = place->second;
-  if (!g.islands.empty()) return;  // their words tell it
+  if (!g.islands.empty()) return;  // the island's caption shows it
   if (g.below) {
     c.list.text(p.x, p.y + g.r + g.rim + g.cell_h + 26, waiting_words(requests),
                 {.size = 13, .color = c.t.ink2, .anchor = Anchor::kMiddle});
@@ -159,12 +137,12 @@ void draw_waiting_count(const RingContext& c, NodeId node, std::size_t requests)
   }
   const float x =
       on_left(c, node) ? p.x - g.r - g.card_gap - g.card_width() : p.x + g.r + g.card_gap;
-  // Without figures it has their place.
+  // If the card shows no indexes, the text takes their place.
   const float below = !g.figures ? g.cell_h + 18 : c.input.small ? 46.0f : 62.0f;
   c.list.text(x, p.y + below, waiting_words(requests), {.size = 13, .color = c.t.ink2});
 }
 
-// Requests that clients wait for, beside the node that they were sent to last.
+// Shows the open requests, each beside the node that it was last sent to.
 void draw_waiting(const RingContext& c) {
   std::map<NodeId, std::vector<const sim::RequestView*>> at;
   for (const sim::RequestView& request : c.view.requests) {
@@ -191,14 +169,12 @@ void draw_waiting(const RingContext& c) {
               (left ? w : 0),
           p.y - (c.input.small ? 58 : 72) - h, w, h};
   if (p.y > g.centre.y) {
-    // Above a lower node lies the card of the one above: beside its own card, or one line below it.
+    // Another card lies above a low node. Put the box beside the node's card, or show only a count.
     const float outer = g.r + g.card_gap + g.card_width() + 24;
     box.x = left ? p.x - outer - w : p.x + outer;
     box.y = p.y - h / 2 + 6;
     const bool fits = box.x > c.input.stage.x + 12 && box.right() < c.input.stage.right() - 12;
-    if (c.input.small || !fits) {
-      return draw_waiting_count(c, c.view.leader, open.size());
-    }
+    if (c.input.small || !fits) return draw_waiting_count(c, c.view.leader, open.size());
   }
   box.x = std::clamp(box.x, c.input.stage.x + 12, c.input.stage.right() - w - 12);
   box.y = std::max(box.y, c.input.stage.y + (c.input.small ? 62.0f : 76.0f));
@@ -208,9 +184,7 @@ void draw_waiting(const RingContext& c) {
                 {p.x + side * 0.7f * (g.r + 16), p.y - 0.7f * (g.r + 16)},
                 c.pen().dashed(line, 1.2f, 2, 4));
   }
-  Paint frame = c.pen().stroked(line, 1.2f);
-  frame.fill = c.t.canvas.faded(0.86f);
-  c.list.rect(box, 8, frame);
+  c.list.rect(box, 8, c.pen().stroked(line, 1.2f).with_fill(c.t.canvas.faded(0.86f)));
   std::string head = tr("waiting for an answer");
   if (open.size() > shown) head += ", +" + std::to_string(open.size() - shown);
   const Style head_style{.size = 13, .color = c.t.ink3};
@@ -226,7 +200,7 @@ void draw_waiting(const RingContext& c) {
   }
 }
 
-// What happened, and below it why.
+// Shows what happened, and the reason below it.
 void draw_story(const RingContext& c) {
   const Told& told = c.input.told;
   const bool small = c.input.small;
@@ -259,6 +233,10 @@ void draw_narration(const RingContext& c) {
 
 }  // namespace
 
+std::string waiting_words(std::size_t requests) {
+  return tr(requests == 1 ? "{1} request waits" : "{1} requests wait", requests);
+}
+
 Target hit(const std::vector<HitRegion>& regions, Point p) {
   for (auto region = regions.rbegin(); region != regions.rend(); ++region) {
     const float distance = region->is_lane ? distance_to_segment(p, region->a, region->b)
@@ -289,8 +267,8 @@ float message_share(const sim::MessageView& message, sim::Instant now) {
 
 namespace {
 
-// On a circle of radius 1, from the top clockwise. Many keep apart at the sides, where their cards
-// are.
+// Places on a unit circle, clockwise from the top. More than kFew nodes are spaced evenly in
+// height, so that their cards do not overlap.
 std::vector<Point> ring_places(std::size_t n) {
   std::vector<Point> places;
   if (n <= kFew) {
@@ -298,7 +276,7 @@ std::vector<Point> ring_places(std::size_t n) {
       places.push_back(polar(0, 0, 1, 360.0f * static_cast<float>(i) / static_cast<float>(n)));
     return places;
   }
-  const bool foot = n % 2 == 0;  // one stands at the foot, too
+  const bool foot = n % 2 == 0;  // one node stands at the bottom, too
   const std::size_t side = (n - 1) / 2;
   const float first = side > 2 ? -0.76f : -0.56f, last = !foot ? 0.84f : -first;
   const auto at = [&](std::size_t i) {
@@ -325,8 +303,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     g.card_gap = 19;
     g.cell_w = 14;
     g.cell_h = 13;
-  }
-  if (!small) {
+  } else {
     const float more = std::clamp(std::min(stage.h / 620, stage.w / 1412), 1.0f, 1.5f);
     g.r *= more;
     g.rim *= more;
@@ -341,7 +318,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     g.cells = cells;
     return (stage.w / 2 - g.r - g.card_gap - g.card_width() - 16) / widest;
   };
-  // A narrow stage has smaller cards, so that the ring stays one.
+  // A narrow stage has smaller cards, which leaves room for the ring.
   float room = reach(8);
   if (room < 96) {
     g.figures = false;
@@ -354,8 +331,8 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     g.cells = 4;
     room = (stage.w / 2 - g.card_width() / 2 - 10) / widest;
   }
-  // Above: the crown; below: rim and narration.
-  // On a narrow stage the controls reach as far as the highest node.
+  // Leave room for the crown above, and for the rim and the narration below. On a narrow stage, the
+  // controls also reach over the top node.
   const bool under_controls = story && !g.below && stage.w < 620;
   const float above = 1.95f * g.r +
                       (g.below ? 30.0f
@@ -371,7 +348,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
   g.rx = std::clamp(room, 40.0f, 2 * g.ry);
   const float top = stage.h > above + below + 40 ? above : (stage.h - 1.8f * g.ry) / 2;
   g.centre = {stage.x + stage.w / 2, stage.y + top + g.ry};
-  // A low stage has smaller nodes, so that they keep apart.
+  // A low stage has smaller nodes, so that they do not overlap.
   const float fit = std::clamp(std::min(g.ry / (g.below ? 3.3f : 2.6f), g.rx / 2.6f), 16.0f, g.r);
   const float k = fit / g.r;
   if (k < 1) {
@@ -389,8 +366,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     const float head = small ? 50 : 56, foot = small ? 44 : 62;
     const Box land{stage.x, stage.y + head, stage.w, stage.h - head - foot};
     if (groups.size() > 1) {
-      // Two nodes above each other, with their rings and the words below, fit into a low picture,
-      // too.
+      // Shrink the nodes until two fit above each other, with their rings and the caption.
       const float most_r = std::max(14.0f, (land.h - 100) / 4.4f);
       if (most_r < g.r) {
         g.rim *= most_r / g.r;
@@ -400,7 +376,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
       g.islands = place_islands(groups, {land, g.r + (small ? 14.0f : 22.0f), small}, g.places);
     }
   }
-  // Neighbours keep apart, however many there are.
+  // Shrink the nodes until neighbours do not overlap.
   float apart = 2 * g.rx;
   for (std::size_t i = 1; i < view.nodes.size(); ++i) {
     const Point a = g.places.at(view.nodes[i - 1].id), b = g.places.at(view.nodes[i].id);
@@ -492,9 +468,8 @@ void build_ring(const sim::ClusterView& view, const RingInput& input, const Them
     draw_island_words(c);
   }
   draw_nodes(c);
-  std::uint64_t last = 0;
-  for (const sim::NodeView& node : view.nodes) last = std::max(last, node.last.value);
-  // The strips of all show the same indexes, the newest.
+  const std::uint64_t last = last_index(view);
+  // All strips show the same, newest indexes.
   const std::uint64_t first = last > layout.cells ? last - layout.cells + 1 : 1;
   const sim::NodeView* leader = view.node(view.leader);
   for (const sim::NodeView& node : view.nodes) draw_card(c, node, leader, first);

@@ -1,7 +1,6 @@
-// The inbox view: while time stands, what is on its way waits beside its receiver, the next due on
-// top, so that one chooses what arrives.
+// The inbox view: while time is stopped, messages wait in a list beside their receiver, with the
+// next one on top. The user chooses which one arrives.
 #include <algorithm>
-#include <cmath>
 
 #include "app/pictures/scene/ring_parts.h"
 #include "app/support/words/tr.h"
@@ -23,6 +22,26 @@ std::vector<const MessageView*> queue_of(const sim::ClusterView& view, NodeId no
   return queue;
 }
 
+Box inbox_place(const RingContext& c, NodeId node, std::size_t rows) {
+  const Point p = c.layout.places.at(node);
+  const RingLayout& g = c.layout;
+  const float row = c.input.small ? 21 : 25;
+  const bool left = on_left(c, node);
+  const float wish = c.input.small ? 146 : 176;
+  const float near = left ? p.x - g.r - g.card_gap : p.x + g.r + g.card_gap;
+  const float room = left ? near - c.input.stage.x - 6 : c.input.stage.right() - near - 6;
+  const float w = std::min(wish, std::max(90.0f, room));
+  const float h = row * static_cast<float>(rows) + 8;
+  // The list lies below the role, and stays above the narration.
+  const sim::NodeView* view = c.view.node(node);
+  const bool follows = view->role == sim::RoleName::kFollower && view->state == sim::NodeState::kUp;
+  // In the story view, all nodes except followers have a second line.
+  const float role = card_baseline(c, node) + (c.input.story && !follows ? 22.0f : 0.0f);
+  const float foot = c.input.stage.bottom() - (c.input.small ? 34.0f : 48.0f);
+  const float y = std::min(role + 9, foot - h);
+  return {left ? near - w : near, y, w, h};
+}
+
 }  // namespace
 
 std::vector<const MessageView*> in_order_of_arrival(const sim::ClusterView& view) {
@@ -35,31 +54,6 @@ std::vector<const MessageView*> in_order_of_arrival(const sim::ClusterView& view
   return order;
 }
 
-Box inbox_place(const RingContext& c, NodeId node, std::size_t rows) {
-  const Point p = c.layout.places.at(node);
-  const RingLayout& g = c.layout;
-  const float row = c.input.small ? 21 : 25;
-  const bool left = on_left(c, node);
-  const float wish = c.input.small ? 146 : 176;
-  const float near = left ? p.x - g.r - g.card_gap : p.x + g.r + g.card_gap;
-  const float room = left ? near - c.input.stage.x - 6 : c.input.stage.right() - near - 6;
-  const float w = std::min(wish, std::max(90.0f, room));
-  const float h = row * static_cast<float>(rows) + 8;
-  // Below the line with the role; never below the narration.
-  const bool top = node == c.view.nodes.front().id && c.view.nodes.size() > 2;
-  float role = p.y + (top ? (c.input.small ? -28.0f : -36.0f) : -g.cell_h);
-  if (c.input.story) {
-    // All but followers have a second line there.
-    const sim::NodeView* view = c.view.node(node);
-    const bool follows =
-        view->role == sim::RoleName::kFollower && view->state == sim::NodeState::kUp;
-    role = p.y + (top ? -g.r * 0.35f : -4) + (follows ? 0.0f : 22.0f);
-  }
-  const float foot = c.input.stage.bottom() - (c.input.small ? 34.0f : 48.0f);
-  const float y = std::min(role + 9, foot - h);
-  return {left ? near - w : near, y, w, h};
-}
-
 void draw_inboxes(const RingContext& c) {
   const std::size_t most = c.input.small ? 3 : 4;
   const std::vector<const MessageView*> order = in_order_of_arrival(c.view);
@@ -67,7 +61,7 @@ void draw_inboxes(const RingContext& c) {
   for (const sim::NodeView& node : c.view.nodes) {
     const std::vector<const MessageView*> queue = queue_of(c.view, node.id);
     if (queue.empty()) continue;
-    // The chosen one is always among those shown.
+    // Scroll the list so that the selected message is visible.
     const auto chosen = std::find_if(queue.begin(), queue.end(), [&](const MessageView* message) {
       return c.input.selected.kind == Target::Kind::kMessage &&
              c.input.selected.message == message->id;
@@ -85,9 +79,7 @@ void draw_inboxes(const RingContext& c) {
     for (std::size_t i = 0; i < shown; ++i) {
       const MessageView& message = *queue[first + i];
       const float y = box.y + 4 + row * (static_cast<float>(i) + 0.5f);
-      Target target;
-      target.kind = Target::Kind::kMessage;
-      target.message = message.id;
+      const Target target = Target::of_message(message.id);
       const Box line{box.x + 3, y - row / 2, box.w - 6, row};
       const bool picked = chosen != queue.end() && (*chosen)->id == message.id;
       if (picked) {
@@ -130,7 +122,7 @@ void draw_inboxes(const RingContext& c) {
                   tr("lost on arrival: {1} is down", node_label(node.id)),
                   {.size = 12, .color = c.t.ink3});
     }
-    // Where the chosen one comes from.
+    // Draw an arrow from the sender of the selected message.
     if (chosen == queue.end()) continue;
     const MessageView& message = **chosen;
     if (message.from.client != 0 || c.layout.places.count(message.from.node) == 0) continue;

@@ -10,8 +10,6 @@
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/logs.h"
-#include "app/pictures/scene/node_glyph.h"
-#include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/story_columns.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/support/words/tr.h"
@@ -22,11 +20,11 @@ using words::tr;
 
 namespace {
 
-constexpr float kPeek = 17;   // of a replaced card below the one that has its place
+constexpr float kPeek = 17;   // how far a replaced card sticks out below its successor
 constexpr float kWater = 20;  // between islands
 constexpr float kNotes = 160;
 
-// How safe an entry is on a node, in three steps; of a trace nobody knows whether the disk has it.
+// How safe an entry is on a node. kHeld means that it is unknown whether the disk has it.
 enum class Safety : std::uint8_t { kLost, kHeld, kStored, kCommitted };
 
 Safety safety_of(CellState state) {
@@ -39,27 +37,21 @@ Safety safety_of(CellState state) {
       return Safety::kCommitted;
     case CellState::kHeld:
       return Safety::kHeld;
-    case CellState::kDurable:
-    case CellState::kConflict:
-    case CellState::kMissing:
-      break;
+    default:
+      return Safety::kStored;
   }
-  return Safety::kStored;
 }
 
-// Where there is no room for both, a key gives way to its value: "c…=green".
+// Shortens the key rather than the value if both do not fit: "c…=green".
 std::string fitting(const TextMeasure& measure, const std::string& words, float room,
                     const Style& style) {
   std::string all = shortened(measure, words, room, style);
   std::size_t value_at = words.find('=');
   if (value_at == std::string::npos || !all.ends_with("…")) return all;
   if (value_at > 0 && words[value_at - 1] == '+') --value_at;
-  const auto wide = [&](std::string_view part) {
-    return measure.width(part, style.size, style.face, style.weight);
-  };
   const std::string value = shortened(measure, words.substr(value_at), room, style);
-  const float rest = room - wide(value);
-  if (rest < wide("…")) return value;
+  const float rest = room - measure.width_in(value, style);
+  if (rest < measure.width_in("…", style)) return value;
   return shortened(measure, words.substr(0, value_at), rest, style) + value;
 }
 
@@ -68,8 +60,7 @@ std::string span_text(const StoryColumn& column) {
   return grouped(column.first) + "–" + grouped(column.last);
 }
 
-// What is written on the cards of a column. Most logs have the same entry there, which is read and
-// fitted into its card once.
+// The text on a column's cards. Most logs have the same entry there, so it is fitted only once.
 struct StoryLabel {
   raft::EntryPtr entry{};
   std::string text{};
@@ -95,7 +86,6 @@ struct StoryDrawing {
   std::vector<StoryLabel> labels = std::vector<StoryLabel>(layout.columns.size());
 
   void heads();
-  void name(const sim::NodeView& node, float mid);
   void indexes(const sim::NodeView& node, float mid);
   void fit(StoryLabel& label, float room, float most) const;
   void card(Box box, raft::Term term, StoryLabel& label, Safety safety);
@@ -137,27 +127,6 @@ void StoryDrawing::heads() {
   }
 }
 
-void StoryDrawing::name(const sim::NodeView& node, float mid) {
-  const bool down = node.state == sim::NodeState::kDown;
-  if (down) {
-    list.circle(layout.left + 9, mid, 8, pen.dashed(t.control, 1.8f, 3, 2.4f));
-    for (const float d : {-4.0f, 4.0f})
-      list.line({layout.left + 5, mid - d}, {layout.left + 13, mid + d},
-                pen.stroked(t.control, 1.6f));
-  } else {
-    draw_term_badge(pen, layout.left + 9, mid,
-                    std::min(input.small ? 8.5f : 9.0f, layout.cell_h / 2 + 1), node.term,
-                    node.unknown.term);
-  }
-  list.text(layout.left + 28, mid + 5.5f, node_label(node.id),
-            {.size = std::min(input.small ? 15.0f : 16.0f, layout.cell_h + 2),
-             .color = t.ink,
-             .weight = 600});
-  if (node.role == sim::RoleName::kLeader && !down)
-    (leads_in_vain(view, node) ? draw_hollow_crown : draw_crown)(
-        pen, layout.left + (input.small ? 60 : 67), mid + 4, 15, t.ink);
-}
-
 void StoryDrawing::indexes(const sim::NodeView& node, float mid) {
   const Style style{.size = std::min(input.small ? 13.0f : 15.0f, layout.cell_h + 3),
                     .color = node.state == sim::NodeState::kDown ? t.ink3 : t.ink,
@@ -171,7 +140,7 @@ void StoryDrawing::indexes(const sim::NodeView& node, float mid) {
   figure(layout.applied, node.applied, node.unknown.applied);
 }
 
-// What its entry writes, in letters of `most` or smaller ones.
+// Fits the entry's label into `room`, with a font size of at most `most`.
 void StoryDrawing::fit(StoryLabel& label, float room, float most) const {
   const std::string words = label.entry == nullptr ? "" : entry_label(*label.entry);
   Style says{.size = most, .face = Face::kMono};
@@ -181,37 +150,32 @@ void StoryDrawing::fit(StoryLabel& label, float room, float most) const {
   label.size = says.size;
 }
 
-// Returns the colour of what is written on it.
+// Draws a card's background, and returns the colour for its text.
 Color StoryDrawing::ground(Box box, raft::Term term, Safety safety) {
   seen.insert(safety);
   const float r = 4;
   const Color c = t.term(term);
   const bool filled = safety == Safety::kCommitted;
-  const Box inner{box.x + 1, box.y + 1, box.w - 2, box.h - 2};
+  const Box inner = box.inset(1);
   if (filled) {
     list.rect(inner, r, pen.filled(c));
+  } else if (safety == Safety::kLost) {
+    list.rect(inner, r, pen.dashed(c, 2, 5, 3.5f));
   } else {
-    Paint outline = pen.stroked(c, 2);
-    if (safety == Safety::kLost) {
-      outline.dash_on = 5;
-      outline.dash_off = 3.5f;
-    } else {
-      outline.fill = c.faded(0.16f).over(t.panel);
-    }
-    list.rect(inner, r, outline);
+    list.rect(inner, r, pen.stroked(c, 2).with_fill(c.faded(0.16f).over(t.panel)));
   }
   hatch_term(pen, inner, term, filled ? TermGround::kFilled : TermGround::kOutlined);
   return filled ? t.on_term(term) : t.ink;
 }
 
-// The term at the left edge, then what the entry writes.
+// Draws a card: the term at the left edge, then what the entry writes.
 void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safety) {
   const Color c = t.term(term), ink = ground(box, term, safety);
   const bool filled = safety == Safety::kCommitted;
   const std::string number = std::to_string(term.value);
   const float size = std::min(13.0f, box.h * 0.45f);
   const Style small{.size = size, .color = ink, .face = Face::kMono, .weight = 600};
-  if (box.h < 15) return;  // colour and place alone
+  if (box.h < 15) return;  // too low for text
   const float base = box.y + box.h / 2;
   const float edge = list.width(number, small) + 9;
   if (box.w < edge + 26) {
@@ -228,7 +192,7 @@ void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safe
             {.size = label.size, .color = ink, .face = Face::kMono, .anchor = Anchor::kMiddle});
 }
 
-// Entries that look alike, in the place of all of them.
+// Draws adjacent entries with the same term and state as one box.
 void StoryDrawing::piece(const StoryPiece& piece, Box box) {
   const Color ink = ground(box, piece.cell.term, safety_of(piece.cell.state));
   const float size = std::min(13.0f, box.h * 0.45f);
@@ -237,20 +201,22 @@ void StoryDrawing::piece(const StoryPiece& piece, Box box) {
   const std::string number = term.value == 0 ? "…" : std::to_string(term.value);
   const float mid = box.y + box.h / 2;
   if (list.width(number, small) + 8 < box.w) list.text(box.x + 5, mid + 4.5f, number, small);
+  if (piece.cell.state != CellState::kConflict) return;
+  // Without a leader, a conflict is always one with a committed entry.
   const sim::NodeView* leader = view.node(view.leader);
-  if (piece.cell.state != CellState::kConflict || leader->commit.value < piece.last) return;
+  if (leader != nullptr && leader->commit.value < piece.last) return;
   contradicted = true;
   list.line({box.x + 18, mid}, {box.right() - 6, mid}, pen.stroked(t.danger, 2));
 }
 
-// As far as this node's log reaches into it.
+// Draws as much of a folded block as this node's log has.
 void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, Box box) {
   if (node.last.value < column.first) {
     list.circle(box.x + box.w / 2, box.y + box.h / 2, 1.5f * t.line, {.fill = t.control});
     return;
   }
   const auto length = static_cast<float>(column.last - column.first + 1);
-  // Where there is no room for cards, entries are folded on which nodes differ.
+  // If room is short, a block may hold entries on which nodes differ. Then draw it in pieces.
   constexpr float kLeastPiece = 14;
   const std::vector<StoryPiece> pieces = pieces_of(node, view.node(view.leader), column,
                                                    static_cast<std::size_t>(box.w / kLeastPiece));
@@ -271,14 +237,14 @@ void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, B
                           : static_cast<float>(node.last.value - column.first + 1) / length;
   box.w = std::max(12.0f, box.w * share);
   seen.insert(Safety::kCommitted);
-  const Box inner{box.x + 1, box.y + 1, box.w - 2, box.h - 2};
+  const Box inner = box.inset(1);
   draw_term_rect(pen, inner, 4, column.term);
   const Color ink = t.on_term(column.term);
   const std::string number = column.term.value == 0 ? "…" : std::to_string(column.term.value);
   list.text(
       box.x + 5, box.y + box.h / 2 + 4.5f, number,
       {.size = std::min(13.0f, box.h * 0.45f), .color = ink, .face = Face::kMono, .weight = 600});
-  // A tick for each entry, while one can count them.
+  // Draw a notch for each entry, if there are few enough to count.
   constexpr float kCountable = 60;
   if (length > kCountable || share < 1) return;
   for (std::uint64_t i = 1; i < column.last - column.first + 1; ++i) {
@@ -289,7 +255,7 @@ void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, B
   }
 }
 
-// Its place below the card that replaced it, or where a crash has left nothing.
+// Draws a removed entry below the card that replaced it, or in the gap that a crash left.
 void StoryDrawing::gone(const GoneEntry& entry, const StoryRow& row) {
   const auto column =
       std::find_if(layout.columns.begin(), layout.columns.end(),
@@ -306,10 +272,7 @@ void StoryDrawing::gone(const GoneEntry& entry, const StoryRow& row) {
   Box box{column->x + 2, row.y, column->w - 4, layout.cell_h};
   if (entry.crash) {
     crashed = true;
-    Paint dots = pen.stroked(t.control, 1.6f);
-    dots.dash_on = 2;
-    dots.dash_off = 3;
-    list.rect({box.x + 1, box.y + 1, box.w - 2, box.h - 2}, 4, dots);
+    list.rect(box.inset(1), 4, pen.dashed(t.control, 1.6f, 2, 3));
     const float mid = box.y + box.h / 2;
     for (const float d : {-4.0f, 4.0f})
       list.line({box.x + 7, mid - d}, {box.x + 15, mid + d},
@@ -319,13 +282,11 @@ void StoryDrawing::gone(const GoneEntry& entry, const StoryRow& row) {
   }
   replaced = true;
   const Box under{box.x + 5, box.y + 10, box.w - 10, box.h + kPeek - 10};
-  Paint outline = pen.stroked(t.term(entry.term), 1.6f);
-  outline.fill = t.panel;
-  list.rect(under, 4, outline);
+  list.rect(under, 4, pen.stroked(t.term(entry.term), 1.6f).with_fill(t.panel));
   strike(under.x + under.w / 2, box.bottom() + kPeek / 2 - 1, under.w - 12);
 }
 
-// One block over all columns that its snapshot holds. Returns the last entry in it.
+// Draws one block over all columns that the node's snapshot covers. Returns their last index.
 std::uint64_t StoryDrawing::snapshot(const sim::NodeView& node, const StoryRow& row) {
   if (node.first.value < 2 || layout.columns.empty()) return 0;
   const StoryColumn* end = nullptr;
@@ -334,7 +295,7 @@ std::uint64_t StoryDrawing::snapshot(const sim::NodeView& node, const StoryRow& 
   }
   if (end == nullptr) return 0;
   const float x = layout.columns.front().x + 2;
-  // A disk alone does not tell the term.
+  // The snapshot's term is unknown while the node is down.
   const raft::Term term = node.snapshot_term.value == 0 ? end->term : node.snapshot_term;
   draw_snapshot_block(pen, {x, row.y, end->x + end->w - 2 - x, layout.cell_h},
                       raft::Index{node.first.value - 1}, term, input.small ? 12.0f : 14.0f,
@@ -347,15 +308,17 @@ void StoryDrawing::row(const StoryRow& row) {
   if (node.id == input.selected)
     list.rect({layout.left - 12, row.y - 5, layout.right - layout.left + 24, layout.cell_h + 10}, 6,
               {.fill = t.select.faded(0.5f)});
-  name(node, row.y + layout.cell_h / 2);
-  indexes(node, row.y + layout.cell_h / 2);
+  const float mid = row.y + layout.cell_h / 2;
+  draw_row_name(pen, {layout.left, mid}, node, input.small, layout.cell_h,
+                leads_in_vain(view, node));
+  indexes(node, mid);
   if (node.unknown.last.is_covered()) {
     const float x = layout.cards;
     const float end = layout.columns.empty() ? std::min(x + 330, layout.right)
                                              : layout.columns.back().x + layout.columns.back().w;
     return draw_covered(pen, {x + 2, row.y, end - x - 4, layout.cell_h});
   }
-  // What lies below first.
+  // Draw removed entries first, because the cards lie over them.
   for (const GoneEntry& entry : input.gone) {
     if (entry.node == node.id) gone(entry, row);
   }
@@ -375,8 +338,7 @@ void StoryDrawing::row(const StoryRow& row) {
       const bool taken = std::any_of(input.gone.begin(), input.gone.end(), [&](const auto& entry) {
         return entry.node == node.id && entry.index == column.first;
       });
-      if (!taken)
-        list.circle(box.x + box.w / 2, box.y + box.h / 2, 1.5f * t.line, {.fill = t.control});
+      if (!taken) list.circle(box.x + box.w / 2, mid, 1.5f * t.line, {.fill = t.control});
       continue;
     }
     const raft::EntryPtr entry = node.log == nullptr ? nullptr : node.log->entry({column.first});
@@ -385,20 +347,19 @@ void StoryDrawing::row(const StoryRow& row) {
     card(box, cell.term, label, safety_of(cell.state));
     if (input.foretells && cell.doomed) {
       contradicted = true;
-      list.line({box.x + 22, box.y + box.h / 2}, {box.right() - 8, box.y + box.h / 2},
-                pen.stroked(t.danger, 2));
+      list.line({box.x + 22, mid}, {box.right() - 8, mid}, pen.stroked(t.danger, 2));
     }
   }
   if (faded) list.pop_alpha();
   if (layout.notes == 0) return;
   for (const auto& [whose, note] : input.notes) {
     if (whose == node.id)
-      list.text_within(layout.notes, row.y + layout.cell_h / 2 + 4.5f, note,
-                       layout.right - layout.notes, {.size = 13, .color = t.ink2});
+      list.text_within(layout.notes, mid + 4.5f, note, layout.right - layout.notes,
+                       {.size = 13, .color = t.ink2});
   }
 }
 
-// Only what is to be seen; in few words where there is no room for more.
+// Explains the marks that are visible, with short texts if the long ones do not fit.
 void StoryDrawing::legend() {
   const Box& box = layout.legend;
   if (box.h <= 0) return;
@@ -413,8 +374,8 @@ void StoryDrawing::legend() {
     std::string words, brief;
     std::function<void(float)> draw;
   };
-  // Grey: an entry of whatever term.
-  const std::set<Safety> marks = seen;  // the samples are no entries
+  // The samples are grey, and stand for an entry of any term.
+  const std::set<Safety> marks = seen;  // a copy, because drawing a sample adds to `seen`
   const auto sample = [&](Safety safety) {
     return [this, mid, safety](float x) { ground({x, mid - 8, 26, 16}, {}, safety); };
   };
@@ -440,10 +401,7 @@ void StoryDrawing::legend() {
          list.rect({x, mid - 8, 26, 11}, 3, pen.filled(t.control));
        }},
       {crashed, tr("taken by a crash"), tr("taken by a crash"), [&](float x) {
-         Paint dots = pen.stroked(t.control, 1.6f);
-         dots.dash_on = 2;
-         dots.dash_off = 3;
-         list.rect({x, mid - 8, 26, 16}, 3, dots);
+         list.rect({x, mid - 8, 26, 16}, 3, pen.dashed(t.control, 1.6f, 2, 3));
          for (const float d : {-3.0f, 3.0f})
            list.line({x + 10, mid - d}, {x + 16, mid + d}, pen.stroked(t.danger, 1.8f));
        }}};
@@ -465,14 +423,14 @@ void StoryDrawing::legend() {
   }
 }
 
-// Of the column of the commit index, and of that of the applied one.
+// The width of the columns "commit" and "applied".
 float figure_width(const sim::ClusterView& view, const StoryLogsInput& input) {
   const float head = is_slim(input) ? 32.0f : 56.0f;
   const auto letters = static_cast<float>(index_text(last_index(view), input).size());
   return std::max(head, 9 * letters + 10);
 }
 
-// The nodes as they stand below each other.
+// The groups of rows, from the top.
 std::vector<std::vector<raft::NodeId>> groups_of(const sim::ClusterView& view,
                                                  const StoryLogsInput& input) {
   std::size_t grouped_nodes = 0;
@@ -506,7 +464,7 @@ StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput
 
   const auto groups = groups_of(view, input);
   const auto rows = static_cast<float>(std::max<std::size_t>(1, view.nodes.size()));
-  // Where many rows are low, each of them comes first.
+  // If the panel is low, the rows take the room of the legend and of the gaps.
   const bool crowded = panel.h < 26 * rows + 70;
   const float water = crowded ? 8 : kWater;
   if (input.legend && !crowded) {
