@@ -8,6 +8,8 @@
 namespace scene {
 namespace {
 
+// A value may be as large as a mebibyte, so only its first bytes are measured and shown.
+constexpr std::size_t kMostTextBytes = 600;
 constexpr float kPi = 3.14159265358979f;
 
 }  // namespace
@@ -36,6 +38,7 @@ Color Color::over(Color ground) const {
 }
 
 std::string printable(std::string_view text) {
+  if (is_plain(text)) return std::string(text);
   constexpr char kHex[] = "0123456789ABCDEF";
   std::string out;
   out.reserve(text.size());
@@ -59,9 +62,8 @@ std::string printable(std::string_view text) {
 
 std::string shortened(const TextMeasure& measure, std::string_view text, float room,
                       const Style& style) {
-  // A value may be as large as a mebibyte, so measure only its start.
-  std::string clean = printable(text.substr(0, 600));
-  if (text.size() <= 600 && measure.width_in(clean, style) <= room) return clean;
+  std::string clean = printable(text.substr(0, kMostTextBytes));
+  if (text.size() <= kMostTextBytes && measure.width_in(clean, style) <= room) return clean;
   std::size_t low = 0, high = clean.size();
   const float ellipsis = measure.width_in("…", style);
   while (low < high) {
@@ -182,10 +184,12 @@ float DisplayList::width(std::string_view text, const Style& style) const {
 }
 
 float DisplayList::text(float x, float y, std::string_view text, Style style) {
-  std::string readable;
-  std::string_view clean = text;
-  if (!is_plain(text)) clean = readable = printable(text);
-  const float wide = width(clean, style);
+  if (is_plain(text)) return add_text(x, y, text, width(text, style), style);
+  const std::string clean = printable(text);
+  return add_text(x, y, clean, width(clean, style), style);
+}
+
+float DisplayList::add_text(float x, float y, std::string_view clean, float wide, Style style) {
   if (style.anchor == Anchor::kMiddle) x -= wide / 2;
   if (style.anchor == Anchor::kEnd) x -= wide;
   style.anchor = Anchor::kStart;
@@ -215,6 +219,11 @@ float DisplayList::runs(float x, float y, const std::vector<Run>& runs, Anchor a
 }
 
 float DisplayList::text_within(float x, float y, std::string_view source, float room, Style style) {
+  // Most texts fit, and then need no copy and no second measurement.
+  if (source.size() <= kMostTextBytes && is_plain(source)) {
+    const float wide = width(source, style);
+    if (wide <= room) return add_text(x, y, source, wide, style);
+  }
   return text(x, y, shortened(*measure_, source, room, style), style);
 }
 

@@ -71,15 +71,15 @@ std::string tr(std::string_view english) { return std::string(translation(englis
 std::string filled(std::string_view text, std::span<const std::string> values) {
   std::string out;
   out.reserve(text.size() + 16);
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (is_place(text, i)) {
-      const auto place = static_cast<std::size_t>(text[i + 1] - '1');
-      if (place < values.size()) out += values[place];
-      i += 2;
-    } else {
-      out += text[i];
-    }
+  std::size_t copied = 0;
+  for (std::size_t i = text.find('{'); i != std::string_view::npos; i = text.find('{', i + 1)) {
+    if (!is_place(text, i)) continue;
+    out += text.substr(copied, i - copied);
+    const auto place = static_cast<std::size_t>(text[i + 1] - '1');
+    if (place < values.size()) out += values[place];
+    copied = i + 3;
   }
+  out += text.substr(copied);
   return out;
 }
 

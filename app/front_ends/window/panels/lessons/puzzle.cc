@@ -173,10 +173,9 @@ class PuzzlePane {
       item.line({drawing::move_sign(c_.view, message), piece::text(text, guide_.row), piece::fill(),
                  piece::label(message ? tr("term {1}", message->term.value) : "", type_.faint)});
     });
-    if (touch.hovered && move.message == 0) {
-      c_.state.hovered = {.kind = scene::Target::Kind::kNode, .node = move.node};
-    } else if (touch.hovered) {
-      c_.state.hovered = {.kind = scene::Target::Kind::kMessage, .message = move.message};
+    if (touch.hovered) {
+      c_.state.hovered = move.message == 0 ? scene::Target::of_node(move.node)
+                                           : scene::Target::of_message(move.message);
     }
     // A double click makes one move, not two.
     constexpr double kDoubleClickSeconds = 0.3;

@@ -125,7 +125,7 @@ void draw_evidence(PanelContext& c, Column& page, const char* name, const check:
   if (fact != nullptr) {
     selected = explain::target_of(*fact);
   } else if (note.node != raft::kNoNode) {
-    selected = {.kind = scene::Target::Kind::kNode, .node = note.node};
+    selected = scene::Target::of_node(note.node);
   }
 }
 

@@ -116,7 +116,7 @@ void draw_disk_faults(PanelContext& c, Column& page) {
                            : tr("The disk of {1}: {2}", name, faults),
             tr("Click to let it fail, lie or rot, or to mend it"), ""};
     const auto open_menu = [&, id = node.id] {
-      c.state.menu_target = c.state.selected = {.kind = scene::Target::Kind::kNode, .node = id};
+      c.state.menu_target = c.state.selected = scene::Target::of_node(id);
       c.state.menu_at = page.surface().at(place.x, place.bottom());
       c.state.menu_page = NodePage::kDisk;
       c.state.context_asked = c.state.menu_turns = true;
