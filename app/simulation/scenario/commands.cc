@@ -199,19 +199,13 @@ DiskImages read_disk_images(Cursor& c) {
 std::string print_disk_images(const DiskImages& line) { return printed_value(line.folder); }
 
 // tick, tick 0.35
-Tick read_tick(Cursor& c) {
-  Tick tick;
-  if (!c.at_end()) tick.by = c.duration("a time");
-  return tick;
-}
+Tick read_tick(Cursor& c) { return c.at_end() ? Tick{} : Tick{c.duration("a time")}; }
 
 std::string print_tick(const Tick& tick) { return sim::short_text(tick.by); }
 
 // step, step 10
 Step read_step(Cursor& c) {
-  Step step;
-  if (!c.at_end()) step.items = c.number("a number of events from 1", 1, 1'000'000'000);
-  return step;
+  return c.at_end() ? Step{} : Step{c.number("a number of events from 1", 1, 1'000'000'000)};
 }
 
 std::string print_step(const Step& step) { return std::to_string(step.items); }
@@ -233,10 +227,9 @@ std::string print_compact(const sim::Compact& command) {
 sim::SetClock read_clock(Cursor& c) {
   sim::SetClock command;
   command.node = c.node("the node whose clock changes");
-  const auto rate = c.next_is(TokenKind::kWord) ? to_ratio(c.peek()->text) : std::nullopt;
-  if (!rate || rate->numerator == 0) c.fail_here("a rate above 0, N or N/M,");
-  c.take_any();
-  command.rate = rate.value_or(sim::Ratio{1, 1});
+  const auto rate = to_ratio(c.next_word());
+  command.rate =
+      c.accept(rate && rate->numerator > 0 ? rate : std::nullopt, "a rate above 0, N or N/M,");
   return command;
 }
 
@@ -246,10 +239,8 @@ std::string print_clock(const sim::SetClock& command) {
 
 // timer n3 4
 sim::SetTimer read_timer(Cursor& c) {
-  sim::SetTimer command;
-  command.node = c.node("the node whose election timer is set");
-  command.ticks = c.number("a number of its own ticks", 0, 1'000'000'000);
-  return command;
+  return {c.node("the node whose election timer is set"),
+          c.number("a number of its own ticks", 0, 1'000'000'000)};
 }
 
 std::string print_timer(const sim::SetTimer& command) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 
 #include "app/simulation/scenario/text.h"
 #include "app/support/characters/unicode.h"
@@ -57,10 +58,11 @@ const Token* Cursor::take_any() {
   return token;
 }
 
-bool Cursor::next_is(std::string_view word) const {
-  const Token* token = peek();
-  return token && token->kind == TokenKind::kWord && token->text == word;
+std::string_view Cursor::next_word() const {
+  return next_is(TokenKind::kWord) ? std::string_view(peek()->text) : std::string_view();
 }
+
+bool Cursor::next_is(std::string_view word) const { return !word.empty() && next_word() == word; }
 
 bool Cursor::take(std::string_view word) {
   if (!next_is(word)) return false;
@@ -69,8 +71,7 @@ bool Cursor::take(std::string_view word) {
 }
 
 bool Cursor::take(std::string_view first, std::string_view second) {
-  if (!next_is(first)) return false;
-  ++at_;
+  if (!take(first)) return false;
   if (take(second)) return true;
   --at_;
   return false;
@@ -94,8 +95,7 @@ void Cursor::fail_at(std::uint64_t column, std::string message) {
 void Cursor::fail_here(std::string_view what) {
   if (failed()) return;
   const Token* token = peek();
-  const bool single = token && token->kind == TokenKind::kWord &&
-                      (token->text.starts_with('\'') || token->text.ends_with('\''));
+  const bool single = next_word().starts_with('\'') || next_word().ends_with('\'');
   fail_at(column(), "expected " + std::string(what) +
                         (token ? " here, found " + described(*token) : " here, the line ends") +
                         (single ? "; a text stands between two \"" : ""));
@@ -105,32 +105,24 @@ void Cursor::finish() {
   if (!at_end()) fail_here("the end of the line");
 }
 
-std::string Cursor::word(std::string_view what) {
-  if (!next_is(TokenKind::kWord)) {
-    fail_here(what);
-    return {};
-  }
-  return take_any()->text;
+std::string Cursor::text_if(bool fits, std::string_view what) {
+  if (fits) return take_any()->text;
+  fail_here(what);
+  return {};
 }
 
+std::string Cursor::word(std::string_view what) { return text_if(next_is(TokenKind::kWord), what); }
+
 std::string Cursor::value(std::string_view what) {
-  if (!next_is(TokenKind::kWord) && !next_is(TokenKind::kQuoted)) {
-    fail_here(what);
-    return {};
-  }
-  return take_any()->text;
+  return text_if(next_is(TokenKind::kWord) || next_is(TokenKind::kQuoted), what);
 }
 
 std::string Cursor::quoted(std::string_view what) {
-  if (!next_is(TokenKind::kQuoted)) {
-    fail_here(what);
-    return {};
-  }
-  return take_any()->text;
+  return text_if(next_is(TokenKind::kQuoted), what);
 }
 
 std::uint64_t Cursor::number(std::string_view what, std::uint64_t low, std::uint64_t high) {
-  const auto number = next_is(TokenKind::kWord) ? to_number(peek()->text) : std::nullopt;
+  const auto number = to_number(next_word());
   if (!number || *number < low || *number > high) {
     fail_here(what);
     return low;
@@ -140,43 +132,30 @@ std::uint64_t Cursor::number(std::string_view what, std::uint64_t low, std::uint
 }
 
 sim::Duration Cursor::duration(std::string_view what) {
-  const auto duration = next_is(TokenKind::kWord) ? to_duration(peek()->text) : std::nullopt;
-  if (!duration) {
-    fail_here(std::string(what) + " in ticks with at most three decimals, such as 0.35");
-    return {};
-  }
-  ++at_;
-  return *duration;
+  return accept(to_duration(next_word()), what,
+                " in ticks with at most three decimals, such as 0.35");
 }
 
 raft::NodeId Cursor::node(std::string_view what) {
-  const auto node = next_is(TokenKind::kWord) ? to_node(peek()->text) : std::nullopt;
-  if (!node) {
-    fail_here(std::string(what) + ", n1 to n9,");
-    return {};
-  }
-  ++at_;
-  return *node;
+  return accept(to_node(next_word()), what, ", n1 to n9,");
 }
 
 sim::Endpoint Cursor::endpoint(std::string_view what) {
-  const auto endpoint = next_is(TokenKind::kWord) ? to_endpoint(peek()->text) : std::nullopt;
-  if (!endpoint) {
-    fail_here(what);
-    return {};
-  }
-  ++at_;
-  return *endpoint;
+  return accept(to_endpoint(next_word()), what);
 }
 
-DirectedLink Cursor::link(std::string_view what) {
-  const auto link = next_is(TokenKind::kWord) ? to_link(peek()->text) : std::nullopt;
-  if (!link) {
-    fail_here(what);
-    return {};
+DirectedLink Cursor::link(std::string_view what) { return accept(to_link(next_word()), what); }
+
+std::string Cursor::message_type(std::string_view what) {
+  for (const std::string_view type : kMessageTypes) {
+    if (take(type)) return std::string(type);
   }
-  ++at_;
-  return *link;
+  std::string list;
+  for (const std::string_view type : kMessageTypes) {
+    list += (list.empty() ? " " : ", ") + std::string(type);
+  }
+  fail_here(std::string(what) + list);
+  return {};
 }
 
 void Cursor::expect(TokenKind kind, std::string_view what) {
@@ -201,13 +180,14 @@ std::optional<Option> Cursor::option() {
 std::optional<std::uint64_t> to_number(std::string_view text) {
   if (text.empty() || text.size() > 20) return std::nullopt;
   std::uint64_t number = 0;
-  for (const char c : text) {
-    if (c < '0' || c > '9') return std::nullopt;
-    const auto digit = static_cast<std::uint64_t>(c - '0');
-    if (number > (UINT64_MAX - digit) / 10) return std::nullopt;
-    number = number * 10 + digit;
-  }
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
   return number;
+}
+
+std::optional<std::uint64_t> to_positive(std::string_view text) {
+  const auto number = to_number(text);
+  return number == 0u ? std::nullopt : number;
 }
 
 std::optional<sim::Duration> to_duration(std::string_view text) {
@@ -259,6 +239,11 @@ std::optional<sim::Ratio> to_ratio(std::string_view text) {
   return sim::Ratio{*numerator, *denominator};
 }
 
+std::optional<sim::Ratio> to_share(std::string_view text) {
+  const auto ratio = to_ratio(text);
+  return ratio && ratio->numerator <= ratio->denominator ? ratio : std::nullopt;
+}
+
 std::optional<sim::DelayRange> to_range(std::string_view text) {
   const std::size_t dots = text.find("..");
   const auto low = to_duration(text.substr(0, dots));
@@ -267,19 +252,6 @@ std::optional<sim::DelayRange> to_range(std::string_view text) {
   const auto high = to_duration(text.substr(dots + 2));
   if (!high || *high < *low) return std::nullopt;
   return sim::DelayRange{*low, *high};
-}
-
-bool is_message_type(std::string_view word) {
-  return std::find(kMessageTypes.begin(), kMessageTypes.end(), word) != kMessageTypes.end();
-}
-
-std::string message_type_list() {
-  std::string list;
-  for (const std::string_view type : kMessageTypes) {
-    if (!list.empty()) list += ", ";
-    list += type;
-  }
-  return list;
 }
 
 std::string_view nearest_word(std::string_view word, const std::vector<std::string_view>& words) {

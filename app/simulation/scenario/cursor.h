@@ -37,6 +37,8 @@ class Cursor {
   // The column of the next token, or the column just after the last one.
   std::uint64_t column() const;
 
+  // The text of the next token if it is a bare word, otherwise "".
+  std::string_view next_word() const;
   // Whether the next token is the bare word `word`. take() also consumes it if so.
   bool next_is(std::string_view word) const;
   bool take(std::string_view word);
@@ -52,13 +54,29 @@ class Cursor {
   std::uint64_t number(std::string_view what, std::uint64_t low, std::uint64_t high);
   sim::Duration duration(std::string_view what);
   raft::NodeId node(std::string_view what);
-  sim::Endpoint endpoint(std::string_view what);  // node, client or *
-  DirectedLink link(std::string_view what);       // X->Y
+  sim::Endpoint endpoint(std::string_view what);    // node, client or *
+  DirectedLink link(std::string_view what);         // X->Y
+  std::string message_type(std::string_view what);  // the error lists all types after `what`
   void expect(TokenKind kind, std::string_view what);
   void expect(std::string_view keyword, std::string_view what);
 
+  // Takes the next token and returns `parsed`, which the caller made from next_word(). If `parsed`
+  // is empty, it fails with "expected WHAT HINT here, found …".
+  template <class T>
+  T accept(const std::optional<T>& parsed, std::string_view what, std::string_view hint = {}) {
+    if (!parsed) fail_here(std::string(what) + std::string(hint));
+    take_any();
+    return parsed.value_or(T{});
+  }
+
   // Consumes the next token if it is a bare name=value. Otherwise returns nullopt.
   std::optional<Option> option();
+  // Returns `parsed`, which the caller made from the option's value, or fails with "expected WHAT".
+  template <class T>
+  T option_value(const Option& option, const std::optional<T>& parsed, std::string_view what) {
+    if (!parsed) fail_at(option.value_column, "expected " + std::string(what));
+    return parsed.value_or(T{});
+  }
 
   // The next token as it is, without taking it; null at the end.
   const Token* peek() const;
@@ -70,6 +88,8 @@ class Cursor {
   void finish();  // fails if tokens are left
 
  private:
+  std::string text_if(bool fits, std::string_view what);
+
   const LexedLine& line_;
   std::size_t at_ = 0;
   std::optional<SyntaxError> error_;
@@ -77,17 +97,15 @@ class Cursor {
 
 // Each function parses one token's text, and returns nullopt if the text has another form.
 std::optional<std::uint64_t> to_number(std::string_view text);
+std::optional<std::uint64_t> to_positive(std::string_view text);
 std::optional<sim::Duration> to_duration(std::string_view text);
 std::optional<raft::NodeId> to_node(std::string_view text);  // n1 to n9
 std::optional<sim::Endpoint> to_endpoint(std::string_view text);
 std::optional<DirectedLink> to_link(std::string_view text);
-std::optional<sim::Ratio> to_ratio(std::string_view text);                     // N/M or N
-std::optional<sim::DelayRange> to_range(std::string_view text);                // A..B or A
+std::optional<sim::Ratio> to_ratio(std::string_view text);       // N/M or N
+std::optional<sim::Ratio> to_share(std::string_view text);       // a ratio from 0 to 1
+std::optional<sim::DelayRange> to_range(std::string_view text);  // A..B or A
 std::optional<std::uint64_t> to_numbered(char letter, std::string_view text);  // r12, m3: from 1
-
-// Names of messages, as scenarios and JSON write them.
-bool is_message_type(std::string_view word);
-std::string message_type_list();
 
 // Returns the closest of `words` if `word` looks like a typo for it. Otherwise returns "".
 std::string_view nearest_word(std::string_view word, const std::vector<std::string_view>& words);

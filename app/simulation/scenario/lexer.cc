@@ -1,5 +1,6 @@
 #include "app/simulation/scenario/lexer.h"
 
+#include <charconv>
 #include <utility>
 
 #include "app/simulation/scenario/text.h"
@@ -15,24 +16,10 @@ constexpr std::size_t kMostWords = 100'000;
 
 // The kind of a character that is a token of its own.
 std::optional<TokenKind> bracket_kind(char c) {
-  switch (c) {
-    case '{':
-      return TokenKind::kOpenBrace;
-    case '}':
-      return TokenKind::kCloseBrace;
-    case '(':
-      return TokenKind::kOpenParen;
-    case ')':
-      return TokenKind::kCloseParen;
-    default:
-      return std::nullopt;
-  }
-}
-
-std::optional<int> hex_digit(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
+  if (c == '{') return TokenKind::kOpenBrace;
+  if (c == '}') return TokenKind::kCloseBrace;
+  if (c == '(') return TokenKind::kOpenParen;
+  if (c == ')') return TokenKind::kCloseParen;
   return std::nullopt;
 }
 
@@ -198,14 +185,13 @@ class Lexer {
 
   void read_hex_escape(std::string& text, std::uint64_t column) {
     advance();
-    int number = 0;
-    for (int i = 0; i < 2; ++i) {
-      const auto digit = done() ? std::nullopt : hex_digit(here());
-      if (!digit) return fail(column, "expected two hexadecimal digits behind \\x");
-      number = number * 16 + *digit;
-      advance();
-    }
-    text += static_cast<char>(static_cast<unsigned char>(number));
+    const std::string_view digits = line_.substr(at_, 2);
+    unsigned char byte = 0;
+    const char* end = std::from_chars(digits.data(), digits.data() + digits.size(), byte, 16).ptr;
+    if (end - digits.data() != 2) return fail(column, "expected two hexadecimal digits behind \\x");
+    advance();
+    advance();
+    text += static_cast<char>(byte);
   }
 
   std::string_view line_;

@@ -22,10 +22,8 @@ struct Token {
   TokenKind kind = TokenKind::kWord;
   std::string text;
   std::uint64_t column = 1;  // in characters, from 1
-  bool operator==(const Token&) const = default;
 };
 
-// An error in a line, and its column.
 struct SyntaxError {
   std::uint64_t column = 1;
   std::string message;  // lower case, no period

@@ -5,7 +5,6 @@
 #include "app/simulation/scenario/commands.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/print.h"
-#include "app/simulation/scenario/text.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 
@@ -15,12 +14,9 @@ namespace {
 std::string unknown_command(std::string_view word) {
   std::vector<std::string_view> words;
   for (const CommandRow& row : command_table()) words.push_back(row.help.word);
-  std::string message = "expected a command, such as tick, put, crash or expect";
-  if (const std::string_view near = nearest_word(characters::as_meant(word), words);
-      !near.empty()) {
-    message = "expected a command; did you mean " + std::string(near) + "?";
-  }
-  return message;
+  const std::string_view near = nearest_word(characters::as_meant(word), words);
+  if (near.empty()) return "expected a command, such as tick, put, crash or expect";
+  return "expected a command; did you mean " + std::string(near) + "?";
 }
 
 What parse_what(Cursor& cursor) {

@@ -87,6 +87,8 @@ std::string print(const Predicate& predicate);
 // is 3, n2 leads term 4". Never empty.
 std::string explain(const Predicate& predicate, const sim::ClusterView& view);
 
+// Counts the messages in flight that have the predicate's type and direction.
+std::uint64_t count_in_flight(const sim::ClusterView& view, const InFlightIs& predicate);
 // Counts the snapshot transfers begun from one node to another. Node 0 means any node.
 std::uint64_t snapshots_begun(const sim::ClusterView& view, NodeId from, NodeId to);
 

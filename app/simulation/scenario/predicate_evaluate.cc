@@ -6,10 +6,11 @@
 namespace scenario {
 namespace {
 
-bool leads(const sim::NodeView& node) {
-  const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
-  return runs && node.role == sim::RoleName::kLeader;
+bool runs(const sim::NodeView& node) {
+  return node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
 }
+
+bool leads(const sim::NodeView& node) { return runs(node) && node.role == sim::RoleName::kLeader; }
 
 bool any_leader(const sim::ClusterView& view) {
   return std::any_of(view.nodes.begin(), view.nodes.end(), leads);
@@ -48,8 +49,7 @@ bool has_converged(const sim::ClusterView& view) {
     if (request.outcome == sim::Outcome::kPending) return false;
   }
   for (const sim::NodeView& node : view.nodes) {
-    const bool runs = node.state == sim::NodeState::kUp || node.state == sim::NodeState::kPaused;
-    if (!runs || !is_named_in(leader->config, node.id)) continue;
+    if (!runs(node) || !is_named_in(leader->config, node.id)) continue;
     if (node.leader != leader->id || node.last != leader->last) return false;
     if (node.last != node.commit || node.commit != node.applied) return false;
     if (*node.rows != *leader->rows) return false;
@@ -123,13 +123,7 @@ struct Evaluator {
     return false;
   }
   bool operator()(const InFlightIs& p) const {
-    std::uint64_t count = 0;
-    for (const sim::MessageView& message : view.messages) {
-      if (message.type == p.type && matches(p.from, message.from) && matches(p.to, message.to)) {
-        ++count;
-      }
-    }
-    return compare(count, p.comparison, p.value);
+    return compare(count_in_flight(view, p), p.comparison, p.value);
   }
   bool operator()(const ProgressIs& p) const {
     const sim::ProgressView* progress = find_progress(view, p.leader, p.follower);
@@ -200,6 +194,14 @@ bool compare(std::uint64_t left, Comparison comparison, std::uint64_t right) {
 
 bool evaluate(const Predicate& predicate, const sim::ClusterView& view) {
   return std::visit(Evaluator{view}, predicate.what);
+}
+
+std::uint64_t count_in_flight(const sim::ClusterView& view, const InFlightIs& p) {
+  std::uint64_t count = 0;
+  for (const sim::MessageView& m : view.messages) {
+    if (m.type == p.type && matches(p.from, m.from) && matches(p.to, m.to)) ++count;
+  }
+  return count;
 }
 
 std::uint64_t snapshots_begun(const sim::ClusterView& view, NodeId from, NodeId to) {

@@ -1,5 +1,5 @@
 // Describes the values that a predicate tests. A failed `expect` prints them after "but".
-#include <algorithm>
+#include <set>
 
 #include "app/simulation/scenario/node_number.h"
 #include "app/simulation/scenario/predicate.h"
@@ -97,9 +97,8 @@ struct Explainer {
   std::string operator()(const IsHalted& p) const { return of(p.node, node_state); }
   std::string operator()(const NumberIs& p) const {
     return of(p.node, [&](const sim::NodeView& node) {
-      const std::uint64_t value = number_of(node, p.number);
       return std::string(number_text(p.number)) + " of " + name_or_none(node.id) + " is " +
-             std::to_string(value);
+             std::to_string(number_of(node, p.number));
     });
   }
   std::string operator()(const VoteIs& p) const {
@@ -122,14 +121,8 @@ struct Explainer {
     return "there is no request r" + std::to_string(p.request);
   }
   std::string operator()(const InFlightIs& p) const {
-    InFlightIs exactly = p;
-    exactly.comparison = Comparison::kEqual;
-    exactly.value = 0;
-    while (exactly.value < view.messages.size() && !evaluate(Predicate{exactly}, view)) {
-      ++exactly.value;
-    }
-    return std::to_string(exactly.value) + " " + p.type + " " + print(p.from) + "->" + print(p.to) +
-           " in flight";
+    return std::to_string(count_in_flight(view, p)) + " " + p.type + " " + print(p.from) + "->" +
+           print(p.to) + " in flight";
   }
   std::string operator()(const ProgressIs& p) const { return progress(p.leader, p.follower); }
   std::string operator()(const MatchIs& p) const { return progress(p.leader, p.follower); }
@@ -170,15 +163,12 @@ struct Explainer {
   }
 
   std::string joined(const std::vector<PredicatePtr>& operands) const {
-    std::vector<std::string> parts;
-    for (const PredicatePtr& operand : operands) {
-      std::string part = explain(*operand, view);
-      if (std::find(parts.begin(), parts.end(), part) == parts.end()) {
-        parts.push_back(std::move(part));
-      }
-    }
+    std::set<std::string> seen;
     std::string out;
-    for (const std::string& part : parts) out += (out.empty() ? "" : ", ") + part;
+    for (const PredicatePtr& operand : operands) {
+      const std::string part = explain(*operand, view);
+      if (seen.insert(part).second) out += (out.empty() ? "" : ", ") + part;
+    }
     return out;
   }
 };

@@ -1,6 +1,7 @@
 // Parses predicates. `not` binds tightest, then `and`, then `or`.
 #include <algorithm>
 
+#include "app/simulation/scenario/names.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/syntax.h"
 #include "raft/node_name.h"
@@ -8,7 +9,7 @@
 namespace scenario {
 namespace {
 
-// Nothing that a person writes is deeper; a hostile file must not exhaust the stack.
+// Limits the nesting, so that a hostile file cannot exhaust the stack.
 constexpr std::uint64_t kMaxDepth = 100;
 
 class PredicateParser {
@@ -67,13 +68,12 @@ class PredicateParser {
     if (c_.take("result")) return parse_result();
     if (c_.take("in-flight")) return parse_in_flight();
     if (c_.take("progress")) return parse_progress();
-    if (c_.take("match")) return parse_match();
+    if (c_.take("match")) return compared(MatchIs{c_.node("a leader"), c_.node("a follower")});
     if (c_.take("voters")) return parse_voters();
     if (c_.take("converged")) return Predicate{Converged{}};
     if (c_.take("snapshots")) return parse_snapshots();
-    for (int i = 0; i <= static_cast<int>(Number::kLength); ++i) {
-      const auto number = static_cast<Number>(i);
-      if (c_.take(number_text(number))) return parse_number(number);
+    for (const auto& [number, word] : kNumberWords) {
+      if (c_.take(word)) return compared(NumberIs{number, c_.node("a node")});
     }
     c_.fail_here(
         "a predicate (leader, no leader, role, up, halted, term, commit, applied, first, last, "
@@ -84,16 +84,21 @@ class PredicateParser {
 
   void expect_equals() { c_.expect("=", "="); }
 
-  Comparison parse_comparison() {
-    for (int i = 0; i <= static_cast<int>(Comparison::kAtLeast); ++i) {
-      const auto comparison = static_cast<Comparison>(i);
-      if (c_.take(comparison_text(comparison))) return comparison;
-    }
-    c_.fail_here("=, !=, <, <=, > or >=");
-    return Comparison::kEqual;
+  // Reads "nX =".
+  NodeId node_and_equals(std::string_view what = "a node") {
+    const NodeId node = c_.node(what);
+    expect_equals();
+    return node;
   }
 
-  std::uint64_t parse_count() { return c_.number("a number", 0, UINT64_MAX); }
+  // Reads the comparison and the number that end a predicate, such as ">= 3".
+  template <class Compared>
+  Predicate compared(Compared out) {
+    out.comparison =
+        c_.accept(value_named(kComparisonWords, c_.next_word()), "=, !=, <, <=, > or >=");
+    out.value = c_.number("a number", 0, UINT64_MAX);
+    return Predicate{std::move(out)};
+  }
 
   Predicate parse_leader() {
     if (c_.take("any")) return Predicate{LeaderIs{}};
@@ -101,47 +106,30 @@ class PredicateParser {
   }
 
   Predicate parse_role() {
-    RoleIs role;
-    role.node = c_.node("a node");
-    expect_equals();
+    const NodeId node = node_and_equals();
     for (const sim::RoleName name :
          {sim::RoleName::kNone, sim::RoleName::kFollower, sim::RoleName::kPreCandidate,
           sim::RoleName::kCandidate, sim::RoleName::kLeader, sim::RoleName::kLearner}) {
-      if (c_.take(sim::role_name(name))) {
-        role.role = name;
-        return Predicate{role};
-      }
+      if (c_.take(sim::role_name(name))) return Predicate{RoleIs{node, name}};
     }
     c_.fail_here("follower, pre-candidate, candidate, leader, learner or none");
     return {};
   }
 
-  Predicate parse_number(Number number) {
-    NumberIs out{number, c_.node("a node"), Comparison::kEqual, 0};
-    out.comparison = parse_comparison();
-    out.value = parse_count();
-    return Predicate{out};
-  }
-
   Predicate parse_vote() {
-    VoteIs vote;
-    vote.node = c_.node("a node");
-    expect_equals();
-    if (!c_.take("none")) vote.vote = c_.node("none, or a node");
-    return Predicate{vote};
+    const NodeId node = node_and_equals();
+    return Predicate{VoteIs{node, c_.take("none") ? raft::kNoNode : c_.node("none, or a node")}};
   }
 
   Predicate parse_log() {
-    LogIs log;
-    log.node = c_.node("a node");
-    expect_equals();
+    LogIs log{node_and_equals(), {}};
     if (c_.take("empty")) return Predicate{log};
-    while (const Token* token = c_.peek()) {
-      const std::size_t colon =
-          token->kind == TokenKind::kWord ? token->text.find(':') : std::string::npos;
-      if (colon == std::string::npos) break;
-      const auto index = to_number(std::string_view(token->text).substr(0, colon));
-      const auto term = to_number(std::string_view(token->text).substr(colon + 1));
+    while (!c_.at_end()) {
+      const std::string_view word = c_.next_word();
+      const std::size_t colon = word.find(':');
+      if (colon == std::string_view::npos) break;
+      const auto index = to_number(word.substr(0, colon));
+      const auto term = to_number(word.substr(colon + 1));
       if (!index || !term) break;
       log.entries.push_back({{*index}, {*term}});
       c_.take_any();
@@ -161,10 +149,7 @@ class PredicateParser {
 
   Predicate parse_result() {
     ResultIs result;
-    const auto id = c_.next_is(TokenKind::kWord) ? to_numbered('r', c_.peek()->text) : std::nullopt;
-    if (!id) c_.fail_here("a request, such as r1,");
-    c_.take_any();
-    result.request = id.value_or(0);
+    result.request = c_.accept(to_numbered('r', c_.next_word()), "a request, such as r1,");
     expect_equals();
     if (c_.take("ok")) {
       result.outcome = sim::Outcome::kOk;
@@ -205,54 +190,21 @@ class PredicateParser {
   }
 
   Predicate parse_in_flight() {
-    InFlightIs out;
-    if (!c_.next_is(TokenKind::kWord) || !is_message_type(c_.peek()->text)) {
-      c_.fail_here("one of " + message_type_list());
-      return {};
-    }
-    out.type = c_.take_any()->text;
-    const DirectedLink link = c_.link("a directed link, such as n1->n2 (or c1, or *)");
-    out.from = link.from;
-    out.to = link.to;
-    out.comparison = parse_comparison();
-    out.value = parse_count();
-    return Predicate{std::move(out)};
+    std::string type = c_.message_type("one of");
+    const DirectedLink link = read_arrow(c_);
+    return compared(InFlightIs{std::move(type), link.from, link.to});
   }
 
   Predicate parse_progress() {
-    ProgressIs out;
-    out.leader = c_.node("a leader");
-    out.follower = c_.node("a follower");
-    expect_equals();
-    if (c_.take("probe")) {
-      out.state = raft::ProgressState::kProbe;
-    } else if (c_.take("replicate")) {
-      out.state = raft::ProgressState::kReplicate;
-    } else if (c_.take("snapshot")) {
-      out.state = raft::ProgressState::kSnapshot;
-    } else {
-      c_.fail_here("probe, replicate or snapshot");
-    }
-    return Predicate{out};
-  }
-
-  Predicate parse_match() {
-    MatchIs out;
-    out.leader = c_.node("a leader");
-    out.follower = c_.node("a follower");
-    out.comparison = parse_comparison();
-    out.value = parse_count();
+    ProgressIs out{c_.node("a leader"), node_and_equals("a follower")};
+    out.state =
+        c_.accept(value_named(kProgressWords, c_.next_word()), "probe, replicate or snapshot");
     return Predicate{out};
   }
 
   Predicate parse_snapshots() {
-    SnapshotsAre out;
     const DirectedLink link = c_.link("a directed link, such as n1->n3 (or *)");
-    out.from = link.from.node;
-    out.to = link.to.node;
-    out.comparison = parse_comparison();
-    out.value = parse_count();
-    return Predicate{out};
+    return compared(SnapshotsAre{link.from.node, link.to.node});
   }
 
   Predicate parse_voters() {

@@ -1,3 +1,4 @@
+#include "app/simulation/scenario/names.h"
 #include "app/simulation/scenario/predicate.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/scenario/text.h"
@@ -8,18 +9,6 @@ namespace {
 
 std::string compared(Comparison comparison, std::uint64_t value) {
   return " " + std::string(comparison_text(comparison)) + " " + std::to_string(value);
-}
-
-std::string_view progress_text(raft::ProgressState state) {
-  switch (state) {
-    case raft::ProgressState::kProbe:
-      return "probe";
-    case raft::ProgressState::kReplicate:
-      return "replicate";
-    case raft::ProgressState::kSnapshot:
-      return "snapshot";
-  }
-  return "probe";
 }
 
 // Returns the precedence: 0 for `or`, 1 for `and`, 2 for the rest. An operand needs parentheses
@@ -94,7 +83,7 @@ struct Printer {
   }
   std::string operator()(const ProgressIs& p) const {
     return "progress " + raft::node_name(p.leader) + " " + raft::node_name(p.follower) + " = " +
-           std::string(progress_text(p.state));
+           std::string(word_for(kProgressWords, p.state));
   }
   std::string operator()(const MatchIs& p) const {
     return "match " + raft::node_name(p.leader) + " " + raft::node_name(p.follower) +
@@ -118,42 +107,10 @@ struct Printer {
 }  // namespace
 
 std::string_view comparison_text(Comparison comparison) {
-  switch (comparison) {
-    case Comparison::kEqual:
-      return "=";
-    case Comparison::kNotEqual:
-      return "!=";
-    case Comparison::kLess:
-      return "<";
-    case Comparison::kAtMost:
-      return "<=";
-    case Comparison::kMore:
-      return ">";
-    case Comparison::kAtLeast:
-      return ">=";
-  }
-  return "=";
+  return word_for(kComparisonWords, comparison);
 }
 
-std::string_view number_text(Number number) {
-  switch (number) {
-    case Number::kTerm:
-      return "term";
-    case Number::kCommit:
-      return "commit";
-    case Number::kApplied:
-      return "applied";
-    case Number::kFirst:
-      return "first";
-    case Number::kLast:
-      return "last";
-    case Number::kDurable:
-      return "durable";
-    case Number::kLength:
-      return "length";
-  }
-  return "term";
-}
+std::string_view number_text(Number number) { return word_for(kNumberWords, number); }
 
 std::string print(const Predicate& predicate) { return std::visit(Printer{}, predicate.what); }
 

@@ -1,5 +1,6 @@
 // Parses a whole file. The header lines become the configuration, and the rest become statements.
 #include <algorithm>
+#include <set>
 
 #include "app/simulation/cluster/config.h"
 #include "app/simulation/scenario/parser.h"
@@ -16,7 +17,6 @@ constexpr std::uint64_t kMostLines = 1'000'000;
 // Enough for a `cas` with two values of 1 MiB, with each byte written as \xHH.
 constexpr std::size_t kMostLineBytes = 16u << 20;
 
-// A `set` line of the header, and its place in the file.
 struct HeaderSet {
   sim::SetOption option;
   Place place;
@@ -57,36 +57,32 @@ class ScriptParser {
     if (!parsed.statement) return ok();
     Statement& statement = *parsed.statement;
     if (const auto* seed = std::get_if<Seed>(&statement.what)) {
-      RAFT_TRY(header_line(statement.place, "seed", seed_given_));
       script_.config.seed = seed->seed;
-      return ok();
+      return header_line(statement.place, "seed");
     }
     if (const auto* nodes = std::get_if<Nodes>(&statement.what)) {
-      RAFT_TRY(header_line(statement.place, "nodes", script_.nodes_given));
       script_.config.nodes = nodes->nodes;
-      return ok();
+      script_.nodes_given = true;
+      return header_line(statement.place, "nodes");
     }
     if (const auto* rules = std::get_if<Rules>(&statement.what)) {
-      RAFT_TRY(header_line(statement.place, "rules", rules_given_));
       script_.config.rules = rules->rules;
-      return ok();
+      return header_line(statement.place, "rules");
     }
     if (const auto* images = std::get_if<DiskImages>(&statement.what)) {
-      bool given = script_.disk_images.has_value();
-      RAFT_TRY(header_line(statement.place, "disk-images", given));
       script_.disk_images = images->folder;
       script_.disk_images_place = statement.place;
-      return ok();
+      return header_line(statement.place, "disk-images");
     }
     const auto* command = std::get_if<sim::Command>(&statement.what);
-    const auto* set = command ? std::get_if<sim::SetOption>(command) : nullptr;
+    const auto* set = std::get_if<sim::SetOption>(command);
     if (set && !header_closed_) {
       header_sets_.push_back({*set, statement.place});
       return ok();
     }
     RAFT_TRY(close_header());
     if (set) RAFT_TRY(check_option(options_later_, *set, statement.place, last_node_));
-    if (const auto* change = command ? std::get_if<sim::Change>(command) : nullptr) {
+    if (const auto* change = std::get_if<sim::Change>(command)) {
       for (const raft::ConfChangeSingle& single : change->change.changes) {
         last_node_ = std::max(last_node_, single.node.value);
       }
@@ -95,13 +91,12 @@ class ScriptParser {
     return ok();
   }
 
-  Status header_line(const Place& place, std::string_view word, bool& given) {
+  // Checks that a header line stands in the header, and only once.
+  Status header_line(const Place& place, const std::string& word) {
     if (header_closed_) {
-      return error_at(place,
-                      std::string(word) + " is a header line: it stands before the first command");
+      return error_at(place, word + " is a header line: it stands before the first command");
     }
-    if (given) return error_at(place, std::string(word) + " was given before");
-    given = true;
+    if (!header_words_.insert(word).second) return error_at(place, word + " was given before");
     return ok();
   }
 
@@ -130,8 +125,7 @@ class ScriptParser {
   sim::ClusterConfig options_later_;  // the options after the `set` commands so far
   std::uint64_t last_node_ = 0;       // the highest node that a `change` has named
   bool header_closed_ = false;
-  bool seed_given_ = false;
-  bool rules_given_ = false;
+  std::set<std::string> header_words_;
 };
 
 }  // namespace

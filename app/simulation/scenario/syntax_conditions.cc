@@ -26,11 +26,9 @@ What parse_violation(Cursor& c, bool first) {
 
 // never leader any for 30
 Never read_never(Cursor& c) {
-  Never never;
-  never.predicate = parse_predicate_at(c);
+  Predicate predicate = parse_predicate_at(c);
   c.expect("for", "and, or, or for N");
-  never.lasting = c.duration("a time");
-  return never;
+  return {std::move(predicate), c.duration("a time")};
 }
 
 std::string print_never(const Never& never) {
@@ -39,8 +37,7 @@ std::string print_never(const Never& never) {
 
 // until leader any within 50
 Until read_until(Cursor& c) {
-  Until until;
-  until.predicate = parse_predicate_at(c);
+  Until until{parse_predicate_at(c)};
   if (c.take("within")) {
     until.within = c.duration("a time");
   } else if (!c.at_end()) {

@@ -9,25 +9,16 @@
 namespace scenario {
 namespace {
 
-constexpr std::string_view kEndpoint = "a node n1 to n9, a client c1.. or *";
-constexpr std::string_view kArrow = "a directed link, such as n1->n2 (or c1, or *)";
-
 // Reads mK or TYPE FROM->TO. take_nth() reads the option nth=K.
 sim::MessageSelector parse_selector(Cursor& c) {
   sim::MessageSelector selector;
-  const Token* token = c.peek();
-  const bool bare = token && token->kind == TokenKind::kWord;
-  if (const auto id = bare ? to_numbered('m', token->text) : std::nullopt) {
+  if (const auto id = to_numbered('m', c.next_word())) {
     selector.id = *id;
     c.take_any();
     return selector;
   }
-  if (!bare || !is_message_type(token->text)) {
-    c.fail_here("a message such as m12, or one of " + message_type_list());
-    return selector;
-  }
-  selector.type = c.take_any()->text;
-  const DirectedLink link = c.link(kArrow);
+  selector.type = c.message_type("a message such as m12, or one of");
+  const DirectedLink link = read_arrow(c);
   selector.from = link.from;
   selector.to = link.to;
   return selector;
@@ -36,30 +27,22 @@ sim::MessageSelector parse_selector(Cursor& c) {
 void take_nth(Cursor& c, sim::MessageSelector& selector) {
   const auto option = selector.id == 0 ? c.option() : std::nullopt;
   if (option) {
-    const auto nth = option->name == "nth" ? to_number(option->value) : std::nullopt;
-    if (!nth || *nth == 0) c.fail_at(option->column, "expected nth=K with K from 1");
+    const auto nth = option->name == "nth" ? to_positive(option->value) : std::nullopt;
+    if (!nth) c.fail_at(option->column, "expected nth=K with K from 1");
     selector.nth = nth.value_or(1);
   }
 }
 
 void parse_link_option(Cursor& c, sim::SetLink& command, const Option& option) {
   if (option.name == "delay") {
-    command.delay = to_range(option.value);
-    if (!command.delay) {
-      c.fail_at(option.value_column, "expected a delay in ticks, such as delay=0.2..0.8");
-    }
-    return;
-  }
-  if (option.name != "loss" && option.name != "dup") {
+    command.delay =
+        c.option_value(option, to_range(option.value), "a delay in ticks, such as delay=0.2..0.8");
+  } else if (option.name == "loss" || option.name == "dup") {
+    (option.name == "loss" ? command.loss : command.duplicate) = c.option_value(
+        option, to_share(option.value), "a ratio from 0 to 1, such as " + option.name + "=1/10");
+  } else {
     c.fail_at(option.column, "expected delay=A..B, loss=N/M or dup=N/M");
-    return;
   }
-  const auto ratio = to_ratio(option.value);
-  if (!ratio || ratio->numerator > ratio->denominator) {
-    c.fail_at(option.value_column,
-              "expected a ratio from 0 to 1, such as " + option.name + "=1/10");
-  }
-  (option.name == "loss" ? command.loss : command.duplicate) = ratio;
 }
 
 std::string selector_text(const sim::MessageSelector& s) {
@@ -72,7 +55,9 @@ std::string nth_text(const sim::MessageSelector& s) {
 
 }  // namespace
 
-DirectedLink read_arrow(Cursor& c) { return c.link(kArrow); }
+DirectedLink read_arrow(Cursor& c) {
+  return c.link("a directed link, such as n1->n2 (or c1, or *)");
+}
 
 std::string print_arrow(const DirectedLink& link) {
   return print(link.from) + "->" + print(link.to);
@@ -80,13 +65,13 @@ std::string print_arrow(const DirectedLink& link) {
 
 // cut n1->n2 (one direction), cut n1 n2 (both)
 sim::Cut read_cut(Cursor& c) {
-  if (c.next_is(TokenKind::kWord) && to_link(c.peek()->text)) {
+  if (to_link(c.next_word())) {
     const DirectedLink link = read_arrow(c);
     return {link.from, link.to, false};
   }
   const sim::Endpoint from =
       c.endpoint("a directed link such as n1->n2, or the first of two nodes,");
-  return {from, c.endpoint(kEndpoint), true};
+  return {from, c.endpoint("a node n1 to n9, a client c1.. or *"), true};
 }
 
 std::string print_cut(const sim::Cut& cut) {
@@ -138,9 +123,7 @@ sim::LinksOnly read_links(Cursor& c) {
   sim::LinksOnly command;
   c.expect("only", "the word only");
   do {
-    const Token* token = c.peek();
-    const std::string_view text =
-        token && token->kind == TokenKind::kWord ? std::string_view(token->text) : "";
+    const std::string_view text = c.next_word();
     const std::size_t dash = text.find('-');
     const bool split = dash != std::string_view::npos;
     const auto first = split ? to_node(text.substr(0, dash)) : std::nullopt;
@@ -165,7 +148,7 @@ std::string print_links(const sim::LinksOnly& command) {
 // link n1->* delay=1..3 loss=1/10 dup=1/20
 sim::SetLink read_link(Cursor& c) {
   sim::SetLink command;
-  const DirectedLink link = c.link(kArrow);
+  const DirectedLink link = read_arrow(c);
   command.from = link.from;
   command.to = link.to;
   do {
@@ -216,9 +199,7 @@ std::string print_selector(const sim::MessageSelector& selector) {
 
 // delay m12 5, delay append n1->n3 5 nth=2
 sim::DelayBy read_delay(Cursor& c) {
-  sim::DelayBy command;
-  command.message = parse_selector(c);
-  command.by = c.duration("a time");
+  sim::DelayBy command{parse_selector(c), c.duration("a time")};
   take_nth(c, command.message);
   return command;
 }

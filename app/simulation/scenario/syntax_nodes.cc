@@ -1,6 +1,5 @@
 // Reads and prints the commands for members, crashes, disks, mistakes and options.
-#include <array>
-
+#include "app/simulation/scenario/names.h"
 #include "app/simulation/scenario/syntax.h"
 #include "app/simulation/scenario/text.h"
 #include "app/support/characters/meant.h"
@@ -9,53 +8,58 @@
 namespace scenario {
 namespace {
 
+using raft::ConfChangeType;
+using sim::CrashPoint;
+using sim::DiskFaultKind;
+
+constexpr Named<ConfChangeType> kChangeSigns[] = {{ConfChangeType::kAddNode, "+"},
+                                                  {ConfChangeType::kRemoveNode, "-"},
+                                                  {ConfChangeType::kAddLearner, "~"}};
+constexpr Named<ConfChangeType> kChangeWords[] = {{ConfChangeType::kAddNode, "add"},
+                                                  {ConfChangeType::kRemoveNode, "remove"},
+                                                  {ConfChangeType::kAddLearner, "learner"}};
+constexpr Named<raft::ConfTransition> kTransitionWords[] = {
+    {raft::ConfTransition::kAuto, "auto"},
+    {raft::ConfTransition::kImplicit, "implicit"},
+    {raft::ConfTransition::kExplicit, "explicit"}};
+constexpr Named<sim::Lose> kLoseWords[] = {{sim::Lose::kUnsynced, "unsynced"},
+                                           {sim::Lose::kNothing, "nothing"},
+                                           {sim::Lose::kDisk, "disk"}};
+// A number follows each word that ends in a colon.
+constexpr Named<CrashPoint> kCrashPointWords[] = {{CrashPoint::kNow, "now"},
+                                                  {CrashPoint::kBeforeSync, "before-sync"},
+                                                  {CrashPoint::kAfterSync, "after-sync"},
+                                                  {CrashPoint::kMidApply, "mid-apply"},
+                                                  {CrashPoint::kSnapshotChunk, "snapshot-chunk:"},
+                                                  {CrashPoint::kIo, "io:"}};
+constexpr Named<DiskFaultKind> kDiskFaultWords[] = {{DiskFaultKind::kFull, "full"},
+                                                    {DiskFaultKind::kFullAt, "full-at"},
+                                                    {DiskFaultKind::kWriteError, "write-error"},
+                                                    {DiskFaultKind::kSyncError, "sync-error"},
+                                                    {DiskFaultKind::kReadError, "read-error"},
+                                                    {DiskFaultKind::kMisdirect, "misdirect"},
+                                                    {DiskFaultKind::kLie, "lie"},
+                                                    {DiskFaultKind::kRotLog, "rot log"},
+                                                    {DiskFaultKind::kRotVote, "rot vote"},
+                                                    {DiskFaultKind::kRotKv, "rot kv"},
+                                                    {DiskFaultKind::kOk, "ok"}};
+
 void parse_crash_point(Cursor& c, sim::Crash& crash, const Option& option) {
-  const std::string_view at = option.value;
-  if (at == "now") {
-    crash.at = sim::CrashPoint::kNow;
-  } else if (at == "before-sync") {
-    crash.at = sim::CrashPoint::kBeforeSync;
-  } else if (at == "after-sync") {
-    crash.at = sim::CrashPoint::kAfterSync;
-  } else if (at == "mid-apply") {
-    crash.at = sim::CrashPoint::kMidApply;
-  } else if (at.substr(0, 3) == "io:") {
-    const auto nth = to_number(at.substr(3));
-    if (!nth || *nth == 0) {
-      c.fail_at(option.value_column, "expected io:N, the N-th write to the disk, N from 1");
-    }
-    crash.at = sim::CrashPoint::kIo;
-    crash.nth = nth.value_or(1);
-  } else if (at.substr(0, 15) == "snapshot-chunk:") {
-    const auto chunk = to_number(at.substr(15));
-    if (!chunk || *chunk == 0) {
-      c.fail_at(option.value_column, "expected snapshot-chunk:K, the K-th chunk, K from 1");
-    }
-    crash.at = sim::CrashPoint::kSnapshotChunk;
-    crash.nth = chunk.value_or(1);
-  } else {
-    c.fail_at(option.value_column,
-              "expected now, before-sync, after-sync, mid-apply, snapshot-chunk:K or io:N");
-  }
+  const std::size_t colon = option.value.find(':');
+  const std::string word = option.value.substr(0, colon == std::string::npos ? colon : colon + 1);
+  crash.at = c.option_value(option, value_named(kCrashPointWords, word),
+                            "now, before-sync, after-sync, mid-apply, snapshot-chunk:K or io:N");
+  if (colon == std::string::npos) return;
+  crash.nth =
+      c.option_value(option, to_positive(option.value.substr(colon + 1)),
+                     crash.at == CrashPoint::kIo ? "io:N, the N-th write to the disk, N from 1"
+                                                 : "snapshot-chunk:K, the K-th chunk, K from 1");
 }
 
-constexpr std::string_view kSigns = "+-~";
-constexpr std::array kSignTypes = {raft::ConfChangeType::kAddNode,
-                                   raft::ConfChangeType::kRemoveNode,
-                                   raft::ConfChangeType::kAddLearner};
-
-// joint=… of a change.
-void parse_transition(Cursor& c, raft::ConfChange& change, const Option& option) {
-  if (option.name != "joint") return c.fail_at(option.column, "expected joint=…, or the end");
-  if (option.value == "auto") {
-    change.transition = raft::ConfTransition::kAuto;
-  } else if (option.value == "implicit") {
-    change.transition = raft::ConfTransition::kImplicit;
-  } else if (option.value == "explicit") {
-    change.transition = raft::ConfTransition::kExplicit;
-  } else {
-    c.fail_at(option.value_column, "expected auto, implicit or explicit");
-  }
+// True for the faults that take after=N, once and always.
+bool fails_calls(DiskFaultKind kind) {
+  return kind == DiskFaultKind::kWriteError || kind == DiskFaultKind::kSyncError ||
+         kind == DiskFaultKind::kReadError || kind == DiskFaultKind::kMisdirect;
 }
 
 // [after=N] [once|always], in any order, each at most once.
@@ -69,8 +73,7 @@ void take_failing_calls(Cursor& c, sim::DiskFault& fault) {
       c.take_any();
       continue;
     }
-    const bool named = !after_given && c.next_is(TokenKind::kWord);
-    const auto option = named ? c.option() : std::nullopt;
+    const auto option = after_given ? std::nullopt : c.option();
     const auto after = option && option->name == "after" ? to_number(option->value) : std::nullopt;
     if (after) {
       after_given = true;
@@ -83,112 +86,32 @@ void take_failing_calls(Cursor& c, sim::DiskFault& fault) {
   }
 }
 
-// log I, vote, kv K
-void parse_rot(Cursor& c, sim::DiskFault& fault) {
-  if (c.take("log")) {
-    fault.kind = sim::DiskFaultKind::kRotLog;
-    fault.index = c.number("the index of a log entry", 1, UINT64_MAX);
-  } else if (c.take("vote")) {
-    fault.kind = sim::DiskFaultKind::kRotVote;
-  } else if (c.take("kv")) {
-    fault.kind = sim::DiskFaultKind::kRotKv;
-    fault.key = c.value("a key");
-  } else {
-    c.fail_here("log I, vote or kv K");
-  }
-}
-
-std::string crash_point_text(const sim::Crash& c) {
-  switch (c.at) {
-    case sim::CrashPoint::kNow:
-      return "";
-    case sim::CrashPoint::kBeforeSync:
-      return " at=before-sync";
-    case sim::CrashPoint::kAfterSync:
-      return " at=after-sync";
-    case sim::CrashPoint::kMidApply:
-      return " at=mid-apply";
-    case sim::CrashPoint::kSnapshotChunk:
-      return " at=snapshot-chunk:" + std::to_string(c.nth);
-    case sim::CrashPoint::kIo:
-      return " at=io:" + std::to_string(c.nth);
-  }
-  return "";
-}
-
-std::string_view lose_text(sim::Lose lose) {
-  switch (lose) {
-    case sim::Lose::kUnsynced:
-      return "";
-    case sim::Lose::kNothing:
-      return " lose=nothing";
-    case sim::Lose::kDisk:
-      return " lose=disk";
-  }
-  return "";
-}
-
-std::string disk_fault_text(const sim::DiskFault& c) {
-  const std::string calls = (c.after == 0 ? "" : " after=" + std::to_string(c.after)) +
-                            std::string(c.always ? " always" : "");
-  switch (c.kind) {
-    case sim::DiskFaultKind::kFull:
-      return "full";
-    case sim::DiskFaultKind::kFullAt:
-      return "full-at " + std::to_string(c.bytes);
-    case sim::DiskFaultKind::kWriteError:
-      return "write-error" + calls;
-    case sim::DiskFaultKind::kSyncError:
-      return "sync-error" + calls;
-    case sim::DiskFaultKind::kReadError:
-      return "read-error" + calls;
-    case sim::DiskFaultKind::kMisdirect:
-      return "misdirect" + calls;
-    case sim::DiskFaultKind::kLie:
-      return "lie";
-    case sim::DiskFaultKind::kRotLog:
-      return "rot log " + std::to_string(c.index);
-    case sim::DiskFaultKind::kRotVote:
-      return "rot vote";
-    case sim::DiskFaultKind::kRotKv:
-      return "rot kv " + printed_value(c.key);
-    case sim::DiskFaultKind::kOk:
-      return "ok";
-  }
-  return "";
-}
-
 }  // namespace
 
 // change +n6 -n1 ~n5 joint=explicit, change add n6, change leave
 sim::Change read_change(Cursor& c) {
   constexpr std::string_view kChange =
       "a change such as +n6 (voter), -n1 (out) or ~n5 (learner), or add, remove, learner, leave,";
-  using raft::ConfChangeType;
   sim::Change command;
-  const auto first_version = [&](ConfChangeType type) {
+  if (c.take("leave")) return command;
+  for (const auto& [type, word] : kChangeWords) {
+    if (!c.take(word)) continue;
     command.first_version = true;
     command.change.changes.push_back({type, c.node("the node that it is about")});
-    return command;
-  };
-  if (c.take("add")) return first_version(ConfChangeType::kAddNode);
-  if (c.take("remove")) return first_version(ConfChangeType::kRemoveNode);
-  if (c.take("learner")) return first_version(ConfChangeType::kAddLearner);
-  if (c.take("leave")) {
     return command;
   }
   while (!c.at_end()) {
     if (const auto option = c.option()) {
       if (command.change.changes.empty()) c.fail_at(option->column, "expected a change before it");
-      parse_transition(c, command.change, *option);
+      if (option->name != "joint") c.fail_at(option->column, "expected joint=…, or the end");
+      command.change.transition = c.option_value(
+          *option, value_named(kTransitionWords, option->value), "auto, implicit or explicit");
       return command;
     }
-    const Token* token = c.peek();
-    const std::string_view text =
-        token->kind == TokenKind::kWord ? std::string_view(token->text) : "";
-    const auto node = text.size() > 1 ? to_node(text.substr(1)) : std::nullopt;
-    const std::size_t sign = text.empty() ? std::string_view::npos : kSigns.find(text[0]);
-    if (!node || sign == std::string_view::npos) {
+    const std::string_view text = c.next_word();
+    const auto type = value_named(kChangeSigns, text.substr(0, 1));
+    const auto node = type ? to_node(text.substr(1)) : std::nullopt;
+    if (!node) {
       c.fail_here(kChange);
       break;
     }
@@ -197,41 +120,23 @@ sim::Change read_change(Cursor& c) {
         c.fail_at(c.column(), raft::node_name(*node) + " stands in two places");
       }
     }
-    command.change.changes.push_back({kSignTypes[sign], *node});
+    command.change.changes.push_back({*type, *node});
     c.take_any();
   }
-  if (!c.failed() && command.change.changes.empty()) c.fail_here(kChange);
+  if (command.change.changes.empty()) c.fail_here(kChange);
   return command;
 }
 
 std::string print_change(const sim::Change& c) {
-  using raft::ConfChangeType;
   if (c.change.leaves_joint()) return "leave";
   std::string out;
   for (const raft::ConfChangeSingle& single : c.change.changes) {
-    const bool adds = single.type == ConfChangeType::kAddNode;
-    const bool removes = single.type == ConfChangeType::kRemoveNode;
-    if (c.first_version) {
-      return std::string(adds      ? "add "
-                         : removes ? "remove "
-                                   : "learner ") +
-             raft::node_name(single.node);
-    }
-    out += (out.empty() ? "" : " ") +
-           std::string(adds      ? "+"
-                       : removes ? "-"
-                                 : "~") +
-           raft::node_name(single.node);
+    const std::string node = raft::node_name(single.node);
+    if (c.first_version) return std::string(word_for(kChangeWords, single.type)) + " " + node;
+    out += (out.empty() ? "" : " ") + std::string(word_for(kChangeSigns, single.type)) + node;
   }
-  switch (c.change.transition) {
-    case raft::ConfTransition::kAuto:
-      break;
-    case raft::ConfTransition::kImplicit:
-      return out + " joint=implicit";
-    case raft::ConfTransition::kExplicit:
-      return out + " joint=explicit";
-  }
-  return out;
+  if (c.change.transition == raft::ConfTransition::kAuto) return out;
+  return out + " joint=" + std::string(word_for(kTransitionWords, c.change.transition));
 }
 
 // crash n1 lose=nothing, crash n1 at=before-sync
@@ -243,15 +148,8 @@ sim::Crash read_crash(Cursor& c) {
     if (!option) {
       c.fail_here("at=… or lose=… or the end");
     } else if (option->name == "lose") {
-      if (option->value == "unsynced") {
-        crash.lose = sim::Lose::kUnsynced;
-      } else if (option->value == "nothing") {
-        crash.lose = sim::Lose::kNothing;
-      } else if (option->value == "disk") {
-        crash.lose = sim::Lose::kDisk;
-      } else {
-        c.fail_at(option->value_column, "expected unsynced, nothing or disk");
-      }
+      crash.lose = c.option_value(*option, value_named(kLoseWords, option->value),
+                                  "unsynced, nothing or disk");
     } else if (option->name == "at") {
       parse_crash_point(c, crash, *option);
     } else {
@@ -262,7 +160,12 @@ sim::Crash read_crash(Cursor& c) {
 }
 
 std::string print_crash(const sim::Crash& crash) {
-  return raft::node_name(crash.node) + crash_point_text(crash) + std::string(lose_text(crash.lose));
+  std::string out = raft::node_name(crash.node);
+  if (crash.at != CrashPoint::kNow)
+    out += " at=" + std::string(word_for(kCrashPointWords, crash.at));
+  if (out.back() == ':') out += std::to_string(crash.nth);
+  if (crash.lose == sim::Lose::kUnsynced) return out;
+  return out + " lose=" + std::string(word_for(kLoseWords, crash.lose));
 }
 
 // disk n2 full, disk n2 full-at 65536, disk n2 write-error after=3 always, disk n2 ok
@@ -272,38 +175,33 @@ sim::DiskFault read_disk(Cursor& c) {
   sim::DiskFault fault;
   fault.node = c.node("the node whose disk it is");
   const std::uint64_t column = c.column();
-  if (c.take("full")) {
-    fault.kind = sim::DiskFaultKind::kFull;
-  } else if (c.take("full-at")) {
-    fault.kind = sim::DiskFaultKind::kFullAt;
+  const bool rot = c.take("rot");
+  const std::string words = (rot ? "rot " : "") + std::string(c.next_word());
+  fault.kind = c.accept(value_named(kDiskFaultWords, words), rot ? "log I, vote or kv K" : kFaults);
+  if (fault.kind == DiskFaultKind::kFullAt) {
     fault.bytes = c.number("a number of bytes", 0, UINT64_MAX);
-  } else if (c.take("write-error")) {
-    fault.kind = sim::DiskFaultKind::kWriteError;
+  } else if (fault.kind == DiskFaultKind::kRotLog) {
+    fault.index = c.number("the index of a log entry", 1, UINT64_MAX);
+  } else if (fault.kind == DiskFaultKind::kRotKv) {
+    fault.key = c.value("a key");
+  } else if (fails_calls(fault.kind)) {
     take_failing_calls(c, fault);
-  } else if (c.take("sync-error")) {
-    fault.kind = sim::DiskFaultKind::kSyncError;
-    take_failing_calls(c, fault);
-  } else if (c.take("ok")) {
-    fault.kind = sim::DiskFaultKind::kOk;
-  } else if (c.take("read-error")) {
-    fault.kind = sim::DiskFaultKind::kReadError;
-    take_failing_calls(c, fault);
-    if (fault.after != 0) c.fail_at(column, "reads are not counted: read-error takes no after=");
-  } else if (c.take("misdirect")) {
-    fault.kind = sim::DiskFaultKind::kMisdirect;
-    take_failing_calls(c, fault);
-  } else if (c.take("lie")) {
-    fault.kind = sim::DiskFaultKind::kLie;
-  } else if (c.take("rot")) {
-    parse_rot(c, fault);
-  } else {
-    c.fail_here(kFaults);
+  }
+  if (fault.kind == DiskFaultKind::kReadError && fault.after != 0) {
+    c.fail_at(column, "reads are not counted: read-error takes no after=");
   }
   return fault;
 }
 
 std::string print_disk(const sim::DiskFault& fault) {
-  return raft::node_name(fault.node) + " " + disk_fault_text(fault);
+  std::string out = raft::node_name(fault.node) + " ";
+  out += word_for(kDiskFaultWords, fault.kind);
+  if (fault.kind == DiskFaultKind::kFullAt) out += " " + std::to_string(fault.bytes);
+  if (fault.kind == DiskFaultKind::kRotLog) out += " " + std::to_string(fault.index);
+  if (fault.kind == DiskFaultKind::kRotKv) out += " " + printed_value(fault.key);
+  if (!fails_calls(fault.kind)) return out;
+  if (fault.after != 0) out += " after=" + std::to_string(fault.after);
+  return fault.always ? out + " always" : out;
 }
 
 // mistake vote-twice on, mistake ack-before-sync off n2
@@ -338,7 +236,7 @@ std::string print_mistake(const sim::SetMistake& command) {
 // set sync-latency 5, set n3 election-tick 20
 sim::SetOption read_set(Cursor& c) {
   sim::SetOption command;
-  if (c.next_is(TokenKind::kWord) && to_node(c.peek()->text)) command.node = c.node("a node");
+  if (to_node(c.next_word())) command.node = c.node("a node");
   const std::uint64_t column = c.column();
   command.key = c.word("the name of an option");
   if (const std::string node = characters::as_meant(command.key); to_node(node))

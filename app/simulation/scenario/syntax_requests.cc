@@ -1,4 +1,5 @@
 // Reads and prints the commands of clients: single requests, and the workload.
+#include "app/simulation/scenario/names.h"
 #include "app/simulation/scenario/syntax.h"
 #include "app/simulation/scenario/text.h"
 #include "kv/command.h"
@@ -6,6 +7,11 @@
 
 namespace scenario {
 namespace {
+
+constexpr Named<sim::ReadMode> kReadModeWords[] = {{sim::ReadMode::kIndex, "index"},
+                                                   {sim::ReadMode::kLog, "log"},
+                                                   {sim::ReadMode::kLease, "lease"},
+                                                   {sim::ReadMode::kLocal, "local"}};
 
 std::string take_limited(Cursor& c, std::string_view what, std::uint64_t limit) {
   const std::uint64_t column = c.column();
@@ -25,33 +31,18 @@ std::string take_value(Cursor& c, std::string_view what = "a value") {
   return take_limited(c, what, kv::kMaxValueBytes);
 }
 
-std::optional<sim::ReadMode> to_read_mode(std::string_view word) {
-  if (word == "index") return sim::ReadMode::kIndex;
-  if (word == "log") return sim::ReadMode::kLog;
-  if (word == "lease") return sim::ReadMode::kLease;
-  if (word == "local") return sim::ReadMode::kLocal;
-  return std::nullopt;
-}
-
-// read=… of a request or a workload.
 sim::ReadMode parse_read_mode(Cursor& c, const Option& option) {
-  const auto mode = to_read_mode(option.value);
-  if (!mode) {
-    c.fail_at(option.value_column, "expected index, log, lease or local");
-  }
-  return mode.value_or(sim::ReadMode::kDefault);
+  return c.option_value(option, value_named(kReadModeWords, option.value),
+                        "index, log, lease or local");
 }
 
 void parse_named_option(Cursor& c, sim::Request& request, const Option& option) {
   if (option.name == "term") {
-    request.term = to_number(option.value);
-    if (!request.term) c.fail_at(option.value_column, "expected a term, such as term=3");
+    request.term = c.option_value(option, to_number(option.value), "a term, such as term=3");
   } else if (option.name == "conf-ver") {
-    request.conf_version = to_number(option.value);
-    if (!request.conf_version) c.fail_at(option.value_column, "expected a number: conf-ver=1");
+    request.conf_version = c.option_value(option, to_number(option.value), "a number: conf-ver=1");
   } else if (option.name == "store") {
-    request.store = to_node(option.value);
-    if (!request.store) c.fail_at(option.value_column, "expected a node: store=n2");
+    request.store = c.option_value(option, to_node(option.value), "a node: store=n2");
   } else if (option.name == "read" && sim::is_read(request.operation)) {
     request.read = parse_read_mode(c, option);
   } else {
@@ -63,29 +54,16 @@ void parse_named_option(Cursor& c, sim::Request& request, const Option& option) 
   }
 }
 
-std::optional<sim::Operation> to_operation(std::string_view word) {
-  if (word == "put") return sim::Operation::kPut;
-  if (word == "get") return sim::Operation::kGet;
-  if (word == "delete") return sim::Operation::kDelete;
-  if (word == "scan") return sim::Operation::kScan;
-  if (word == "cas") return sim::Operation::kCas;
-  if (word == "append") return sim::Operation::kAppend;
-  return std::nullopt;
-}
-
 // put,get,cas
 std::vector<sim::Operation> parse_operations(Cursor& c, const Option& option) {
   std::vector<sim::Operation> operations;
   std::string_view rest = option.value;
   while (true) {
     const std::size_t comma = rest.find(',');
-    const auto operation = to_operation(rest.substr(0, comma));
-    if (!operation) {
-      c.fail_at(option.value_column,
-                "expected operations with commas between, such as ops=put,get,cas");
-    } else {
-      operations.push_back(*operation);
-    }
+    auto operation = value_named(kOperationWords, rest.substr(0, comma));
+    if (operation == sim::Operation::kReadIndex) operation.reset();  // no workload sends it
+    operations.push_back(c.option_value(option, operation,
+                                        "operations with commas between, such as ops=put,get,cas"));
     if (comma == std::string_view::npos) return operations;
     rest.remove_prefix(comma + 1);
   }
@@ -93,21 +71,14 @@ std::vector<sim::Operation> parse_operations(Cursor& c, const Option& option) {
 
 void parse_workload_option(Cursor& c, sim::WorkloadOptions& options, const Option& option) {
   if (option.name == "reads") {
-    const auto ratio = to_ratio(option.value);
-    if (!ratio || ratio->numerator > ratio->denominator) {
-      c.fail_at(option.value_column, "expected a ratio from 0 to 1, such as reads=1/2");
-    }
-    options.reads = ratio.value_or(sim::Ratio{1, 2});
+    options.reads =
+        c.option_value(option, to_share(option.value), "a ratio from 0 to 1, such as reads=1/2");
   } else if (option.name == "keys") {
-    const auto keys = to_number(option.value);
-    if (!keys || *keys == 0) {
-      c.fail_at(option.value_column, "expected a number of keys from 1, such as keys=8");
-    }
-    options.keys = keys.value_or(1);
+    options.keys = c.option_value(option, to_positive(option.value),
+                                  "a number of keys from 1, such as keys=8");
   } else if (option.name == "think") {
-    const auto range = to_range(option.value);
-    if (!range) c.fail_at(option.value_column, "expected a time in ticks, such as think=10..50");
-    options.think = range.value_or(options.think);
+    options.think =
+        c.option_value(option, to_range(option.value), "a time in ticks, such as think=10..50");
   } else if (option.name == "ops") {
     options.operations = parse_operations(c, option);
   } else if (option.name == "read") {
@@ -126,11 +97,7 @@ void parse_request_options(Cursor& c, sim::Request& request) {
     if (c.take("via")) {
       request.via = c.node("the node to send to");
     } else if (c.take("as")) {
-      const auto client =
-          c.next_is(TokenKind::kWord) ? to_numbered('c', c.peek()->text) : std::nullopt;
-      if (!client) c.fail_here("a client, such as c1,");
-      c.take_any();
-      request.client = client.value_or(0);
+      request.client = c.accept(to_numbered('c', c.next_word()), "a client, such as c1,");
     } else if (const auto option = c.option()) {
       parse_named_option(c, request, *option);
     } else {
@@ -139,20 +106,9 @@ void parse_request_options(Cursor& c, sim::Request& request) {
   }
 }
 
-std::string_view read_text(sim::ReadMode mode) {
-  switch (mode) {
-    case sim::ReadMode::kDefault:
-      return "";
-    case sim::ReadMode::kIndex:
-      return " read=index";
-    case sim::ReadMode::kLog:
-      return " read=log";
-    case sim::ReadMode::kLease:
-      return " read=lease";
-    case sim::ReadMode::kLocal:
-      return " read=local";
-  }
-  return "";
+std::string read_text(sim::ReadMode mode) {
+  if (mode == sim::ReadMode::kDefault) return "";
+  return " read=" + std::string(word_for(kReadModeWords, mode));
 }
 
 // The key and the values of a request, or the node of `read-index`.
@@ -175,26 +131,6 @@ std::string operands_text(const sim::Request& r) {
   return "";
 }
 
-std::string_view operation_name(sim::Operation operation) {
-  switch (operation) {
-    case sim::Operation::kPut:
-      return "put";
-    case sim::Operation::kGet:
-      return "get";
-    case sim::Operation::kDelete:
-      return "delete";
-    case sim::Operation::kCas:
-      return "cas";
-    case sim::Operation::kAppend:
-      return "append";
-    case sim::Operation::kScan:
-      return "scan";
-    case sim::Operation::kReadIndex:
-      return "read-index";
-  }
-  return "";
-}
-
 // Prints every option, so that a recording keeps its meaning if a default changes.
 std::string workload_text(const sim::WorkloadOptions& o) {
   std::string out = " reads=" + ratio_text(o.reads) + " keys=" + std::to_string(o.keys) +
@@ -202,9 +138,9 @@ std::string workload_text(const sim::WorkloadOptions& o) {
                     sim::short_text(o.think.high) + " ops=";
   for (const sim::Operation operation : o.operations) {
     if (out.back() != '=') out += ",";
-    out += operation_name(operation);
+    out += word_for(kOperationWords, operation);
   }
-  return out + std::string(read_text(o.read));
+  return out + read_text(o.read);
 }
 
 }  // namespace
@@ -241,8 +177,7 @@ sim::Request read_request(Cursor& c, sim::Operation operation) {
 }
 
 std::string print_request(const sim::Request& r) {
-  std::string out = operands_text(r);
-  out += read_text(r.read);
+  std::string out = operands_text(r) + read_text(r.read);
   if (r.via != raft::kNoNode && r.operation != sim::Operation::kReadIndex)
     out += " via " + raft::node_name(r.via);
   if (r.client != 0) out += " as c" + std::to_string(r.client);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdint>
 
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
@@ -29,29 +28,8 @@ bool reads_back_bare(std::string_view text) {
   return true;
 }
 
-void append_byte_escape(std::string& out, char c) {
-  static constexpr std::string_view kDigits = "0123456789abcdef";
-  const auto byte = static_cast<unsigned char>(c);
-  out += "\\x";
-  out += kDigits[byte >> 4];
-  out += kDigits[byte & 0xF];
-}
-
-}  // namespace
-
-bool stands_in_quotes(char32_t code) {
-  if (characters::is_unseen(code)) return true;
-  const characters::Meant meant = characters::meant_by(code);
-  if (meant.name.empty()) return false;
-  if (meant.ascii.empty()) return true;
-  const char c = meant.ascii.front();
-  const bool letter = (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
-  return c == ' ' || c == '"' || c == '\'' || meant.ascii == "-" || (letter && code >= 0xFF01);
-}
-
-namespace {
-
-std::string quoted_but(std::string_view text, bool (*escaped)(char32_t)) {
+// Puts the text in quotes, and writes the characters that `escaped` selects as \xHH.
+std::string quoted_with(std::string_view text, bool (*escaped)(char32_t)) {
   std::string out = "\"";
   for (std::size_t at = 0; at < text.size();) {
     const char c = text[at];
@@ -64,9 +42,9 @@ std::string quoted_but(std::string_view text, bool (*escaped)(char32_t)) {
     } else if (c == '\t') {
       out += "\\t";
     } else if (character.bytes == 0) {
-      append_byte_escape(out, c);
+      out += characters::byte_escape(c);
     } else if (escaped(character.code)) {
-      for (std::size_t i = 0; i < character.bytes; ++i) append_byte_escape(out, text[at + i]);
+      for (const char byte : text.substr(at, character.bytes)) out += characters::byte_escape(byte);
     } else {
       out += text.substr(at, character.bytes);
     }
@@ -76,6 +54,7 @@ std::string quoted_but(std::string_view text, bool (*escaped)(char32_t)) {
   return out;
 }
 
+// Escapes the invisible characters, except those in `kept`.
 std::string printable_but(std::string_view text, std::string_view kept) {
   std::string out;
   std::size_t begin = 0;  // the start of the bytes that are copied unchanged
@@ -92,11 +71,8 @@ std::string printable_but(std::string_view text, std::string_view kept) {
       continue;
     }
     out += text.substr(begin, at - begin);
-    if (character.bytes > 1 || byte == 0x7F) {
-      out += characters::unicode_escape(character.code);
-    } else {
-      append_byte_escape(out, text[at]);
-    }
+    const bool as_code = character.bytes > 1 || byte == 0x7F;
+    out += as_code ? characters::unicode_escape(character.code) : characters::byte_escape(text[at]);
     at += std::max<std::size_t>(character.bytes, 1);
     begin = at;
   }
@@ -106,7 +82,17 @@ std::string printable_but(std::string_view text, std::string_view kept) {
 
 }  // namespace
 
-std::string in_quotes(std::string_view text) { return quoted_but(text, characters::is_unseen); }
+bool stands_in_quotes(char32_t code) {
+  if (characters::is_unseen(code)) return true;
+  const characters::Meant meant = characters::meant_by(code);
+  if (meant.name.empty()) return false;
+  if (meant.ascii.empty()) return true;
+  const char c = meant.ascii.front();
+  const bool letter = (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
+  return c == ' ' || c == '"' || c == '\'' || meant.ascii == "-" || (letter && code >= 0xFF01);
+}
+
+std::string in_quotes(std::string_view text) { return quoted_with(text, characters::is_unseen); }
 
 std::string printable(std::string_view text) { return printable_but(text, ""); }
 
@@ -114,7 +100,7 @@ std::string printable_lines(std::string_view text) { return printable_but(text, 
 
 std::string printed_value(std::string_view text) {
   if (reads_back_bare(text)) return std::string(text);
-  return quoted_but(text, [](char32_t code) {
+  return quoted_with(text, [](char32_t code) {
     return characters::is_unseen(code) || characters::shows_no_difference(code);
   });
 }

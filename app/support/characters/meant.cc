@@ -135,13 +135,13 @@ std::string explained(std::string message) {
   constexpr std::string_view kBehind = " ,;.:)";
   for (std::size_t begin = text.find(" '"); begin != std::string_view::npos;) {
     std::size_t end = text.find('\'', begin + 2);
-    // An apostrophe ends nothing.
+    // Skip apostrophes inside a word.
     while (end != std::string_view::npos && end + 1 < text.size() &&
            kBehind.find(text[end + 1]) == std::string_view::npos) {
       end = text.find('\'', end + 1);
     }
     if (end == std::string_view::npos) break;
-    // What was too long to be quoted whole ends in an ellipsis of ours.
+    // We end a shortened quotation with an ellipsis. Do not report that as a look-alike.
     constexpr std::string_view kMore = "…";
     const bool cut = text.substr(0, end).ends_with(kMore);
     for (std::size_t at = begin + 2; at < (cut ? end - kMore.size() : end);) {

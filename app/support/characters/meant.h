@@ -1,4 +1,4 @@
-// Characters that an editor, a word processor or a Chinese keyboard puts where another was meant.
+// Finds look-alikes: characters that an editor or a Chinese keyboard puts in place of ASCII.
 #pragma once
 
 #include <cstddef>
@@ -9,51 +9,47 @@ namespace characters {
 
 struct Meant {
   char32_t code = 0;
-  std::string_view name;   // "a curly quote"; empty: the character is itself
-  std::string_view ascii;  // what was meant; empty: nothing, it was not to be there
+  std::string_view name;   // "a curly quote"; empty if it is not a look-alike
+  std::string_view ascii;  // what the writer meant; empty if it should be deleted
 };
 
-// What stands where somebody meant a character of ASCII.
 Meant meant_by(char32_t code);
 
-// A soft hyphen, a zero-width space, a control character beyond ASCII: nothing is to be seen of it.
+// True for invisible characters outside ASCII, such as a soft hyphen or a zero-width space.
 bool shows_nothing(char32_t code);
 
-// A no-break space looks like a blank, and a soft hyphen like nothing: two texts may differ by one,
-// and nobody sees it.
+// True for look-alikes that a reader cannot spot, such as a no-break space or a soft hyphen.
 bool shows_no_difference(char32_t code);
 
-// "a curly quote “ (U+201C)"; of what does not show the number alone.
+// Returns "a curly quote “ (U+201C)". For an invisible character it omits the character itself.
 std::string named(const Meant& character);
 
-// "column 12 has a no-break space (U+00A0)": the first character of a line where somebody meant
-// another one. Columns count characters from 1. Empty: there is none.
+// Describes the first look-alike in the line: "column 12 has a no-break space (U+00A0)". Columns
+// count characters from 1. Returns "" if there is none.
 std::string first_meant_otherwise(std::string_view line);
 
-// A message that quotes a text between ' and ' says also what in it only looks like a character of
-// ASCII: "there is no mistake 'vote–twice'; it has a dash – (U+2013)".
+// If the message quotes a text with a look-alike, appends a description of that character:
+// "there is no mistake 'vote–twice'; it has a dash – (U+2013)".
 std::string explained(std::string message);
 
-// A word of a language of ours as its writer meant it: in small letters, with characters of ASCII.
+// Converts a keyword to lower case, and replaces its look-alikes with ASCII.
 std::string as_meant(std::string_view word);
 
-// Takes `label` and the colon behind it off the head of `text`, in whatever letters, and with the
-// colon of a Chinese keyboard as well. False: the text begins otherwise. REQUIRES: small letters.
+// Removes `label` and a colon from the start of `text`, or returns false. It ignores case, and
+// accepts a full-width colon. REQUIRES: `label` is in lower case.
 bool take_label(std::string_view& text, std::string_view label);
 
-// From the first to the last character that shows: without blanks of any kind at the ends, and
-// without what only carried the text.
+// Trims all kinds of blanks and invisible characters from both ends.
 std::string_view shown_part(std::string_view text);
 
-// Blanks of all kinds as plain ones.
+// Replaces each Unicode blank with an ASCII space.
 std::string with_plain_blanks(std::string_view text);
 
-// Takes what stands between two quotes at the head of `text` off it, with them. Quotes may be
-// straight, or as word processors and other languages have them. Empty: the text begins with no
-// quote, or none ends it.
+// Removes a quoted part from the start of `text`, and returns it without the quotes. Look-alikes of
+// quotes count too. Returns "" if the text does not begin with a quote, or the quote is not closed.
 std::string_view take_quoted(std::string_view& text);
 
-// Without the quotes that enclose all of it.
+// Removes the quotes if they enclose the whole text.
 std::string_view unquoted(std::string_view text);
 
 }  // namespace characters

@@ -4,6 +4,8 @@
 
 namespace characters {
 
+constexpr std::string_view kHexDigits = "0123456789abcdef";
+
 Character character_at(std::string_view text, std::size_t at) {
   const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[at + i]); };
   const char32_t lead = byte(0);
@@ -50,8 +52,13 @@ void append_utf8(std::string& out, char32_t code) {
 
 std::string unicode_escape(char32_t code) {
   std::string out = "\\u";
-  for (int shift = 12; shift >= 0; shift -= 4) out += "0123456789abcdef"[code >> shift & 0xF];
+  for (int shift = 12; shift >= 0; shift -= 4) out += kHexDigits[code >> shift & 0xF];
   return out;
+}
+
+std::string byte_escape(char byte) {
+  const auto code = static_cast<unsigned char>(byte);
+  return {'\\', 'x', kHexDigits[code >> 4], kHexDigits[code & 0xF]};
 }
 
 std::string_view beginning(std::string_view text, std::size_t bytes) {

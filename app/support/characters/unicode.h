@@ -1,5 +1,4 @@
-// How the characters of people's texts are encoded, and which of them show nothing or turn what
-// stands beside them.
+// Decodes and encodes UTF-8, and recognises the characters that a reader cannot see.
 #pragma once
 
 #include <cstddef>
@@ -10,33 +9,35 @@ namespace characters {
 
 struct Character {
   char32_t code = 0;
-  std::size_t bytes = 0;  // 1 to 4; 0: no UTF-8 begins there
+  std::size_t bytes = 0;  // 1 to 4; 0: the bytes there are invalid UTF-8
 };
 
-// Overlong forms, surrogates and numbers above U+10FFFF are no UTF-8. REQUIRES: at < text.size().
+// Overlong forms, surrogates and numbers above U+10FFFF are invalid. REQUIRES: at < text.size().
 Character character_at(std::string_view text, std::size_t at);
 
-// The bytes of the character at `at`; a byte that begins none counts as one.
+// Returns the bytes of the character at `at`. An invalid byte counts as one character.
 std::string_view bytes_at(std::string_view text, std::size_t at);
 
-// REQUIRES: a code point that is no surrogate.
+// REQUIRES: `code` is not a surrogate.
 void append_utf8(std::string& out, char32_t code);
 
-// Terminals obey control characters, also those from U+0080 on. Marks of direction (Unicode's
-// Trojan Source), line separators and byte order marks change how other text looks.
+// True for control characters, which terminals obey, and for invisible characters that change how
+// other text looks: direction marks ("Trojan Source"), line separators and byte order marks.
 constexpr bool is_unseen(char32_t code) {
   return code < 0x20 || (code >= 0x7F && code <= 0x9F) || code == 0x061C || code == 0x200E ||
          code == 0x200F || (code >= 0x2028 && code <= 0x202E) ||
          (code >= 0x2066 && code <= 0x206F) || code == 0xFEFF;
 }
 
-// "\u202e": for terminals and for JSON alike. REQUIRES: code <= 0xFFFF.
+// Returns an escape such as "\u202e", which is valid in JSON too. REQUIRES: code <= 0xFFFF.
 std::string unicode_escape(char32_t code);
+// Returns an escape such as "\xff".
+std::string byte_escape(char byte);
 
-// As many characters of the text as take at most so many bytes.
+// Shortens the text to at most `bytes` bytes, without splitting a character.
 std::string_view beginning(std::string_view text, std::size_t bytes);
 
-// Letters of ASCII alone: keywords are written with them.
+// Converts A to Z to lower case, and leaves all other characters unchanged.
 std::string in_small_letters(std::string_view text);
 
 }  // namespace characters
