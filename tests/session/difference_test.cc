@@ -11,7 +11,7 @@ session::Recording played(const char* text) { return session::finished_run(text)
 
 TEST(DifferenceTest, EqualRunsAreEqualUpToTheEnd) {
   const auto one = played("seed 3\ntick 40\nput x 1\ntick 20\n");
-  const auto found = first_difference(one, one);
+  const auto found = first_difference(one, 0, one, 0);
   ASSERT_TRUE(found);
   EXPECT_TRUE(found->equal);
   EXPECT_EQ(found->at, session::end_position(one.main));
@@ -20,7 +20,7 @@ TEST(DifferenceTest, EqualRunsAreEqualUpToTheEnd) {
 TEST(DifferenceTest, NamesTheEventOfTheCommandAtWhichTheyPart) {
   const auto one = played("seed 3\ntick 40\nput x 1\ntick 20\ncrash n1\ntick 30\n");
   const auto other = played("seed 3\ntick 40\nput x 1\ntick 20\ncrash n2\ntick 30\n");
-  const auto found = first_difference(one, other);
+  const auto found = first_difference(one, 0, other, 0);
   ASSERT_TRUE(found);
   EXPECT_FALSE(found->equal);
   // Behind the crash, and not before.
@@ -32,7 +32,7 @@ TEST(DifferenceTest, NamesTheEventOfTheCommandAtWhichTheyPart) {
 TEST(DifferenceTest, FindsTheEventBetweenTheCommands) {
   const auto one = played("seed 3\ntick 40\nlink *->* delay=0.5\ntick 30\n");
   const auto other = played("seed 3\ntick 40\nlink *->* delay=0.6\ntick 30\n");
-  const auto found = first_difference(one, other);
+  const auto found = first_difference(one, 0, other, 0);
   ASSERT_TRUE(found);
   EXPECT_FALSE(found->equal);
   EXPECT_GE(found->at.events, one.main.commands[0].at.events + 1);
@@ -42,7 +42,7 @@ TEST(DifferenceTest, FindsTheEventBetweenTheCommands) {
 TEST(DifferenceTest, ARunThatGoesOnLongerDiffersAtTheEnd) {
   const auto one = played("seed 3\ntick 40\n");
   const auto other = played("seed 3\ntick 60\n");
-  const auto found = first_difference(one, other);
+  const auto found = first_difference(one, 0, other, 0);
   ASSERT_TRUE(found);
   EXPECT_FALSE(found->equal);
   EXPECT_EQ(found->field, "end");
@@ -50,7 +50,7 @@ TEST(DifferenceTest, ARunThatGoesOnLongerDiffersAtTheEnd) {
 }
 
 TEST(DifferenceTest, AnotherSeedDiffersFromTheStart) {
-  const auto found = first_difference(played("seed 3\ntick 5\n"), played("seed 4\ntick 5\n"));
+  const auto found = first_difference(played("seed 3\ntick 5\n"), 0, played("seed 4\ntick 5\n"), 0);
   ASSERT_TRUE(found);
   EXPECT_FALSE(found->equal);
   EXPECT_EQ(found->at.events, 0u);

@@ -132,7 +132,7 @@ TEST(FactWindow, IsCutAndGoneOnWithWhetherSomebodyHasLookedOrNot) {
         EXPECT_EQ(window.list().size(), 300u);
       }
       EXPECT_EQ(window.first_event(), told.front().event);
-      window.cut_behind(cut);
+      window.cut_after(cut);
       FactWindow later;
       for (std::size_t i = 300; i < 400; ++i) later.add(told[i]);
       if (look_at_later) {

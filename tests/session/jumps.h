@@ -160,8 +160,9 @@ inline std::string jump_about(std::uint64_t seed, std::uint64_t jumps) {
         went = session->open_branch(rng.below(session->branches()));
         break;
       default: {
-        const auto to =
-            session->previous(rng.below(2) == 0 ? Landmark::kCommit : Landmark::kCommand);
+        const std::vector<RecordedCommand> commands = session->commands();
+        const bool to_moment = rng.below(2) == 0 || commands.empty();
+        const auto to = to_moment ? session->previous(Landmark::kMoment) : commands.back().at;
         if (to) went = session->seek(AtPosition{*to});
         break;
       }

@@ -239,18 +239,15 @@ TEST(Time, LandmarksAreFoundOnBothSides) {
   EXPECT_FALSE(session.next(Landmark::kElection).has_value() &&
                *session.next(Landmark::kElection) == *leader);
   ASSERT_TRUE(session.seek(AtEvent{0}).has_value());
-  EXPECT_FALSE(session.previous(Landmark::kCommit).has_value());
-  std::set<std::uint64_t> commits;
-  while (const auto next = session.next(Landmark::kCommit)) {
+  EXPECT_FALSE(session.previous(Landmark::kMoment).has_value());
+  std::set<std::pair<std::uint64_t, std::uint64_t>> moments;
+  while (const auto next = session.next(Landmark::kMoment)) {
     ASSERT_TRUE(session.seek(AtPosition{*next}).has_value());
-    EXPECT_TRUE(commits.insert(next->events).second);
+    ASSERT_TRUE(moments.emplace(next->events, next->at.millis).second);
   }
-  // A no-op of the leader and two writes at least.
-  EXPECT_GE(commits.size(), 3u);
-  const auto bookmark = session.previous(Landmark::kBookmark);
-  ASSERT_TRUE(bookmark.has_value());
-  const auto command = session.previous(Landmark::kCommand);
-  ASSERT_TRUE(command.has_value());
+  // At least the leader, its first commit, the partition and the heal.
+  EXPECT_GE(moments.size(), 4u);
+  ASSERT_TRUE(session.previous(Landmark::kBookmark).has_value());
 }
 
 TEST(Time, FindsWhereAPredicateFirstHolds) {

@@ -51,7 +51,7 @@ TEST_P(WireScenario, HasTheSameStatesAsWithoutIt) {
     EXPECT_EQ(a.main.digests[i].digest, b.main.digests[i].digest);
   }
   // Between them, too; and what digests leave out, at the end.
-  const auto found = first_difference(a, b);
+  const auto found = first_difference(a, 0, b, 0);
   ASSERT_TRUE(found) << found.error().message;
   EXPECT_TRUE(found->equal) << found->field << ": " << found->first << ", " << found->second;
   Json one = Json::parse(state_json(*plain.session, {}));
@@ -107,7 +107,7 @@ TEST(Wire, IsKeptWithTheRun) {
   const auto read = decode_recording(encode_recording(session.recording()), "f");
   ASSERT_TRUE(read) << read.error().message;
   EXPECT_TRUE(read->recording.config.wire);
-  const auto text = scenario_text(read->recording, "", {});
+  const auto text = scenario_text(read->recording, "");
   ASSERT_TRUE(text) << text.error().message;
   EXPECT_NE(text->find("\nset wire on\n"), std::string::npos) << *text;
 }

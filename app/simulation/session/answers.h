@@ -19,7 +19,7 @@ inline constexpr std::uint64_t kBytesOfCall = 128, kBytesOfLine = 32;
 std::string encode_answers(const own::Program& program, std::size_t from);
 
 // Appends the calls of one record to `program`, and creates the program if it is null. Adds their
-// size to `bytes`. Errors: kCorruption, with a message that lacks its subject.
+// size to `bytes`. Errors: kCorruption; the caller adds the file and the offset to the message.
 Status decode_answers(std::string_view body, std::shared_ptr<own::Program>& program,
                       std::uint64_t& bytes);
 

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "app/support/files/descriptor.h"
 #include "raft/result.h"
 
 namespace session {
@@ -31,12 +32,10 @@ class Child {
 
  private:
   Child() = default;
-  void end();
 
-  // Unused in the browser build (child_within.cc).
-  [[maybe_unused]] pid_t process_ = -1;
-  [[maybe_unused]] int told_ = -1;
-  std::string heard_;
+  [[maybe_unused]] pid_t process_ = -1;  // unused in the browser build (child_within.cc)
+  files::Descriptor pipe_;
+  std::string received_;  // the bytes that poll() has not returned yet
 };
 
 }  // namespace session

@@ -1,6 +1,4 @@
 // The browser build cannot start processes, so start() does all the work before it returns.
-#include <utility>
-
 #include "app/simulation/session/child.h"
 #include "os/process.h"
 
@@ -9,18 +7,18 @@ namespace session {
 Child::Child(Child&& other) noexcept = default;
 Child& Child::operator=(Child&& other) noexcept = default;
 Child::~Child() = default;
-void Child::end() {}
 
 Result<Child> Child::start(const std::function<void(const Parent&)>& work) {
   Child child;
-  work({[&child](const std::string& line) { child.heard_ += line + "\n"; }, [] { return true; }});
+  work(
+      {[&child](const std::string& line) { child.received_ += line + "\n"; }, [] { return true; }});
   return child;
 }
 
 std::vector<std::string> Child::poll(bool& runs) {
   runs = false;
   std::vector<std::string> lines;
-  os::take_lines(heard_, lines);
+  os::take_lines(received_, lines);
   return lines;
 }
 

@@ -20,11 +20,10 @@ constexpr std::uint64_t kStride = 256;
 
 // One of the two runs.
 struct Run {
-  Run(const Recording& played, std::size_t along) : recording(played), branch(along) {
+  Status boot(const Recording& recording, std::size_t branch) {
     log.edit() = recording;
+    log.edit().active = branch;
     line = Line(log.get(), branch);
-  }
-  Status boot() {
     RAFT_TRY_ASSIGN(sim::Cluster cluster,
                     sim::Cluster::boot(recording.config, recording.disk_images));
     start(std::make_unique<World>(std::move(cluster)));
@@ -42,17 +41,13 @@ struct Run {
   }
   // Returns the full state after this many events. That needs a session.
   Result<Json> state(std::uint64_t events) const {
-    Recording along = recording;
-    along.active = branch;
-    RAFT_TRY_ASSIGN(Session session, Session::replay(along, AtEvent{events}));
+    RAFT_TRY_ASSIGN(Session session, Session::replay(log.get(), AtEvent{events}));
     Json state = Json::parse(state_json(session, {}));
     for (const char* other : {"digest", "branch"}) state.erase(other);
     for (Json& message : state["network"]["in_flight"]) message.erase("wire");
     return state;
   }
 
-  const Recording& recording;
-  std::size_t branch;
   RecordLog log;
   Line line;
   std::optional<Walk> walk;
@@ -63,7 +58,7 @@ bool same(const Run& a, const Run& b) {
          a.walk->cluster().digest() == b.walk->cluster().digest();
 }
 
-// Whether messages travel as bytes changes nothing that happens.
+// Compares the configurations except for `wire`, which does not affect the run.
 bool same_rules(sim::ClusterConfig a, const sim::ClusterConfig& b) {
   a.wire = b.wire;
   return a == b;
@@ -72,17 +67,13 @@ bool same_rules(sim::ClusterConfig a, const sim::ClusterConfig& b) {
 // Names the first field that differs, or "digest" if no printed field does. It prefers fields of
 // nodes, because a difference in the network is usually only a consequence.
 Result<Difference> name_field(const Run& a, const Run& b) {
-  Difference out;
-  out.equal = false;
-  out.at = std::min(a.walk->position(), b.walk->position(), is_before);
+  const sim::Position first = std::min(a.walk->position(), b.walk->position(), is_before);
   RAFT_TRY_ASSIGN(const Json one, a.state(a.walk->position().events));
   RAFT_TRY_ASSIGN(const Json other, b.state(b.walk->position().events));
   const Json patch = Json::diff(one, other);
   if (patch.empty()) {
-    out.field = "digest";
-    out.first = a.walk->cluster().digest().text();
-    out.second = b.walk->cluster().digest().text();
-    return out;
+    return Difference{false, first, "digest", a.walk->cluster().digest().text(),
+                      b.walk->cluster().digest().text()};
   }
   std::string path = patch.front().at("path").get<std::string>();
   for (const Json& change : patch) {
@@ -95,20 +86,16 @@ Result<Difference> name_field(const Run& a, const Run& b) {
     const Json::json_pointer pointer(path);
     return state.contains(pointer) ? state.at(pointer).dump() : std::string("nothing");
   };
-  out.field = path.substr(1);
-  out.first = text(one);
-  out.second = text(other);
-  return out;
+  return Difference{false, first, path.substr(1), text(one), text(other)};
 }
 
 }  // namespace
 
 Result<Difference> first_difference(const Recording& a, std::size_t branch_a, const Recording& b,
                                     std::size_t branch_b, const Progress& progress) {
-  Run one(a, branch_a);
-  Run two(b, branch_b);
-  RAFT_TRY(one.boot());
-  RAFT_TRY(two.boot());
+  Run one, two;
+  RAFT_TRY(one.boot(a, branch_a));
+  RAFT_TRY(two.boot(b, branch_b));
   if (!same_rules(a.config, b.config) || !same(one, two)) return name_field(one, two);
   const std::uint64_t common = std::min(one.line.end().events, two.line.end().events);
   std::uint64_t done = 0;
@@ -135,19 +122,10 @@ Result<Difference> first_difference(const Recording& a, std::size_t branch_a, co
     one.start(std::move(before_a));
     two.start(std::move(before_b));
   }
-  Difference out;
-  out.at = std::min(one.line.end(), two.line.end(), is_before);
-  if (one.line.end() == two.line.end()) return out;
-  out.equal = false;
-  out.field = "end";
-  out.first = position_text(one.line.end());
-  out.second = position_text(two.line.end());
-  return out;
-}
-
-Result<Difference> first_difference(const Recording& a, const Recording& b,
-                                    const Progress& progress) {
-  return first_difference(a, a.active, b, b.active, progress);
+  const sim::Position end = std::min(one.line.end(), two.line.end(), is_before);
+  if (one.line.end() == two.line.end()) return Difference{true, end, "", "", ""};
+  return Difference{false, end, "end", position_text(one.line.end()),
+                    position_text(two.line.end())};
 }
 
 }  // namespace session

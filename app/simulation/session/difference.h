@@ -20,8 +20,5 @@ struct Difference {
 // those of Session::replay(), and kUnavailable if cancelled. REQUIRES: both branches exist.
 Result<Difference> first_difference(const Recording& a, std::size_t branch_a, const Recording& b,
                                     std::size_t branch_b, const Progress& progress = {});
-// Compares the active branches.
-Result<Difference> first_difference(const Recording& a, const Recording& b,
-                                    const Progress& progress = {});
 
 }  // namespace session

@@ -32,13 +32,9 @@ std::optional<check::HistoryOp> write_of(kv::Op op) {
       return check::HistoryOp::kCas;
     case kv::Op::kAppend:
       return check::HistoryOp::kAppend;
-    case kv::Op::kRead:
-    case kv::Op::kScan:
-    case kv::Op::kBatch:
-    case kv::Op::kCompact:
+    default:
       return std::nullopt;
   }
-  return std::nullopt;
 }
 
 // Locks the folder of `file` against writers. If the folder cannot be locked at all, no run writes
@@ -138,7 +134,6 @@ Status check_disk_images(const DiskImages& images) {
   return ok();
 }
 
-// Entries that no node has applied may or may not be applied later.
 std::vector<check::Operation> earlier_writes(const sim::ClusterView& booted) {
   std::vector<check::Operation> out;
   const sim::NodeView* newest = nullptr;
@@ -154,6 +149,7 @@ std::vector<check::Operation> earlier_writes(const sim::ClusterView& booted) {
     write.effect = check::Effect::kDone;
     out.push_back(std::move(write));
   }
+  // An entry that no node has applied may still be applied, so its outcome is unknown.
   std::set<std::pair<raft::Index, raft::Term>> seen;
   for (const sim::NodeView& node : booted.nodes) {
     raft::Index at = std::max(node.first, raft::next_index(newest->applied));

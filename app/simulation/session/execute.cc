@@ -13,8 +13,6 @@ std::string tick_text(const Session& session) {
   return sim::short_text({session.position().at.millis});
 }
 
-std::string printed(const scenario::Predicate& predicate) { return scenario::print(predicate); }
-
 // Runs one statement. Its error messages do not include the statement's place.
 struct Executor {
   Session& session;
@@ -39,7 +37,8 @@ struct Executor {
     const sim::Instant end = session.position().at + never.lasting;
     RAFT_TRY_ASSIGN(const bool held, runs_into(never.predicate, end));
     if (!held) return ok();
-    return failure("never failed at tick " + tick_text(session) + ": " + printed(never.predicate));
+    return failure("never failed at tick " + tick_text(session) + ": " +
+                   scenario::print(never.predicate));
   }
 
   Status operator()(const scenario::Until& until) const {
@@ -47,14 +46,14 @@ struct Executor {
     RAFT_TRY_ASSIGN(const bool held, runs_into(until.predicate, end));
     if (held) return ok();
     return failure("until failed: " + sim::short_text(until.within) + " ticks passed, up to tick " +
-                   tick_text(session) + ", without " + printed(until.predicate) + "; " +
+                   tick_text(session) + ", without " + scenario::print(until.predicate) + "; " +
                    scenario::explain(until.predicate, session.view()));
   }
 
   Status operator()(const scenario::Expect& expect) const {
     if (session.holds(expect.predicate)) return ok();
     return failure("expect failed at tick " + tick_text(session) + ": " +
-                   printed(expect.predicate) + "; but " +
+                   scenario::print(expect.predicate) + "; but " +
                    scenario::explain(expect.predicate, session.view()));
   }
 
@@ -75,8 +74,8 @@ struct Executor {
   Status operator()(const scenario::ExpectViolation& expect) const {
     session.check_linearizability();
     const std::vector<check::Violation>& found = session.violations();
-    // A violation that a command ordered counts as the first only if the expectation names its
-    // property.
+    // A violation that a command caused on purpose (`ordered`) counts as the first only if the
+    // expectation names its property.
     const auto first = std::find_if(found.begin(), found.end(), [&](const check::Violation& v) {
       return v.property == expect.property || (expect.first && !v.ordered);
     });
@@ -104,24 +103,17 @@ struct Executor {
     return ok();
   }
 
-  Status operator()(const scenario::Seed&) const {
-    return failure("seed is a header line: it stands before the first command of a file");
-  }
-
-  Status operator()(const scenario::Nodes&) const {
-    return failure("nodes is a header line: it stands before the first command of a file");
-  }
-
-  Status operator()(const scenario::Rules&) const {
-    return failure("rules is a header line: it stands before the first command of a file");
-  }
-
-  Status operator()(const scenario::DiskImages&) const {
-    return failure("disk-images is a header line: it stands before the first command of a file");
-  }
+  Status operator()(const scenario::Seed&) const { return not_in_header("seed"); }
+  Status operator()(const scenario::Nodes&) const { return not_in_header("nodes"); }
+  Status operator()(const scenario::Rules&) const { return not_in_header("rules"); }
+  Status operator()(const scenario::DiskImages&) const { return not_in_header("disk-images"); }
 
  private:
   static Error failure(std::string message) { return {Code::kUnavailable, std::move(message)}; }
+
+  static Error not_in_header(const std::string& word) {
+    return failure(word + " is a header line: it stands before the first command of a file");
+  }
 
   static Status check_text(const std::string& text) {
     if (text.size() <= kMaxMarkBytes) return ok();
@@ -190,8 +182,8 @@ Status Session::execute(const scenario::Statement& statement) {
   if (state_->listener) state_->listener->on_begin(statement, position());
   const Status status = std::visit(Executor{*this, position().at}, statement.what);
   if (state_->listener) state_->listener->on_done(statement, position(), status.has_value());
-  if (!status) return state_->fail(statement, status.error().message);
-  return ok();
+  if (status) return ok();
+  return Error{Code::kUnavailable, statement.place.text() + ": " + status.error().message};
 }
 
 }  // namespace session

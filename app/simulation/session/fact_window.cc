@@ -11,18 +11,17 @@ static_assert(sim::kMaxNodes <= UINT8_MAX);
 std::uint8_t small(raft::NodeId node) { return static_cast<std::uint8_t>(node.value); }
 
 // True for the fields that only starts, membership changes and snapshot chunks use.
-bool says_still_more(const sim::Fact& fact) {
+bool needs_whole(const sim::Fact& fact) {
   return fact.chunk != 0 || fact.chunks != 0 || fact.base.value != 0 || fact.base_term.value != 0 ||
          fact.config != raft::ConfState{};
 }
 
-bool says_more(const sim::Fact& fact) {
+bool needs_more(const sim::Fact& fact) {
   return fact.has_core || !fact.entries.empty() || !fact.text.empty() || fact.detail.index() != 0 ||
          fact.kind == sim::FactKind::kDurable;
 }
 
-// Prefetches memory into the cache.
-void fetch(const void* memory, std::size_t bytes) {
+void prefetch(const void* memory, std::size_t bytes) {
   if (memory == nullptr) return;
   constexpr std::size_t kLine = 64;
   for (std::size_t at = 0; at < bytes; at += kLine) {
@@ -32,12 +31,12 @@ void fetch(const void* memory, std::size_t bytes) {
 
 }  // namespace
 
-FactWindow::Kept::Kept(const sim::Fact& fact) : id(fact.id), event(fact.event) {
-  if (says_still_more(fact)) {
+FactWindow::Compact::Compact(const sim::Fact& fact) : id(fact.id), event(fact.event) {
+  if (needs_whole(fact)) {
     whole = std::make_unique<sim::Fact>(fact);
     return;
   }
-  if (says_more(fact)) {
+  if (needs_more(fact)) {
     more =
         std::make_unique<More>(More{fact.core, fact.has_core, fact.entries, fact.detail, fact.text,
                                     fact.durable_term, fact.durable_vote, fact.durable_applied});
@@ -63,7 +62,7 @@ FactWindow::Kept::Kept(const sim::Fact& fact) : id(fact.id), event(fact.event) {
   disk_lied = fact.disk_lied;
 }
 
-sim::Fact FactWindow::Kept::fact() const {
+sim::Fact FactWindow::Compact::fact() const {
   if (whole) return *whole;
   sim::Fact fact;
   if (more) {
@@ -99,51 +98,51 @@ sim::Fact FactWindow::Kept::fact() const {
 }
 
 void FactWindow::limit() {
-  while (looked_at_.size() + kept_.size() > kFactWindow) {
-    if (!looked_at_.empty()) {
-      looked_at_.pop_front();
+  while (expanded_.size() + compact_.size() > kFactWindow) {
+    if (!expanded_.empty()) {
+      expanded_.pop_front();
       continue;
     }
     // The oldest facts have left the cache, and waiting for each one would cost more than adding a
     // fact. So prefetch them in two stages: first the fact, then the memory that it points to.
     constexpr std::size_t kAhead = 12;
-    fetch(&kept_[2 * kAhead], sizeof(Kept));
-    const Kept& soon = kept_[kAhead];
-    fetch(soon.content.get(), sizeof(raft::Message));
-    fetch(soon.more.get(), sizeof(More));
-    kept_.pop_front();
+    prefetch(&compact_[2 * kAhead], sizeof(Compact));
+    const Compact& soon = compact_[kAhead];
+    prefetch(soon.content.get(), sizeof(raft::Message));
+    prefetch(soon.more.get(), sizeof(More));
+    compact_.pop_front();
   }
 }
 
 void FactWindow::add(const sim::Fact& fact) {
-  kept_.emplace_back(fact);
+  compact_.emplace_back(fact);
   limit();
 }
 
 void FactWindow::add_all(FactWindow later) {
-  for (const sim::Fact& fact : later.looked_at_) kept_.emplace_back(fact);
-  for (Kept& fact : later.kept_) kept_.push_back(std::move(fact));
+  for (const sim::Fact& fact : later.expanded_) compact_.emplace_back(fact);
+  for (Compact& fact : later.compact_) compact_.push_back(std::move(fact));
   limit();
 }
 
 const std::deque<sim::Fact>& FactWindow::list() const {
-  for (; !kept_.empty(); kept_.pop_front()) looked_at_.push_back(kept_.front().fact());
-  return looked_at_;
+  for (; !compact_.empty(); compact_.pop_front()) expanded_.push_back(compact_.front().fact());
+  return expanded_;
 }
 
 std::uint64_t FactWindow::first_event() const {
-  return looked_at_.empty() ? kept_.front().event : looked_at_.front().event;
+  return expanded_.empty() ? compact_.front().event : expanded_.front().event;
 }
 
 void FactWindow::clear() {
-  looked_at_.clear();
-  kept_.clear();
+  expanded_.clear();
+  compact_.clear();
 }
 
-void FactWindow::cut_behind(std::uint64_t event) {
-  while (!kept_.empty() && kept_.back().event > event) kept_.pop_back();
-  while (kept_.empty() && !looked_at_.empty() && looked_at_.back().event > event) {
-    looked_at_.pop_back();
+void FactWindow::cut_after(std::uint64_t event) {
+  while (!compact_.empty() && compact_.back().event > event) compact_.pop_back();
+  while (compact_.empty() && !expanded_.empty() && expanded_.back().event > event) {
+    expanded_.pop_back();
   }
 }
 

@@ -22,12 +22,12 @@ class FactWindow {
   // Returns all facts. Valid until the window changes.
   const std::deque<sim::Fact>& list() const;
 
-  bool empty() const { return looked_at_.empty() && kept_.empty(); }
+  bool empty() const { return expanded_.empty() && compact_.empty(); }
   // The world event of the oldest fact. REQUIRES: !empty().
   std::uint64_t first_event() const;
   void clear();
   // Drops the facts after this world event.
-  void cut_behind(std::uint64_t event);
+  void cut_after(std::uint64_t event);
 
  private:
   // The fields that plain facts about messages do not need.
@@ -41,8 +41,8 @@ class FactWindow {
     raft::NodeId durable_vote;
     raft::Index durable_applied;
   };
-  struct Kept {
-    explicit Kept(const sim::Fact& fact);
+  struct Compact {
+    explicit Compact(const sim::Fact& fact);
     sim::Fact fact() const;
 
     std::uint64_t id = 0;
@@ -65,8 +65,8 @@ class FactWindow {
   void limit();
 
   // The window is the expanded facts, followed by the compact ones.
-  mutable std::deque<sim::Fact> looked_at_;
-  mutable std::deque<Kept> kept_;
+  mutable std::deque<sim::Fact> expanded_;
+  mutable std::deque<Compact> compact_;
 };
 
 }  // namespace session

@@ -6,8 +6,6 @@
 #include <cerrno>
 #include <cstring>
 
-#include "app/simulation/session/records.h"
-
 namespace session {
 namespace {
 
@@ -15,14 +13,14 @@ constexpr std::uint64_t kMostWaitingBytes = 1 << 16;
 
 }  // namespace
 
-GrowingRecording::GrowingRecording(std::string path, files::NewFile file, Telling telling)
-    : path_(std::move(path)), place_(std::move(file)), telling_(std::move(telling)) {}
+GrowingRecording::GrowingRecording(std::string path, files::NewFile file, HeldOutput output)
+    : path_(std::move(path)), place_(std::move(file)), output_(std::move(output)) {}
 
 Result<std::unique_ptr<GrowingRecording>> GrowingRecording::begin(const std::string& path,
-                                                                  Telling telling) {
+                                                                  HeldOutput output) {
   RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
   return std::unique_ptr<GrowingRecording>(
-      new GrowingRecording(path, std::move(file), std::move(telling)));
+      new GrowingRecording(path, std::move(file), std::move(output)));
 }
 
 Status GrowingRecording::follow(Session& session) {
@@ -61,13 +59,13 @@ Status GrowingRecording::replace(const Recording& recording) {
   RAFT_TRY(file.write(bytes));
   const std::string target = file.target();
   if (target_.empty()) RAFT_TRY(keep_what_was_there(target));
-  const auto descriptor = file.place_and_keep_open();
+  auto descriptor = file.place_and_keep_open();
   if (!descriptor) {
     if (target_.empty()) (void)put_back(target);
     return descriptor.error();
   }
   target_ = target;
-  file_ = RecordFile(*descriptor, bytes.size(), records);
+  file_ = RecordFile(*std::move(descriptor), bytes.size(), records);
   return ok();
 }
 
@@ -98,7 +96,7 @@ void GrowingRecording::tell() {
     const int failed = file_.write();
     problem_ = failed == 0 ? "" : path_ + ": cannot be written: " + std::strerror(failed);
   }
-  telling_.tell(problem_);
+  output_.tell(problem_);
 }
 
 Status GrowingRecording::finish(Session& session) {

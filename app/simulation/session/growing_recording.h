@@ -15,7 +15,7 @@
 namespace session {
 
 // Output about the run. It is held back until the recording contains the events that it describes.
-struct Telling {
+struct HeldOutput {
   std::function<bool()> is_due;  // called after each event
   // `problem` says why the recording is incomplete. It is empty if nothing is missing.
   std::function<void(const std::string& problem)> tell;
@@ -24,7 +24,8 @@ struct Telling {
 class GrowingRecording : public JournalSink {
  public:
   // Call this before the run starts. Errors: the path cannot be written.
-  static Result<std::unique_ptr<GrowingRecording>> begin(const std::string& path, Telling telling);
+  static Result<std::unique_ptr<GrowingRecording>> begin(const std::string& path,
+                                                         HeldOutput output);
 
   // Call this when the run has started. From then on its recording is at the path. An older file is
   // kept beside it until finish(), so it survives a kill. After an error nothing has changed.
@@ -35,18 +36,18 @@ class GrowingRecording : public JournalSink {
 
   bool append(std::string_view record, bool urgent) override;
   bool rewrite(const Recording& recording) override;
-  bool is_to_tell() override { return telling_.is_due(); }
+  bool output_is_due() override { return output_.is_due(); }
   void tell() override;
 
  private:
-  GrowingRecording(std::string path, files::NewFile file, Telling telling);
+  GrowingRecording(std::string path, files::NewFile file, HeldOutput output);
   Status replace(const Recording& recording);
   Status keep_what_was_there(const std::string& target);
   bool put_back(const std::string& target);  // false if the older file stays at `before_`
 
   std::string path_;
   std::optional<files::NewFile> place_;  // until the run begins
-  Telling telling_;
+  HeldOutput output_;
   RecordFile file_;
   std::string target_;  // empty until the run begins
   std::string before_;  // where the older file is kept; empty if there was none

@@ -21,10 +21,6 @@ constexpr double kSyncSeconds = 1;
 constexpr double kFullSeconds = 60;  // the wait before retrying a run that was too long
 constexpr const char* kEnding = ".raftrec";
 
-Error failed(const std::string& path, const std::string& what) {
-  return {Code::kIo, path + ": " + what + ": " + std::strerror(errno)};
-}
-
 bool is_at(int file, const std::string& path) {
   struct stat opened = {};
   struct stat there = {};
@@ -33,62 +29,34 @@ bool is_at(int file, const std::string& path) {
 }
 
 // Opens and locks a file. `make` opens it and sets `path`. Another program that looks for abandoned
-// sessions may lock and delete it first, so this retries. Returns -1 and sets errno on failure.
-int open_locked(const std::string& path, const std::function<int()>& make) {
+// sessions may lock and delete it first, so this retries. After a failure, errno is set.
+files::Descriptor open_locked(const std::string& path, const std::function<int()>& make) {
   for (int tries = 0; tries < 100; ++tries) {
-    const int file = make();
-    if (file < 0) return -1;
-    int locked = -1;
-    while ((locked = ::flock(file, LOCK_EX)) != 0 && errno == EINTR) {
-    }
-    if (locked == 0 && is_at(file, path)) return file;
-    const int why = errno;
-    ::close(file);
-    if (locked != 0) {
+    files::Descriptor file(make());
+    if (!file) return {};
+    while (::flock(file.get(), LOCK_EX) != 0) {
+      if (errno == EINTR) continue;
       // Without a lock, a second program would offer to recover this running session.
+      const int why = errno;
       ::unlink(path.c_str());
       errno = why;
-      return -1;
+      return {};
     }
+    if (is_at(file.get(), path)) return file;
   }
   errno = EBUSY;
-  return -1;
+  return {};
 }
 
 // Locks a journal that no program holds. A program that is just creating it has to wait.
-class Abandoned {
- public:
-  explicit Abandoned(const std::string& path) {
-    // A rewrite replaces the file and unlocks the old one. If we opened the old one, try again.
-    for (int tries = 0; tries < 100; ++tries) {
-      const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-      if (file < 0) return;
-      const bool held = ::flock(file, LOCK_SH | LOCK_NB) != 0;
-      if (!held && is_at(file, path)) {
-        file_ = file;
-        return;
-      }
-      ::close(file);
-      if (held) return;
-    }
+files::Descriptor lock_abandoned(const std::string& path) {
+  // A rewrite replaces the file and unlocks the old one. If we opened the old one, try again.
+  for (int tries = 0; tries < 100; ++tries) {
+    files::Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK));
+    if (!file || ::flock(file.get(), LOCK_SH | LOCK_NB) != 0) break;
+    if (is_at(file.get(), path)) return file;
   }
-  ~Abandoned() {
-    if (file_ >= 0) ::close(file_);
-  }
-  Abandoned(const Abandoned&) = delete;
-  Abandoned& operator=(const Abandoned&) = delete;
-  explicit operator bool() const { return file_ >= 0; }
-
- private:
-  int file_ = -1;
-};
-
-void sync_folder(const std::string& path) {
-  const std::string folder = std::filesystem::path(path).parent_path().string();
-  const int descriptor = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (descriptor < 0) return;
-  (void)::fsync(descriptor);
-  ::close(descriptor);
+  return {};
 }
 
 }  // namespace
@@ -102,8 +70,8 @@ std::string journal_folder() {
   return std::string(home) + "/.local/state/raftarium/sessions";
 }
 
-Journal::Journal(std::string path, int file, std::function<double()> seconds)
-    : path_(std::move(path)), file_(file, 0, 0), seconds_(std::move(seconds)) {}
+Journal::Journal(std::string path, files::Descriptor file, std::function<double()> seconds)
+    : path_(std::move(path)), file_(std::move(file), 0, 0), seconds_(std::move(seconds)) {}
 
 Journal::~Journal() { flush(true); }
 
@@ -116,14 +84,18 @@ Result<std::unique_ptr<Journal>> Journal::create(const std::string& folder,
   }
   RAFT_TRY(files::make_private_folder(folder));
   std::string path;
-  const int file = open_locked(path, [&] {
+  files::Descriptor file = open_locked(path, [&] {
     path = folder + "/session-XXXXXX" + kEnding;
     return ::mkostemps(path.data(), static_cast<int>(std::strlen(kEnding)), O_CLOEXEC);
   });
-  if (file < 0)
-    return failed(folder, "no file can be made and locked in it, so that sessions are not kept");
-  sync_folder(path);
-  return std::unique_ptr<Journal>(new Journal(std::move(path), file, std::move(seconds)));
+  if (!file) {
+    constexpr const char* kWhat =
+        "no file can be made and locked in it, so that sessions are not kept";
+    return Error{Code::kIo, files::io_error(folder, kWhat, errno).message};
+  }
+  files::sync_folder_of(path);
+  return std::unique_ptr<Journal>(
+      new Journal(std::move(path), std::move(file), std::move(seconds)));
 }
 
 bool Journal::append(std::string_view record, bool urgent) {
@@ -135,22 +107,22 @@ bool Journal::append(std::string_view record, bool urgent) {
 
 void Journal::pulse() { flush(false); }
 
+void Journal::note_unwritten(int number) {
+  problem_ = files::io_error(path_, "cannot be written", number).message +
+             "; a crash of the program would lose what was done since";
+}
+
 void Journal::flush(bool sync) {
   if (!file_.is_open() || stale_) return;
-  if (file_.waits()) {
-    if (const int why = file_.write(); why != 0) {
-      errno = why;
-      problem_ = failed(path_, "cannot be written").message +
-                 "; a crash of the program would lose what was done since";
-      return;
-    }
+  if (file_.waiting_bytes() > 0) {
+    if (const int why = file_.write(); why != 0) return note_unwritten(why);
     unsynced_ = true;
   }
   const double now = seconds_();
   if (unsynced_ && (sync || now - synced_at_ >= kSyncSeconds)) {
     synced_at_ = now;
     if (os::sync_data(file_.descriptor()) != 0) {
-      problem_ = failed(path_, "cannot be stored").message;
+      problem_ = files::io_error(path_, "cannot be stored", errno).message;
       return;
     }
     unsynced_ = false;
@@ -172,21 +144,19 @@ bool Journal::rewrite(const Recording& recording) {
     return false;
   }
   const std::string temporary = path_ + ".new";
-  const int file = open_locked(temporary, [&temporary] {
+  files::Descriptor file = open_locked(temporary, [&temporary] {
     return ::open(temporary.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
   });
-  const bool stored = file >= 0 && write_at(file, bytes, 0) == 0 && ::fsync(file) == 0 &&
-                      ::rename(temporary.c_str(), path_.c_str()) == 0;
+  const bool stored = file && files::write_all(file.get(), bytes) == 0 &&
+                      ::fsync(file.get()) == 0 && ::rename(temporary.c_str(), path_.c_str()) == 0;
   if (!stored) {
-    problem_ = failed(path_, "cannot be written").message +
-               "; a crash of the program would lose what was done since";
-    if (file >= 0) ::close(file);
+    note_unwritten(errno);
     ::unlink(temporary.c_str());
     stale_ = true;
     return false;
   }
-  file_ = RecordFile(file, bytes.size(), *records);
-  sync_folder(path_);
+  file_ = RecordFile(std::move(file), bytes.size(), *records);
+  files::sync_folder_of(path_);
   unsynced_ = false;
   stale_ = false;
   problem_.clear();
@@ -213,8 +183,8 @@ std::vector<LeftBehind> left_behind(const std::string& folder) {
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, ignored)) {
     const std::string path = entry.path().string();
     const std::string name = entry.path().filename().string();
-    if (name.rfind("session-", 0) != 0) continue;
-    const Abandoned journal(path);
+    if (!name.starts_with("session-")) continue;
+    const files::Descriptor journal = lock_abandoned(path);
     if (!journal) continue;
     if (entry.path().extension() != kEnding || entry.file_size(ignored) == 0) {
       // This is left from an interrupted rewrite. The file that it should have replaced still

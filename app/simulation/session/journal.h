@@ -48,8 +48,9 @@ class Journal : public JournalSink {
   const std::string& problem() const { return problem_; }
 
  private:
-  Journal(std::string path, int file, std::function<double()> seconds);
+  Journal(std::string path, files::Descriptor file, std::function<double()> seconds);
   void flush(bool sync);
+  void note_unwritten(int number);  // `number` is the errno
 
   std::string path_;
   RecordFile file_;

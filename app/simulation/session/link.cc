@@ -13,11 +13,6 @@ namespace {
 // A run made by hand takes only a few kilobytes.
 constexpr std::size_t kMostRecordingBytes = 64u << 20;
 
-std::string_view behind_hash(std::string_view text) {
-  const std::size_t hash = text.find('#');
-  return hash == std::string_view::npos ? text : text.substr(hash + 1);
-}
-
 // Returns the value of NAME=VALUE in a list separated by '&', or nullopt.
 std::optional<std::string_view> field(std::string_view text, std::string_view name) {
   while (!text.empty()) {
@@ -71,7 +66,7 @@ Result<LinkedRun> read_link(std::string_view text) {
       Code::kCorruption,
       "the link is cut or damaged: its run cannot be read; copy all of it again, up "
       "to its last letter"};
-  const std::string_view rest = behind_hash(text);
+  const std::string_view rest = text.substr(text.find('#') + 1);  // all of it if it has no '#'
   const auto run = field(rest, "r");
   if (!run) return damaged;
   const auto packed = own::from_base64(*run);

@@ -38,18 +38,10 @@ void MilestoneFinder::insert(Milestone milestone) {
 }
 
 void MilestoneFinder::note_leader(const Milestone& milestone) {
-  switch (milestone.kind) {
-    case MilestoneKind::kLeader:
-      leaders_.insert(milestone.node);
-      return;
-    case MilestoneKind::kStepDown:
-    case MilestoneKind::kCrash:
-    case MilestoneKind::kHalt:
-      leaders_.erase(milestone.node);
-      return;
-    default:
-      return;
-  }
+  using enum MilestoneKind;
+  const MilestoneKind kind = milestone.kind;
+  if (kind == kLeader) leaders_.insert(milestone.node);
+  if (kind == kStepDown || kind == kCrash || kind == kHalt) leaders_.erase(milestone.node);
 }
 
 void MilestoneFinder::add(MilestoneKind kind, const sim::Fact& fact) {
@@ -61,6 +53,7 @@ void MilestoneFinder::add(MilestoneKind kind, const sim::Fact& fact) {
 void MilestoneFinder::see(const sim::Fact& fact) {
   if (fact.event <= seen_) return;
   printed_.see(fact);
+  const sim::Position at{fact.at, fact.event};
   switch (fact.kind) {
     case sim::FactKind::kTerm:
       if (fact.term <= highest_term_) return;
@@ -81,39 +74,19 @@ void MilestoneFinder::see(const sim::Fact& fact) {
       return add(MilestoneKind::kResume, fact);
     case sim::FactKind::kHalt:
       return add(MilestoneKind::kHalt, fact);
-    case sim::FactKind::kTruncate: {
-      const Milestone milestone{MilestoneKind::kOverwrite,
-                                {fact.at, fact.event},
-                                fact.node,
-                                fact.term,
-                                std::to_string(fact.core.index.value)};
-      return insert(milestone);
-    }
+    case sim::FactKind::kTruncate:
+      return insert({MilestoneKind::kOverwrite, at, fact.node, fact.term,
+                     std::to_string(fact.core.index.value)});
     case sim::FactKind::kCommit:
       if (fact.role == raft::Role::kLeader && fact.term > committed_term_) {
         committed_term_ = fact.term;
         add(MilestoneKind::kFirstCommit, fact);
       }
-      if (commits_.empty() || fact.commit > commits_.back().index) {
-        commits_.push_back({{fact.at, fact.event}, fact.commit});
-      }
-      return;
-    case sim::FactKind::kStart:
-    case sim::FactKind::kVote:
-    case sim::FactKind::kAppend:
-    case sim::FactKind::kApply:
-    case sim::FactKind::kDurable:
-    case sim::FactKind::kSnapshot:
-    case sim::FactKind::kSend:
-    case sim::FactKind::kReceive:
-    case sim::FactKind::kDrop:
-    case sim::FactKind::kDuplicate:
-    case sim::FactKind::kConfig:
-    case sim::FactKind::kCommand:
-    case sim::FactKind::kRequest:
       return;
     case sim::FactKind::kNote:
       return see_difference(fact);
+    default:
+      return;
   }
 }
 
@@ -122,12 +95,8 @@ void MilestoneFinder::see_difference(const sim::Fact& fact) {
   const auto* note = std::get_if<kv::Note>(&fact.detail);
   if (differs_ || note == nullptr || note->difference == nullptr) return;
   differs_ = true;
-  insert({MilestoneKind::kDifference,
-          {fact.at, fact.event},
-          fact.node,
-          fact.term,
-          {},
-          note->difference});
+  const sim::Position at{fact.at, fact.event};
+  insert({MilestoneKind::kDifference, at, fact.node, fact.term, {}, note->difference});
 }
 
 void MilestoneFinder::see(const sim::Command& command, const sim::Position& at,
@@ -138,17 +107,13 @@ void MilestoneFinder::see(const sim::Command& command, const sim::Position& at,
 }
 
 void MilestoneFinder::see(const check::Violation& violation) {
-  for (const Milestone& milestone : list_) {
-    const bool told = milestone.kind == MilestoneKind::kViolation &&
-                      milestone.at.events == violation.event &&
-                      milestone.text == check::property_name(violation.property);
-    if (told) return;
+  const std::string name(check::property_name(violation.property));
+  for (const Milestone& known : list_) {
+    if (known.kind != MilestoneKind::kViolation) continue;
+    if (known.at.events == violation.event && known.text == name) return;
   }
-  insert({MilestoneKind::kViolation,
-          {violation.at, violation.event},
-          violation.nodes.empty() ? raft::kNoNode : violation.nodes.front(),
-          highest_term_,
-          std::string(check::property_name(violation.property))});
+  const raft::NodeId node = violation.nodes.empty() ? raft::kNoNode : violation.nodes.front();
+  insert({MilestoneKind::kViolation, {violation.at, violation.event}, node, highest_term_, name});
 }
 
 void MilestoneFinder::add_bookmark(const sim::Position& at, const std::string& text) {
@@ -172,13 +137,10 @@ MilestoneFinder MilestoneFinder::up_to(const sim::Position& at) const {
     if (milestone.kind == MilestoneKind::kFirstCommit) out.committed_term_ = milestone.term;
     if (milestone.kind == MilestoneKind::kDifference) out.differs_ = true;
   }
-  for (const Commit& commit : commits_) {
-    if (commit.at.events <= at.events) out.commits_.push_back(commit);
-  }
   return out;
 }
 
-void MilestoneFinder::without_bookmarks() {
+void MilestoneFinder::drop_bookmarks() {
   std::erase_if(
       list_, [](const Milestone& milestone) { return milestone.kind == MilestoneKind::kBookmark; });
 }

@@ -27,16 +27,10 @@ class MilestoneFinder {
 
   // Returns a copy that ends at `at`, for a branch that forks there.
   MilestoneFinder up_to(const sim::Position& at) const;
-  void without_bookmarks();
+  void drop_bookmarks();
 
   const std::vector<Milestone>& list() const { return list_; }
   const std::vector<Printed>& printed() const { return printed_.list(); }
-  // The events in which the highest commit index rose.
-  struct Commit {
-    sim::Position at;  // just after the event
-    raft::Index index;
-  };
-  const std::vector<Commit>& commits() const { return commits_; }
 
  private:
   void add(MilestoneKind kind, const sim::Fact& fact);
@@ -45,7 +39,6 @@ class MilestoneFinder {
   void insert(Milestone milestone);
 
   std::vector<Milestone> list_;  // in the order of time
-  std::vector<Commit> commits_;
   PrintedFinder printed_;
   bool differs_ = false;  // the list already has a kDifference
   raft::Term highest_term_;

@@ -8,7 +8,7 @@ namespace session {
 namespace {
 
 // True for notes that report a fault of the user's program.
-bool is_told_of_program(const sim::Fact& fact) {
+bool is_program_fault(const sim::Fact& fact) {
   const auto* note = std::get_if<kv::Note>(&fact.detail);
   if (note == nullptr) return false;
   return note->kind == kv::NoteKind::kDiffers || note->kind == kv::NoteKind::kNotRepeated ||
@@ -16,7 +16,7 @@ bool is_told_of_program(const sim::Fact& fact) {
 }
 
 // The narration covers elections, failures, commits and answers, but not single messages.
-bool is_told(const sim::Fact& fact) {
+bool is_narrated(const sim::Fact& fact) {
   switch (fact.kind) {
     case sim::FactKind::kCrash:
     case sim::FactKind::kRestart:
@@ -35,23 +35,13 @@ bool is_told(const sim::Fact& fact) {
              fact.core.reason == raft::Reason::kDiskStalled;
     case sim::FactKind::kCommit:
       return fact.role == raft::Role::kLeader;
-    case sim::FactKind::kStart:
-    case sim::FactKind::kTerm:
-    case sim::FactKind::kVote:
-    case sim::FactKind::kAppend:
-    case sim::FactKind::kApply:
-    case sim::FactKind::kDurable:
-    case sim::FactKind::kSend:
-    case sim::FactKind::kReceive:
-    case sim::FactKind::kDrop:
-    case sim::FactKind::kDuplicate:
-      return false;
     case sim::FactKind::kCommand:
       return fact.node.value != 0;  // a disk fault
     case sim::FactKind::kNote:
-      return (words::is_refusal(fact) && !words::is_repeated(fact)) || is_told_of_program(fact);
+      return (words::is_refusal(fact) && !words::is_repeated(fact)) || is_program_fault(fact);
+    default:
+      return false;
   }
-  return false;
 }
 
 std::string padded_time(sim::Instant at) {
@@ -63,13 +53,11 @@ std::string padded_time(sim::Instant at) {
 }  // namespace
 
 void Narrator::line(sim::Instant at, std::string_view mark, std::string_view text) {
-  std::string out = padded_time(at) + "  " + std::string(mark);
-  out += scenario::printable(text);
-  out_(out);
+  out_(padded_time(at) + "  " + std::string(mark) + scenario::printable(text));
 }
 
 void Narrator::on_fact(const sim::Fact& fact) {
-  if (!is_told(fact)) return;
+  if (!is_narrated(fact)) return;
   const words::Narration told = words::narrate(fact);
   std::string text = told.what.english();
   if (!told.reason.empty()) text += ": " + told.reason.english();

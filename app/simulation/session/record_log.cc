@@ -8,10 +8,7 @@ namespace session {
 
 void RecordLog::write(std::size_t branch, std::string_view record, bool urgent) {
   if (!journal_) return;
-  if (stale_) {
-    rewrite();
-    return;
-  }
+  if (stale_) return rewrite();
   if (journal_branch_ != branch) {
     if (!journal_->append(encode_branch_begin(recording_, branch), false)) return rewrite();
     journal_branch_ = branch;

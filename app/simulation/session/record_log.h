@@ -1,4 +1,4 @@
-// The growing recording of a session. Everything that is added also goes to the journal.
+// Holds the recording of a running session, and copies each new record to the journal.
 #pragma once
 
 #include <cstdint>
@@ -18,17 +18,17 @@ class JournalSink {
   virtual bool append(std::string_view record, bool urgent) = 0;
   // Replaces all records. If it returns false, the content is outdated and nothing may be appended.
   virtual bool rewrite(const Recording& recording) = 0;
-  // Called after each event. If it returns true, output about the run is due: the session appends
-  // its position as a record and then calls tell().
-  virtual bool is_to_tell() { return false; }
+  // A sink may hold back printed output until it has stored the events. The session asks after each
+  // event. If output is due, it appends its position as a record and calls tell(), which prints it.
+  virtual bool output_is_due() { return false; }
   virtual void tell() {}
 };
 
 class RecordLog {
  public:
   const Recording& get() const { return recording_; }
-  // The journal does not see these changes. Use this only for branch ends, or call rewrite()
-  // afterwards.
+  // Changes made through edit() do not reach the journal. Call rewrite() afterwards, unless you
+  // changed only the end of a branch, which journals do not store.
   Recording& edit() { return recording_; }
 
   void add(std::size_t branch, RecordedCommand command);
@@ -38,11 +38,10 @@ class RecordLog {
   void add_branch(Branch branch);
   // Records how far the active branch has run.
   void reached(const sim::Position& at);
-  // Both forward to the JournalSink.
-  bool is_to_tell() const { return journal_ != nullptr && journal_->is_to_tell(); }
-  void tell() { journal_->tell(); }
+  // Replaces the journal's content with the whole recording.
   void rewrite();
 
+  JournalSink* journal() const { return journal_; }
   void set_journal(JournalSink* journal);
 
   // Counts the user's changes: commands, marks, and renamed or deleted branches. Passing time does
@@ -57,7 +56,7 @@ class RecordLog {
   Recording recording_;
   JournalSink* journal_ = nullptr;             // not owned
   std::optional<std::size_t> journal_branch_;  // the branch of the journal's last record
-  std::size_t journal_answers_ = 0;            // calls to the user's program in the journal
+  std::size_t journal_answers_ = 0;            // how many calls to the user's core it holds
   bool stale_ = false;                         // the journal could not be rewritten
   std::uint64_t work_ = 0;
 };

@@ -1,25 +1,14 @@
 #include "app/simulation/session/recording.h"
 
-#include "app/simulation/session/answers.h"
-
 #include <algorithm>
 
 #include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/answers.h"
 #include "app/simulation/session/records.h"
 #include "recording.pb.h"
 
 namespace session {
 namespace {
-
-std::uint32_t get_u32(std::string_view bytes, std::size_t at) {
-  std::uint32_t value = 0;
-  for (std::size_t i = 0; i < 4; ++i) {
-    value |= static_cast<std::uint32_t>(static_cast<unsigned char>(bytes[at + i])) << (8 * i);
-  }
-  return value;
-}
-
-// --- reading
 
 struct Record {
   RecordType type = RecordType::kHeader;
@@ -33,18 +22,15 @@ class Reader {
 
   Result<LoadedRecording> run() {
     RAFT_TRY(read_preamble());
-    RAFT_TRY_ASSIGN(std::optional<Record> header, next_record());
-    if (!header) return corrupt(at_, "the file ends before its header is complete");
-    if (header->type != RecordType::kHeader)
-      return corrupt(header->offset, "the header is missing");
-    RAFT_TRY(read_header(*header));
+    RAFT_TRY_ASSIGN(const bool has_header, next_record());
+    if (!has_header) return corrupt(at_, "the file ends before its header is complete");
+    RAFT_TRY(read_header());
     while (!ended_) {
-      RAFT_TRY_ASSIGN(const std::optional<Record> record, next_record());
-      if (!record) break;
-      if (++records_ > kMaxRecords) {
-        return corrupt(record->offset, "more than " + std::to_string(kMaxRecords) + " records");
-      }
-      RAFT_TRY(read_record(*record));
+      RAFT_TRY_ASSIGN(const bool has_record, next_record());
+      if (!has_record) break;
+      if (++records_ > kMaxRecords)
+        return bad_record("more than " + std::to_string(kMaxRecords) + " records");
+      RAFT_TRY(read_record());
     }
     if (ended_ && at_ != bytes_.size()) return corrupt(at_, "there is more behind the end record");
     RAFT_TRY(check_forks());
@@ -61,6 +47,8 @@ class Reader {
     return {Code::kCorruption, std::string(source_) + ": damaged at byte " +
                                    std::to_string(offset) + ": " + std::string(what)};
   }
+
+  Error bad_record(std::string_view what) const { return corrupt(record_.offset, what); }
 
   Status read_preamble() {
     if (bytes_.empty()) return Error{Code::kCorruption, std::string(source_) + ": is empty"};
@@ -86,10 +74,10 @@ class Reader {
     return ok();
   }
 
-  // Returns nullopt at the end of the file, even within a record. The checksum of type and length
-  // distinguishes a missing tail from a damaged length.
-  Result<std::optional<Record>> next_record() {
-    if (bytes_.size() - at_ < kRecordHeaderBytes) return std::optional<Record>();
+  // Sets record_. Returns false at the end of the file, even within a record. The checksum of type
+  // and length distinguishes a missing tail from a damaged length.
+  Result<bool> next_record() {
+    if (bytes_.size() - at_ < kRecordHeaderBytes) return false;
     const std::uint32_t length = get_u32(bytes_, at_ + 1);
     if (get_u32(bytes_, at_ + 5) != checksum(bytes_.substr(at_, 5))) {
       return corrupt(at_, "the checksum of the record's type and length is wrong");
@@ -99,28 +87,29 @@ class Reader {
                                   std::to_string(kMaxRecordBytes) + " are possible");
     }
     const std::size_t left = bytes_.size() - at_ - kRecordHeaderBytes;
-    if (left < length + kRecordTrailerBytes) return std::optional<Record>();
-    Record record{static_cast<RecordType>(bytes_[at_]),
-                  bytes_.substr(at_ + kRecordHeaderBytes, length), at_};
-    const std::string covered = std::string(bytes_.substr(at_, 5)) + std::string(record.body);
+    if (left < length + kRecordTrailerBytes) return false;
+    record_ = {static_cast<RecordType>(bytes_[at_]),
+               bytes_.substr(at_ + kRecordHeaderBytes, length), at_};
+    const std::string covered = std::string(bytes_.substr(at_, 5)) + std::string(record_.body);
     if (get_u32(bytes_, at_ + kRecordHeaderBytes + length) != checksum(covered)) {
       return corrupt(at_, "the checksum of the record is wrong");
     }
     at_ += kRecordHeaderBytes + length + kRecordTrailerBytes;
-    return std::optional<Record>(record);
+    return true;
   }
 
   template <class Message>
-  Result<Message> parse(const Record& record) const {
+  Result<Message> parse() const {
     Message message;
-    if (!message.ParseFromArray(record.body.data(), static_cast<int>(record.body.size()))) {
-      return corrupt(record.offset, "the record cannot be decoded");
+    if (!message.ParseFromArray(record_.body.data(), static_cast<int>(record_.body.size()))) {
+      return bad_record("the record cannot be decoded");
     }
     return message;
   }
 
-  Status read_header(const Record& record) {
-    RAFT_TRY_ASSIGN(const recording::Header header, parse<recording::Header>(record));
+  Status read_header() {
+    if (record_.type != RecordType::kHeader) return bad_record("the header is missing");
+    RAFT_TRY_ASSIGN(const recording::Header header, parse<recording::Header>());
     Recording& out = out_.recording;
     const std::uint64_t model = header.model_version();
     if (model > sim::kModelVersion) {
@@ -129,9 +118,9 @@ class Reader {
                                        " by a newer Raftarium; this one has version " +
                                        std::to_string(sim::kModelVersion)};
     }
-    if (model == 0) return corrupt(record.offset, "there is no model version 0");
+    if (model == 0) return bad_record("there is no model version 0");
     if (header.nodes() < 1 || header.nodes() > sim::kMaxNodes) {
-      return corrupt(record.offset, "a cluster of " + std::to_string(header.nodes()) + " nodes");
+      return bad_record("a cluster of " + std::to_string(header.nodes()) + " nodes");
     }
     out.config.rules = model;
     out.config.seed = header.seed();
@@ -140,126 +129,118 @@ class Reader {
     for (const recording::Option& option : header.options()) {
       const Status status = sim::set_option(out.config, {option.node()}, option.key(),
                                             option.value(), sim::kMaxNodes);
-      if (!status) return corrupt(record.offset, status.error().message);
+      if (!status) return bad_record(status.error().message);
     }
     return ok();
   }
 
-  Status read_disk_image(const Record& record) {
-    RAFT_TRY_ASSIGN(recording::DiskImage image, parse<recording::DiskImage>(record));
+  Status read_disk_image() {
+    RAFT_TRY_ASSIGN(recording::DiskImage image, parse<recording::DiskImage>());
     DiskImages& images = out_.recording.disk_images;
-    if (!places_.empty()) return corrupt(record.offset, "a disk image behind the first branch");
+    if (!places_.empty()) return bad_record("a disk image behind the first branch");
     if (image.node() > out_.recording.config.nodes || image.data().empty()) {
-      return corrupt(record.offset, "a disk image of no node, or an empty one");
+      return bad_record("a disk image of no node, or an empty one");
     }
-    // Another piece of the latest image, or the first of the next node's.
+    // The record continues the latest image, or begins that of the next node.
     if (image.node() == images.size() + 1) images.emplace_back();
     if (image.node() != images.size()) {
-      return corrupt(record.offset, "disk images that are not in the order of their nodes");
+      return bad_record("disk images that are not in the order of their nodes");
     }
     image_bytes_ += image.data().size();
     if (image_bytes_ > kMaxImagesBytes) {
-      return corrupt(record.offset, "disk images of more than 128 MiB together");
+      return bad_record("disk images of more than 128 MiB together");
     }
     images.back() += image.data();
     return ok();
   }
 
-  Status read_record(const Record& record) {
-    if (record.type == RecordType::kDiskImage) return read_disk_image(record);
-    if (record.type == RecordType::kAnswers && version_ > kPlainFormatVersion) {
-      const Status read = decode_answers(record.body, out_.recording.config.program, answer_bytes_);
-      return read ? ok() : Status(corrupt(record.offset, read.error().message));
+  Status read_record() {
+    if (record_.type == RecordType::kBranch) return read_branch();
+    if (record_.type == RecordType::kAbout) return read_about();
+    if (record_.type == RecordType::kDiskImage) return read_disk_image();
+    if (record_.type == RecordType::kAnswers && version_ > kPlainFormatVersion) {
+      const Status read =
+          decode_answers(record_.body, out_.recording.config.program, answer_bytes_);
+      return read ? ok() : Status(bad_record(read.error().message));
     }
-    const bool of_branch = record.type != RecordType::kBranch && record.type != RecordType::kAbout;
-    if (places_.empty() && of_branch) {
-      return corrupt(record.offset, "a record that belongs to no branch");
-    }
-    switch (record.type) {
-      case RecordType::kBranch:
-        return read_branch(record);
+    if (places_.empty()) return bad_record("a record that belongs to no branch");
+    switch (record_.type) {
       case RecordType::kCommand:
-        return read_command(record);
+        return read_command();
       case RecordType::kDigest:
-        return read_digest(record);
+        return read_digest();
       case RecordType::kMark:
-        return read_mark(record);
+        return read_mark();
       case RecordType::kEnd:
-        return read_end(record);
-      case RecordType::kAbout:
-        return read_about(record);
+        return read_end();
       case RecordType::kReached:
-        return read_reached(record);
-      case RecordType::kDiskImage:
+        return read_reached();
       case RecordType::kAnswers:
       case RecordType::kHeader:
-        return corrupt(record.offset, "a second header");
+        return bad_record("a second header");
+      default:
+        return bad_record("an unknown type of record");
     }
-    return corrupt(record.offset, "an unknown type of record");
   }
 
-  Status read_about(const Record& record) {
-    RAFT_TRY_ASSIGN(const recording::About about, parse<recording::About>(record));
-    if (!places_.empty()) return corrupt(record.offset, "a title that stands too late");
+  Status read_about() {
+    RAFT_TRY_ASSIGN(const recording::About about, parse<recording::About>());
+    if (!places_.empty()) return bad_record("a title that stands too late");
     if (about.title().size() > kMaxTitleBytes || about.author().size() > kMaxTitleBytes) {
-      return corrupt(record.offset, "a title or an author that is too long, of more than " +
-                                        std::to_string(kMaxTitleBytes) + " bytes");
+      return bad_record("a title or an author that is too long, of more than " +
+                        std::to_string(kMaxTitleBytes) + " bytes");
     }
     out_.recording.title = about.title();
     out_.recording.author = about.author();
     return ok();
   }
 
-  Status read_branch(const Record& record) {
-    RAFT_TRY_ASSIGN(const recording::BranchBegin in, parse<recording::BranchBegin>(record));
+  Status read_branch() {
+    RAFT_TRY_ASSIGN(const recording::BranchBegin in, parse<recording::BranchBegin>());
     Recording& recording = out_.recording;
     if (places_.empty()) {
-      if (in.name() != "main") return corrupt(record.offset, "the first branch is not main");
+      if (in.name() != "main") return bad_record("the first branch is not main");
       const std::size_t images = recording.disk_images.size();
       if (images != 0 && images != recording.config.nodes) {
-        return corrupt(record.offset, "disk images of some nodes and not of all");
+        return bad_record("disk images of some nodes and not of all");
       }
-      places_.push_back({record.offset, {}});
-    } else if (const auto known = recording.find_branch(in.name())) {
+      places_.push_back({record_.offset, {}});
+      return ok();
+    }
+    if (const auto known = recording.find_branch(in.name())) {
       recording.active = *known;  // an existing branch continues
       return ok();
-    } else {
-      if (places_.size() >= kMaxBranches) {
-        return corrupt(record.offset, "more than " + std::to_string(kMaxBranches) + " branches");
-      }
-      if (!is_branch_name(in.name())) {
-        return corrupt(record.offset, "a branch with an impossible name");
-      }
-      const auto parent = recording.find_branch(in.parent());
-      if (!parent || !in.has_fork()) {
-        return corrupt(record.offset, "a branch that comes from none");
-      }
-      RAFT_TRY_ASSIGN(const sim::Position fork, instant(record, in.fork()));
-      const Branch& from = recording.branch(*parent);
-      if (from.fork && is_before(fork, from.fork->at)) {
-        return corrupt(record.offset, "a branch that begins before its parent does");
-      }
-      Branch branch;
-      branch.name = in.name();
-      branch.fork = Fork{*parent, fork};
-      branch.reached = fork;
-      recording.forks.push_back(std::move(branch));
-      places_.push_back({record.offset, fork});
-      recording.active = recording.branches() - 1;
     }
+    if (places_.size() >= kMaxBranches) {
+      return bad_record("more than " + std::to_string(kMaxBranches) + " branches");
+    }
+    if (!is_branch_name(in.name())) return bad_record("a branch with an impossible name");
+    const auto parent = recording.find_branch(in.parent());
+    if (!parent || !in.has_fork()) return bad_record("a branch that comes from none");
+    RAFT_TRY_ASSIGN(const sim::Position fork, instant(in.fork()));
+    const Branch& from = recording.branch(*parent);
+    if (from.fork && is_before(fork, from.fork->at)) {
+      return bad_record("a branch that begins before its parent does");
+    }
+    Branch& branch = recording.forks.emplace_back();
+    branch.name = in.name();
+    branch.fork = Fork{*parent, fork};
+    branch.reached = fork;
+    places_.push_back({record_.offset, fork});
+    recording.active = recording.branches() - 1;
     return ok();
   }
 
-  Result<sim::Position> instant(const Record& record, const recording::Position& in) const {
-    if (in.at_millis() > kMaxInstantMillis) return corrupt(record.offset, "an impossible instant");
+  Result<sim::Position> instant(const recording::Position& in) const {
+    if (in.at_millis() > kMaxInstantMillis) return bad_record("an impossible instant");
     return sim::Position{{in.at_millis()}, in.events()};
   }
 
   // Positions never go back along a branch, neither in time nor in events.
-  Result<sim::Position> position(const Record& record, const recording::Position& in) {
-    RAFT_TRY_ASSIGN(const sim::Position out, instant(record, in));
+  Result<sim::Position> position(const recording::Position& in) {
+    RAFT_TRY_ASSIGN(const sim::Position out, instant(in));
     if (out.at < last().at || out.events < last().events) {
-      return corrupt(record.offset, "a position that lies before the one of an earlier record");
+      return bad_record("a position that lies before the one of an earlier record");
     }
     last() = out;
     branch().reached = out;
@@ -269,11 +250,11 @@ class Reader {
   Branch& branch() { return out_.recording.branch(out_.recording.active); }
   sim::Position& last() { return places_[out_.recording.active].last; }
 
-  Status read_command(const Record& record) {
-    RAFT_TRY_ASSIGN(const recording::Command in, parse<recording::Command>(record));
-    RAFT_TRY_ASSIGN(const sim::Position at, position(record, in.at()));
+  Status read_command() {
+    RAFT_TRY_ASSIGN(const recording::Command in, parse<recording::Command>());
+    RAFT_TRY_ASSIGN(const sim::Position at, position(in.at()));
     const auto command = scenario::parse_command(in.line());
-    if (!command) return corrupt(record.offset, command.error().message);
+    if (!command) return bad_record(command.error().message);
     branch().commands.push_back({at, in.line()});
     // The command is a world event itself, so later records must have a higher event count.
     ++last().events;
@@ -281,47 +262,47 @@ class Reader {
     return ok();
   }
 
-  Status read_digest(const Record& record) {
-    RAFT_TRY_ASSIGN(const recording::DigestMark in, parse<recording::DigestMark>(record));
-    RAFT_TRY_ASSIGN(const sim::Position at, position(record, in.at()));
-    if (in.parts().size() > kMaxPartsBytes) return corrupt(record.offset, "too many parts");
+  Status read_digest() {
+    RAFT_TRY_ASSIGN(const recording::DigestMark in, parse<recording::DigestMark>());
+    RAFT_TRY_ASSIGN(const sim::Position at, position(in.at()));
+    if (in.parts().size() > kMaxPartsBytes) return bad_record("too many parts");
     branch().digests.push_back({at, {in.digest().high(), in.digest().low()}, in.parts()});
     return ok();
   }
 
-  Status read_mark(const Record& record) {
-    RAFT_TRY_ASSIGN(const recording::Mark in, parse<recording::Mark>(record));
-    RAFT_TRY_ASSIGN(const sim::Position at, position(record, in.at()));
-    if (in.kind() < 1 || in.kind() > 3) return corrupt(record.offset, "an unknown kind of mark");
+  Status read_mark() {
+    RAFT_TRY_ASSIGN(const recording::Mark in, parse<recording::Mark>());
+    RAFT_TRY_ASSIGN(const sim::Position at, position(in.at()));
+    if (in.kind() < 1 || in.kind() > 3) return bad_record("an unknown kind of mark");
     const auto kind = static_cast<MarkKind>(in.kind() - 1);
     if (kind == MarkKind::kExpectation && !parse_expectation(in.text())) {
-      return corrupt(record.offset, "a mark that expects no violation");
+      return bad_record("a mark that expects no violation");
     }
     branch().marks.push_back({kind, at, in.text()});
     return ok();
   }
 
-  Status read_reached(const Record& record) {
-    RAFT_TRY_ASSIGN(const recording::Reached in, parse<recording::Reached>(record));
-    const auto at = position(record, in.at());
+  Status read_reached() {
+    RAFT_TRY_ASSIGN(const recording::Reached in, parse<recording::Reached>());
+    const auto at = position(in.at());
     return at ? ok() : Status(at.error());
   }
 
-  Status read_end(const Record& record) {
-    RAFT_TRY_ASSIGN(const recording::End in, parse<recording::End>(record));
+  Status read_end() {
+    RAFT_TRY_ASSIGN(const recording::End in, parse<recording::End>());
     Recording& recording = out_.recording;
     const auto active = recording.find_branch(in.active());
     if (!active || in.branches_size() != static_cast<int>(recording.branches())) {
-      return corrupt(record.offset, "the end record names other branches than the file has");
+      return bad_record("the end record names other branches than the file has");
     }
     for (const recording::BranchEnd& end : in.branches()) {
       const auto number = recording.find_branch(end.name());
       if (!number || recording.branch(*number).end) {
-        return corrupt(record.offset, "the end record names other branches than the file has");
+        return bad_record("the end record names other branches than the file has");
       }
       recording.active = *number;
-      RAFT_TRY_ASSIGN(const sim::Position at, position(record, end.at()));
-      if (end.parts().size() > kMaxPartsBytes) return corrupt(record.offset, "too many parts");
+      RAFT_TRY_ASSIGN(const sim::Position at, position(end.at()));
+      if (end.parts().size() > kMaxPartsBytes) return bad_record("too many parts");
       if (!end.has_digest()) continue;
       branch().end = DigestMark{at, {end.digest().high(), end.digest().low()}, end.parts()};
       branch().reached = {};
@@ -368,6 +349,7 @@ class Reader {
   std::string_view bytes_;
   std::string_view source_;
   std::size_t at_ = 0;
+  Record record_;  // the latest record read
   std::uint32_t version_ = 0;
   std::uint64_t records_ = 0;
   std::uint64_t image_bytes_ = 0;

@@ -60,7 +60,7 @@ struct Mark {
 
 // The point where a branch leaves its parent.
 struct Fork {
-  std::size_t parent = 0;  // Recording::branch()
+  std::size_t parent = 0;  // an index for Recording::branch()
   sim::Position at;
   bool operator==(const Fork&) const = default;
 };
@@ -102,10 +102,10 @@ struct Recording {
 
 // Names of branches are not empty, have at most kMaxNameBytes and no control characters.
 bool is_branch_name(std::string_view name);
-// True if `a` lies before `b` on one line of time.
+// Compares two positions of one run: first by events, then by time.
 bool is_before(const sim::Position& a, const sim::Position& b);
 
-// The text of a kExpectation mark; nullopt: it is something else.
+// Parses the text of a kExpectation mark. Returns nullopt for any other line.
 std::optional<scenario::ExpectViolation> parse_expectation(std::string_view line);
 
 // Returns the branch's end, or its last known position if the file was cut short.
@@ -125,18 +125,17 @@ std::string encode_recording(const Recording& recording);
 // saying which limit the run exceeds and what the user can do.
 Result<std::string> encode_storable(const Recording& recording);
 
-// These encode a recording piece by piece, for a journal: its beginning, then single records.
-std::string encode_beginning(const Recording& recording);
+// These encode a growing recording piece by piece: all records so far, single records, the end.
+std::string encode_unfinished(const Recording& recording);
 std::string encode_branch_begin(const Recording& recording, std::size_t branch);
 std::string encode(const RecordedCommand& command);
 std::string encode(const DigestMark& digest);
 std::string encode(const Mark& mark);
 std::string encode_reached(const sim::Position& at);
+std::string encode_end(const Recording& recording);
 // Counts the records after the header of an encoded file. Errors: kInvalidArgument if there are too
 // many records, or if a record or the file is too long.
 Result<std::uint64_t> count_records(std::string_view bytes);
-// Encodes a whole branch, without the end record.
-std::string encode_branch(const Recording& recording, std::size_t branch);
 
 // Reads or writes a file. read_recording() also accepts a link (link.h). Writing is atomic: it
 // syncs a temporary file and renames it. Errors: kNotFound, kIo, and those of decode_recording()

@@ -1,6 +1,5 @@
 // Writes recordings, whole or record by record.
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "app/simulation/session/answers.h"
@@ -17,21 +16,9 @@ void put_u32(std::string& out, std::uint32_t value) {
   }
 }
 
-void put_body(std::string& out, RecordType type, std::string_view body) {
-  const std::size_t begin = out.size();
-  out += static_cast<char>(type);
-  put_u32(out, static_cast<std::uint32_t>(body.size()));
-  const std::uint32_t header_sum = checksum(std::string_view(out).substr(begin));
-  std::string covered = out.substr(begin);
-  covered += body;
-  put_u32(out, header_sum);
-  out += body;
-  put_u32(out, checksum(covered));
-}
-
 template <class Message>
-void put_record(std::string& out, RecordType type, const Message& message) {
-  put_body(out, type, message.SerializeAsString());
+std::string one_record(RecordType type, const Message& message) {
+  return encode_record(type, message.SerializeAsString());
 }
 
 void fill(recording::Position* out, const sim::Position& position) {
@@ -85,7 +72,7 @@ void put_disk_images(std::string& out, const DiskImages& images) {
       recording::DiskImage message;
       message.set_node(i + 1);
       message.set_data(images[i].substr(at, kImageRecordBytes));
-      put_record(out, RecordType::kDiskImage, message);
+      out += one_record(RecordType::kDiskImage, message);
     }
   }
 }
@@ -105,16 +92,39 @@ void put_items(std::string& out, const Branch& branch) {
     const auto first = std::min({at_command, at_digest, at_mark});
     if (first == kNever) return;
     if (first == at_digest) {
-      out += encode(*digest);
-      ++digest;
+      out += encode(*digest++);
     } else if (first == at_mark) {
-      out += encode(*mark);
-      ++mark;
+      out += encode(*mark++);
     } else {
-      out += encode(*command);
-      ++command;
+      out += encode(*command++);
     }
   }
+}
+
+std::string encode_branch(const Recording& recording, std::size_t number) {
+  std::string out = encode_branch_begin(recording, number);
+  const Branch& branch = recording.branch(number);
+  put_items(out, branch);
+  // Only a branch without an end stores how far it has run.
+  if (branch.reached.events > 0 || branch.reached.at.millis > 0) {
+    out += encode_reached(branch.reached);
+  }
+  return out;
+}
+
+std::string encode_beginning(const Recording& recording) {
+  std::string out(kMagic);
+  const auto& program = recording.config.program;
+  put_u32(out, program ? kFormatVersion : kPlainFormatVersion);
+  out += one_record(RecordType::kHeader, make_header(recording));
+  put_disk_images(out, recording.disk_images);
+  if (program) out += encode_answers(*program, 0);
+  if (recording.title.empty() && recording.author.empty()) return out;
+  recording::About about;
+  about.set_title(recording.title);
+  about.set_author(recording.author);
+  out += one_record(RecordType::kAbout, about);
+  return out;
 }
 
 std::string number_of(std::uint64_t count, std::string_view what) {
@@ -173,10 +183,7 @@ Result<std::uint64_t> count_records(std::string_view bytes) {
   }
   std::uint64_t count = 0;
   for (std::size_t at = kPreambleBytes; at < bytes.size(); ++count) {
-    std::uint64_t length = 0;
-    for (std::size_t i = 4; i > 0; --i) {
-      length = length << 8 | static_cast<unsigned char>(bytes[at + i]);
-    }
+    const std::uint64_t length = get_u32(bytes, at + 1);
     if (length > kMaxRecordBytes) {
       return beyond("a command or a note of " + number_of(length, "bytes"),
                     std::to_string(kMaxRecordBytes), "begin one without it");
@@ -191,20 +198,14 @@ Result<std::uint64_t> count_records(std::string_view bytes) {
   return count;
 }
 
-namespace {
-
-template <class Message>
-std::string one_record(RecordType type, const Message& message) {
-  std::string out;
-  put_record(out, type, message);
-  return out;
-}
-
-}  // namespace
-
 std::string encode_record(RecordType type, std::string_view body) {
-  std::string out;
-  put_body(out, type, body);
+  std::string covered(1, static_cast<char>(type));
+  put_u32(covered, static_cast<std::uint32_t>(body.size()));
+  std::string out = covered;
+  put_u32(out, checksum(covered));
+  out += body;
+  covered += body;
+  put_u32(out, checksum(covered));
   return out;
 }
 
@@ -248,30 +249,16 @@ std::string encode_branch_begin(const Recording& recording, std::size_t number) 
   return one_record(RecordType::kBranch, message);
 }
 
-std::string encode_branch(const Recording& recording, std::size_t number) {
-  std::string out = encode_branch_begin(recording, number);
-  const Branch& branch = recording.branch(number);
-  put_items(out, branch);
-  // Only a branch without an end stores how far it has run.
-  if (branch.reached.events > 0 || branch.reached.at.millis > 0) {
-    out += encode_reached(branch.reached);
+std::string encode_unfinished(const Recording& recording) {
+  std::string bytes = encode_beginning(recording);
+  for (std::size_t i = 0; i < recording.branches(); ++i) {
+    bytes += encode_branch(recording, i);
+    const Branch& branch = recording.branch(i);
+    const sim::Position end = end_position(branch);
+    if (end.events > 0) bytes += encode_reached(end);
   }
-  return out;
-}
-
-std::string encode_beginning(const Recording& recording) {
-  std::string out(kMagic);
-  const auto& program = recording.config.program;
-  put_u32(out, program ? kFormatVersion : kPlainFormatVersion);
-  put_record(out, RecordType::kHeader, make_header(recording));
-  put_disk_images(out, recording.disk_images);
-  if (program) out += encode_answers(*program, 0);
-  if (recording.title.empty() && recording.author.empty()) return out;
-  recording::About about;
-  about.set_title(recording.title);
-  about.set_author(recording.author);
-  put_record(out, RecordType::kAbout, about);
-  return out;
+  // The last branch named in the file is the active one.
+  return bytes + encode_branch_begin(recording, recording.active);
 }
 
 std::string encode_recording(const Recording& recording) {

@@ -31,15 +31,20 @@ enum class RecordType : std::uint8_t {
   kAnswers = 10,
 };
 
-struct Recording;
-// Encodes the end record, the last one of a complete file.
-std::string encode_end(const Recording& recording);
-
 // Adds the header and the checksum to a body.
 std::string encode_record(RecordType type, std::string_view body);
 
 // The limit for sim::Fingerprint::parts. Nine nodes need far less.
 inline constexpr std::size_t kMaxPartsBytes = 1024;
+
+// Reads a little-endian number.
+inline std::uint32_t get_u32(std::string_view bytes, std::size_t at) {
+  std::uint32_t value = 0;
+  for (std::size_t i = 0; i < 4; ++i) {
+    value |= static_cast<std::uint32_t>(static_cast<unsigned char>(bytes[at + i])) << (8 * i);
+  }
+  return value;
+}
 
 inline std::uint32_t checksum(std::string_view bytes) {
   const auto* data = reinterpret_cast<const Bytef*>(bytes.data());

@@ -5,7 +5,7 @@
 namespace session {
 namespace {
 
-// The run of the active branch up to a position, as one line without branches.
+// Returns the active branch up to `at` as a recording without forks.
 Recording cut_off(const Recording& recording, const sim::Position& at) {
   Recording out;
   out.config = recording.config;
@@ -42,17 +42,16 @@ std::size_t branch_with(const Recording& recording, const std::string& text) {
   return recording.active;
 }
 
-Error newer(const Recording& recording) {
-  return {Code::kVersion, "was recorded with model version " +
-                              std::to_string(recording.config.rules) + "; this is version " +
-                              std::to_string(sim::kModelVersion) + ", which would not repeat it"};
-}
-
 }  // namespace
 
 Result<Session> Session::replay(const Recording& recording, const Target& target,
                                 const Progress& progress) {
-  if (recording.config.rules > sim::kModelVersion) return newer(recording);
+  const std::string recorded =
+      "was recorded with model version " + std::to_string(recording.config.rules);
+  const std::string ours = "this is version " + std::to_string(sim::kModelVersion);
+  if (recording.config.rules > sim::kModelVersion) {
+    return Error{Code::kVersion, recorded + "; " + ours + ", which would not repeat it"};
+  }
   auto booted = start(recording.config, recording.disk_images);
   // If the cluster cannot boot, report a bad file and not a difference.
   if (!booted) return Error{Code::kIo, booted.error().message};
@@ -70,21 +69,16 @@ Result<Session> Session::replay(const Recording& recording, const Target& target
   if (played) return session;
   const bool other_model = recording.config.rules < raft::kOldestRules;
   if (other_model && played.error().code == Code::kCorruption) {
-    return Error{Code::kCorruption, "was recorded with model version " +
-                                        std::to_string(recording.config.rules) +
-                                        ", this is version " + std::to_string(sim::kModelVersion) +
-                                        ": " + played.error().message};
+    return Error{Code::kCorruption, recorded + ", " + ours + ": " + played.error().message};
   }
   return played.error();
 }
 
-Result<Opened> Session::replay_what_agrees(const Recording& recording, const Target& target,
-                                           const Progress& progress) {
-  auto whole = replay(recording, target, progress);
+Result<Opened> Session::replay_what_agrees(const Recording& recording, const Target& target) {
+  auto whole = replay(recording, target);
   if (whole) return Opened{*std::move(whole), ""};
   const Error error = whole.error();
-  const bool differs = error.code == Code::kCorruption;
-  if (!differs || recording.config.rules > sim::kModelVersion) return error;
+  if (error.code != Code::kCorruption) return error;
   // Replay once more on a copy, to find the last position that matches.
   RAFT_TRY_ASSIGN(Session probe, start(recording.config, recording.disk_images));
   RecordLog copy;
@@ -93,15 +87,14 @@ Result<Opened> Session::replay_what_agrees(const Recording& recording, const Tar
   while (!walk.at_tip() && walk.step()) {
   }
   const sim::Position agreed = walk.agreed().value_or(sim::Position{});
-  RAFT_TRY_ASSIGN(Session session, replay(cut_off(recording, agreed), AtEnd{}, progress));
+  RAFT_TRY_ASSIGN(Session session, replay(cut_off(recording, agreed)));
   return Opened{std::move(session),
                 error.message + "; what lies before is open, up to " + position_text(agreed)};
 }
 
-Result<Session> Session::open(const std::string& path, const Target& target,
-                              const Progress& progress) {
+Result<Session> Session::open(const std::string& path, const Target& target) {
   RAFT_TRY_ASSIGN(const LoadedRecording loaded, read_recording(path));
-  auto session = replay(loaded.recording, target, progress);
+  auto session = replay(loaded.recording, target);
   if (!session) return Error{session.error().code, path + ": " + session.error().message};
   return session;
 }

@@ -25,7 +25,7 @@ Exit exit_of(const Error& error) {
   return error.code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile;
 }
 
-// The databases that the header names.
+// Reads the databases that the header's `disk-images` names.
 Result<DiskImages> disk_images_of(const scenario::Script& script, std::string_view file) {
   const std::string folder =
       (std::filesystem::path(file).parent_path() / *script.disk_images).string();
@@ -65,30 +65,12 @@ Result<std::uint64_t> nodes_on_files(const std::string& directory) {
   return last;
 }
 
-}  // namespace
-
-Verdict conclude(Session& session, std::string_view file) {
-  const check::LinearizabilityReport report = session.check_linearizability();
-  if (const check::Violation* violation = first_unexpected(session)) {
-    const Exit exit = violation->property == check::Property::kLinearizability
-                          ? Exit::kNotLinearizable
-                      : violation->property == check::Property::kLiveness ? Exit::kNoProgress
-                                                                          : Exit::kViolated;
-    return {exit, std::string(file) + ": violated: " + violation_text(*violation)};
-  }
-  if (report.verdict != check::Verdict::kUnknown) return {};
-  return {Exit::kOk, std::string(file) +
-                         ": it stays unknown whether it is linearizable: " + report.text.english()};
-}
-
-namespace {
-
 // Runs the statements until one fails.
 RunOutcome carry_out(Session session, const std::vector<scenario::Statement>& statements,
                      std::string_view file, const RunOptions& options) {
   if (options.begun) {
     const Status begun = options.begun(session);
-    if (!begun) return {Exit::kFile, begun.error().message, "", std::nullopt};
+    if (!begun) return {Exit::kFile, begun.error().message};
   }
   session.set_listener(options.listener);
   RunOutcome outcome;
@@ -113,19 +95,33 @@ RunOutcome carry_out(Session session, const std::vector<scenario::Statement>& st
 
 }  // namespace
 
+Verdict conclude(Session& session, std::string_view file) {
+  const check::LinearizabilityReport report = session.check_linearizability();
+  if (const check::Violation* violation = first_unexpected(session)) {
+    const Exit exit = violation->property == check::Property::kLinearizability
+                          ? Exit::kNotLinearizable
+                      : violation->property == check::Property::kLiveness ? Exit::kNoProgress
+                                                                          : Exit::kViolated;
+    return {exit, std::string(file) + ": violated: " + violation_text(*violation)};
+  }
+  if (report.verdict != check::Verdict::kUnknown) return {};
+  return {Exit::kOk, std::string(file) +
+                         ": it stays unknown whether it is linearizable: " + report.text.english()};
+}
+
 RunOutcome run_scenario_text(std::string_view text, std::string_view file,
                              const RunOptions& options) {
   auto script = scenario::parse_script(text, file);
-  if (!script) return {Exit::kUsage, script.error().message, "", std::nullopt};
+  if (!script) return {Exit::kUsage, script.error().message};
   if (script->disk_images && !options.disk_directory.empty()) {
-    return {Exit::kUsage, std::string(file) + ": disk-images need simulated disks, not plain files",
-            "", std::nullopt};
+    return {Exit::kUsage,
+            std::string(file) + ": disk-images need simulated disks, not plain files"};
   }
   DiskImages images;
   std::uint64_t stored = 0;  // the number of nodes in existing databases
   if (script->disk_images) {
     auto read = disk_images_of(*script, file);
-    if (!read) return {exit_of(read.error()), read.error().message, "", std::nullopt};
+    if (!read) return {exit_of(read.error()), read.error().message};
     images = *std::move(read);
     stored = images.size();
   }
@@ -133,27 +129,27 @@ RunOutcome run_scenario_text(std::string_view text, std::string_view file,
     std::error_code error;
     std::filesystem::create_directories(options.disk_directory, error);
     if (error) {
-      return {Exit::kFile, options.disk_directory + ": " + error.message(), "", std::nullopt};
+      return {Exit::kFile, options.disk_directory + ": " + error.message()};
     }
     const auto nodes = nodes_on_files(options.disk_directory);
-    if (!nodes) return {Exit::kFile, nodes.error().message, "", std::nullopt};
+    if (!nodes) return {Exit::kFile, nodes.error().message};
     stored = *nodes;
   }
   if (stored != 0 && !script->nodes_given) {
     script = scenario::parse_script(text, file, stored);
-    if (!script) return {Exit::kUsage, script.error().message, "", std::nullopt};
+    if (!script) return {Exit::kUsage, script.error().message};
   }
   if (options.seed) script->config.seed = *options.seed;
   if (!options.core.empty()) {
     auto program = own::Program::of_command(options.core);
-    if (!program) return {Exit::kUsage, "--core: " + program.error().message, "", std::nullopt};
+    if (!program) return {Exit::kUsage, "--core: " + program.error().message};
     script->config.program = *std::move(program);
   }
   script->config.disk_directory = options.disk_directory;
   auto session = Session::start(script->config, std::move(images));
   if (!session) {
     return {options.disk_directory.empty() ? exit_of(session.error()) : Exit::kFile,
-            std::string(file) + ": " + session.error().message, "", std::nullopt};
+            std::string(file) + ": " + session.error().message};
   }
   return carry_out(*std::move(session), script->statements, file, options);
 }
@@ -161,15 +157,13 @@ RunOutcome run_scenario_text(std::string_view text, std::string_view file,
 RunOutcome run_scenario_onto(const std::string& path, const std::string& recording,
                              const Target& target, const RunOptions& options) {
   const auto text = files::read_text_file(path, kMaxFileBytes);
-  if (!text) return {exit_of(text.error()), text.error().message, "", std::nullopt};
+  if (!text) return {exit_of(text.error()), text.error().message};
   const auto script = scenario::parse_script(*text, path);
-  if (!script) return {Exit::kUsage, script.error().message, "", std::nullopt};
-  sim::ClusterConfig plain;
-  if (script->config != plain || script->nodes_given || script->disk_images) {
+  if (!script) return {Exit::kUsage, script.error().message};
+  if (script->config != sim::ClusterConfig() || script->nodes_given || script->disk_images) {
     return {
         Exit::kUsage,
-        path + ": what goes on with a recording has no header; put `say` or another command first",
-        "", std::nullopt};
+        path + ": what goes on with a recording has no header; put `say` or another command first"};
   }
   auto session = Session::open(recording, target);
   if (!session) {
@@ -177,17 +171,16 @@ RunOutcome run_scenario_onto(const std::string& path, const std::string& recordi
     const Exit exit = code == Code::kCorruption ? Exit::kReplay
                       : code == Code::kNotFound ? Exit::kUsage
                                                 : Exit::kFile;
-    return {exit, session.error().message, "", std::nullopt};
+    return {exit, session.error().message};
   }
   if (!options.core.empty()) {
     const auto& program = session->cluster().config().program;
     if (!program) {
       return {Exit::kUsage,
-              recording + ": was made with the built-in core, so that --core has no use", "",
-              std::nullopt};
+              recording + ": was made with the built-in core, so that --core has no use"};
     }
     if (const Status allowed = program->allow(options.core); !allowed) {
-      return {Exit::kUsage, "--core: " + allowed.error().message, "", std::nullopt};
+      return {Exit::kUsage, "--core: " + allowed.error().message};
     }
   }
   return carry_out(*std::move(session), script->statements, path, options);
@@ -195,7 +188,7 @@ RunOutcome run_scenario_onto(const std::string& path, const std::string& recordi
 
 RunOutcome run_scenario(const std::string& path, const RunOptions& options) {
   const auto text = files::read_text_file(path, kMaxFileBytes);
-  if (!text) return {exit_of(text.error()), text.error().message, "", std::nullopt};
+  if (!text) return {exit_of(text.error()), text.error().message};
   return run_scenario_text(*text, path, options);
 }
 

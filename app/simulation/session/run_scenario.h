@@ -10,14 +10,14 @@
 
 namespace session {
 
-// Exit codes of the command line (docs/formats.md); also how a run ends.
+// How a run ends. The values are the exit codes of the command line (docs/formats.md).
 enum class Exit : int {
   kOk = 0,
   kUsage = 1,            // wrong usage, or a syntax error in a scenario
   kFile = 2,             // a file cannot be read or written, or is damaged; no display
   kReplay = 3,           // a replay differs
   kViolated = 4,         // a property was violated
-  kNotLinearizable = 5,  //
+  kNotLinearizable = 5,  // no order of the requests explains the answers
   kNoProgress = 6,       // liveness
   kFailed = 7,           // an expectation or a command failed
   kIncomplete = 8,       // a search ended before it had tried everything
@@ -43,9 +43,9 @@ struct RunOptions {
 
 struct RunOutcome {
   Exit exit = Exit::kOk;
-  std::string message;             // the reason for a failure, beginning with its place
-  std::string note;                // an additional remark; may be empty
-  std::optional<Session> session;  // where the run stopped; none for kUsage and kFile
+  std::string message;                  // the reason for a failure, beginning with its place
+  std::string note = {};                // an additional remark; may be empty
+  std::optional<Session> session = {};  // where the run stopped; none for kUsage and kFile
 };
 
 // Continues a recording at the target with the statements of a scenario that has no header. They

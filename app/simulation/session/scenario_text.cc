@@ -12,7 +12,9 @@
 namespace session {
 namespace {
 
-std::string line_of(scenario::Statement statement) { return scenario::print(statement) + "\n"; }
+std::string line_of(scenario::Statement::What what) {
+  return scenario::print(scenario::Statement{std::move(what), {}}) + "\n";
+}
 
 // Prints the options that differ from the default. It first sets all nodes to the options of future
 // nodes, and then prints the exceptions of single nodes.
@@ -48,12 +50,12 @@ class Writer {
     const sim::Position from = session_.position();
     if (from.at < to.at) {
       session_.run_until(to.at);
-      text_ += line_of({scenario::Tick{to.at - from.at}, {}});
+      text_ += line_of(scenario::Tick{to.at - from.at});
     }
     const std::uint64_t done = session_.position().events;
     if (done >= to.events) return;
     for (std::uint64_t i = done; i < to.events; ++i) session_.step_event();
-    text_ += line_of({scenario::Step{to.events - done}, {}});
+    text_ += line_of(scenario::Step{to.events - done});
   }
   Status act(const RecordedCommand& command) {
     go_to(command.at);
@@ -64,18 +66,12 @@ class Writer {
   }
   void mark(const Mark& mark) {
     go_to(mark.at);
-    switch (mark.kind) {
-      case MarkKind::kBookmark:
-        text_ += line_of({scenario::Bookmark{mark.text}, {}});
-        return;
-      case MarkKind::kNote:
-        text_ += line_of({scenario::Say{mark.text}, {}});
-        return;
-      case MarkKind::kExpectation:
-        if (const auto expected = parse_expectation(mark.text)) {
-          expectations_ += line_of({*expected, {}});
-        }
-        return;
+    if (mark.kind == MarkKind::kBookmark) {
+      text_ += line_of(scenario::Bookmark{mark.text});
+    } else if (mark.kind == MarkKind::kNote) {
+      text_ += line_of(scenario::Say{mark.text});
+    } else if (const auto expected = parse_expectation(mark.text)) {
+      expectations_ += line_of(*expected);
     }
   }
   std::string text() const { return text_ + expectations_; }
@@ -89,15 +85,14 @@ class Writer {
 
 }  // namespace
 
-Result<std::string> scenario_text(const Recording& recording, const std::string& images_folder,
-                                  const Progress& progress) {
+Result<std::string> scenario_text(const Recording& recording, const std::string& images_folder) {
   std::string head;
   // Escape the title, or its further lines would be read as commands.
   if (!recording.title.empty()) head += "# " + scenario::printable(recording.title) + "\n";
-  head += line_of({scenario::Seed{recording.config.seed}, {}});
-  head += line_of({scenario::Nodes{recording.config.nodes}, {}});
-  head += line_of({scenario::Rules{std::max(recording.config.rules, raft::kOldestRules)}, {}});
-  if (!recording.disk_images.empty()) head += line_of({scenario::DiskImages{images_folder}, {}});
+  head += line_of(scenario::Seed{recording.config.seed});
+  head += line_of(scenario::Nodes{recording.config.nodes});
+  head += line_of(scenario::Rules{std::max(recording.config.rules, raft::kOldestRules)});
+  if (!recording.disk_images.empty()) head += line_of(scenario::DiskImages{images_folder});
   head += settings(recording.config);
 
   RAFT_TRY_ASSIGN(Session booted, Session::start(recording.config, recording.disk_images));
@@ -112,7 +107,7 @@ Result<std::string> scenario_text(const Recording& recording, const std::string&
     const bool begun = std::any_of(marks.begin(), marks.end(), [&](const Mark& mark) {
       return mark.kind != MarkKind::kExpectation && !is_before(at, mark.at);
     });
-    if (!begun) head += line_of({scenario::Say{"what follows was set while it ran"}, {}});
+    if (!begun) head += line_of(scenario::Say{"what follows was set while it ran"});
   }
   std::size_t mark = 0;
   for (std::size_t i = 0; i < line.commands(); ++i) {
@@ -124,9 +119,6 @@ Result<std::string> scenario_text(const Recording& recording, const std::string&
     if (const Status done = writer.act(command); !done) {
       return Error{Code::kCorruption,
                    "the command '" + command.line + "' cannot be done: " + done.error().message};
-    }
-    if (progress && !progress(i * 1000 / line.commands())) {
-      return Error{Code::kUnavailable, "cancelled"};
     }
   }
   while (mark < marks.size()) writer.mark(marks[mark++]);

@@ -12,7 +12,6 @@ namespace session {
 // between them, bookmarks, notes (as `say`) and expected violations. The scenario ends with the
 // same digest. If the run booted from databases, `disk-images` names `images_folder`, and the
 // caller must write them there. Errors: those of Session::replay().
-Result<std::string> scenario_text(const Recording& recording, const std::string& images_folder,
-                                  const Progress& progress = {});
+Result<std::string> scenario_text(const Recording& recording, const std::string& images_folder);
 
 }  // namespace session

@@ -9,6 +9,16 @@
 #include "app/simulation/session/session_state.h"
 
 namespace session {
+namespace {
+
+const check::Violation* linearizability_violation(const std::vector<check::Violation>& all) {
+  for (const check::Violation& violation : all) {
+    if (violation.property == check::Property::kLinearizability) return &violation;
+  }
+  return nullptr;
+}
+
+}  // namespace
 
 // ---------------------------------------------------------------- the state
 
@@ -20,7 +30,7 @@ Session::State::State(DiskImages images, sim::Cluster booted) {
   log.edit().disk_images = std::move(images);
   finders.try_emplace(0);
   walk.emplace(log, line(0), std::make_unique<World>(std::move(booted)));
-  walk->world().tell(this);
+  walk->world().set_observer(this);
   if (can_go_back()) timeline.add(walk->line(), walk->world().clone(), false);
 }
 
@@ -34,15 +44,15 @@ void Session::State::after_event() {
   const auto& repeated = walk->repeated();
   if (repeated) finder().see(repeated->first, repeated->second.at, repeated->second.line);
   const std::vector<check::Violation>& found = walk->world().checkers().violations();
-  for (; violations_told < found.size(); ++violations_told) {
-    finder().see(found[violations_told]);
-    if (listener) listener->on_violation(found[violations_told]);
+  for (; violations_reported < found.size(); ++violations_reported) {
+    finder().see(found[violations_reported]);
+    if (listener) listener->on_violation(found[violations_reported]);
   }
   const sim::Position at = walk->position();
   finder().done(at.events);
-  if (log.is_to_tell()) {
+  if (JournalSink* journal = log.journal(); journal && journal->output_is_due()) {
     if (walk->at_tip()) log.reached(at);
-    log.tell();
+    journal->tell();
   }
   if (!can_go_back()) return;
   // The check is cheap but not free, so run it only every few events.
@@ -58,9 +68,7 @@ bool Session::State::step() {
   view.reset();
   // Time may have advanced after the last recorded event, but the next event is new in any case.
   if (walk->position().events >= walk->line().end().events && !may_go_on()) return false;
-  if (walk->at_tip()) {
-    log.edit().branch(log.get().active).end.reset();
-  }
+  if (walk->at_tip()) log.edit().branch(log.get().active).end.reset();
   if (!walk->step()) return false;
   after_event();
   return true;
@@ -101,14 +109,11 @@ Status Session::State::act(const sim::Command& command) {
     if (forks) unfork(before);
     return done;
   }
-  prune_undone();
+  undone.clear();
+  undo_branch.clear();
   finder().see(command, at, text);
   after_event();
   return ok();
-}
-
-Status Session::State::fail(const scenario::Statement& statement, std::string_view what) const {
-  return Error{Code::kUnavailable, statement.place.text() + ": " + std::string(what)};
 }
 
 // ---------------------------------------------------------------- the interface
@@ -137,8 +142,6 @@ void Session::run_until(sim::Instant at) {
   state_->seek.reset();
   state_->run_until(at);
 }
-
-void Session::tick(sim::Duration by) { run_until(position().at + by); }
 
 std::optional<std::size_t> Session::run(sim::Instant at, const std::function<bool()>& more) {
   state_->seek.reset();
@@ -182,17 +185,15 @@ check::LinearizabilityReport Session::check_linearizability() {
   const check::History history = history_of(*this);
   check::LinearizabilityReport report = check::check_linearizability(history);
   if (report.verdict == check::Verdict::kNotLinearizable) {
-    state_->tell_unexplained(history.operations[report.operation]);
+    state_->report_unexplained(history.operations[report.operation]);
   }
   return report;
 }
 
-void Session::State::tell_unexplained(const check::Operation& operation) {
+void Session::State::report_unexplained(const check::Operation& operation) {
   check::CheckerSet& checkers = walk->world().checkers();
   // The first unexplained answer never changes, so report it only once.
-  for (const check::Violation& told : checkers.violations()) {
-    if (told.property == check::Property::kLinearizability) return;
-  }
+  if (linearizability_violation(checkers.violations()) != nullptr) return;
   check::Violation violation;
   violation.property = check::Property::kLinearizability;
   violation.event = operation.returned;
@@ -206,12 +207,11 @@ void Session::State::tell_unexplained(const check::Operation& operation) {
     violation.later = {0, {}, violation.at, words::phrase("{1} was answered ({2})", name, what)};
   }
   checkers.add(std::move(violation));
-  violations_told = checkers.violations().size();
-  for (const check::Violation& told : checkers.violations()) {
-    if (told.property != check::Property::kLinearizability) continue;
-    finder().see(told);
-    if (listener) listener->on_violation(told);
-  }
+  violations_reported = checkers.violations().size();
+  const check::Violation* added = linearizability_violation(checkers.violations());
+  if (added == nullptr) return;
+  finder().see(*added);
+  if (listener) listener->on_violation(*added);
 }
 
 bool Session::follow_history(std::uint64_t steps) {
@@ -221,16 +221,11 @@ bool Session::follow_history(std::uint64_t steps) {
   const bool all = state.history->follow(state.log.get(), state.walk->line(), position().events,
                                          requests, steps);
   const std::vector<check::Unexplained>& found = state.history->known().unexplained;
-  const auto of_history = [](const check::Violation& told) {
-    return told.property == check::Property::kLinearizability;
-  };
-  if (found.empty() || std::any_of(violations().begin(), violations().end(), of_history)) {
-    return all;
-  }
+  if (found.empty() || linearizability_violation(violations()) != nullptr) return all;
   const std::uint64_t call = requests[found.front().request - 1].call_event;
   for (const check::Operation& operation : history_of(*this).operations) {
     if (operation.call != call || operation.key != found.front().key) continue;
-    state.tell_unexplained(operation);
+    state.report_unexplained(operation);
     break;
   }
   return all;
@@ -297,11 +292,7 @@ const std::vector<Printed>& Session::printed() const { return state_->finder().p
 Recording Session::recording() const {
   Recording out = state_->log.get();
   out.config.rules = rules_of(*this);
-  if (!state_->walk->at_tip()) return out;
-  const sim::Fingerprint now = cluster().fingerprint();
-  Branch& active = out.branch(out.active);
-  active.end = DigestMark{position(), now.digest, now.parts};
-  active.reached = {};
+  if (state_->walk->at_tip()) state_->walk->end_here(out.branch(out.active));
   return out;
 }
 
@@ -330,8 +321,6 @@ Status Session::save(const std::string& path) const { return write_recording(pat
 std::size_t Session::checkpoints() const { return state_->timeline.size(); }
 std::uint64_t Session::checkpoint_bytes() const { return state_->timeline.bytes(); }
 void Session::set_checkpoint_budget(std::uint64_t bytes) { state_->timeline.set_budget(bytes); }
-
-void Listener::on_violation(const check::Violation&) {}
 
 std::uint64_t rules_of(const Session& session) {
   return std::max(session.cluster().config().rules, raft::kOldestRules);

@@ -20,7 +20,7 @@
 
 namespace session {
 
-// Facts kept around the playhead; older ones are dropped from the front.
+// How many of the latest facts before the playhead a session keeps.
 inline constexpr std::size_t kFactWindow = 20000;
 
 enum class MilestoneKind : std::uint8_t {
@@ -56,7 +56,7 @@ struct Milestone {
   std::shared_ptr<const kv::Difference> difference{};
 };
 
-// Is notified as things happen, for narration and progress. It must not call back into the session.
+// Observes a run, for narration and progress. It must not call back into the session.
 class Listener {
  public:
   virtual ~Listener() = default;
@@ -67,7 +67,7 @@ class Listener {
                        bool done) = 0;
   // Called when a violation is found. Linearizability is decided late, so its violation may be in
   // the past.
-  virtual void on_violation(const check::Violation& violation);
+  virtual void on_violation(const check::Violation&) {}
 };
 
 // "election-safety at tick 12.5, event 200: n1 and n3 lead term 4".
@@ -96,23 +96,14 @@ using Progress = std::function<bool(std::uint64_t permille)>;
 
 // The kinds of places that previous() and next() find on the active branch.
 enum class Landmark : std::uint8_t {
-  kEvent,
-  kTick,  // a whole tick
   kElection,
-  kCrash,
-  kCommit,
-  kViolation,
   kBookmark,
-  kCommand,
   kMoment,  // turning points: leaders, cuts, crashes, overwritten entries, bookmarks
 };
 
 class JournalSink;
-
-// The part of a recording that could be replayed.
-struct Opened;
-
 struct HistoryKnown;
+struct Opened;
 struct Printed;
 
 class Session {
@@ -122,8 +113,7 @@ class Session {
   static Result<Session> start(sim::ClusterConfig config, DiskImages images = {});
   // Reads a file and replays it up to the target, comparing digests. Errors: those of
   // read_recording() and replay().
-  static Result<Session> open(const std::string& path, const Target& target = AtEnd{},
-                              const Progress& progress = {});
+  static Result<Session> open(const std::string& path, const Target& target = AtEnd{});
   // Replays the active branch of a recording. Errors:
   // - kCorruption: the replay differs, as it may for an older model. The message says where.
   // - kVersion: a newer model made the recording.
@@ -134,8 +124,7 @@ class Session {
   // Like replay(), but a difference is not an error. The session stops at the last position that
   // matched, drops the rest, and explains that in the note.
   static Result<Opened> replay_what_agrees(const Recording& recording,
-                                           const Target& target = AtEnd{},
-                                           const Progress& progress = {});
+                                           const Target& target = AtEnd{});
   Session(Session&&) noexcept;
   Session& operator=(Session&&) noexcept;
   ~Session();
@@ -152,13 +141,11 @@ class Session {
   // Runs all events before `at`, then moves time to `at`. Does nothing unless `at` is in the
   // future.
   void run_until(sim::Instant at);
-  // run_until(now + by).
-  void tick(sim::Duration by);
+  void tick(sim::Duration by) { run_until(position().at + by); }
 
   // Runs any statement of the language. Errors: an expectation or a command failed. The message
   // begins with the statement's place.
   Status execute(const scenario::Statement& statement);
-  // Whether `predicate` holds now.
   bool holds(const scenario::Predicate& predicate);
 
   // --- Moving through time. None of this is recorded.
@@ -205,13 +192,13 @@ class Session {
   Status begin_open_branch(std::size_t number, const Target& target = AtEnd{});
   // Starts a new branch here and makes it active. An empty name selects the next free one.
   Result<std::size_t> fork(std::string name = {});
-  // Errors of both: kInvalidArgument, with the reason.
+  // Both fail with kInvalidArgument and the reason.
   Status rename_branch(std::size_t number, std::string name);
   Status delete_branch(std::size_t number);
   // Undoes the last command before the playhead, by starting a new branch just before it.
-  Status undo(const Progress& progress = {});
+  Status undo();
   // Returns to the position before the last undo().
-  Status redo(const Progress& progress = {});
+  Status redo();
   bool can_undo() const;
   bool can_redo() const;
 
@@ -225,10 +212,10 @@ class Session {
   // Writes the current position to the journal.
   void pulse();
 
-  // Checkpoints kept, and the memory that they take (an estimate).
+  // The number of checkpoints, and an estimate of their memory.
   std::size_t checkpoints() const;
   std::uint64_t checkpoint_bytes() const;
-  // Sets the budget; for measurements and tests.
+  // Limits the memory of the checkpoints. With less of it, seeking is slower.
   void set_checkpoint_budget(std::uint64_t bytes);
 
   // The violations found so far, earliest first. Linearizability is included only after
@@ -254,7 +241,7 @@ class Session {
 
   const sim::Cluster& cluster() const;
   sim::Position position() const;
-  // Valid until the next non-const call; made once per event.
+  // The view is built once per event, and is valid until the next non-const call.
   const sim::ClusterView& view();
   const std::deque<sim::Fact>& facts() const;  // the latest kFactWindow, oldest first
   // The milestones of the active branch, including those after the playhead.
@@ -267,7 +254,7 @@ class Session {
   std::vector<RecordedCommand> commands() const;
   std::vector<Mark> marks() const;
 
-  // Not owned; null: none.
+  // Sets the listener, or null for none. The session does not own it.
   void set_listener(Listener* listener);
 
   // Writes the recording, all or nothing.
@@ -283,6 +270,7 @@ class Session {
 // supported models uses the oldest one.
 std::uint64_t rules_of(const Session& session);
 
+// The part of a recording that could be replayed.
 struct Opened {
   Session session;
   std::string note;  // what could not be replayed and why; may be empty

@@ -1,4 +1,4 @@
-// Branches of a session: made by acting in the past, opened again, named, deleted; undo and redo.
+// Creates, renames and deletes the branches of a session. Undo and redo also work with branches.
 #include <algorithm>
 
 #include "app/simulation/session/session_state.h"
@@ -22,7 +22,7 @@ MilestoneFinder& Session::State::finder_of(const Line& to) {
   }
   if (best == nullptr && !fresh) return own;
   if (best != nullptr) own = best->up_to(best_shared);
-  own.without_bookmarks();
+  own.drop_bookmarks();
   for (const Mark& mark : to.marks()) {
     if (mark.kind == MarkKind::kBookmark) own.add_bookmark(mark.at, mark.text);
   }
@@ -62,12 +62,6 @@ void Session::State::unfork(std::size_t before) {
   walk->change_line(line(before));
 }
 
-// Forgets the undo history.
-void Session::State::prune_undone() {
-  undone.clear();
-  undo_branch.clear();
-}
-
 std::size_t Session::branches() const { return state_->log.get().branches(); }
 const Branch& Session::branch(std::size_t number) const { return state_->log.get().branch(number); }
 std::size_t Session::active_branch() const { return state_->log.get().active; }
@@ -84,6 +78,14 @@ Status check_name(const Recording& recording, const std::string& name) {
     return Error{Code::kInvalidArgument, "there is a branch '" + name + "' already"};
   }
   return ok();
+}
+
+// Returns the number of the branch with this name, if it has no commands and no marks.
+std::optional<std::size_t> find_empty_branch(const Recording& recording, const std::string& name) {
+  const auto number = recording.find_branch(name);
+  if (!number) return std::nullopt;
+  const Branch& branch = recording.branch(*number);
+  return branch.commands.empty() && branch.marks.empty() ? number : std::nullopt;
 }
 
 }  // namespace
@@ -165,32 +167,28 @@ bool Session::can_undo() const {
 
 bool Session::can_redo() const { return !state_->undone.empty(); }
 
-Status Session::undo(const Progress& progress) {
+Status Session::undo() {
   const Line& line = state_->walk->line();
   const std::size_t count = line.commands_before(position().events);
   if (count == 0) return Error{Code::kInvalidArgument, "there is no command to undo"};
   RAFT_TRY(state_->check_room_for_branch());
   const sim::Position before = line.command(count - 1).at;
   const State::Place from{branch(active_branch()).name, position()};
-  RAFT_TRY(seek(AtPosition{before}, progress));
+  RAFT_TRY(seek(AtPosition{before}));
   const std::string unused = state_->undo_branch;
   state_->fork_here({});
   state_->undo_branch = branch(active_branch()).name;
   state_->undone.push_back(from);
   // Delete the branch of an earlier undo if it is still empty.
-  const auto left = state_->log.get().find_branch(unused);
-  if (!unused.empty() && left && branch(*left).commands.empty() && branch(*left).marks.empty()) {
-    std::erase_if(state_->undone, [&](const State::Place& place) {
-      if (place.branch != unused) return false;
-      return true;
-    });
+  if (const auto left = find_empty_branch(state_->log.get(), unused)) {
+    std::erase_if(state_->undone, [&](const State::Place& at) { return at.branch == unused; });
     (void)delete_branch(*left);
   }
   state_->log.rewrite();
   return ok();
 }
 
-Status Session::redo(const Progress& progress) {
+Status Session::redo() {
   if (state_->undone.empty()) return Error{Code::kInvalidArgument, "there is nothing to redo"};
   const State::Place to = state_->undone.back();
   const auto number = state_->log.get().find_branch(to.branch);
@@ -198,11 +196,9 @@ Status Session::redo(const Progress& progress) {
     state_->undone.pop_back();
     return Error{Code::kInvalidArgument, "the branch '" + to.branch + "' was deleted"};
   }
-  const std::string unused = state_->undo_branch;
-  RAFT_TRY(open_branch(*number, AtPosition{to.at}, progress));
+  RAFT_TRY(open_branch(*number, AtPosition{to.at}));
   state_->undone.pop_back();
-  const auto left = state_->log.get().find_branch(unused);
-  if (!unused.empty() && left && branch(*left).commands.empty() && branch(*left).marks.empty()) {
+  if (const auto left = find_empty_branch(state_->log.get(), state_->undo_branch)) {
     (void)delete_branch(*left);
   }
   state_->undo_branch.clear();

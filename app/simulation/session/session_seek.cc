@@ -42,6 +42,23 @@ Error no_bookmark(const Recording& recording, const Line& on, const std::string&
           what + (known.empty() ? "; the recording has none" : "; the recording has " + known)};
 }
 
+Status finish(Session& session, const Progress& progress) {
+  std::uint64_t pieces = 0;
+  const auto more = [&] {
+    return !progress || ++pieces % 32 != 0 || progress(session.seek_permille());
+  };
+  RAFT_TRY_ASSIGN(const bool arrived, session.continue_seek(more));
+  if (arrived) return ok();
+  session.cancel_seek();
+  return Error{Code::kUnavailable, "the replay was cancelled"};
+}
+
+bool is_of(const Milestone& milestone, Landmark kind) {
+  if (kind == Landmark::kElection) return milestone.kind == MilestoneKind::kElection;
+  if (kind == Landmark::kBookmark) return milestone.kind == MilestoneKind::kBookmark;
+  return is_moment(milestone.kind);
+}
+
 }  // namespace
 
 // ---------------------------------------------------------------- a running seek
@@ -51,8 +68,8 @@ Seek::Seek(Walk on_the_way, Goal to, MilestoneFinder& found)
       goal(to),
       finder(&found),
       begun(walk.position().events),
-      told(walk.world().checkers().violations().size()) {
-  walk.world().tell(this);
+      reported(walk.world().checkers().violations().size()) {
+  walk.world().set_observer(this);
 }
 
 void Seek::on_fact(const sim::Fact& fact) {
@@ -98,7 +115,7 @@ bool Seek::go_on() {
   const auto& repeated = walk.repeated();
   if (repeated) finder->see(repeated->first, repeated->second.at, repeated->second.line);
   const std::vector<check::Violation>& found = walk.world().checkers().violations();
-  for (; told < found.size(); ++told) finder->see(found[told]);
+  for (; reported < found.size(); ++reported) finder->see(found[reported]);
   finder->done(walk.position().events);
   return true;
 }
@@ -131,10 +148,7 @@ Result<Goal> Session::State::goal_of(const Line& on, const Target& target) const
 
 void Session::State::leave_tip() {
   if (!walk->at_tip() || !walk->difference().empty()) return;
-  const sim::Fingerprint now = walk->cluster().fingerprint();
-  Branch& branch = log.edit().branch(log.get().active);
-  branch.end = DigestMark{walk->position(), now.digest, now.parts};
-  branch.reached = {};
+  walk->end_here(log.edit().branch(log.get().active));
 }
 
 Status Session::State::begin_seek(const Line& to, const Target& target) {
@@ -185,19 +199,17 @@ Status Session::State::begin_seek(const Line& to, const Target& target) {
 void Session::State::finish_seek() {
   view.reset();
   // Leave a checkpoint here, because the user may soon come back.
-  const bool was_tip = walk->at_tip();
   if (walk->difference().empty()) {
-    const Line left = walk->line();
     // Store a copy: it opens its databases only when it runs, so it holds no caches.
-    timeline.add(left, walk->world().clone(), !was_tip);
+    timeline.add(walk->line(), walk->world().clone(), !walk->at_tip());
   }
   const std::unique_ptr<Seek> done = std::move(seek);
   walk.emplace(std::move(done->walk));
-  walk->world().tell(this);
+  walk->world().set_observer(this);
   if (!done->facts_join) facts.clear();
-  facts.cut_behind(done->begun);
+  facts.cut_after(done->begun);
   facts.add_all(std::move(done->facts));
-  violations_told = walk->world().checkers().violations().size();
+  violations_reported = walk->world().checkers().violations().size();
   log.edit().active = walk->line().branch();
   asked_for_checkpoint = 0;
 }
@@ -260,21 +272,6 @@ Result<bool> Session::continue_seek(const std::function<bool()>& more) {
   return true;
 }
 
-namespace {
-
-Status finish(Session& session, const Progress& progress) {
-  std::uint64_t pieces = 0;
-  const auto more = [&] {
-    return !progress || ++pieces % 32 != 0 || progress(session.seek_permille());
-  };
-  RAFT_TRY_ASSIGN(const bool arrived, session.continue_seek(more));
-  if (arrived) return ok();
-  session.cancel_seek();
-  return Error{Code::kUnavailable, "the replay was cancelled"};
-}
-
-}  // namespace
-
 Status Session::seek(const Target& target, const Progress& progress) {
   RAFT_TRY(begin_seek(target));
   return finish(*this, progress);
@@ -313,86 +310,17 @@ Status Session::find(const scenario::Predicate& predicate, const Progress& progr
   return ok();
 }
 
-namespace {
-
-bool is_of(const Milestone& milestone, Landmark kind) {
-  switch (kind) {
-    case Landmark::kElection:
-      return milestone.kind == MilestoneKind::kElection;
-    case Landmark::kCrash:
-      return milestone.kind == MilestoneKind::kCrash || milestone.kind == MilestoneKind::kHalt;
-    case Landmark::kViolation:
-      return milestone.kind == MilestoneKind::kViolation;
-    case Landmark::kBookmark:
-      return milestone.kind == MilestoneKind::kBookmark;
-    case Landmark::kMoment:
-      return is_moment(milestone.kind);
-    default:
-      return false;
-  }
-}
-
-}  // namespace
-
 std::optional<sim::Position> Session::previous(Landmark kind) const {
-  const sim::Position now = position();
   std::optional<sim::Position> found;
-  switch (kind) {
-    case Landmark::kEvent:
-    case Landmark::kTick:
-      break;  // back() and seek(AtTick) need no list
-    case Landmark::kCommit:
-      for (const auto& commit : state_->finder().commits()) {
-        if (!is_before(commit.at, now)) break;
-        found = commit.at;
-      }
-      break;
-    case Landmark::kCommand: {
-      const Line& line = state_->walk->line();
-      std::size_t count = line.commands_before(now.events);
-      if (count > 0) found = line.command(count - 1).at;
-      break;
-    }
-    case Landmark::kElection:
-    case Landmark::kCrash:
-    case Landmark::kViolation:
-    case Landmark::kBookmark:
-    case Landmark::kMoment:
-      for (const Milestone& milestone : milestones()) {
-        if (is_of(milestone, kind) && is_before(milestone.at, now)) found = milestone.at;
-      }
-      break;
+  for (const Milestone& milestone : milestones()) {
+    if (is_of(milestone, kind) && is_before(milestone.at, position())) found = milestone.at;
   }
   return found;
 }
 
 std::optional<sim::Position> Session::next(Landmark kind) const {
-  const sim::Position now = position();
-  switch (kind) {
-    case Landmark::kEvent:
-    case Landmark::kTick:
-      break;
-    case Landmark::kCommit:
-      for (const auto& commit : state_->finder().commits()) {
-        if (is_before(now, commit.at)) return commit.at;
-      }
-      break;
-    case Landmark::kCommand: {
-      const Line& line = state_->walk->line();
-      for (std::size_t i = line.commands_before(now.events); i < line.commands(); ++i) {
-        if (is_before(now, line.command(i).at)) return line.command(i).at;
-      }
-      break;
-    }
-    case Landmark::kElection:
-    case Landmark::kCrash:
-    case Landmark::kViolation:
-    case Landmark::kBookmark:
-    case Landmark::kMoment:
-      for (const Milestone& milestone : milestones()) {
-        if (is_of(milestone, kind) && is_before(now, milestone.at)) return milestone.at;
-      }
-      break;
+  for (const Milestone& milestone : milestones()) {
+    if (is_of(milestone, kind) && is_before(position(), milestone.at)) return milestone.at;
   }
   return std::nullopt;
 }

@@ -1,4 +1,4 @@
-// The private state of a Session. Only session*.cc and replay.cc include this.
+// The private state of a Session. Only the files that implement Session include this.
 #pragma once
 
 #include <map>
@@ -33,12 +33,12 @@ struct Seek : sim::FactSink {
 
   Walk walk;
   Goal goal;
-  MilestoneFinder* finder;  // the finder for the walk's line
-  FactWindow facts;         // the facts since the checkpoint
-  bool facts_join = false;  // these facts continue the session's facts without a gap
-  std::uint64_t begun = 0;  // events at the start
-  std::size_t told = 0;     // the number of violations already reported
-  bool back = false;        // stepping back, so leave dense checkpoints
+  MilestoneFinder* finder;   // the finder for the walk's line
+  FactWindow facts;          // the facts since the checkpoint
+  bool facts_join = false;   // these facts continue the session's facts without a gap
+  std::uint64_t begun = 0;   // the checkpoint's event count
+  std::size_t reported = 0;  // the violations that the finder has seen
+  bool back = false;         // stepping back, so leave dense checkpoints
 };
 
 struct Session::State : sim::FactSink {
@@ -50,7 +50,6 @@ struct Session::State : sim::FactSink {
   bool step();
   void run_until(sim::Instant at);
   Status act(const sim::Command& command);
-  Status fail(const scenario::Statement& statement, std::string_view what) const;
 
   // False if the nodes run a user's program that the user has not allowed to start.
   bool may_go_on() const;
@@ -70,14 +69,12 @@ struct Session::State : sim::FactSink {
   void fork_here(std::string name);
   void unfork(std::size_t before);  // `before` is the branch that was active
   std::string free_name() const;
-  void prune_undone();
   Line line(std::size_t branch) const { return {log.get(), branch}; }
   MilestoneFinder& finder_of(const Line& line);
   MilestoneFinder& finder() { return finders.at(log.get().active); }
-  const MilestoneFinder& finder() const { return finders.at(log.get().active); }
 
   // Records a linearizability violation for this answer, unless there already is one.
-  void tell_unexplained(const check::Operation& operation);
+  void report_unexplained(const check::Operation& operation);
 
   std::vector<check::Operation> held_at_boot;
   std::optional<HistoryFollower> history;  // set by the first follow_history()
@@ -87,7 +84,7 @@ struct Session::State : sim::FactSink {
   std::optional<Walk> walk;                        // always set
   std::unique_ptr<Seek> seek;
   std::uint64_t asked_for_checkpoint = 0;  // the event count at the last check for a checkpoint
-  std::size_t violations_told = 0;
+  std::size_t violations_reported = 0;
   std::optional<sim::ClusterView> view;  // the cached view of the current state
   FactWindow facts;
   Listener* listener = nullptr;

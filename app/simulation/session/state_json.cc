@@ -4,8 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "app/checking/checks/history_watch.h"
-#include "app/simulation/scenario/predicate.h"
-#include "app/simulation/scenario/text.h"
+#include "app/simulation/scenario/names.h"
 #include "app/support/characters/unicode.h"
 #include "kv/command.h"
 
@@ -14,17 +13,9 @@ namespace {
 
 using OrderedJson = nlohmann::ordered_json;
 
-void add_hex(std::string& out, char c) {
-  static constexpr std::string_view kDigits = "0123456789abcdef";
-  const auto byte = static_cast<unsigned char>(c);
-  out += kDigits[byte >> 4];
-  out += kDigits[byte & 0xF];
-}
-
 std::string hex(std::string_view bytes) {
   std::string out;
-  out.reserve(2 * bytes.size());
-  for (const char c : bytes) add_hex(out, c);
+  for (const char c : bytes) out += characters::byte_escape(c).substr(2);
   return out;
 }
 
@@ -34,8 +25,7 @@ std::string text(std::string_view bytes) {
   for (std::size_t at = 0; at < bytes.size();) {
     const std::size_t length = characters::character_at(bytes, at).bytes;
     if (length == 0) {
-      out += "\\x";
-      add_hex(out, bytes[at]);
+      out += characters::byte_escape(bytes[at]);
     } else if (bytes[at] == '\\') {
       out += "\\\\";
     } else {
@@ -62,6 +52,10 @@ OrderedJson text_or_null(const std::string& s) {
   return s.empty() ? OrderedJson(nullptr) : OrderedJson(text(s));
 }
 
+OrderedJson text_or_absent(const std::optional<std::string>& s) {
+  return s ? OrderedJson(text(*s)) : OrderedJson(nullptr);
+}
+
 OrderedJson endpoint(const sim::Endpoint& e) {
   return e.client != 0 ? OrderedJson("c" + std::to_string(e.client)) : OrderedJson(e.node.value);
 }
@@ -76,50 +70,28 @@ OrderedJson config(const raft::ConfState* config) {
           {"auto_leave", c.auto_leave}};
 }
 
+constexpr scenario::Named<kv::Op> kOpWords[] = {
+    {kv::Op::kPut, "put"},       {kv::Op::kDelete, "delete"},  {kv::Op::kCas, "cas"},
+    {kv::Op::kAppend, "append"}, {kv::Op::kRead, "read"},      {kv::Op::kScan, "scan"},
+    {kv::Op::kBatch, "batch"},   {kv::Op::kCompact, "compact"}};
+
 void add_command(OrderedJson& out, const kv::Command& command) {
-  switch (command.op) {
-    case kv::Op::kPut:
-      out["type"] = "put";
-      out["key"] = text(command.key);
-      out["value"] = text(command.value);
-      return;
-    case kv::Op::kDelete:
-      out["type"] = "delete";
-      out["key"] = text(command.key);
-      return;
-    case kv::Op::kCas:
-      out["type"] = "cas";
-      out["key"] = text(command.key);
-      out["expect"] = command.expect ? OrderedJson(text(*command.expect)) : OrderedJson(nullptr);
-      out["value"] = text(command.value);
-      return;
-    case kv::Op::kAppend:
-      out["type"] = "append";
-      out["key"] = text(command.key);
-      out["value"] = text(command.value);
-      return;
-    case kv::Op::kRead:
-      out["type"] = "read";
-      out["key"] = text(command.key);
-      return;
-    case kv::Op::kScan:
-      out["type"] = "scan";
-      out["key"] = text(command.key);
-      out["last_key"] = text(command.value);
-      return;
-    case kv::Op::kBatch:
-      out["type"] = "batch";
-      out["ops"] = OrderedJson::array();
-      for (const kv::Command& part : command.ops) {
-        OrderedJson op;
-        add_command(op, part);
-        out["ops"].push_back(std::move(op));
-      }
-      return;
-    case kv::Op::kCompact:
-      out["type"] = "compact";
-      out["to"] = command.compact_index.value;
-      return;
+  const kv::Op op = command.op;
+  out["type"] = scenario::word_for(kOpWords, op);
+  if (op == kv::Op::kCompact) {
+    out["to"] = command.compact_index.value;
+    return;
+  }
+  if (op == kv::Op::kBatch) {
+    out["ops"] = OrderedJson::array();
+    for (const kv::Command& part : command.ops) add_command(out["ops"].emplace_back(), part);
+    return;
+  }
+  out["key"] = text(command.key);
+  if (op == kv::Op::kScan) out["last_key"] = text(command.value);
+  if (op == kv::Op::kCas) out["expect"] = text_or_absent(command.expect);
+  if (op == kv::Op::kPut || op == kv::Op::kCas || op == kv::Op::kAppend) {
+    out["value"] = text(command.value);
   }
 }
 
@@ -168,28 +140,13 @@ OrderedJson object_of(const Rows& rows, const ValueOf& value_of) {
   return out;
 }
 
-OrderedJson rows(const kv::Rows& rows) {
-  return object_of(rows, [](const auto& row) { return row.value; });
-}
-
-std::string_view progress_state(raft::ProgressState state) {
-  switch (state) {
-    case raft::ProgressState::kProbe:
-      return "probe";
-    case raft::ProgressState::kReplicate:
-      return "replicate";
-    case raft::ProgressState::kSnapshot:
-      return "snapshot";
-  }
-  return "probe";
-}
-
 OrderedJson progress(const sim::NodeView& node) {
   OrderedJson out = OrderedJson::object();
   for (const sim::ProgressView& p : node.progress) {
+    const std::string_view state = scenario::word_for(scenario::kProgressWords, p.progress.state);
     out[std::to_string(p.node.value)] = {{"match", p.progress.match.value},
                                          {"next", p.progress.next.value},
-                                         {"state", progress_state(p.progress.state)},
+                                         {"state", state},
                                          {"inflight", p.progress.inflights.count()},
                                          {"pending_snapshot", p.progress.pending_snapshot.value},
                                          {"active", p.progress.recently_active}};
@@ -197,7 +154,6 @@ OrderedJson progress(const sim::NodeView& node) {
   return out;
 }
 
-// An extra key, which appears only while a snapshot is being made or sent.
 OrderedJson transfers(const sim::NodeView& node) {
   OrderedJson out = OrderedJson::array();
   for (const kv::TransferStatus& t : node.transfers) {
@@ -242,7 +198,7 @@ OrderedJson node_json(const sim::NodeView& node, const StateOptions& options) {
     out["mistakes"].push_back(raft::mistake_name(mistake));
   }
   out["log"] = log(node, options.log_tail);
-  out["kv"] = rows(*node.rows);
+  out["kv"] = object_of(*node.rows, [](const auto& row) { return row.value; });
   out["sessions"] = node.sessions;
   out["progress"] = progress(node);
   if (!node.transfers.empty() || node.making_snapshot) out["sending"] = transfers(node);
@@ -279,26 +235,6 @@ OrderedJson network(const sim::ClusterView& view) {
   return out;
 }
 
-std::string_view operation(sim::Operation op) {
-  switch (op) {
-    case sim::Operation::kPut:
-      return "put";
-    case sim::Operation::kGet:
-      return "get";
-    case sim::Operation::kDelete:
-      return "delete";
-    case sim::Operation::kCas:
-      return "cas";
-    case sim::Operation::kAppend:
-      return "append";
-    case sim::Operation::kScan:
-      return "scan";
-    case sim::Operation::kReadIndex:
-      return "read-index";
-  }
-  return "put";
-}
-
 // Uses the format of histories: a text, null for absent, or true or false for cas and delete.
 OrderedJson output(const sim::RequestView& request) {
   if (!request.output) return nullptr;
@@ -310,8 +246,9 @@ OrderedJson output(const sim::RequestView& request) {
 
 OrderedJson request_json(const sim::RequestView& request) {
   const sim::Request& asked = request.request;
-  OrderedJson out = {
-      {"id", request.id}, {"client", request.client}, {"op", operation(asked.operation)}};
+  OrderedJson out = {{"id", request.id},
+                     {"client", request.client},
+                     {"op", scenario::word_for(scenario::kOperationWords, asked.operation)}};
   if (asked.operation == sim::Operation::kReadIndex) {
     out["key"] = nullptr;
     out["node"] = asked.via.value;
@@ -321,7 +258,7 @@ OrderedJson request_json(const sim::RequestView& request) {
   if (asked.operation == sim::Operation::kScan) {
     out["last_key"] = text(asked.value);
   } else if (asked.operation == sim::Operation::kCas) {
-    out["expect"] = asked.expect ? OrderedJson(text(*asked.expect)) : OrderedJson(nullptr);
+    out["expect"] = text_or_absent(asked.expect);
   }
   if (asked.operation == sim::Operation::kPut || asked.operation == sim::Operation::kCas ||
       asked.operation == sim::Operation::kAppend) {
@@ -360,6 +297,20 @@ void add_texts(OrderedJson& json) {
   json = std::move(out);
 }
 
+// Marks the answers that no order of the requests explains. It does not add to the violations,
+// which list only the checks that the user requested.
+void mark_unexplained(const Session& session, const sim::ClusterView& view, OrderedJson& requests) {
+  constexpr std::uint64_t kSteps = 50'000'000;  // about a second
+  check::HistoryWatch watch(session.held_at_boot());
+  if (!watch.follow(view.requests, view.position.events, kSteps)) return;
+  for (const check::Unexplained& one : watch.unexplained()) {
+    if (!one.holds_at(view.position.events)) continue;
+    OrderedJson& request = requests[static_cast<std::size_t>(one.request - 1)];
+    request["unexplained"] = true;
+    if (one.newer != 0) request["newer"] = one.newer;
+  }
+}
+
 }  // namespace
 
 std::string without_unseen(std::string_view json) {
@@ -391,24 +342,6 @@ std::string json_seed(std::uint64_t seed) {
   const std::string digits = std::to_string(seed);
   return "\"seed\":" + digits + ",\"seed_text\":\"" + digits + '"';
 }
-
-namespace {
-
-// Marks the answers that no order of the requests explains. It does not add to the violations,
-// which list only the checks that the user requested.
-void mark_unexplained(const Session& session, const sim::ClusterView& view, OrderedJson& requests) {
-  constexpr std::uint64_t kSteps = 50'000'000;  // about a second
-  check::HistoryWatch watch(session.held_at_boot());
-  if (!watch.follow(view.requests, view.position.events, kSteps)) return;
-  for (const check::Unexplained& one : watch.unexplained()) {
-    if (!one.holds_at(view.position.events)) continue;
-    OrderedJson& request = requests[static_cast<std::size_t>(one.request - 1)];
-    request["unexplained"] = true;
-    if (one.newer != 0) request["newer"] = one.newer;
-  }
-}
-
-}  // namespace
 
 std::string state_json(Session& session, const StateOptions& options) {
   const sim::ClusterView& view = session.view();

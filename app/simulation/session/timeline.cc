@@ -2,7 +2,6 @@
 
 #include <iterator>
 #include <utility>
-#include <vector>
 
 namespace session {
 namespace {
@@ -36,7 +35,7 @@ bool Timeline::is_due(const Line& line, const sim::Position& at) const {
 
 void Timeline::add(const Line& line, std::unique_ptr<World> world, bool dense) {
   const sim::Position at = world->position();
-  world->tell(nullptr);
+  world->set_observer(nullptr);
   Checkpoints& of = branches_[line.owner(at)];
   const auto [place, fresh] = of.try_emplace({at.events, at.at.millis});
   if (!fresh) return;

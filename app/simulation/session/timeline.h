@@ -1,6 +1,6 @@
-// The checkpoints of all branches. They are sparse along a run, and dense around a place that the
-// user steps back to. If the sparse ones exceed the memory budget, every second one is dropped, and
-// seeking gets slower. Only the latest few dense ones are kept.
+// Stores the checkpoints of all branches. Sparse checkpoints lie thousands of events apart. If they
+// exceed the memory budget, every second one is dropped, and seeking gets slower. Dense checkpoints
+// lie close together where the user steps back. Only the latest few of those are kept.
 #pragma once
 
 #include <cstdint>
@@ -13,16 +13,12 @@
 
 namespace session {
 
-inline constexpr std::uint64_t kCheckpointBudget = 96ull << 20;
-
 class Timeline {
  public:
-  explicit Timeline(std::uint64_t budget = kCheckpointBudget) : budget_(budget) {}
-
   // Returns the line's latest checkpoint that is not after `last` and that `fits` accepts, or null.
   const World* latest(const Line& line, const sim::Position& last,
                       const std::function<bool(const sim::Position&)>& fits) const;
-  // Adds a checkpoint. `dense` marks one for stepping back, which is dropped first.
+  // Adds a sparse or a dense checkpoint, unless there is one at that position.
   void add(const Line& line, std::unique_ptr<World> world, bool dense);
   // Whether a run at `at` should take a checkpoint.
   bool is_due(const Line& line, const sim::Position& at) const;
@@ -41,23 +37,23 @@ class Timeline {
   struct Checkpoint {
     std::unique_ptr<World> world;
     std::uint64_t bytes = 0;  // memory not shared with the previous checkpoint
-    std::uint64_t dense = 0;  // a running number if it is dense, else 0
+    std::uint64_t dense = 0;  // 0 if sparse; dense ones are numbered from 1
   };
   using Key = std::pair<std::uint64_t, std::uint64_t>;  // events, thousandths of a tick
   using Checkpoints = std::map<Key, Checkpoint>;
 
-  // Returns the total that this checkpoint counts towards.
   std::uint64_t& sum_of(const Checkpoint& checkpoint) {
     return checkpoint.dense != 0 ? dense_bytes_ : bytes_;
   }
+  // Estimates the checkpoint's memory again, and updates the total.
   void weigh(Checkpoints& of, Checkpoints::iterator which);
   void erase(Checkpoints& of, Checkpoints::iterator which);
   void thin_out();
   void limit_dense();
 
-  std::uint64_t budget_;
-  std::uint64_t bytes_ = 0;        // all sparse checkpoints
-  std::uint64_t dense_bytes_ = 0;  // all dense checkpoints
+  std::uint64_t budget_ = 96ull << 20;  // bytes for the sparse checkpoints
+  std::uint64_t bytes_ = 0;             // the memory of all sparse checkpoints
+  std::uint64_t dense_bytes_ = 0;       // the memory of all dense checkpoints
   // Replaying this many events takes tens of milliseconds. Closer checkpoints would slow down every
   // run: each takes memory, and the run must copy the shared parts that it then changes.
   std::uint64_t spacing_ = 12000;

@@ -1,8 +1,7 @@
 #include "app/simulation/session/walk.h"
-#include "app/simulation/session/position_text.h"
 
 #include "app/simulation/scenario/parser.h"
-#include "app/simulation/scenario/print.h"
+#include "app/simulation/session/position_text.h"
 
 namespace session {
 
@@ -94,18 +93,10 @@ Status Walk::act(const sim::Command& command, const std::string& line) {
   return ok();
 }
 
-void Walk::run_until(sim::Instant at) {
-  while (difference_.empty()) {
-    const auto next = next_instant();
-    if (!next || *next >= at || !step()) break;
-  }
-  if (difference_.empty()) move_clock(at);
-}
-
 void Walk::move_clock(sim::Instant at) {
   if (at <= position().at) return;
   // A damaged recording may ask to skip an event. A valid one may end between two events.
-  if (at < position().at || (cluster().has_next() && cluster().next_instant() < at)) {
+  if (cluster().has_next() && cluster().next_instant() < at) {
     return differs("recorded was nothing up to tick " + sim::short_text({at.millis}));
   }
   const sim::Position end = line_.end();
@@ -127,28 +118,40 @@ void Walk::pass_digest_instants(sim::Instant at) {
   }
 }
 
-void Walk::note_digest() {
+DigestMark Walk::digest_here() const {
   const sim::Fingerprint now = cluster().fingerprint();
-  if (digest_ >= line_.digests()) {
-    // Record a new digest: we are at the tip, or the file lacks this one.
-    log_->add(line_.branch(), DigestMark{position(), now.digest, now.parts});
-    digest_ = line_.digests();
-    return;
-  }
-  const DigestMark& recorded = line_.digest(digest_++);
-  if (recorded.at == position() && recorded.digest == now.digest) {
-    agreed_ = position();
+  return {position(), now.digest, now.parts};
+}
+
+void Walk::end_here(Branch& branch) const {
+  branch.end = digest_here();
+  branch.reached = {};
+}
+
+void Walk::compare_digest(const DigestMark& recorded, const std::string& where) {
+  const DigestMark now = digest_here();
+  if (recorded.at == now.at && recorded.digest == now.digest) {
+    agreed_ = now.at;
     return;
   }
   const std::string part = sim::fingerprint_difference(now.parts, recorded.parts);
   differs("digest " + now.digest.text() + ", recorded was " + recorded.digest.text() + " at " +
-          position_text(recorded.at) +
-          (part.empty() ? "" : "; the first difference is in " + part));
+          where + (part.empty() ? "" : "; the first difference is in " + part));
 }
 
-// A digest reads the whole state, so one after every command would make a large run quadratic. Each
-// command therefore pays for kItemsOfCommand items, and a digest is taken once it is paid for. This
-// depends only on the line and the state, so a replay picks the same places.
+void Walk::note_digest() {
+  if (digest_ < line_.digests()) {
+    const DigestMark& recorded = line_.digest(digest_++);
+    return compare_digest(recorded, position_text(recorded.at));
+  }
+  // Record a new digest: we are at the tip, or the file lacks this one.
+  log_->add(line_.branch(), digest_here());
+  digest_ = line_.digests();
+}
+
+// A digest reads the whole state, so one after every command would make a large run quadratic. So
+// we take one digest for every n commands, where n is the state's size divided by kItemsOfCommand.
+// This depends only on the line and the state, so a replay picks the same places.
 void Walk::note_command() {
   constexpr std::uint64_t kItemsOfCommand = 1000;
   const std::size_t last =
@@ -162,15 +165,7 @@ void Walk::note_command() {
 void Walk::check_end() {
   if (!difference_.empty()) return;
   const auto& end = log_->get().branch(line_.branch()).end;
-  if (!end || !(end->at == position())) return;
-  const sim::Fingerprint now = cluster().fingerprint();
-  if (end->digest == now.digest) {
-    agreed_ = position();
-    return;
-  }
-  const std::string part = sim::fingerprint_difference(now.parts, end->parts);
-  differs("digest " + now.digest.text() + ", recorded was " + end->digest.text() + " at the end" +
-          (part.empty() ? "" : "; the first difference is in " + part));
+  if (end && end->at == position()) compare_digest(*end, "the end");
 }
 
 }  // namespace session

@@ -29,14 +29,14 @@ class Walk {
   std::optional<sim::Instant> next_instant() const;
   // Runs the next event. Returns false if there is none, or if the run differs from the recording.
   bool step();
-  // Runs all events before `at`, then moves time to `at`. It runs no command at `at`.
-  void run_until(sim::Instant at);
   // Moves time. REQUIRES: next_instant() is not before `at`.
   void move_clock(sim::Instant at);
   // Runs and records a command at the tip. After an error nothing has changed.
   Status act(const sim::Command& command, const std::string& line);
   // Switches to another line that has the same past up to this position.
   void change_line(Line line);
+  // Stores the current position and digest as the end of the branch.
+  void end_here(Branch& branch) const;
 
   // How the run differs from the recording. Empty if it does not.
   const std::string& difference() const { return difference_; }
@@ -51,6 +51,8 @@ class Walk {
   const RecordedCommand* next_command() const;
   void repeat(const RecordedCommand& recorded);
   void pass_digest_instants(sim::Instant at);
+  DigestMark digest_here() const;
+  void compare_digest(const DigestMark& recorded, const std::string& where);
   void note_digest();
   void note_command();
   void check_end();

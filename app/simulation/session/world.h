@@ -22,8 +22,8 @@ class World : private sim::FactSink {
   // The copy continues in the same way, but has no observer.
   std::unique_ptr<World> clone() const;
 
-  // Sets the observer, which gets each fact after the checkers. It may be null and is not owned.
-  void tell(sim::FactSink* observer) { observer_ = observer; }
+  // The observer gets each fact after the checkers. It may be null and is not owned.
+  void set_observer(sim::FactSink* observer) { observer_ = observer; }
 
   // Each of these runs one world event and its checks. After an error nothing has changed.
   Status execute(const sim::Command& command);

@@ -1,5 +1,6 @@
 raftarium_library(files
   deflate.cc
+  descriptor.cc
   new_file.cc
   program_files.cc
   text_file.cc

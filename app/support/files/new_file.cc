@@ -17,29 +17,12 @@ constexpr std::size_t kMostNameBytes = 255;  // the limit of common file systems
 constexpr int kMostLinks = 40;               // as in the kernel
 constexpr auto kAsItIs = static_cast<uid_t>(-1);
 
-std::string folder_of(const std::string& path) {
-  const std::size_t slash = path.rfind('/');
-  if (slash == std::string::npos) return ".";
-  return slash == 0 ? "/" : path.substr(0, slash);
-}
-
 // Joins `stem` and `tail`. If the name is too long, it cuts the stem between two characters.
 std::string named(std::string_view stem, std::string_view tail) {
   std::size_t room = kMostNameBytes - tail.size();
   if (stem.size() <= room) return std::string(stem) + std::string(tail);
   while (room > 0 && (static_cast<unsigned char>(stem[room]) & 0xC0) == 0x80) --room;
   return std::string(stem.substr(0, room)) + std::string(tail);
-}
-
-// Writes all bytes. Returns 0, or the errno of the first failed call.
-int write_all(int descriptor, std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t written = ::write(descriptor, bytes.data(), bytes.size());
-    if (written < 0 && errno == EINTR) continue;
-    if (written < 0) return errno;
-    bytes.remove_prefix(static_cast<std::size_t>(written));
-  }
-  return 0;
 }
 
 // Gives the new file the owner and permissions of the old one, as far as we are allowed to.
@@ -55,14 +38,8 @@ void take_over_rights(int descriptor, const struct stat& old) {
   (void)::fchmod(descriptor, mode);
 }
 
-}  // namespace
-
-Error io_error(const std::string& path, std::string_view what, int number) {
-  return {number == ENOENT ? Code::kNotFound : Code::kIo,
-          path + ": " + std::string(what) + ": " + std::strerror(number)};
-}
-
-std::string behind_links(const std::string& path) {
+// Follows symbolic links, even to a file that does not exist yet.
+std::string follow_links(const std::string& path) {
   std::string at = path;
   for (int i = 0; i < kMostLinks; ++i) {
     std::error_code none;
@@ -73,6 +50,13 @@ std::string behind_links(const std::string& path) {
   return path;  // a loop of links; opening it will report that
 }
 
+}  // namespace
+
+Error io_error(const std::string& path, std::string_view what, int number) {
+  return {number == ENOENT ? Code::kNotFound : Code::kIo,
+          path + ": " + std::string(what) + ": " + std::strerror(number)};
+}
+
 std::string with_tail(const std::string& path, std::string_view tail) {
   const std::size_t name = path.rfind('/') + 1;  // 0 without a folder
   return path.substr(0, name) + named(std::string_view(path).substr(name), tail);
@@ -81,7 +65,7 @@ std::string with_tail(const std::string& path, std::string_view tail) {
 std::string with_mark(const std::string& path, std::string_view mark) {
   const std::size_t name = path.rfind('/') + 1;
   const std::size_t dot = path.rfind('.');
-  constexpr std::size_t kMostEnding = 20;  // a longer one is a part of the name
+  constexpr std::size_t kMostEnding = 20;  // a longer extension counts as part of the name
   const bool has_ending = dot != std::string::npos && dot > name && path.size() - dot < kMostEnding;
   const std::size_t end = has_ending ? dot : path.size();
   return path.substr(0, name) + named(std::string_view(path).substr(name, end - name),
@@ -89,7 +73,7 @@ std::string with_mark(const std::string& path, std::string_view mark) {
 }
 
 Result<NewFile> NewFile::begin(const std::string& path) {
-  NewFile file(path, behind_links(path));
+  NewFile file(path, follow_links(path));
   struct stat old {};
   const bool replaces = ::stat(path.c_str(), &old) == 0;
   if (!replaces && errno != ENOENT) return io_error(path, "cannot be written", errno);
@@ -150,16 +134,13 @@ Status NewFile::write(std::string_view bytes) {
 Status NewFile::write_over() {
   struct stat whole {};
   struct stat old {};
-  const int target = ::open(target_.c_str(), O_WRONLY | O_CLOEXEC);
-  if (target < 0 || ::fstat(target, &old) != 0 || ::fstat(descriptor_, &whole) != 0) {
-    const int why = errno;
-    if (target >= 0) ::close(target);
-    return failed(why);
+  const Descriptor target(::open(target_.c_str(), O_WRONLY | O_CLOEXEC));
+  if (!target || ::fstat(target.get(), &old) != 0 || ::fstat(descriptor_, &whole) != 0) {
+    return failed(errno);
   }
-  int failure = whole.st_size > old.st_size ? os::reserve_room(target, whole.st_size) : 0;
+  int failure = whole.st_size > old.st_size ? os::reserve_room(target.get(), whole.st_size) : 0;
   if (failure == ENOSPC || failure == EDQUOT || failure == EFBIG) {
-    (void)::ftruncate(target, old.st_size);
-    ::close(target);
+    (void)::ftruncate(target.get(), old.st_size);
     return failed(failure);
   }
   failure = 0;  // the file system cannot reserve room
@@ -171,13 +152,13 @@ Status NewFile::write_over() {
       failure = count < 0 ? errno : EIO;
       break;
     }
-    failure = write_all(target, {buffer, static_cast<std::size_t>(count)});
+    failure = write_all(target.get(), {buffer, static_cast<std::size_t>(count)});
     at += count;
   }
-  if (failure == 0 && (::ftruncate(target, whole.st_size) != 0 || ::fsync(target) != 0)) {
+  if (failure == 0 &&
+      (::ftruncate(target.get(), whole.st_size) != 0 || ::fsync(target.get()) != 0)) {
     failure = errno;
   }
-  ::close(target);
   if (failure == 0) return ok();
   const std::string kept = std::exchange(place_, {});
   return io_error(path_, "is written in part, the whole new file is " + kept, failure);
@@ -190,20 +171,14 @@ Status NewFile::finish() {
   if (failure == 0 && ::rename(place_.c_str(), target_.c_str()) != 0) failure = errno;
   if (failure != 0) return failed(failure);
   place_.clear();
-  // Sync the folder to make the new name durable. Ignore errors, since some file systems cannot do
-  // this.
-  const int folder = ::open(folder_of(target_).c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (folder >= 0) {
-    (void)::fsync(folder);
-    ::close(folder);
-  }
+  sync_folder_of(target_);
   return ok();
 }
 
-Result<int> NewFile::place_and_keep_open() {
+Result<Descriptor> NewFile::place_and_keep_open() {
   if (::rename(place_.c_str(), target_.c_str()) != 0) return failed(errno);
   place_.clear();
-  return std::exchange(descriptor_, -1);
+  return Descriptor(std::exchange(descriptor_, -1));
 }
 
 Status check_can_write(const std::string& path) {

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <utility>
 
+#include "app/support/files/descriptor.h"
 #include "raft/result.h"
 
 namespace files {
@@ -12,10 +13,6 @@ namespace files {
 // Builds an error such as "PATH: cannot be opened: No such file or directory" from the errno
 // `number`. Its code is kNotFound or kIo.
 Error io_error(const std::string& path, std::string_view what, int number);
-
-// Follows symbolic links, even to a file that does not exist yet. Other paths are returned
-// unchanged.
-std::string behind_links(const std::string& path);
 
 // Appends `tail` to the name: "a.raftrec" and ".tmp" give "a.raftrec.tmp". A name that would be too
 // long for the file system is shortened.
@@ -44,9 +41,8 @@ class NewFile {
   // hard links, it is overwritten in place once there is enough room. After an error nothing has
   // changed.
   Status finish();
-  // Like finish(), but without a sync, for a file that keeps growing. The caller closes the
-  // descriptor.
-  Result<int> place_and_keep_open();
+  // Like finish(), but without a sync, for a file that keeps growing.
+  Result<Descriptor> place_and_keep_open();
 
  private:
   NewFile(std::string path, std::string target)

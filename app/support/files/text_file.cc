@@ -7,11 +7,12 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <cstring>
 #include <filesystem>
 #include <optional>
 
 #include "app/support/characters/unicode.h"
+#include "app/support/files/descriptor.h"
+#include "app/support/files/new_file.h"
 #include "app/support/files/whole_file.h"
 
 namespace files {
@@ -161,41 +162,20 @@ void empty_fences(std::string& text) {
   text.erase(first, text.find('\n', first) - first);
 }
 
-class Stream {
- public:
-  explicit Stream(const std::string& path)
-      : fd_(path == kStandardInput ? ::dup(STDIN_FILENO)
-                                   : ::open(path.c_str(), O_RDONLY | O_CLOEXEC)) {}
-  Stream(const Stream&) = delete;
-  Stream& operator=(const Stream&) = delete;
-  ~Stream() {
-    if (fd_ >= 0) ::close(fd_);
-  }
-
-  // Reads a stream whose length is unknown.
-  Result<std::string> read(std::uint64_t limit, std::uint64_t told) const {
-    if (fd_ < 0) return failed("cannot be opened");
-    std::string bytes;
-    std::array<char, 65536> buffer{};
-    while (true) {
-      const ssize_t count = ::read(fd_, buffer.data(), buffer.size());
-      if (count < 0 && errno == EINTR) continue;
-      if (count < 0) return failed("cannot be read");
-      if (count == 0) return bytes;
-      bytes.append(buffer.data(), static_cast<std::size_t>(count));
-      if (bytes.size() > limit) {
-        return Error{Code::kIo, "has more than " + size_text(told == 0 ? limit : told) +
-                                    " to say, which no text of this kind has"};
-      }
-    }
-  }
-
- private:
-  static Error failed(const char* what) {
-    return {Code::kIo, std::string(what) + ": " + std::strerror(errno)};
-  }
-  int fd_;
-};
+// Reads a pipe or the standard input, whose length is unknown.
+Result<std::string> read_stream(const std::string& path, std::uint64_t limit,
+                                std::uint64_t shown_limit) {
+  const Descriptor stream(path == kStandardInput ? ::dup(STDIN_FILENO)
+                                                 : ::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!stream) return io_error(path, "cannot be opened", errno);
+  std::string bytes;
+  const int failure = read_all(stream.get(), bytes, limit);
+  if (failure != 0) return io_error(path, "cannot be read", failure);
+  if (bytes.size() <= limit) return bytes;
+  return Error{Code::kIo, path + ": has more than " +
+                              size_text(shown_limit == 0 ? limit : shown_limit) +
+                              " to say, which no text of this kind has"};
+}
 
 }  // namespace
 
@@ -221,20 +201,11 @@ bool is_stream(const std::string& path) {
 }
 
 Result<std::string> read_text_file(const std::string& path, std::uint64_t limit,
-                                   std::uint64_t told) {
-  const auto of_file = [&path](const Error& error) {
-    return Error{error.code, path + ": " + error.message};
-  };
-  std::string bytes;
-  if (is_stream(path)) {
-    auto read = Stream(path).read(limit, told);
-    if (!read) return of_file(read.error());
-    bytes = *std::move(read);
-  } else {
-    RAFT_TRY_ASSIGN(bytes, read_file(path, limit, told));
-  }
+                                   std::uint64_t shown_limit) {
+  const auto reader = is_stream(path) ? read_stream : read_file;
+  RAFT_TRY_ASSIGN(std::string bytes, reader(path, limit, shown_limit));
   auto text = plain_text(std::move(bytes));
-  if (!text) return of_file(text.error());
+  if (!text) return Error{text.error().code, path + ": " + text.error().message};
   return text;
 }
 

@@ -16,10 +16,10 @@ namespace files {
 Result<std::string> plain_text(std::string bytes);
 
 // Reads a text file of at most `limit` bytes. For a pipe or /dev/stdin, it waits until the writer
-// closes it. For `told`, see read_file(). Errors: those of read_file() and plain_text(), naming
-// `path`.
+// closes it. For `shown_limit`, see read_file(). Errors: those of read_file() and plain_text(),
+// naming `path`.
 Result<std::string> read_text_file(const std::string& path, std::uint64_t limit,
-                                   std::uint64_t told = 0);
+                                   std::uint64_t shown_limit = 0);
 
 // True for a pipe or /dev/stdin, which can be read only once.
 bool is_stream(const std::string& path);

@@ -9,9 +9,11 @@
 
 namespace files {
 
-// Errors name `path`: it is a folder, cannot be read, or is larger than `limit`. If `told` is not
-// 0, the error names that limit instead. UTF-16 text needs this: it takes more bytes than it holds.
-Result<std::string> read_file(const std::string& path, std::uint64_t limit, std::uint64_t told = 0);
+// Errors name `path`: it is a folder, cannot be read, or is larger than `limit`. The error prints
+// `shown_limit` instead, unless that is 0. Text needs this, because it can shrink when it is
+// decoded.
+Result<std::string> read_file(const std::string& path, std::uint64_t limit,
+                              std::uint64_t shown_limit = 0);
 // Writes a temporary file, syncs it and renames it. A failure leaves nothing behind.
 Status write_file(const std::string& path, std::string_view bytes);
 // A limit for an error message: "256 MiB", "64 KiB".
