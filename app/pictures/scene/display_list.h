@@ -141,6 +141,8 @@ class DisplayList {
 
  private:
   Shape& add(ShapeKind kind, Box box, Paint paint);
+  // REQUIRES: `clean` is printable, and `wide` is its width.
+  float add_text(float x, float y, std::string_view clean, float wide, Style style);
 
   const TextMeasure* measure_;  // not owned
   std::vector<Shape> shapes_;
