@@ -4,20 +4,17 @@
 #include <array>
 #include <charconv>
 #include <optional>
-#include <utility>
 
 namespace interact {
 namespace {
 
 using Ids = std::vector<raft::NodeId>;
 
-Error error(std::string text) { return Error{Code::kInvalidArgument, std::move(text)}; }
-
 Result<std::uint64_t> read_number(std::string_view text) {
   std::uint64_t value = 0;
   const auto [end, fault] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (fault != std::errc() || end != text.data() + text.size()) {
-    return error("'" + std::string(text) + "' is no number");
+    return invalid("'" + std::string(text) + "' is no number");
   }
   return value;
 }
@@ -30,7 +27,7 @@ Result<bool> boolean(std::string_view text) {
   for (const std::string_view no : {"0", "f", "F", "false", "FALSE", "False"}) {
     if (text == no) return false;
   }
-  return error("'" + std::string(text) + "' is neither true nor false");
+  return invalid("'" + std::string(text) + "' is neither true nor false");
 }
 
 Result<raft::NodeId> node_id(std::string_view text) {
@@ -43,7 +40,12 @@ Result<std::string> bare(const Directive& directive, std::size_t place) {
   for (const Argument& argument : directive.arguments) {
     if (argument.values.empty() && place-- == 0) return argument.key;
   }
-  return error(directive.command + " needs another argument");
+  return invalid(directive.command + " needs another argument");
+}
+
+Result<std::uint64_t> bare_number(const Directive& directive, std::size_t place) {
+  RAFT_TRY_ASSIGN(const std::string text, bare(directive, place));
+  return read_number(text);
 }
 
 const Argument* find_key(const Directive& directive, std::string_view key) {
@@ -51,14 +53,6 @@ const Argument* find_key(const Directive& directive, std::string_view key) {
     if (!argument.values.empty() && argument.key == key) return &argument;
   }
   return nullptr;
-}
-
-// Returns the node that the first bare argument names. Fails unless it exists and is up.
-Result<raft::NodeId> first_node(const Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const std::string text, bare(directive, 0));
-  RAFT_TRY_ASSIGN(const raft::NodeId id, node_id(text));
-  RAFT_TRY(environment.find(id));
-  return id;
 }
 
 // Returns the nodes that the bare arguments name. Fails unless they all exist and are up.
@@ -115,7 +109,7 @@ Status set_option(NodeOptions& options, const Argument& argument) {
   if (argument.key == "mistakes") {
     for (const std::string& name : argument.values) {
       const auto mistake = raft::mistake_of(name);
-      if (!mistake) return error("there is no mistake '" + name + "'");
+      if (!mistake) return invalid("there is no mistake '" + name + "'");
       core.mistakes.set(*mistake, true);
     }
     return ok();
@@ -134,7 +128,7 @@ Status set_option(NodeOptions& options, const Argument& argument) {
   }
   if (argument.key == "read-only") {
     if (value != "safe" && value != "lease-based") {
-      return error("invalid read-only option '" + value + "'");
+      return invalid("invalid read-only option '" + value + "'");
     }
     core.read_mode = value == "safe" ? raft::ReadMode::kSafe : raft::ReadMode::kLease;
     return ok();
@@ -146,12 +140,11 @@ Status set_option(NodeOptions& options, const Argument& argument) {
   if (argument.key == "disable-proposal-forwarding") {
     return set_switch(core.disable_proposal_forwarding);
   }
-  return error("add-nodes knows no option '" + argument.key + "'");
+  return invalid("add-nodes knows no option '" + argument.key + "'");
 }
 
 Status add_nodes(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const std::string text, bare(directive, 0));
-  RAFT_TRY_ASSIGN(const std::uint64_t count, read_number(text));
+  RAFT_TRY_ASSIGN(const std::uint64_t count, bare_number(directive, 0));
   NodeOptions options;
   options.core.election_tick = 3;
   options.core.heartbeat_tick = 1;
@@ -173,7 +166,7 @@ Status add_nodes(Environment& environment, const Directive& directive) {
 Status set_log_level(Environment& environment, const std::string& name) {
   const auto level = level_named(name);
   if (!level) {
-    return error("log levels must be either of [DEBUG INFO WARN ERROR FATAL NONE]");
+    return invalid("log levels must be either of [DEBUG INFO WARN ERROR FATAL NONE]");
   }
   environment.set_level(*level);
   return ok();
@@ -184,64 +177,37 @@ Status log_level(Environment& environment, const Directive& directive) {
   return set_log_level(environment, name);
 }
 
-Status campaign(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
+Status campaign(Environment& environment, raft::NodeId id, const Directive&) {
   // A node that may not campaign logs that. As in etcd, it is not an error.
   (void)environment.core(id).campaign();
   return ok();
 }
 
-Status propose(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
-  if (!environment.core(id).propose(directive.rest)) return error("raft proposal dropped");
+Status propose(Environment& environment, raft::NodeId id, const Directive& directive) {
+  if (!environment.core(id).propose(directive.rest)) return invalid("raft proposal dropped");
   return ok();
 }
 
-Result<std::vector<raft::ConfChangeSingle>> parse_changes(std::string_view input) {
+Result<std::vector<raft::ConfChangeSingle>> parse_changes(const std::string& input) {
+  constexpr const char* kBlanks = " \n\t\r";
   std::vector<raft::ConfChangeSingle> changes;
-  std::string token;
-  const auto finish = [&]() -> Status {
-    const std::string word = std::exchange(token, {});
-    if (word.empty()) return ok();
-    if (word.size() < 2) return error("unknown token " + word);
-    raft::ConfChangeSingle single;
-    switch (word.front()) {
-      case 'v':
-        single.type = raft::ConfChangeType::kAddNode;
-        break;
-      case 'l':
-        single.type = raft::ConfChangeType::kAddLearner;
-        break;
-      case 'r':
-        single.type = raft::ConfChangeType::kRemoveNode;
-        break;
-      case 'u':
-        single.type = raft::ConfChangeType::kUpdateNode;
-        break;
-      default:
-        return error("unknown input: " + word);
-    }
-    const auto id = read_number(std::string_view(word).substr(1));
+  for (std::size_t at = 0; (at = input.find_first_not_of(kBlanks, at)) != std::string::npos;) {
+    const std::string word = input.substr(at, input.find_first_of(kBlanks, at) - at);
+    at += word.size();
+    if (word.size() < 2) return invalid("unknown token " + word);
+    const std::size_t type = kChangeLetters.find(word.front());
+    if (type == std::string_view::npos) return invalid("unknown input: " + word);
+    const auto id = node_id(word.substr(1));
     if (!id) {
-      return error("strconv.ParseUint: parsing " + go_quoted(word.substr(1)) + ": invalid syntax");
+      return invalid("strconv.ParseUint: parsing " + go_quoted(word.substr(1)) +
+                     ": invalid syntax");
     }
-    single.node = {*id};
-    changes.push_back(single);
-    return ok();
-  };
-  for (const char c : input) {
-    if (c == ' ' || c == '\n' || c == '\t' || c == '\r') {
-      RAFT_TRY(finish());
-    } else {
-      token += c;
-    }
+    changes.push_back({static_cast<raft::ConfChangeType>(type), *id});
   }
-  RAFT_TRY(finish());
   return changes;
 }
 
-Status propose_conf_change(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
+Status propose_conf_change(Environment& environment, raft::NodeId id, const Directive& directive) {
   raft::ConfChange change;
   bool first_version = false;
   for (const Argument& argument : directive.arguments) {
@@ -250,7 +216,7 @@ Status propose_conf_change(Environment& environment, const Directive& directive)
     if (argument.key == "v1") {
       RAFT_TRY_ASSIGN(first_version, boolean(value));
     } else if (argument.key != "transition") {
-      return error("unknown command " + argument.key);
+      return invalid("unknown command " + argument.key);
     } else if (value == "auto") {
       change.transition = raft::ConfTransition::kAuto;
     } else if (value == "implicit") {
@@ -258,51 +224,43 @@ Status propose_conf_change(Environment& environment, const Directive& directive)
     } else if (value == "explicit") {
       change.transition = raft::ConfTransition::kExplicit;
     } else {
-      return error("unknown transition " + value);
+      return invalid("unknown transition " + value);
     }
   }
   RAFT_TRY_ASSIGN(change.changes, parse_changes(directive.input));
   const Status status = environment.core(id).propose_conf_change(change, first_version);
   if (status) return ok();
   if (status.error().code == Code::kInvalidArgument) {
-    return error("v1 conf change can only have one operation and no transition");
+    return invalid("v1 conf change can only have one operation and no transition");
   }
-  return error("raft proposal dropped");
+  return invalid("raft proposal dropped");
 }
 
-// Calls `function` for each node. With several nodes, each output is indented under a heading.
-template <class Function>
-Status for_each_node(Environment& environment, const Directive& directive, std::string_view heading,
-                     Function function) {
+// Runs `process` for each node. With several nodes, each output is indented under a heading.
+Status for_each_node(Environment& environment, const Directive& directive, const char* heading,
+                     Status (Environment::*process)(raft::NodeId)) {
   RAFT_TRY_ASSIGN(const Ids ids, nodes(environment, directive));
-  if (ids.empty()) return error(directive.command + " needs a node");
+  if (ids.empty()) return invalid(directive.command + " needs a node");
+  if (ids.size() == 1) return (environment.*process)(ids.front());
   for (const raft::NodeId id : ids) {
-    if (ids.size() == 1) return function(id);
-    environment.write_line("> " + std::to_string(id.value) + " " + std::string(heading));
-    RAFT_TRY(environment.indented([&] { return function(id); }));
+    environment.write_line("> " + decimal(id.value) + " " + heading);
+    RAFT_TRY(environment.indented([&] { return (environment.*process)(id); }));
   }
   return ok();
 }
 
 Status process_ready(Environment& environment, const Directive& directive) {
-  return for_each_node(environment, directive, "handling Ready",
-                       [&](raft::NodeId id) { return environment.process_ready(id); });
+  return for_each_node(environment, directive, "handling Ready", &Environment::process_ready);
 }
 
 Status process_append_thread(Environment& environment, const Directive& directive) {
   return for_each_node(environment, directive, "processing append thread",
-                       [&](raft::NodeId id) -> Status {
-                         environment.process_append(id);
-                         return ok();
-                       });
+                       &Environment::process_append);
 }
 
 Status process_apply_thread(Environment& environment, const Directive& directive) {
   return for_each_node(environment, directive, "processing apply thread",
-                       [&](raft::NodeId id) -> Status {
-                         environment.process_apply(id);
-                         return ok();
-                       });
+                       &Environment::process_apply);
 }
 
 Status deliver_msgs(Environment& environment, const Directive& directive) {
@@ -315,7 +273,7 @@ Status deliver_msgs(Environment& environment, const Directive& directive) {
       recipients.push_back({id, false});
     } else if (argument.key == "type") {
       type = type_named(argument.values.front());
-      if (!type) return error("unknown message type " + argument.values.front());
+      if (!type) return invalid("unknown message type " + argument.values.front());
     } else if (argument.key == "nth") {
       RAFT_TRY_ASSIGN(nth, read_number(argument.values.front()));
     } else if (argument.key == "drop") {
@@ -324,19 +282,19 @@ Status deliver_msgs(Environment& environment, const Directive& directive) {
         recipients.push_back({id, true});
       }
     } else {
-      return error("deliver-msgs knows no option '" + argument.key + "'");
+      return invalid("deliver-msgs knows no option '" + argument.key + "'");
     }
   }
   for (const Recipient& a : recipients) {
     for (const Recipient& b : recipients) {
       if (a.id == b.id && a.drop != b.drop) {
-        return error("can't both deliver and drop msgs to " + std::to_string(a.id.value));
+        return invalid("can't both deliver and drop msgs to " + decimal(a.id.value));
       }
     }
   }
   if (nth) {
     if (recipients.size() != 1 || recipients.front().drop || type) {
-      return error("nth= goes with one node, without type= and drop=");
+      return invalid("nth= goes with one node, without type= and drop=");
     }
     const raft::NodeId id = recipients.front().id;
     const bool delivered = environment.find(id) && environment.deliver_nth(id, *nth);
@@ -358,28 +316,25 @@ Status stabilize(Environment& environment, const Directive& directive) {
   return status;
 }
 
-Status tick(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
+Status tick(Environment& environment, raft::NodeId id, const Directive& directive) {
   const int ticks = directive.command == "tick-election" ? 3 : 1;
   for (int i = 0; i < ticks; ++i) environment.core(id).tick();
   return ok();
 }
 
-Status set_timeout(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
+Status set_timeout(Environment& environment, raft::NodeId id, const Directive& directive) {
   const Argument* timeout = find_key(directive, "timeout");
-  if (timeout == nullptr) return error("timeout= is missing");
+  if (timeout == nullptr) return invalid("timeout= is missing");
   RAFT_TRY_ASSIGN(const std::uint64_t ticks, read_number(timeout->values.front()));
-  if (ticks == 0) return error("the timeout must not be 0");
+  if (ticks == 0) return invalid("the timeout must not be 0");
   environment.core(id).set_timer_limit(ticks);
   return ok();
 }
 
 Status raft_log(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const std::string text, bare(directive, 0));
-  RAFT_TRY_ASSIGN(const raft::NodeId id, node_id(text));
-  if (!environment.exists(id)) return environment.find(id);
-  environment.print_log(id);
+  RAFT_TRY_ASSIGN(const std::uint64_t id, bare_number(directive, 0));
+  if (!environment.exists({id})) return environment.find({id});
+  environment.print_log({id});
   return ok();
 }
 
@@ -388,49 +343,38 @@ Status raft_state(Environment& environment, const Directive&) {
   return ok();
 }
 
-Status status(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
+Status status(Environment& environment, raft::NodeId id, const Directive&) {
   environment.print_status(id);
   return ok();
 }
 
-Status compact(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
-  RAFT_TRY_ASSIGN(const std::string text, bare(directive, 1));
-  RAFT_TRY_ASSIGN(const std::uint64_t index, read_number(text));
+Status compact(Environment& environment, raft::NodeId id, const Directive& directive) {
+  RAFT_TRY_ASSIGN(const std::uint64_t index, bare_number(directive, 1));
   return environment.compact(id, {index});
 }
 
-Result<raft::NodeId> second_id(const Directive& directive) {
-  RAFT_TRY_ASSIGN(const std::string text, bare(directive, 1));
-  return node_id(text);
+Status send_snapshot(Environment& environment, raft::NodeId id, const Directive& directive) {
+  RAFT_TRY_ASSIGN(const std::uint64_t to, bare_number(directive, 1));
+  return environment.send_snapshot(id, {to});
 }
 
-Status send_snapshot(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId from, first_node(environment, directive));
-  RAFT_TRY_ASSIGN(const raft::NodeId to, second_id(directive));
-  return environment.send_snapshot(from, to);
-}
-
-Status report_unreachable(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
-  RAFT_TRY_ASSIGN(const raft::NodeId peer, second_id(directive));
-  environment.core(id).report_unreachable(peer);
+Status report_unreachable(Environment& environment, raft::NodeId id, const Directive& directive) {
+  RAFT_TRY_ASSIGN(const std::uint64_t peer, bare_number(directive, 1));
+  environment.core(id).report_unreachable({peer});
   return ok();
 }
 
 Status transfer_leadership(Environment& environment, const Directive& directive) {
   const Argument* from = find_key(directive, "from");
   const Argument* to = find_key(directive, "to");
-  if (from == nullptr || to == nullptr) return error("from= and to= are needed");
+  if (from == nullptr || to == nullptr) return invalid("from= and to= are needed");
   RAFT_TRY_ASSIGN(const raft::NodeId id, node_id(from->values.front()));
   RAFT_TRY_ASSIGN(const raft::NodeId target, node_id(to->values.front()));
   RAFT_TRY(environment.find(id));
   return environment.core(id).transfer_leader(target);
 }
 
-Status forget_leader(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
+Status forget_leader(Environment& environment, raft::NodeId id, const Directive&) {
   // With lease reads the node refuses and logs that. As in etcd, it is not an error.
   (void)environment.core(id).forget_leader();
   return ok();
@@ -438,34 +382,29 @@ Status forget_leader(Environment& environment, const Directive& directive) {
 
 Status breakpoint(Environment&, const Directive&) { return ok(); }
 
-Status read_index(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
+Status read_index(Environment& environment, raft::NodeId id, const Directive& directive) {
   return environment.core(id).read_index(directive.rest);
 }
 
 Status dup_msgs(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const std::string text, bare(directive, 0));
-  RAFT_TRY_ASSIGN(const raft::NodeId id, node_id(text));
-  environment.duplicate(id);
+  RAFT_TRY_ASSIGN(const std::uint64_t id, bare_number(directive, 0));
+  environment.duplicate({id});
   return ok();
 }
 
-Status step(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
+Status step(Environment& environment, raft::NodeId id, const Directive& directive) {
   return environment.step_by_hand(id, directive.rest);
 }
 
-Status crash(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const raft::NodeId id, first_node(environment, directive));
+Status crash(Environment& environment, raft::NodeId id, const Directive&) {
   environment.crash(id);
   return ok();
 }
 
 Status restart(Environment& environment, const Directive& directive) {
-  RAFT_TRY_ASSIGN(const std::string text, bare(directive, 0));
-  RAFT_TRY_ASSIGN(const raft::NodeId id, node_id(text));
-  if (!environment.exists(id)) return environment.find(id);
-  return environment.restart(id);
+  RAFT_TRY_ASSIGN(const std::uint64_t id, bare_number(directive, 0));
+  if (!environment.exists({id})) return environment.find({id});
+  return environment.restart({id});
 }
 
 Status check_safety(Environment& environment, const Directive&) {
@@ -481,32 +420,41 @@ struct Command {
 constexpr std::array kCommands = {
     Command{"_breakpoint", breakpoint},
     Command{"add-nodes", add_nodes},
-    Command{"campaign", campaign},
     Command{"check-safety", check_safety},
-    Command{"compact", compact},
-    Command{"crash", crash},
     Command{"deliver-msgs", deliver_msgs},
     Command{"dup-msgs", dup_msgs},
-    Command{"forget-leader", forget_leader},
     Command{"log-level", log_level},
     Command{"process-append-thread", process_append_thread},
     Command{"process-apply-thread", process_apply_thread},
     Command{"process-ready", process_ready},
-    Command{"propose", propose},
-    Command{"propose-conf-change", propose_conf_change},
     Command{"raft-log", raft_log},
     Command{"raft-state", raft_state},
-    Command{"read-index", read_index},
-    Command{"report-unreachable", report_unreachable},
     Command{"restart", restart},
-    Command{"send-snapshot", send_snapshot},
-    Command{"set-randomized-election-timeout", set_timeout},
     Command{"stabilize", stabilize},
-    Command{"status", status},
-    Command{"step", step},
-    Command{"tick-election", tick},
-    Command{"tick-heartbeat", tick},
     Command{"transfer-leadership", transfer_leadership},
+};
+
+// A command whose first argument is a node that exists and is up.
+struct NodeCommand {
+  std::string_view name;
+  Status (*run)(Environment&, raft::NodeId, const Directive&);
+};
+
+constexpr std::array kNodeCommands = {
+    NodeCommand{"campaign", campaign},
+    NodeCommand{"compact", compact},
+    NodeCommand{"crash", crash},
+    NodeCommand{"forget-leader", forget_leader},
+    NodeCommand{"propose", propose},
+    NodeCommand{"propose-conf-change", propose_conf_change},
+    NodeCommand{"read-index", read_index},
+    NodeCommand{"report-unreachable", report_unreachable},
+    NodeCommand{"send-snapshot", send_snapshot},
+    NodeCommand{"set-randomized-election-timeout", set_timeout},
+    NodeCommand{"status", status},
+    NodeCommand{"step", step},
+    NodeCommand{"tick-election", tick},
+    NodeCommand{"tick-heartbeat", tick},
 };
 
 }  // namespace
@@ -515,7 +463,13 @@ Status execute(Environment& environment, const Directive& directive) {
   for (const Command& command : kCommands) {
     if (command.name == directive.command) return command.run(environment, directive);
   }
-  return error("unknown command");
+  for (const NodeCommand& command : kNodeCommands) {
+    if (command.name != directive.command) continue;
+    RAFT_TRY_ASSIGN(const std::uint64_t id, bare_number(directive, 0));
+    RAFT_TRY(environment.find({id}));
+    return command.run(environment, {id}, directive);
+  }
+  return invalid("unknown command");
 }
 
 }  // namespace interact

@@ -14,8 +14,6 @@ bool crosses_network(const Envelope& envelope) {
   return message.from != message.to && !is_thread(message.from) && !is_thread(message.to);
 }
 
-Error invalid(std::string text) { return Error{Code::kInvalidArgument, std::move(text)}; }
-
 }  // namespace
 
 Result<raft::SnapshotPtr> Environment::Storage::snapshot() const {
@@ -38,7 +36,7 @@ void Environment::Logger::observe(const raft::Event& event) {
   const bool changes_log =
       event.kind == raft::EventKind::kAppended || event.kind == raft::EventKind::kTruncated;
   if (changes_log || event.kind == raft::EventKind::kSnapshotRestored) {
-    NodeLook& look = environment_->looks_[static_cast<std::size_t>(id_.value - 1)];
+    NodeLook& look = environment_->look_of(id_);
     look.changed = changes_log ? std::min(look.changed, event.index) : raft::Index{};
   }
   if (environment_->witness_ != nullptr) {
@@ -55,7 +53,7 @@ void Environment::Logger::step(const raft::Step& step) {
   if (step.kind == raft::StepKind::kConflictFound && step.core->role() == raft::Role::kLeader) {
     environment_->safety_.truncated_while_leading(id_, step.core->term());
   }
-  environment_->log(log_line(step));
+  environment_->log(log_level_of(step.kind), log_text(step));
 }
 
 void Environment::write(std::string_view text) {
@@ -67,11 +65,8 @@ void Environment::write_line(std::string_view text) {
   write("\n");
 }
 
-void Environment::log(const LogLine& line) {
-  if (line.level < level_) return;
-  write(level_name(line.level));
-  write(" ");
-  write_line(line.text);
+void Environment::log(Level level, const std::string& text) {
+  if (level >= level_) write_line(level_name(level) + " " + text);
 }
 
 Status Environment::find(raft::NodeId id) const {
@@ -99,16 +94,15 @@ Status Environment::open(Node& node) {
   node.core = std::move(core);
   const raft::NodeStatus status = node.core->status();
   const std::string id = hex(node.id.value);
-  log({Level::kInfo, id + " switched to configuration " + config_text(status.config)});
-  log({Level::kInfo,
-       id + " became follower at term " + std::to_string(status.hard_state.term.value)});
-  log({Level::kInfo, new_core_text(status, *node.core)});
+  log(Level::kInfo, id + " switched to configuration " + config_text(status.config));
+  log(Level::kInfo, id + " became follower at term " + decimal(status.hard_state.term.value));
+  log(Level::kInfo, new_core_text(status, *node.core));
   return ok();
 }
 
 Status Environment::add_nodes(std::uint64_t count, const NodeOptions& options) {
   if (count > kMostNodes - nodes_.size()) {
-    return invalid("there can be " + std::to_string(kMostNodes) + " nodes at most");
+    return invalid("there can be " + decimal(kMostNodes) + " nodes at most");
   }
   for (std::uint64_t i = 0; i < count; ++i) {
     Node added;
@@ -200,7 +194,7 @@ Envelope Environment::append_work_of(raft::NodeId id, const raft::Ready& ready) 
   return work;
 }
 
-// etcd's order, which its recordings show: it applies entries before it reports the write.
+// Like etcd's test environment, this applies entries before it reports the write.
 Status Environment::process_ready_sync(Node& node, const raft::Ready& ready) {
   std::vector<Envelope> messages = envelopes_of(ready.messages);
   for (const raft::Message& message : ready.messages_after_sync) {
@@ -277,9 +271,13 @@ Status Environment::store_work(Node& node, const Envelope& work,
     hard_state = raft::HardState{message.term, work.vote, message.commit};
   }
   RAFT_TRY(write_storage(node, hard_state, message.entries, message.snapshot));
+  print_responses(responses);
+  return ok();
+}
+
+void Environment::print_responses(const std::vector<Envelope>& responses) {
   write_line("Responses:");
   for (const Envelope& response : responses) write_line(message_text(response));
-  return ok();
 }
 
 Status Environment::finish_write_async(Node& node) {
@@ -291,23 +289,23 @@ Status Environment::finish_write_async(Node& node) {
   return ok();
 }
 
-bool Environment::process_append(raft::NodeId id) {
+Status Environment::process_append(raft::NodeId id) {
   if (!has_append_work(id)) {
     write("no append work to perform");
-    return false;
+    return ok();
   }
   Node& target = node(id);
   const Status written =
       target.options.as_server ? finish_write_as_server(target) : finish_write_async(target);
   if (!written) write_line(written.error().message);
-  return true;
+  return ok();
 }
 
-bool Environment::process_apply(raft::NodeId id) {
+Status Environment::process_apply(raft::NodeId id) {
   Node& target = node(id);
   if (target.apply_work.empty()) {
     write("no apply work to perform");
-    return false;
+    return ok();
   }
   Envelope work = std::move(target.apply_work.front());
   target.apply_work.pop_front();
@@ -316,12 +314,11 @@ bool Environment::process_apply(raft::NodeId id) {
   write_line(message_text(work));
   if (Status applied = apply(target, work.message.entries); !applied) {
     write_line(applied.error().message);
-    return true;
+    return ok();
   }
-  write_line("Responses:");
-  for (const Envelope& response : responses) write_line(message_text(response));
+  print_responses(responses);
   in_flight_.add(responses);
-  return true;
+  return ok();
 }
 
 Status Environment::step(Node& target, const Envelope& envelope) {
@@ -398,7 +395,9 @@ void Environment::duplicate(raft::NodeId id) {
   in_flight_.add(copies);
 }
 
-void Environment::indent_behind(std::string outer) {
+Status Environment::indented(const std::function<Status()>& work) {
+  std::string outer = take_output();
+  Status result = work();
   std::string_view inner = output_;
   while (!inner.empty()) {
     const std::size_t end = inner.find('\n');
@@ -406,6 +405,7 @@ void Environment::indent_behind(std::string outer) {
     inner.remove_prefix(end == std::string_view::npos ? inner.size() : end + 1);
   }
   output_ = std::move(outer);
+  return result;
 }
 
 Status Environment::stabilize(const std::vector<raft::NodeId>& ids) {
@@ -415,35 +415,33 @@ Status Environment::stabilize(const std::vector<raft::NodeId>& ids) {
       if (each.core) active.push_back(each.id);
     }
   }
-  const auto heading = [&](raft::NodeId id, const char* what) {
-    write_line("> " + std::to_string(id.value) + " " + what);
-  };
   bool done = false;
+  const auto begin_work = [&](raft::NodeId id, const char* what) {
+    done = false;
+    write_line("> " + decimal(id.value) + " " + what);
+  };
   while (!done) {
     done = true;
     for (const raft::NodeId id : active) {
       if (!core(id).has_ready()) continue;
-      done = false;
-      heading(id, "handling Ready");
+      begin_work(id, "handling Ready");
       RAFT_TRY(indented([&] { return process_ready(id); }));
     }
     for (const raft::NodeId id : active) {
       if (!in_flight_.has_any_to(id)) continue;
-      done = false;
-      heading(id, "receiving messages");
-      indented([&] { return deliver({{id}}, std::nullopt); });
+      begin_work(id, "receiving messages");
+      RAFT_TRY(indented([&] {
+        deliver({{id}}, std::nullopt);
+        return ok();
+      }));
     }
     for (const raft::NodeId id : active) {
-      if (!has_append_work(id)) continue;
-      done = false;
-      heading(id, "processing append thread");
-      while (has_append_work(id)) indented([&] { return process_append(id); });
+      if (has_append_work(id)) begin_work(id, "processing append thread");
+      while (has_append_work(id)) RAFT_TRY(indented([&] { return process_append(id); }));
     }
     for (const raft::NodeId id : active) {
-      if (node(id).apply_work.empty()) continue;
-      done = false;
-      heading(id, "processing apply thread");
-      while (!node(id).apply_work.empty()) indented([&] { return process_apply(id); });
+      if (!node(id).apply_work.empty()) begin_work(id, "processing apply thread");
+      while (!node(id).apply_work.empty()) RAFT_TRY(indented([&] { return process_apply(id); }));
     }
   }
   return ok();
@@ -478,8 +476,8 @@ Status Environment::compact(raft::NodeId id, raft::Index index) {
 void Environment::print_log(raft::NodeId id) {
   const raft::EntryList& log = node(id).storage->log();
   if (log.empty()) {
-    write("log is empty: first index=" + std::to_string(log.first_index().value) +
-          ", last index=" + std::to_string(log.last_index().value));
+    write("log is empty: first index=" + decimal(log.first_index().value) +
+          ", last index=" + decimal(log.last_index().value));
     return;
   }
   write(entries_text(log.range(log.first_index(), log.end_index())));
@@ -489,24 +487,23 @@ void Environment::print_states() {
   for (const Node& each : nodes_) {
     if (!each.core) continue;
     const raft::NodeStatus status = each.core->status();
-    write_line(std::to_string(each.id.value) + ": " +
-               std::string(role_text(status.soft_state.role)) +
+    write_line(decimal(each.id.value) + ": " + role_text(status.soft_state.role) +
                (raft::is_voter(status.config, each.id) ? " (Voter)" : " (Non-Voter)") +
-               " Term:" + std::to_string(status.hard_state.term.value) +
-               " Lead:" + std::to_string(status.soft_state.leader.value));
+               " Term:" + decimal(status.hard_state.term.value) +
+               " Lead:" + decimal(status.soft_state.leader.value));
   }
 }
 
 void Environment::print_status(raft::NodeId id) {
   for (const auto& [peer, progress] : core(id).status().progress) {
-    write_line(std::to_string(peer.value) + ": " + progress_text(progress, node(id).options.core));
+    write_line(decimal(peer.value) + ": " + progress_text(progress, node(id).options.core));
   }
 }
 
 void Environment::crash(raft::NodeId id) {
   Node& target = node(id);
   target.core.reset();
-  looks_[static_cast<std::size_t>(id.value - 1)].changed = {};
+  look_of(id).changed = {};
   if (witness_ != nullptr) witness_->crashed(id);
   if (target.options.as_server) crash_as_server(target);
   target.append_work.clear();
@@ -518,7 +515,7 @@ Status Environment::restart(raft::NodeId id) {
   Node& target = node(id);
   if (target.core) return invalid("node " + hex(id.value) + " is up");
   target.storage->set_config(target.storage->newest.config());
-  looks_[static_cast<std::size_t>(id.value - 1)].changed = {};
+  look_of(id).changed = {};
   RAFT_TRY(open(target));
   if (witness_ != nullptr) witness_->began(*target.core, true);
   return ok();

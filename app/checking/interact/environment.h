@@ -3,6 +3,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -62,18 +63,12 @@ class Environment {
   // --- output of the current command
   void write(std::string_view text);
   void write_line(std::string_view text);
-  void log(const LogLine& line);
+  void log(Level level, const std::string& text);
   Level level() const { return level_; }
   void set_level(Level level) { level_ = level; }
   std::string take_output() { return std::exchange(output_, {}); }
-  // Calls the function, and indents its output by two spaces.
-  template <class Function>
-  auto indented(Function function) {
-    std::string outer = take_output();
-    auto result = function();
-    indent_behind(std::move(outer));
-    return result;
-  }
+  // Runs `work`, and indents its output by two spaces.
+  Status indented(const std::function<Status()>& work);
 
   const InFlight& in_flight() const { return in_flight_; }
   // REQUIRES: exists(id).
@@ -84,9 +79,9 @@ class Environment {
   // --- commands; an Error's message becomes output
   Status add_nodes(std::uint64_t count, const NodeOptions& options);
   Status process_ready(raft::NodeId id);
-  // These two return false if the thread had no work.
-  bool process_append(raft::NodeId id);
-  bool process_apply(raft::NodeId id);
+  // These two never fail: they print an error and go on.
+  Status process_append(raft::NodeId id);
+  Status process_apply(raft::NodeId id);
   // Returns how many messages it delivered or dropped. `type` selects only messages of that type.
   std::size_t deliver(const std::vector<Recipient>& recipients,
                       std::optional<raft::MessageType> type);
@@ -157,7 +152,7 @@ class Environment {
 
   Node& node(raft::NodeId id) { return nodes_[static_cast<std::size_t>(id.value - 1)]; }
   const Node& node(raft::NodeId id) const { return nodes_[static_cast<std::size_t>(id.value - 1)]; }
-  void indent_behind(std::string outer);
+  NodeLook& look_of(raft::NodeId id) { return looks_[static_cast<std::size_t>(id.value - 1)]; }
   Status open(Node& node);
   Status write_storage(Node& node, const std::optional<raft::HardState>& hard_state,
                        const std::vector<raft::EntryPtr>& entries,
@@ -168,6 +163,7 @@ class Environment {
   // Prints a write of the append thread, stores it, and prints the responses that waited for it.
   Status store_work(Node& node, const Envelope& work, const std::vector<Envelope>& responses);
   Status finish_write_async(Node& node);
+  void print_responses(const std::vector<Envelope>& responses);
   static std::vector<Envelope> envelopes_of(const std::vector<raft::Message>& messages);
   // The MsgStorageAppend for a Ready, with the messages that wait for the write as its responses.
   static Envelope append_work_of(raft::NodeId id, const raft::Ready& ready);

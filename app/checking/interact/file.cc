@@ -82,7 +82,6 @@ std::vector<std::string> split_list(std::string_view text) {
 Status parse_command(std::string_view text, Directive& out) {
   text = trimmed(text);
   std::size_t at = 0;
-  bool first_argument = true;
   while (at < text.size()) {
     if (is_blank(text[at])) {
       ++at;
@@ -102,8 +101,7 @@ Status parse_command(std::string_view text, Directive& out) {
       out.command = characters::in_small_letters(token);
       continue;
     }
-    if (first_argument) out.rest = trimmed(text.substr(at));
-    first_argument = false;
+    if (out.arguments.empty()) out.rest = trimmed(text.substr(at));
     const std::size_t equals = token.find('=');
     Argument argument{std::string(token.substr(0, equals)), {}};
     if (equals != std::string_view::npos) {
@@ -124,8 +122,7 @@ Status parse_command(std::string_view text, Directive& out) {
 Status check_command(const std::vector<std::string_view>& lines, const Directive& directive,
                      std::size_t end, std::vector<std::string>& remarks) {
   const bool has_data = takes_data(directive.command) && !directive.rest.empty();
-  std::string_view rest;
-  if (has_data) rest = directive.rest;
+  std::string_view rest = has_data ? directive.rest : std::string_view();
   const bool straight = rest.starts_with('"') || rest.starts_with('\'');
   if (!straight && !characters::take_quoted(rest).empty()) {
     remarks.push_back("line " + std::to_string(directive.line) + ": " + directive.rest +
@@ -143,13 +140,11 @@ Status check_command(const std::vector<std::string_view>& lines, const Directive
 // Skips a command's expected output. `at` is the line after the separator.
 Status skip_output(const std::vector<std::string_view>& lines, std::size_t& at) {
   if (at < lines.size() && is_separator(lines[at])) {
-    ++at;
-    while (at < lines.size()) {
+    for (++at; at < lines.size(); ++at) {
       if (is_separator(lines[at]) && at + 1 < lines.size() && is_separator(lines[at + 1])) {
         at += 2;
         break;
       }
-      ++at;
     }
   } else {
     for (; at < lines.size() && !is_empty(lines[at]); ++at) {

@@ -1,9 +1,11 @@
 // Prints entries, messages, Readies and configurations exactly as etcd's interaction files do.
 #pragma once
 
+#include <array>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "raft/raw_node.h"
@@ -25,24 +27,31 @@ struct Envelope {
   std::uint64_t number = 0;  // identifies the message for the Witness
 };
 
+// The letter of each raft::ConfChangeType, as in `v2 r3 u4 l5`.
+inline constexpr std::string_view kChangeLetters = "vrul";
+
+inline Error invalid(std::string text) { return {Code::kInvalidArgument, std::move(text)}; }
+
+// `names` has the order of the enum.
+template <class Enum, std::size_t kCount>
+std::string name_of(Enum value, const std::array<const char*, kCount>& names) {
+  return names[static_cast<std::size_t>(value)];
+}
+inline std::string decimal(std::uint64_t value) { return std::to_string(value); }
 std::string hex(std::uint64_t value);
-// As Go's %q writes it.
+std::string id_text(raft::NodeId id);
+// Quotes the data like Go's %q.
 std::string go_quoted(std::string_view data);
-std::string entry_text(const raft::Entry& entry);
 // Prints one entry per line, each after `indent`.
 std::string entries_text(const std::vector<raft::EntryPtr>& entries, std::string_view indent = "");
 // The text has no final newline.
 std::string message_text(const Envelope& envelope, const std::string& indent = "");
-std::string snapshot_text(const raft::Snapshot& snapshot);
-std::string hard_state_text(const raft::HardState& hard_state);
 // Prints `messages` in place of the Ready's own.
 std::string ready_text(const raft::Ready& ready, const std::vector<Envelope>& messages);
 std::string progress_text(const raft::Progress& progress, const raft::Config& config);
 // `voters=(1 2)&&(1) learners=(3) autoleave`.
 std::string config_text(const raft::ConfState& config);
-std::string_view role_text(raft::Role role);
-// `v2 r3 l4 u5`.
-std::string changes_text(const raft::ConfChange& change);
+std::string role_text(raft::Role role);
 
 // Reads what message_text() writes, on one line, with at most one entry of EntryNormal. Errors:
 // kInvalidArgument.

@@ -1,9 +1,9 @@
 #include "app/checking/interact/log_lines.h"
 
 #include <array>
-#include <cctype>
 
 #include "app/checking/interact/format.h"
+#include "app/support/characters/unicode.h"
 #include "raft/raft.h"
 
 namespace interact {
@@ -12,14 +12,16 @@ namespace {
 using raft::Step;
 using raft::StepKind;
 
-constexpr std::array<std::string_view, 6> kLevels = {"DEBUG", "INFO",  "WARN",
-                                                     "ERROR", "FATAL", "NONE"};
+// Each list has the order of its enum.
+constexpr std::array kLevels = {"DEBUG", "INFO", "WARN", "ERROR", "FATAL", "NONE"};
+constexpr std::array kChanges = {"AddNode", "RemoveNode", "UpdateNode", "AddLearnerNode"};
+constexpr std::array kTransitions = {"Auto", "JointImplicit", "JointExplicit"};
 
-std::string decimal(std::uint64_t value) { return std::to_string(value); }
 std::string me(const Step& step) { return hex(step.core->config().id.value); }
 std::string type(const Step& step) { return std::string(raft::core_name(step.message->type)); }
 std::string from(const Step& step) { return hex(step.message->from.value); }
 std::string term(const Step& step) { return decimal(step.core->term().value); }
+std::string members(const Step& step) { return config_text(step.core->members()); }
 
 std::string last_entry(const Step& step) {
   const raft::RaftLog& log = step.core->log();
@@ -35,8 +37,14 @@ std::string vote_text(const Step& step, const char* verb, const char* prepositio
          ", index: " + decimal(step.message->index.value) + "] at term " + term(step);
 }
 
-std::string peer_text(const Step& step) {
-  return hex(step.peer.value) + " [" + progress_text(*step.progress, step.core->config()) + "]";
+// `1 [term: 1] VERB a MsgVote message with WHICH term from 2 [term: 2]`
+std::string other_term_text(const Step& step, const char* verb, const char* which) {
+  return me(step) + " [term: " + term(step) + "] " + verb + " a " + type(step) + " message with " +
+         which + " term from " + from(step) + " [term: " + decimal(step.message->term.value) + "]";
+}
+
+std::string progress_of(const Step& step) {
+  return "[" + progress_text(*step.progress, step.core->config()) + "]";
 }
 
 std::string snapshot_name(const raft::Snapshot& snapshot) {
@@ -55,34 +63,9 @@ std::string restore_text(const Step& step) {
          "] starts to restore " + snapshot_name(*step.message->snapshot);
 }
 
-std::string_view change_name(raft::ConfChangeType type) {
-  switch (type) {
-    case raft::ConfChangeType::kAddNode:
-      return "ConfChangeAddNode";
-    case raft::ConfChangeType::kRemoveNode:
-      return "ConfChangeRemoveNode";
-    case raft::ConfChangeType::kUpdateNode:
-      return "ConfChangeUpdateNode";
-    case raft::ConfChangeType::kAddLearner:
-      return "ConfChangeAddLearnerNode";
-  }
-  return "";
-}
-
-std::string_view transition_name(raft::ConfTransition transition) {
-  switch (transition) {
-    case raft::ConfTransition::kAuto:
-      return "ConfChangeTransitionAuto";
-    case raft::ConfTransition::kImplicit:
-      return "ConfChangeTransitionJointImplicit";
-    case raft::ConfTransition::kExplicit:
-      return "ConfChangeTransitionJointExplicit";
-  }
-  return "";
-}
-
 std::string single_text(const raft::ConfChangeSingle& single) {
-  return "type:" + std::string(change_name(single.type)) + " node_id:" + decimal(single.node.value);
+  return "type:ConfChange" + name_of(single.type, kChanges) +
+         " node_id:" + decimal(single.node.value);
 }
 
 std::string ignored_change_text(const Step& step) {
@@ -90,7 +73,7 @@ std::string ignored_change_text(const Step& step) {
   if (step.flag) {
     change = single_text(step.change->changes.front());
   } else {
-    change = "transition:" + std::string(transition_name(step.change->transition));
+    change = "transition:ConfChangeTransition" + name_of(step.change->transition, kTransitions);
     for (const raft::ConfChangeSingle& single : step.change->changes) {
       change += " changes:{" + single_text(single) + "}";
     }
@@ -99,8 +82,7 @@ std::string ignored_change_text(const Step& step) {
   if (step.number > step.other_number) {
     why += " " + decimal(step.number) + " (applied to " + decimal(step.other_number) + ")";
   }
-  return me(step) + " ignoring conf change " + change + " at config " +
-         config_text(step.core->members()) + ": " + why;
+  return me(step) + " ignoring conf change " + change + " at config " + members(step) + ": " + why;
 }
 
 std::string snapshot_handled_text(const Step& step) {
@@ -113,221 +95,172 @@ std::string sent_snapshot_text(const Step& step) {
   return me(step) + " [firstindex: " + decimal(log.first_index().value) +
          ", commit: " + decimal(log.committed().value) +
          "] sent snapshot[index: " + decimal(step.number) +
-         ", term: " + decimal(step.other_number) + "] to " + peer_text(step);
+         ", term: " + decimal(step.other_number) + "] to " + hex(step.peer.value) + " " +
+         progress_of(step);
 }
 
-// Roles, campaigns and votes.
-LogLine election_line(const Step& step) {
-  switch (step.kind) {
-    case StepKind::kBecameFollower:
-      return {Level::kInfo, me(step) + " became follower at term " + term(step)};
-    case StepKind::kBecamePreCandidate:
-      return {Level::kInfo, me(step) + " became pre-candidate at term " + term(step)};
-    case StepKind::kBecameCandidate:
-      return {Level::kInfo, me(step) + " became candidate at term " + term(step)};
-    case StepKind::kBecameLeader:
-      return {Level::kInfo, me(step) + " became leader at term " + term(step)};
-    case StepKind::kStartsElection:
-      return {Level::kInfo, me(step) + " is starting a new election at term " + term(step)};
-    case StepKind::kUnpromotable:
-      return {Level::kWarn, me(step) + " is unpromotable and can not campaign"};
-    case StepKind::kSentVoteRequest:
-      return {Level::kInfo, me(step) + " [" + last_entry(step) + "] sent " + type(step) +
-                                " request to " + hex(step.message->to.value) + " at term " +
-                                term(step)};
-    case StepKind::kReceivedVoteReply:
-      return {Level::kInfo, me(step) + " received " + type(step) +
-                                (step.message->reject ? " rejection" : "") + " from " + from(step) +
-                                " at term " + term(step)};
-    case StepKind::kCountedVotes:
-      return {Level::kInfo, me(step) + " has received " + decimal(step.number) + " " + type(step) +
-                                " votes and " + decimal(step.other_number) + " vote rejections"};
-    case StepKind::kHigherTerm:
-      return {Level::kInfo, me(step) + " [term: " + term(step) + "] received a " + type(step) +
-                                " message with higher term from " + from(step) +
-                                " [term: " + decimal(step.message->term.value) + "]"};
-    case StepKind::kLowerTermIgnored:
-      return {Level::kInfo, me(step) + " [term: " + term(step) + "] ignored a " + type(step) +
-                                " message with lower term from " + from(step) +
-                                " [term: " + decimal(step.message->term.value) + "]"};
-    case StepKind::kLeaseHolds:
-      return {Level::kInfo, vote_text(step, "ignored", "from") +
-                                ": lease is not expired (remaining ticks: " + decimal(step.number) +
-                                ")"};
-    case StepKind::kCastVote:
-      return {Level::kInfo, vote_text(step, "cast", "for")};
-    case StepKind::kRejectedVote:
-      return {Level::kInfo, vote_text(step, "rejected", "from")};
-    case StepKind::kQuorumInactive:
-      return {Level::kWarn, me(step) + " stepped down to follower since quorum is not active"};
-    default:
-      return {};
-  }
+std::string restored_text(const Step& step) {
+  const raft::RaftLog& log = step.core->log();
+  return me(step) + " [commit: " + decimal(log.committed().value) +
+         ", lastindex: " + decimal(log.last_index().value) +
+         ", lastterm: " + decimal(log.last_term().value) + "] restored " +
+         snapshot_name(*step.message->snapshot);
 }
 
-// Replication and the followers' progress.
-LogLine entries_line(const Step& step) {
-  switch (step.kind) {
-    case StepKind::kAppendRejected:
-      return {Level::kDebug,
-              me(step) + " [logterm: " +
-                  decimal(step.core->log().term_or_zero(step.message->index).value) +
-                  ", index: " + decimal(step.message->index.value) +
-                  "] rejected MsgApp [logterm: " + decimal(step.message->log_term.value) +
-                  ", index: " + decimal(step.message->index.value) + "] from " + from(step)};
-    case StepKind::kRejectionReceived:
-      return {Level::kDebug, me(step) + " received MsgAppResp(rejected, hint: (index " +
-                                 decimal(step.message->reject_hint.value) + ", term " +
-                                 decimal(step.message->log_term.value) + ")) from " + from(step) +
-                                 " for index " + decimal(step.message->index.value)};
-    case StepKind::kProgressDecreased:
-      return {Level::kDebug, me(step) + " decreased progress of " + hex(step.peer.value) + " to [" +
-                                 progress_text(*step.progress, step.core->config()) + "]"};
-    case StepKind::kUnreachable:
-      return {Level::kDebug, me(step) + " failed to send message to " + hex(step.peer.value) +
-                                 " because it is unreachable [" +
-                                 progress_text(*step.progress, step.core->config()) + "]"};
-    case StepKind::kConflictFound:
-      return {Level::kInfo, "found conflict at index " + decimal(step.number) +
-                                " [existing term: " + decimal(step.term.value) +
-                                ", conflicting term: " + decimal(step.other_term.value) + "]"};
-    case StepKind::kUnstableReplaced:
-      return {Level::kInfo, "replace the unstable entries from index " + decimal(step.number)};
-    case StepKind::kUnstableMissing:
-      return {Level::kInfo,
-              "entry at index " + decimal(step.number) + " missing from unstable log; ignoring"};
-    case StepKind::kUnstableMismatch:
-      return {Level::kInfo, "entry at (index,term)=(" + decimal(step.number) + "," +
-                                decimal(step.term.value) + ") mismatched with entry at (" +
-                                decimal(step.number) + "," + decimal(step.other_term.value) +
-                                ") in unstable log; ignoring"};
-    case StepKind::kWriteOfOlderTerm:
-      return {Level::kInfo, me(step) + " [term: " + term(step) +
-                                "] ignored entry appends from a MsgStorageAppendResp message with "
-                                "lower term [term: " +
-                                decimal(step.term.value) + "]"};
-    default:
-      return {};
-  }
+std::string append_rejected_text(const Step& step) {
+  const raft::Message& append = *step.message;
+  const std::string index = ", index: " + decimal(append.index.value) + "]";
+  return me(step) + " [logterm: " + decimal(step.core->log().term_or_zero(append.index).value) +
+         index + " rejected MsgApp [logterm: " + decimal(append.log_term.value) + index + " from " +
+         from(step);
 }
 
-LogLine snapshot_line(const Step& step) {
-  switch (step.kind) {
-    case StepKind::kSnapshotSent:
-      return {Level::kDebug, sent_snapshot_text(step)};
-    case StepKind::kSnapshotPauses:
-      return {Level::kDebug,
-              me(step) + " paused sending replication messages to " + peer_text(step)};
-    case StepKind::kSnapshotRecovered:
-      return {Level::kDebug, me(step) +
-                                 " recovered from needing snapshot, resumed sending replication "
-                                 "messages to " +
-                                 peer_text(step)};
-    case StepKind::kRestoreStarts:
-      return {Level::kInfo, restore_text(step)};
-    case StepKind::kRestored:
-      return {Level::kInfo, me(step) + " [commit: " + decimal(step.core->log().committed().value) +
-                                ", lastindex: " + decimal(step.core->log().last_index().value) +
-                                ", lastterm: " + decimal(step.core->log().last_term().value) +
-                                "] restored " + snapshot_name(*step.message->snapshot)};
-    case StepKind::kSnapshotHandled:
-      return {Level::kInfo, snapshot_handled_text(step)};
-    default:
-      return {};
-  }
+std::string rejection_received_text(const Step& step) {
+  const raft::Message& reply = *step.message;
+  return me(step) + " received MsgAppResp(rejected, hint: (index " +
+         decimal(reply.reject_hint.value) + ", term " + decimal(reply.log_term.value) + ")) from " +
+         from(step) + " for index " + decimal(reply.index.value);
 }
 
-// Membership changes and leadership transfers.
-LogLine leadership_line(const Step& step) {
-  switch (step.kind) {
-    case StepKind::kConfigSwitched:
-      return {Level::kInfo,
-              me(step) + " switched to configuration " + config_text(step.core->members())};
-    case StepKind::kAutoLeave:
-      return {Level::kInfo, "initiating automatic transition out of joint configuration " +
-                                config_text(step.core->members())};
-    case StepKind::kConfChangeIgnored:
-      return {Level::kInfo, ignored_change_text(step)};
-    case StepKind::kNoLeaderForProposal:
-      return {Level::kInfo, me(step) + " no leader at term " + term(step) + "; dropping proposal"};
-    case StepKind::kForgetsLeader:
-      return {Level::kInfo, me(step) + " forgetting leader " + hex(step.core->leader().value) +
-                                " at term " + term(step)};
-    case StepKind::kForgetRefused:
-      return {Level::kError, "ignoring MsgForgetLeader due to ReadOnlyLeaseBased"};
-    case StepKind::kTransferStarts:
-      return {Level::kInfo, me(step) + " [term " + term(step) +
-                                "] starts to transfer leadership to " + hex(step.peer.value)};
-    case StepKind::kTimeoutNowAtOnce:
-      return {Level::kInfo, me(step) + " sends MsgTimeoutNow to " + hex(step.peer.value) +
-                                " immediately as " + hex(step.peer.value) +
-                                " already has up-to-date log"};
-    case StepKind::kTimeoutNowReceived:
-      return {Level::kInfo, me(step) + " [term " + term(step) + "] received MsgTimeoutNow from " +
-                                from(step) + " and starts an election to get leadership."};
-    default:
-      return {};
-  }
+std::string mismatch_text(const Step& step) {
+  const auto entry = [&](raft::Term of) {
+    return "(" + decimal(step.number) + "," + decimal(of.value) + ")";
+  };
+  return "entry at (index,term)=" + entry(step.term) + " mismatched with entry at " +
+         entry(step.other_term) + " in unstable log; ignoring";
+}
+
+std::string older_write_text(const Step& step) {
+  return me(step) + " [term: " + term(step) +
+         "] ignored entry appends from a MsgStorageAppendResp message with lower term [term: " +
+         decimal(step.term.value) + "]";
 }
 
 }  // namespace
 
-std::string_view level_name(Level level) { return kLevels[static_cast<std::size_t>(level)]; }
+std::string level_name(Level level) { return name_of(level, kLevels); }
 
 std::optional<Level> level_named(std::string_view name) {
-  std::string upper(name);
-  for (char& c : upper) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  using characters::in_small_letters;
   for (std::size_t i = 0; i < kLevels.size(); ++i) {
-    if (kLevels[i] == upper) return static_cast<Level>(i);
+    if (in_small_letters(kLevels[i]) == in_small_letters(name)) return static_cast<Level>(i);
   }
   return std::nullopt;
 }
 
-LogLine log_line(const Step& step) {
-  switch (step.kind) {
-    case StepKind::kBecameFollower:
-    case StepKind::kBecamePreCandidate:
-    case StepKind::kBecameCandidate:
-    case StepKind::kBecameLeader:
-    case StepKind::kStartsElection:
-    case StepKind::kUnpromotable:
-    case StepKind::kSentVoteRequest:
-    case StepKind::kReceivedVoteReply:
-    case StepKind::kCountedVotes:
-    case StepKind::kHigherTerm:
-    case StepKind::kLowerTermIgnored:
-    case StepKind::kLeaseHolds:
-    case StepKind::kCastVote:
-    case StepKind::kRejectedVote:
-    case StepKind::kQuorumInactive:
-      return election_line(step);
+Level log_level_of(StepKind kind) {
+  switch (kind) {
     case StepKind::kAppendRejected:
     case StepKind::kRejectionReceived:
     case StepKind::kProgressDecreased:
     case StepKind::kUnreachable:
-    case StepKind::kConflictFound:
-    case StepKind::kUnstableReplaced:
-    case StepKind::kUnstableMissing:
-    case StepKind::kUnstableMismatch:
-    case StepKind::kWriteOfOlderTerm:
-      return entries_line(step);
     case StepKind::kSnapshotSent:
     case StepKind::kSnapshotPauses:
     case StepKind::kSnapshotRecovered:
-    case StepKind::kRestoreStarts:
-    case StepKind::kRestored:
-    case StepKind::kSnapshotHandled:
-      return snapshot_line(step);
-    case StepKind::kConfigSwitched:
-    case StepKind::kAutoLeave:
-    case StepKind::kConfChangeIgnored:
-    case StepKind::kNoLeaderForProposal:
-    case StepKind::kForgetsLeader:
+      return Level::kDebug;
+    case StepKind::kUnpromotable:
+    case StepKind::kQuorumInactive:
+      return Level::kWarn;
     case StepKind::kForgetRefused:
+      return Level::kError;
+    default:
+      return Level::kInfo;
+  }
+}
+
+std::string log_text(const Step& step) {
+  const std::string id = me(step);
+  const std::string peer = hex(step.peer.value);
+  const std::string number = decimal(step.number);
+  const std::string at_term = " at term " + term(step);
+  switch (step.kind) {
+    case StepKind::kBecameFollower:
+      return id + " became follower" + at_term;
+    case StepKind::kBecamePreCandidate:
+      return id + " became pre-candidate" + at_term;
+    case StepKind::kBecameCandidate:
+      return id + " became candidate" + at_term;
+    case StepKind::kBecameLeader:
+      return id + " became leader" + at_term;
+    case StepKind::kStartsElection:
+      return id + " is starting a new election" + at_term;
+    case StepKind::kUnpromotable:
+      return id + " is unpromotable and can not campaign";
+    case StepKind::kSentVoteRequest:
+      return id + " [" + last_entry(step) + "] sent " + type(step) + " request to " +
+             hex(step.message->to.value) + at_term;
+    case StepKind::kReceivedVoteReply:
+      return id + " received " + type(step) + (step.message->reject ? " rejection" : "") +
+             " from " + from(step) + at_term;
+    case StepKind::kCountedVotes:
+      return id + " has received " + number + " " + type(step) + " votes and " +
+             decimal(step.other_number) + " vote rejections";
+    case StepKind::kHigherTerm:
+      return other_term_text(step, "received", "higher");
+    case StepKind::kLowerTermIgnored:
+      return other_term_text(step, "ignored", "lower");
+    case StepKind::kLeaseHolds:
+      return vote_text(step, "ignored", "from") +
+             ": lease is not expired (remaining ticks: " + number + ")";
+    case StepKind::kCastVote:
+      return vote_text(step, "cast", "for");
+    case StepKind::kRejectedVote:
+      return vote_text(step, "rejected", "from");
+    case StepKind::kQuorumInactive:
+      return id + " stepped down to follower since quorum is not active";
+    case StepKind::kAppendRejected:
+      return append_rejected_text(step);
+    case StepKind::kRejectionReceived:
+      return rejection_received_text(step);
+    case StepKind::kProgressDecreased:
+      return id + " decreased progress of " + peer + " to " + progress_of(step);
+    case StepKind::kUnreachable:
+      return id + " failed to send message to " + peer + " because it is unreachable " +
+             progress_of(step);
+    case StepKind::kConflictFound:
+      return "found conflict at index " + number + " [existing term: " + decimal(step.term.value) +
+             ", conflicting term: " + decimal(step.other_term.value) + "]";
+    case StepKind::kUnstableReplaced:
+      return "replace the unstable entries from index " + number;
+    case StepKind::kUnstableMissing:
+      return "entry at index " + number + " missing from unstable log; ignoring";
+    case StepKind::kUnstableMismatch:
+      return mismatch_text(step);
+    case StepKind::kWriteOfOlderTerm:
+      return older_write_text(step);
+    case StepKind::kSnapshotSent:
+      return sent_snapshot_text(step);
+    case StepKind::kSnapshotPauses:
+      return id + " paused sending replication messages to " + peer + " " + progress_of(step);
+    case StepKind::kSnapshotRecovered:
+      return id + " recovered from needing snapshot, resumed sending replication messages to " +
+             peer + " " + progress_of(step);
+    case StepKind::kRestoreStarts:
+      return restore_text(step);
+    case StepKind::kRestored:
+      return restored_text(step);
+    case StepKind::kSnapshotHandled:
+      return snapshot_handled_text(step);
+    case StepKind::kConfigSwitched:
+      return id + " switched to configuration " + members(step);
+    case StepKind::kAutoLeave:
+      return "initiating automatic transition out of joint configuration " + members(step);
+    case StepKind::kConfChangeIgnored:
+      return ignored_change_text(step);
+    case StepKind::kNoLeaderForProposal:
+      return id + " no leader" + at_term + "; dropping proposal";
+    case StepKind::kForgetsLeader:
+      return id + " forgetting leader " + hex(step.core->leader().value) + at_term;
+    case StepKind::kForgetRefused:
+      return "ignoring MsgForgetLeader due to ReadOnlyLeaseBased";
     case StepKind::kTransferStarts:
+      return id + " [term " + term(step) + "] starts to transfer leadership to " + peer;
     case StepKind::kTimeoutNowAtOnce:
+      return id + " sends MsgTimeoutNow to " + peer + " immediately as " + peer +
+             " already has up-to-date log";
     case StepKind::kTimeoutNowReceived:
-      return leadership_line(step);
+      return id + " [term " + term(step) + "] received MsgTimeoutNow from " + from(step) +
+             " and starts an election to get leadership.";
   }
   return {};
 }

@@ -12,16 +12,12 @@ namespace interact {
 
 enum class Level { kDebug, kInfo, kWarn, kError, kFatal, kNone };
 
-std::string_view level_name(Level level);
+std::string level_name(Level level);
 // Ignores upper and lower case.
 std::optional<Level> level_named(std::string_view name);
 
-struct LogLine {
-  Level level = Level::kInfo;
-  std::string text;
-};
-
-LogLine log_line(const raft::Step& step);
+Level log_level_of(raft::StepKind kind);
+std::string log_text(const raft::Step& step);
 // Returns etcd's "newRaft" line for a core that has just been created.
 std::string new_core_text(const raft::NodeStatus& status, const raft::RawNode& node);
 

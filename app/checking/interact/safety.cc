@@ -2,14 +2,13 @@
 
 #include <algorithm>
 
+#include "app/checking/interact/format.h"
 #include "raft/node_name.h"
 
 namespace interact {
 namespace {
 
 using raft::node_name;
-
-std::string digits(std::uint64_t value) { return std::to_string(value); }
 
 constexpr raft::Term kUnknown{UINT64_MAX};
 
@@ -25,26 +24,26 @@ void SafetyBook::became_leader(raft::NodeId id, raft::Term term) {
   const auto [known, fresh] = leaders_.emplace(term, id);
   if (!fresh && known->second != id) {
     add("election-safety: " + node_name(known->second) + " and " + node_name(id) +
-        " both lead term " + digits(term.value));
+        " both lead term " + decimal(term.value));
   }
 }
 
 void SafetyBook::truncated_while_leading(raft::NodeId id, raft::Term term) {
   add("leader-append-only: " + node_name(id) + " removes entries while it leads term " +
-      digits(term.value));
+      decimal(term.value));
 }
 
 void SafetyBook::applied(raft::NodeId id, const raft::EntryPtr& entry) {
   const auto [known, fresh] = applied_.emplace(entry->index, std::pair(entry, id));
   if (!fresh && *known->second.first != *entry) {
     add("state-machine-safety: " + node_name(known->second.second) + " and " + node_name(id) +
-        " apply different entries at index " + digits(entry->index.value));
+        " apply different entries at index " + decimal(entry->index.value));
   }
 }
 
 void SafetyBook::applied_before_durable(raft::NodeId id, const raft::Entry& entry) {
-  add("durable-before-ack: " + node_name(id) + " applies entry " + digits(entry.index.value) +
-      " (term " + digits(entry.term.value) + ") before it is on its disk");
+  add("durable-before-ack: " + node_name(id) + " applies entry " + decimal(entry.index.value) +
+      " (term " + decimal(entry.term.value) + ") before it is on its disk");
 }
 
 void SafetyBook::look_at_commits(const NodeLook& node) {
@@ -58,7 +57,7 @@ void SafetyBook::look_at_commits(const NodeLook& node) {
       newly_committed_ = std::min(newly_committed_, i);
     } else if (!same(known->second.first, node.log.at(i))) {
       add("state-machine-safety: " + node_name(node.id) + " commits another entry at index " +
-          digits(i.value) + " than was committed before");
+          decimal(i.value) + " than was committed before");
     }
   }
 }
@@ -67,7 +66,7 @@ void SafetyBook::look_at_votes(const NodeLook& node) {
   raft::Term& highest = terms_[node.id];
   if (node.stored.term < highest) {
     add("monotonic: the stored term of " + node_name(node.id) + " falls from " +
-        digits(highest.value) + " to " + digits(node.stored.term.value));
+        decimal(highest.value) + " to " + decimal(node.stored.term.value));
   }
   highest = std::max(highest, node.stored.term);
   if (node.stored.vote == raft::kNoNode) return;
@@ -75,7 +74,7 @@ void SafetyBook::look_at_votes(const NodeLook& node) {
       votes_.emplace(std::pair(node.id, node.stored.term), node.stored.vote);
   if (!fresh && known->second != node.stored.vote) {
     add("vote-once: " + node_name(node.id) + " votes for " + node_name(known->second) + " and " +
-        node_name(node.stored.vote) + " in term " + digits(node.stored.term.value));
+        node_name(node.stored.vote) + " in term " + decimal(node.stored.term.value));
   }
 }
 
@@ -106,7 +105,7 @@ void SafetyBook::compare_logs(const NodeLook& a, const NodeLook& b) {
   for (; i >= first && i.value > 0; i = raft::previous_index(i)) {
     if (same(a.log.at(i), b.log.at(i))) continue;
     add("log-matching: the logs of " + node_name(a.id) + " and " + node_name(b.id) +
-        " differ at index " + digits(i.value) + " below an entry that they share");
+        " differ at index " + decimal(i.value) + " below an entry that they share");
     return;
   }
 }
@@ -122,8 +121,8 @@ void SafetyBook::look_at_leader(const NodeLook& node) {
     const auto& [index, commit] = *at;
     if (index < node.log.first_index() || commit.second > node.term) continue;
     if (node.log.contains(index) && same(node.log.at(index), commit.first)) continue;
-    add("leader-completeness: " + node_name(node.id) + " leads term " + digits(node.term.value) +
-        " without the committed entry " + digits(index.value));
+    add("leader-completeness: " + node_name(node.id) + " leads term " + decimal(node.term.value) +
+        " without the committed entry " + decimal(index.value));
     return;
   }
   if (!committed_.empty()) looked.complete = committed_.rbegin()->first;
