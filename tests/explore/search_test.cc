@@ -146,9 +146,9 @@ TEST(Search, SnapshotsArriveWhereACrashMayCome) {
       raft::Snapshot{{2}, {1}, {{{1}, {2}, {3}}, {}, {}, {}, false}, std::string(2, '\1')});
   Rules rules(bounds, {}, atlas);
   World world = rules.begin();
-  world.under_way[world.letters++] = atlas.number_of(message);
+  world.in_flight[world.messages++] = atlas.number_of(message);
   Next next;
-  ASSERT_TRUE(rules.make(world, {MoveKind::kDeliver, 2, world.under_way[0], 0}, next));
+  ASSERT_TRUE(rules.make(world, {MoveKind::kDeliver, 2, world.in_flight[0]}, next));
   for (int writes = 0; atlas.facts(next.world.members[2]).writes > 0 && writes < 9; ++writes) {
     world = next.world;
     bool offered = false;
@@ -156,7 +156,7 @@ TEST(Search, SnapshotsArriveWhereACrashMayCome) {
       offered = offered || (move.kind == MoveKind::kSync && move.node == 2);
     });
     ASSERT_TRUE(offered);
-    ASSERT_TRUE(rules.make(world, {MoveKind::kSync, 2, 0, 0}, next));
+    ASSERT_TRUE(rules.make(world, {MoveKind::kSync, 2}, next));
   }
   EXPECT_EQ(atlas.facts(next.world.members[2]).applied, 2);
 }

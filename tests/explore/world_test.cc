@@ -1,4 +1,4 @@
-// What lets a search leave things out: names that do not matter, letters that can do nothing more.
+// What lets a search leave things out: names that do not matter, messages that can do nothing more.
 #include <gtest/gtest.h>
 
 #include <map>
@@ -39,7 +39,7 @@ TEST(World, NodesThatChangePlacesAreTheSameWorld) {
   const auto after = [&](std::uint8_t candidate, std::uint8_t voter) {
     World world = rules.begin();
     Next next;
-    EXPECT_TRUE(rules.make(world, {MoveKind::kCampaign, candidate, 0, 0}, next));
+    EXPECT_TRUE(rules.make(world, {MoveKind::kCampaign, candidate}, next));
     world = next.world;
     std::uint64_t found = 0;
     rules.moves(world, [&](const Move& move) {
@@ -55,10 +55,10 @@ TEST(World, NodesThatChangePlacesAreTheSameWorld) {
   EXPECT_NE(after(0, 1), rules.fingerprint(world));
 }
 
-// Such a letter changes nothing at a member in any state in which it counts as spent.
-class SpentLetters : public testing::TestWithParam<bool> {};
+// Such a message changes nothing at a member in any state in which it counts as spent.
+class SpentMessages : public testing::TestWithParam<bool> {};
 
-TEST_P(SpentLetters, DoNothing) {
+TEST_P(SpentMessages, DoNothing) {
   Bounds bounds;
   bounds.entries = 1;
   bounds.pre_vote = GetParam();
@@ -72,18 +72,19 @@ TEST_P(SpentLetters, DoNothing) {
   });
   Desk desk(atlas);
   std::uint64_t spent = 0;
-  const std::uint64_t letters = atlas.letters();
+  const std::uint64_t messages = atlas.messages();
   for (const MemberNumber member : members) {
     const MemberFacts& facts = atlas.facts(member);
-    for (LetterNumber letter = 0; letter < letters; ++letter) {
-      if (atlas.letter(letter).to != facts.node || !rules.is_spent(atlas.letter(letter), facts)) {
+    for (MessageNumber message = 0; message < messages; ++message) {
+      if (atlas.message_facts(message).to != facts.node ||
+          !rules.is_spent(atlas.message_facts(message), facts)) {
         continue;
       }
       // Of a member that may yet crash the writes under way count, too.
-      const Deed& deed = desk.act(member, Act::kStep, letter, false);
-      const MemberFacts& after = atlas.facts(deed.next);
+      const Reaction& reaction = desk.act(member, MoveKind::kDeliver, message, false);
+      const MemberFacts& after = atlas.facts(reaction.next);
       ++spent;
-      EXPECT_EQ(deed.letters, 0);
+      EXPECT_EQ(reaction.messages, 0);
       EXPECT_EQ(after.role, facts.role);
       EXPECT_EQ(after.term, facts.term);
       EXPECT_EQ(after.log, facts.log);
@@ -95,7 +96,7 @@ TEST_P(SpentLetters, DoNothing) {
   EXPECT_GT(spent, 1000u);
 }
 
-INSTANTIATE_TEST_SUITE_P(PreVote, SpentLetters, testing::Bool());
+INSTANTIATE_TEST_SUITE_P(PreVote, SpentMessages, testing::Bool());
 
 }  // namespace
 }  // namespace explore

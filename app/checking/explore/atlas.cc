@@ -7,7 +7,6 @@
 #include <numeric>
 #include <utility>
 
-#include "raft/assert.h"
 #include "raft/conduct.h"
 
 namespace explore {
@@ -31,9 +30,7 @@ std::uint64_t sum_of(const std::string& bytes) { return XXH3_64bits(bytes.data()
 class Watch : public raft::Observer {
  public:
   explicit Watch(std::optional<Defence> wanted) : wanted_(wanted) {}
-  void observe(const raft::Event& event) override {
-    seen_ = seen_ || (wanted_ && defence_in(event) == wanted_);
-  }
+  void observe(const raft::Event& event) override { seen_ = seen_ || defence_in(event) == wanted_; }
   bool seen() const { return seen_; }
 
  private:
@@ -76,7 +73,6 @@ Atlas::Atlas(const Bounds& bounds, const Base& base, bool named)
       nowhere_(raft::MemoryStorage::with_voters({})),
       names_(all_namings(bounds.nodes)) {
   if (named) names_.resize(1);
-  stride_ = 8;
   while (stride_ < names_.size()) stride_ *= 2;
 }
 
@@ -120,120 +116,91 @@ MemberNumber Atlas::number_of(Member member, bool settled) {
   return number;
 }
 
-LetterNumber Atlas::number_of(const raft::Message& message) {
+MessageNumber Atlas::number_of(const raft::Message& message) {
   std::string bytes;
   raft::append_bytes(message, names_.front(), bytes);
   const Key key = key_of(bytes);
   const std::lock_guard lock(mutex_);
-  const auto known = letter_numbers_.find(key);
-  if (known != letter_numbers_.end()) return known->second;
+  const auto known = message_numbers_.find(key);
+  if (known != message_numbers_.end()) return known->second;
   std::vector<std::uint64_t> sums(stride_);
   for (std::size_t i = 0; i < names_.size(); ++i) {
     bytes.clear();
     raft::append_bytes(message, names_[i], bytes);
     sums[i] = sum_of(bytes);
   }
-  LetterFacts facts;
+  MessageFacts facts;
   facts.type = message.type;
   facts.from = small(message.from.value);
   facts.to = small(message.to.value);
   facts.term = base_.of(message.term);
   facts.index = base_.of(message.index);
   facts.reject = message.reject;
-  const auto number = static_cast<LetterNumber>(letters_.add(message));
-  letter_facts_.add(facts);
-  letter_sums_.add(sums.data(), sums.size());
-  letter_numbers_.emplace(key, number);
+  const auto number = static_cast<MessageNumber>(messages_.add(message));
+  message_facts_.add(facts);
+  message_sums_.add(sums.data(), sums.size());
+  message_numbers_.emplace(key, number);
   return number;
 }
 
-std::uint32_t Atlas::find_out(MemberNumber number, Act act, std::uint32_t with, bool settled) {
+std::uint32_t Atlas::find_out(MemberNumber number, MoveKind kind, std::uint32_t with,
+                              bool settled) {
   Watch watch(bounds_.refused);
   Member member = members_[number]->clone(bounds_.refused ? &watch : nullptr);
   Effects effects;
   effects.heeded = bounds_.ends;
-  bool done = true;
-  switch (act) {
-    case Act::kCampaign:
-      done = member.campaign(effects);
-      break;
-    case Act::kPropose:
-      done = member.propose(effects);
-      break;
-    case Act::kSync:
-      member.sync(effects);
-      break;
-    case Act::kCrash:
-      member.crash(effects);
-      break;
-    case Act::kSettle:
-      break;
-    case Act::kChange:
-      done = member.change({with}, effects);
-      break;
-    case Act::kTransfer:
-      done = member.transfer({with}, effects);
-      break;
-    case Act::kCompact:
-      done = member.compact(effects);
-      break;
-    case Act::kRead:
-      done = member.read(with, effects);
-      break;
-    case Act::kStep:
-      member.step(letters_[with], effects);
-      break;
-  }
+  const bool delivers = kind == MoveKind::kDeliver || kind == MoveKind::kDuplicate;
+  const bool done = member.act(kind, with, delivers ? &messages_[with] : nullptr, effects);
   while ((settled || bounds_.sure_disks) && member.writes() > 0) member.sync(effects);
-  Deed deed;
-  deed.defended = watch.seen();
-  deed.refused = !done;
-  deed.next = number_of(std::move(member), settled);
-  deed.broken = effects.broken ? small(static_cast<std::uint64_t>(*effects.broken) + 1) : 0;
+  Reaction reaction;
+  reaction.defended = watch.seen();
+  reaction.refused = !done;
+  reaction.next = number_of(std::move(member), settled);
+  reaction.broken = effects.broken ? small(static_cast<std::uint64_t>(*effects.broken) + 1) : 0;
   for (const raft::ReadState& read : effects.reads) {
     for (std::uint64_t which = 1; which <= kMostReads; ++which) {
       if (read.context != read_name(which)) continue;
       const unsigned answer = base_.of(read.index) + 1u;
-      deed.reads = static_cast<std::uint16_t>(deed.reads | answer << (4 * (which - 1)));
+      reaction.reads = static_cast<std::uint16_t>(reaction.reads | answer << (4 * (which - 1)));
     }
   }
-  std::vector<LetterNumber> sent;
+  std::vector<MessageNumber> sent;
   for (const raft::Message& message : effects.sent) sent.push_back(number_of(message));
-  deed.letters = static_cast<std::uint16_t>(sent.size());
+  reaction.messages = static_cast<std::uint16_t>(sent.size());
   const std::lock_guard lock(mutex_);
   if (!sent.empty()) {
-    deed.first_letter = static_cast<std::uint32_t>(sent_.add(sent.data(), sent.size()));
+    reaction.first_message = static_cast<std::uint32_t>(sent_.add(sent.data(), sent.size()));
   }
-  return static_cast<std::uint32_t>(deeds_.add(deed));
+  return static_cast<std::uint32_t>(reactions_.add(reaction));
 }
 
 std::uint64_t Atlas::bytes() const {
   constexpr std::uint64_t kMember = 3000;  // bytes per member, measured
-  return members_.size() * (kMember + stride_ * 8) + letters_.size() * (300 + stride_ * 8) +
-         deeds_.size() * sizeof(Deed) + sent_.size() * 4 + deed_numbers_.bytes();
+  return members_.size() * (kMember + stride_ * 8) + messages_.size() * (300 + stride_ * 8) +
+         reactions_.size() * sizeof(Reaction) + sent_.size() * 4 + reaction_numbers_.bytes();
 }
 
-const Deed& Desk::act(MemberNumber member, Act act, std::uint32_t with, bool settled) {
-  constexpr std::uint64_t kActs = 16;
-  const std::uint64_t what = with * kActs + static_cast<std::uint64_t>(act) + 1;
+const Reaction& Desk::act(MemberNumber member, MoveKind kind, std::uint32_t with, bool settled) {
+  constexpr std::uint64_t kKinds = 16;
+  const std::uint64_t what = with * kKinds + static_cast<std::uint64_t>(kind) + 1;
   const std::uint64_t key = std::uint64_t{member} << 32 | what << 1 | (settled ? 1 : 0);
   std::uint32_t number = known_.find(key);
-  if (number != NumberMap::kNone) return atlas_.deeds_[number];
+  if (number != NumberMap::kNone) return atlas_.reactions_[number];
   {
     const std::lock_guard lock(atlas_.mutex_);
-    number = atlas_.deed_numbers_.find(key);
+    number = atlas_.reaction_numbers_.find(key);
   }
   if (number == NumberMap::kNone) {
-    const std::uint32_t fresh = atlas_.find_out(member, act, with, settled);
+    const std::uint32_t fresh = atlas_.find_out(member, kind, with, settled);
     const std::lock_guard lock(atlas_.mutex_);
-    number = atlas_.deed_numbers_.find(key);
+    number = atlas_.reaction_numbers_.find(key);
     if (number == NumberMap::kNone) {
       number = fresh;
-      atlas_.deed_numbers_.insert(key, number);
+      atlas_.reaction_numbers_.insert(key, number);
     }
   }
   known_.insert(key, number);
-  return atlas_.deeds_[number];
+  return atlas_.reactions_[number];
 }
 
 }  // namespace explore

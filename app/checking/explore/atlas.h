@@ -1,9 +1,9 @@
-// The atlas stores each distinct member state and each distinct message (a "letter") once, and
-// gives it a number. So a cluster's state is only a few numbers. It also caches the result (a
-// "deed") of each act on a member state, since that does not depend on the other members. Several
-// threads share one atlas, each through its own Desk.
+// The atlas stores each distinct member state and each distinct message once, and numbers them. So
+// a cluster's state is only a few numbers. It also caches how a member state reacts to each move,
+// which does not depend on the other members. Threads share one atlas, each through its own Desk.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <memory>
@@ -18,21 +18,7 @@
 namespace explore {
 
 using MemberNumber = std::uint32_t;
-using LetterNumber = std::uint32_t;
-
-// An action on one member. The comments say what its argument is.
-enum class Act : std::uint32_t {
-  kCampaign,
-  kPropose,
-  kSync,
-  kCrash,
-  kSettle,
-  kChange,    // the node to add or remove
-  kTransfer,  // the transfer's target
-  kRead,      // the read's number, from 1
-  kCompact,
-  kStep,  // the letter to deliver
-};
+using MessageNumber = std::uint32_t;
 
 // A compact summary of a member's state. Indexes and terms count from the search's Base.
 struct MemberFacts {
@@ -55,7 +41,7 @@ struct MemberFacts {
   }
 };
 
-struct LetterFacts {
+struct MessageFacts {
   raft::MessageType type = raft::MessageType::kHup;
   std::uint8_t from = 0;
   std::uint8_t to = 0;
@@ -64,15 +50,15 @@ struct LetterFacts {
   bool reject = false;
 };
 
-// The result of an act.
-struct Deed {
+// What a move does to one member.
+struct Reaction {
   MemberNumber next = 0;
-  std::uint32_t first_letter = 0;  // where its letters start in Atlas::sent_
-  std::uint16_t letters = 0;
+  std::uint32_t first_message = 0;  // where its messages start in Atlas::sent_
+  std::uint16_t messages = 0;
   std::uint16_t reads = 0;  // four bits for each read: 1 + its read index; 0: not answered
   std::uint8_t broken = 0;  // 1 + the property; 0: none
   bool defended = false;    // the core refused something under the rule Bounds::refused
-  bool refused = false;     // the core refused the act
+  bool refused = false;     // the core refused the move
 };
 
 // A list whose elements never move, so one thread may read an element while another adds more.
@@ -82,16 +68,13 @@ class Shelf {
   const Value& operator[](std::size_t place) const {
     return chunks_[place >> kBits][place & kMask];
   }
-  const Value* at(std::size_t place) const { return &(*this)[place]; }
   std::size_t size() const { return size_; }
   // Adds `count` values next to each other, and returns the position of the first.
   std::size_t add(Value* values, std::size_t count) {
     if (size_ % kChunk + count > kChunk) size_ = (size_ / kChunk + 1) * kChunk;
     if ((size_ & kMask) == 0) chunks_[size_ >> kBits] = std::make_unique<Value[]>(kChunk);
     const std::size_t place = size_;
-    for (std::size_t i = 0; i < count; ++i) {
-      chunks_[(place + i) >> kBits][(place + i) & kMask] = std::move(values[i]);
-    }
+    std::move(values, values + count, &chunks_[place >> kBits][place & kMask]);
     size_ += count;
     return place;
   }
@@ -114,24 +97,25 @@ class Atlas {
   std::size_t namings() const { return names_.size(); }
   const std::vector<raft::NodeNames>& names() const { return names_; }
   const MemberFacts& facts(MemberNumber member) const { return facts_[member]; }
-  const LetterFacts& letter(LetterNumber letter) const { return letter_facts_[letter]; }
-  const raft::Message& message(LetterNumber letter) const { return letters_[letter]; }
+  const MessageFacts& message_facts(MessageNumber message) const { return message_facts_[message]; }
+  const raft::Message& message(MessageNumber message) const { return messages_[message]; }
   const Member& member(MemberNumber member) const { return *members_[member]; }
   // These two return one hash for each naming.
   const std::uint64_t* member_sums(MemberNumber member) const {
-    return member_sums_.at(member * stride_);
+    return &member_sums_[member * stride_];
   }
-  const std::uint64_t* letter_sums(LetterNumber letter) const {
-    return letter_sums_.at(letter * stride_);
+  const std::uint64_t* message_sums(MessageNumber message) const {
+    return &message_sums_[message * stride_];
   }
-  const LetterNumber* sent(const Deed& deed) const { return sent_.at(deed.first_letter); }
+  const MessageNumber* sent(const Reaction& reaction) const {
+    return &sent_[reaction.first_message];
+  }
 
   // These three return the number of a new member, of a copy of a running node, and of a message.
   MemberNumber booted(raft::NodeId node);
   MemberNumber going_on(const sim::Cluster& cluster, raft::NodeId node);
-  LetterNumber number_of(const raft::Message& message);
-  std::uint64_t members() const { return members_.size(); }
-  std::uint64_t letters() const { return letters_.size(); }
+  MessageNumber number_of(const raft::Message& message);
+  std::uint64_t messages() const { return messages_.size(); }
   std::uint64_t bytes() const;
 
  private:
@@ -145,9 +129,8 @@ class Atlas {
     std::size_t operator()(const Key& key) const { return key.low; }
   };
 
-  // Performs the act on a copy of the member, and returns the number of the Deed. `settled`: no
-  // more crashes can happen, so every write is durable at once.
-  std::uint32_t find_out(MemberNumber member, Act act, std::uint32_t with, bool settled);
+  // Makes the move on a copy of the member, and returns the number of the Reaction.
+  std::uint32_t find_out(MemberNumber member, MoveKind kind, std::uint32_t with, bool settled);
   MemberNumber number_of(Member member, bool settled);
   static Key key_of(const std::string& bytes);
 
@@ -155,27 +138,28 @@ class Atlas {
   const Base base_;
   const raft::MemoryStorage nowhere_;
   std::vector<raft::NodeNames> names_;
-  std::size_t stride_ = 1;  // hashes per member or letter: namings(), rounded up
+  std::size_t stride_ = 8;  // hashes per member or message: namings(), rounded up
   std::mutex mutex_;        // guards additions to everything below
   Shelf<std::unique_ptr<const Member>> members_;
   Shelf<MemberFacts> facts_;
   Shelf<std::uint64_t> member_sums_;
-  Shelf<raft::Message> letters_;
-  Shelf<LetterFacts> letter_facts_;
-  Shelf<std::uint64_t> letter_sums_;
-  Shelf<Deed> deeds_;
-  Shelf<LetterNumber> sent_;
+  Shelf<raft::Message> messages_;
+  Shelf<MessageFacts> message_facts_;
+  Shelf<std::uint64_t> message_sums_;
+  Shelf<Reaction> reactions_;
+  Shelf<MessageNumber> sent_;
   std::unordered_map<Key, MemberNumber, KeyHash> member_numbers_;
-  std::unordered_map<Key, LetterNumber, KeyHash> letter_numbers_;
-  NumberMap deed_numbers_;
+  std::unordered_map<Key, MessageNumber, KeyHash> message_numbers_;
+  NumberMap reaction_numbers_;
 };
 
-// One thread's access to the atlas. It caches deeds, so that most lookups need no lock.
+// One thread's access to the atlas. It caches reactions, so that most lookups need no lock.
 class Desk {
  public:
   explicit Desk(Atlas& atlas) : atlas_(atlas) {}
-  // `with` is the act's argument; see Act.
-  const Deed& act(MemberNumber member, Act act, std::uint32_t with, bool settled);
+  // `with` is the move's argument. `settled`: no more crashes can happen, so every write is durable
+  // at once.
+  const Reaction& act(MemberNumber member, MoveKind kind, std::uint32_t with, bool settled);
 
  private:
   Atlas& atlas_;

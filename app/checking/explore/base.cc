@@ -8,8 +8,6 @@ namespace {
 using raft::Index;
 using raft::Term;
 
-std::string number(Index index) { return std::to_string(index.value); }
-
 // Returns the term of an entry in the node's log, or of its last compacted entry.
 Term term_at(const sim::NodeView& node, Index index) {
   if (index.value == 0) return {};
@@ -30,8 +28,8 @@ Result<Base> base_of(session::Session& session) {
   }
   if (least < gone) {
     return Error{Code::kInvalidArgument,
-                 "a node lacks entries that others have compacted, up to entry " + number(gone) +
-                     ", and a search sends no snapshots"};
+                 "a node lacks entries that others have compacted, up to entry " +
+                     std::to_string(gone.value) + ", and a search sends no snapshots"};
   }
   Base base;
   const auto agree = [&](Index index) {

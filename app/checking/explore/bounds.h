@@ -1,5 +1,5 @@
-// The limits of a search. Within them it tries every order of events: each message may arrive at
-// any time, or never.
+// The moves of a search and their limits. Within the limits it tries every order of moves: each
+// message may arrive at any time, or never.
 #pragma once
 
 #include <cstdint>
@@ -9,6 +9,20 @@
 #include "raft/mistakes.h"
 
 namespace explore {
+
+// The comments say what the move's argument is, if it has one.
+enum class MoveKind : std::uint8_t {
+  kCampaign,
+  kPropose,
+  kSync,
+  kCrash,
+  kChange,    // the node to add or remove
+  kTransfer,  // the transfer's target
+  kRead,      // the read's number, from 1
+  kCompact,
+  kDeliver,    // the message
+  kDuplicate,  // the message
+};
 
 // A bit for each property.
 using Properties = std::uint32_t;

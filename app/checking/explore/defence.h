@@ -1,5 +1,5 @@
-// The rules under which a correct core refuses something unsafe. `goal refused` names one of them,
-// and they explain why an attack on the cluster failed.
+// The rules by which a correct core refuses something unsafe. A puzzle's `goal refused RULE` asks
+// the player to trigger one. Puzzles also name them to explain why a move did no harm.
 #pragma once
 
 #include <cstdint>
@@ -20,11 +20,11 @@ enum class Defence : std::uint8_t {
   kPreviousEntry,  // an append needs a matching previous entry
 };
 
-// "older-log", …
+// Finds a rule by its name in puzzles, such as "older-log".
 std::optional<Defence> defence_of(std::string_view name);
 std::span<const std::string_view> defence_names();
 
-// Returns the rule under which the event refuses something, or nullopt.
+// If the event reports a refusal, returns the rule that the core applied.
 std::optional<Defence> defence_in(const raft::Event& event);
 
 }  // namespace explore

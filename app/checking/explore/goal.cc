@@ -9,15 +9,6 @@
 namespace explore {
 namespace {
 
-class LogOf : public sim::LogView {
- public:
-  explicit LogOf(const Member& member) : member_(member) {}
-  raft::EntryPtr entry(raft::Index index) const override { return member_.core().entry(index); }
-
- private:
-  const Member& member_;
-};
-
 sim::RoleName role_of(const raft::NodeStatus& status) {
   if (status.is_learner) return sim::RoleName::kLearner;
   switch (status.soft_state.role) {
@@ -67,9 +58,11 @@ Status check_goal(const scenario::Predicate& goal) {
                                            "': it has cores and disks, no clients and no keys"};
 }
 
-struct Goal::Look {
-  explicit Look(const Member& member) : log(member) {}
-  LogOf log;
+struct Goal::Look : sim::LogView {
+  explicit Look(const Member& of) : member(of) {}
+  raft::EntryPtr entry(raft::Index index) const override { return member.core().entry(index); }
+
+  const Member& member;
   sim::NodeView node;
 };
 
@@ -99,7 +92,7 @@ const Goal::Look& Goal::look_at(MemberNumber number) {
   node.first = member.core().first_index();
   node.last = member.core().last_index();
   node.config = std::move(status.config);
-  node.log = &look->log;
+  node.log = look.get();
   node.rows = &kNoRows;
   for (auto& [peer, progress] : status.progress) {
     if (peer != status.id) node.progress.push_back({peer, std::move(progress), {}});
@@ -119,12 +112,12 @@ bool Goal::holds(const World& world) {
       view_.leader = node.id;
     }
   }
-  view_.messages.resize(world.letters);
-  for (std::uint16_t i = 0; i < world.letters; ++i) {
-    const raft::Message& letter = atlas_.message(world.under_way[i]);
-    view_.messages[i].type = raft::scenario_name(letter.type);
-    view_.messages[i].from = {letter.from, 0};
-    view_.messages[i].to = {letter.to, 0};
+  view_.messages.resize(world.messages);
+  for (std::uint16_t i = 0; i < world.messages; ++i) {
+    const raft::Message& sent = atlas_.message(world.in_flight[i]);
+    view_.messages[i].type = raft::scenario_name(sent.type);
+    view_.messages[i].from = {sent.from, 0};
+    view_.messages[i].to = {sent.to, 0};
   }
   return scenario::evaluate(predicate_, view_);
 }

@@ -5,6 +5,7 @@
 
 #include "app/checking/explore/same.h"
 #include "app/simulation/scenario/print.h"
+#include "raft/node_name.h"
 #include "raft/quorum.h"
 
 namespace explore {
@@ -52,13 +53,14 @@ Status Hand::move(const Step& step) {
     case MoveKind::kCampaign:
       return act(sim::Campaign{step.node});
     case MoveKind::kPropose:
-      return write(step.node);
+      return ask(step.node, sim::Operation::kPut, std::to_string(++writes_));
     case MoveKind::kChange:
       return change(step.other);
     case MoveKind::kTransfer:
       return act(sim::Transfer{step.other});
     case MoveKind::kRead:
-      return read(step.node);
+      RAFT_TRY(answer_clients());
+      return ask(step.node, sim::Operation::kGet, "");
     case MoveKind::kCompact:
       return act(sim::Compact{step.node, session_.view().node(step.node)->applied.value});
     case MoveKind::kSync:
@@ -76,24 +78,13 @@ Status Hand::move(const Step& step) {
   return ok();
 }
 
-Status Hand::write(raft::NodeId leader) {
+// A client sends a request about the key x to the leader, and it arrives.
+Status Hand::ask(raft::NodeId leader, sim::Operation operation, std::string value) {
   sim::Request request;
+  request.operation = operation;
   request.key = "x";
-  request.value = std::to_string(++writes_);
+  request.value = std::move(value);
   request.via = leader;
-  return ask(request);
-}
-
-Status Hand::read(raft::NodeId leader) {
-  RAFT_TRY(answer_clients());
-  sim::Request request;
-  request.operation = sim::Operation::kGet;
-  request.key = "x";
-  request.via = leader;
-  return ask(request);
-}
-
-Status Hand::ask(const sim::Request& request) {
   RAFT_TRY(act(request));
   const std::uint64_t client = session_.view().requests.back().client;
   return act(sim::Deliver{{0, "request", {{}, client}, {request.via, 0}, 1}});
@@ -139,9 +130,9 @@ Status Hand::deliver(const Step& step) {
     if (step.kind == MoveKind::kDuplicate) RAFT_TRY(act(sim::Duplicate{selector}));
     return act(sim::Deliver{selector});
   }
-  return Error{Code::kNotFound, "whole nodes did not send that " + selector.type + " of n" +
-                                    std::to_string(step.message.from.value) + " to n" +
-                                    std::to_string(step.message.to.value)};
+  return Error{Code::kNotFound, "whole nodes did not send that " + selector.type + " of " +
+                                    raft::node_name(step.message.from) + " to " +
+                                    raft::node_name(step.message.to)};
 }
 
 Status Hand::act(const sim::Command& command) {

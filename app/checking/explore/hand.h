@@ -31,9 +31,7 @@ class Hand {
 
  private:
   Status move(const Step& step);
-  Status write(raft::NodeId leader);
-  Status read(raft::NodeId leader);
-  Status ask(const sim::Request& request);
+  Status ask(raft::NodeId leader, sim::Operation operation, std::string value);
   Status change(raft::NodeId member);
   Status deliver(const Step& step);
   Status act(const sim::Command& command);

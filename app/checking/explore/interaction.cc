@@ -28,9 +28,7 @@ std::string nodes_line(const Bounds& bounds) {
 // Writes the commands for a schedule. It also runs them, to know which messages are in flight.
 class Writer {
  public:
-  explicit Writer(const Bounds& bounds) : bounds_(bounds), settled_(bounds.crashes == 0) {
-    say(nodes_line(bounds));
-  }
+  explicit Writer(const Bounds& bounds) : bounds_(bounds) { say(nodes_line(bounds)); }
 
   // Returns false if the step cannot be written as commands; problem() says why.
   bool make(const Step& step) {
@@ -81,7 +79,6 @@ class Writer {
     say("crash " + number(node));
     say("restart " + number(node));
     if (++crashes_ < bounds_.crashes) return true;
-    settled_ = true;
     for (std::uint64_t other = 1; other <= bounds_.nodes; ++other) settle({other});
     return true;
   }
@@ -102,7 +99,7 @@ class Writer {
   // Handles all Readies of the node. If no more crashes can happen, finishes its writes too.
   void settle(raft::NodeId node) {
     while (environment_.core(node).has_ready()) say("process-ready " + number(node));
-    if (!settled_ || !environment_.has_append_work(node)) return;
+    if (crashes_ < bounds_.crashes || !environment_.has_append_work(node)) return;
     say("process-append-thread " + number(node));
     settle(node);
   }
@@ -119,7 +116,6 @@ class Writer {
 
   const Bounds& bounds_;
   interact::Environment environment_;
-  bool settled_;
   std::uint64_t crashes_ = 0;
   std::string text_;
   std::string problem_;

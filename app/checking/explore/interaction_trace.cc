@@ -4,7 +4,6 @@
 #include <memory>
 #include <utility>
 
-#include "app/checking/checks/trace.h"
 #include "app/checking/interact/environment.h"
 #include "app/checking/interact/run.h"
 #include "app/checking/readers/trace_file.h"
@@ -13,15 +12,20 @@
 namespace explore {
 namespace {
 
+sim::Fact new_fact(sim::FactKind kind, raft::NodeId node) {
+  sim::Fact fact;
+  fact.kind = kind;
+  fact.node = node;
+  return fact;
+}
+
 class Recorder : public interact::Witness {
  public:
   std::string take() && { return std::move(text_); }
   void next_command() { at_.millis += 1000; }
 
   void began(const raft::RawNode& core, bool again) override {
-    sim::Fact fact;
-    fact.kind = again ? sim::FactKind::kRestart : sim::FactKind::kStart;
-    fact.node = core.status().id;
+    sim::Fact fact = new_fact(again ? sim::FactKind::kRestart : sim::FactKind::kStart, core.id());
     fact.base = raft::previous_index(core.first_index());
     fact.config = core.status().config;
     for (raft::Index i = core.first_index(); i <= core.last_index(); i = raft::next_index(i))
@@ -30,10 +34,7 @@ class Recorder : public interact::Witness {
   }
 
   void crashed(raft::NodeId node) override {
-    sim::Fact fact;
-    fact.kind = sim::FactKind::kCrash;
-    fact.node = node;
-    write(std::move(fact), nullptr);
+    write(new_fact(sim::FactKind::kCrash, node), nullptr);
   }
 
   void decided(raft::NodeId node, const raft::RawNode* core, const raft::Event& event) override {
@@ -49,9 +50,7 @@ class Recorder : public interact::Witness {
   }
 
   void stored(raft::NodeId node, const raft::HardState& state, raft::Index last) override {
-    sim::Fact fact;
-    fact.kind = sim::FactKind::kDurable;
-    fact.node = node;
+    sim::Fact fact = new_fact(sim::FactKind::kDurable, node);
     fact.core.index = last;
     fact.durable_term = state.term;
     fact.durable_vote = state.vote;
@@ -59,9 +58,7 @@ class Recorder : public interact::Witness {
   }
 
   void applied(raft::NodeId node, const std::vector<raft::EntryPtr>& entries) override {
-    sim::Fact fact;
-    fact.kind = sim::FactKind::kApply;
-    fact.node = node;
+    sim::Fact fact = new_fact(sim::FactKind::kApply, node);
     fact.entries = entries;
     fact.core.index = entries.back()->index;
     last_[node].applied = entries.back()->index;
@@ -77,9 +74,7 @@ class Recorder : public interact::Witness {
 
  private:
   void message(sim::FactKind kind, const interact::Envelope& envelope, raft::NodeId node) {
-    sim::Fact fact;
-    fact.kind = kind;
-    fact.node = node;
+    sim::Fact fact = new_fact(kind, node);
     fact.message = envelope.number;
     fact.message_type = raft::scenario_name(envelope.message.type);
     fact.from.node = envelope.message.from;
@@ -106,8 +101,7 @@ class Recorder : public interact::Witness {
     fact.commit = last.commit;
     fact.applied = last.applied;
     fact.last = last.last;
-    text_ += check::write_trace(fact);
-    if (text_.back() != '\n') text_ += '\n';
+    text_ += check::write_trace(fact) + "\n";
   }
 
   std::string text_;

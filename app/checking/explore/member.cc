@@ -168,47 +168,55 @@ bool Member::holds(Index index, Term term) const {
   return disk_.log.contains(index) && disk_.log.at(index)->term == term;
 }
 
-bool Member::campaign(Effects& out) {
+bool Member::checked(const std::function<Status()>& call, Effects& out) {
   const Before before = this->before();
-  const bool done = core_.campaign().has_value();
+  const bool done = call().has_value();
   drain(out);
   compare(before, out);
   return done;
 }
 
-bool Member::propose(Effects& out) {
-  const Before before = this->before();
-  const bool done = core_.propose(kWrite).has_value();
-  drain(out);
-  compare(before, out);
-  return done;
+bool Member::act(MoveKind kind, std::uint32_t with, const Message* message, Effects& out) {
+  switch (kind) {
+    case MoveKind::kCampaign:
+      return checked([&] { return core_.campaign(); }, out);
+    case MoveKind::kPropose:
+      return checked([&] { return core_.propose(kWrite); }, out);
+    case MoveKind::kChange:
+      return checked([&] { return propose_change({with}); }, out);
+    case MoveKind::kTransfer:
+      return checked([&] { return core_.transfer_leader({with}); }, out);
+    case MoveKind::kCompact:
+      return compact(out);
+    case MoveKind::kRead: {
+      const bool done = core_.read_index(read_name(with)).has_value();
+      drain(out);
+      return done;
+    }
+    case MoveKind::kSync:
+      if (writes() > 0) sync(out);
+      break;
+    case MoveKind::kCrash:
+      crash(out);
+      break;
+    case MoveKind::kDeliver:
+    case MoveKind::kDuplicate:
+      if (message->type == MessageType::kSnapshot) {
+        receive_snapshot(*message);
+      } else {
+        checked([&] { return core_.step(*message); }, out);  // a refused message still has arrived
+      }
+      break;
+  }
+  return true;
 }
 
-bool Member::change(NodeId member, Effects& out) {
-  const Before before = this->before();
-  const raft::ConfState members = core_.status().config;
+Status Member::propose_change(NodeId member) {
   raft::ConfChange change;
-  const bool votes = raft::is_voter(members, member);
+  const bool votes = raft::is_voter(core_.status().config, member);
   change.changes.push_back(
       {votes ? raft::ConfChangeType::kRemoveNode : raft::ConfChangeType::kAddNode, member});
-  const bool done = core_.propose_conf_change(change).has_value();
-  drain(out);
-  compare(before, out);
-  return done;
-}
-
-bool Member::transfer(NodeId to, Effects& out) {
-  const Before before = this->before();
-  const bool done = core_.transfer_leader(to).has_value();
-  drain(out);
-  compare(before, out);
-  return done;
-}
-
-bool Member::read(std::uint64_t number, Effects& out) {
-  const bool done = core_.read_index(read_name(number)).has_value();
-  drain(out);
-  return done;
+  return core_.propose_conf_change(change);
 }
 
 Index Member::answered() const {
@@ -221,20 +229,9 @@ Index Member::answered() const {
   return {};
 }
 
-void Member::step(const Message& message, Effects& out) {
-  if (message.type == MessageType::kSnapshot) return receive_snapshot(message);
-  const Before before = this->before();
-  (void)core_.step(message);  // a core may refuse a message
-  drain(out);
-  compare(before, out);
-}
-
 void Member::sync(Effects& out) {
-  const Before before = this->before();
   Host host{*this, out};
-  (void)driver_.finish_write(core_, host);  // this host never fails
-  drain(out);
-  compare(before, out);
+  checked([&] { return driver_.finish_write(core_, host); }, out);  // this host never fails
 }
 
 void Member::crash(Effects& out) {
@@ -333,14 +330,8 @@ void Member::voted(Term term, NodeId candidate, Effects& out) {
 }
 
 Member::Before Member::before() const {
-  Before out{core_.role(),
-             core_.term(),
-             core_.commit(),
-             applied_,
-             core_.last_index(),
-             core_.first_index(),
-             {},
-             {}};
+  Before out{core_.role(), core_.term(),       core_.commit(),
+             applied_,     core_.last_index(), core_.first_index()};
   if (out.role != raft::Role::kLeader) return out;
   for (Index i = core_.first_index(); i <= core_.last_index(); i = raft::next_index(i)) {
     out.log.push_back(term_at(i));

@@ -3,6 +3,7 @@
 // handles Readies until the core has no more.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -26,7 +27,7 @@ struct Effects {
   std::optional<check::Property> broken;
 };
 
-// Returns the context of a search's read. It is a letter, since servers use numbers.
+// Returns the context of a search's read: "a", "b", … It differs from the numbers that servers use.
 inline std::string read_name(std::uint64_t number) {
   return std::string(1, static_cast<char>('a' + number - 1));
 }
@@ -41,20 +42,11 @@ class Member {
   // `observer` receives the events of the copy's core until it crashes. It may be null.
   Member clone(raft::Observer* observer = nullptr) const;
 
-  // Each function that returns bool returns false if the core refused.
-  bool campaign(Effects& out);
-  bool propose(Effects& out);
-  // The leader proposes to remove the member, or to add it again.
-  bool change(raft::NodeId member, Effects& out);
-  bool transfer(raft::NodeId to, Effects& out);
-  bool read(std::uint64_t number, Effects& out);
-  // The leader proposes that all members compact their logs up to its applied index.
-  bool compact(Effects& out);
-  void step(const raft::Message& message, Effects& out);
+  // Makes the move, and returns false if the core refused. A delivery needs `message`; for the
+  // other kinds, `with` is the move's argument.
+  bool act(MoveKind kind, std::uint32_t with, const raft::Message* message, Effects& out);
   // The oldest write becomes durable. REQUIRES: writes() > 0.
   void sync(Effects& out);
-  // Loses all writes that are not durable, and restarts the core from the disk.
-  void crash(Effects& out);
 
   std::size_t writes() const { return driver_.pending().size(); }
   // True while a write with a snapshot is pending.
@@ -98,6 +90,14 @@ class Member {
   static Disk new_disk(const Bounds& bounds);
   raft::Config config() const;
   raft::RawNode start() const;
+  // The leader proposes to remove the member, or to add it again.
+  Status propose_change(raft::NodeId member);
+  // The leader proposes that all members compact their logs up to its applied index.
+  bool compact(Effects& out);
+  // Loses all writes that are not durable, and restarts the core from the disk.
+  void crash(Effects& out);
+  // Runs `call` on the core, handles the Readies, and checks how the state has changed.
+  bool checked(const std::function<Status()>& call, Effects& out);
   void drain(Effects& out);
   void start_write(raft::Ready& ready);
   void apply(const std::vector<raft::EntryPtr>& entries, Effects& out);
@@ -120,8 +120,8 @@ class Member {
     raft::Index applied;
     raft::Index last;
     raft::Index first;
-    std::vector<raft::Term> log;                                // only on a leader
-    std::vector<std::pair<raft::NodeId, raft::Index>> matches;  // only on a leader
+    std::vector<raft::Term> log{};                                // only on a leader
+    std::vector<std::pair<raft::NodeId, raft::Index>> matches{};  // only on a leader
   };
   Before before() const;
   void compare(const Before& before, Effects& out) const;

@@ -63,9 +63,9 @@ Status make_ready(session::Session& session, Bounds& bounds) {
       return impossible(raft::node_name(node.id) + " does not run");
   }
   const std::size_t under_way = session.view().messages.size();
-  if (under_way > kMostLetters / 2) {
+  if (under_way > kMostMessages / 2) {
     return impossible(std::to_string(under_way) + " messages are under way, and a search takes " +
-                      std::to_string(kMostLetters / 2));
+                      std::to_string(kMostMessages / 2));
   }
   return ok();
 }

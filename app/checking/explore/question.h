@@ -12,19 +12,6 @@
 
 namespace explore {
 
-enum class MoveKind : std::uint8_t {
-  kCampaign,
-  kPropose,
-  kSync,
-  kCrash,
-  kChange,
-  kTransfer,
-  kRead,
-  kCompact,
-  kDeliver,
-  kDuplicate,
-};
-
 // One move of a schedule.
 struct Step {
   MoveKind kind = MoveKind::kCampaign;

@@ -47,9 +47,9 @@ class Worlds {
                        std::uint32_t{world.answered_before} << 16);
     }
     words_.push_back(packed({world.crashes, world.duplicates, world.changes, world.transfers}) |
-                     std::uint32_t{world.letters} << 16 | std::uint32_t{world.writes} << 24 |
+                     std::uint32_t{world.messages} << 16 | std::uint32_t{world.writes} << 24 |
                      std::uint32_t{world.campaigns} << 28);
-    words_.insert(words_.end(), world.under_way.begin(), world.under_way.begin() + world.letters);
+    words_.insert(words_.end(), world.in_flight.begin(), world.in_flight.begin() + world.messages);
     ++count_;
   }
   // Copies one world from another list.
@@ -81,10 +81,10 @@ class Worlds {
     out.duplicates = counts >> 4 & 0xF;
     out.changes = counts >> 8 & 0xF;
     out.transfers = counts >> 12 & 0xF;
-    out.letters = counts >> 16 & 0xFF;
+    out.messages = counts >> 16 & 0xFF;
     out.writes = counts >> 24 & 0xF;
     out.campaigns = static_cast<std::uint8_t>(counts >> 28);
-    for (std::uint16_t i = 0; i < out.letters; ++i) out.under_way[i] = words_[at++];
+    for (std::uint16_t i = 0; i < out.messages; ++i) out.in_flight[i] = words_[at++];
   }
 
  private:
@@ -112,16 +112,20 @@ struct Candidate {
   bool is_new = false;
 };
 
+// The move that ends the search. It violates `broken`, or else it reaches the goal.
+struct Hit {
+  std::optional<check::Property> broken;
+  std::uint32_t before = 0;
+  std::uint16_t move = 0;
+};
+
 // The results of one batch.
 struct Findings {
   Worlds worlds;
   std::vector<Candidate> candidates;
   std::uint64_t tried = 0;
-  std::optional<check::Property> broken;
-  bool reached = false;      // the goal was reached
-  bool crowded = false;      // a world had more than kMostLetters in flight
-  std::uint32_t before = 0;  // the world and the move that led to `broken` or `reached`
-  std::uint16_t move = 0;
+  bool crowded = false;  // a world had more than kMostMessages in flight
+  std::optional<Hit> hit;
 };
 
 class Search {
@@ -142,17 +146,13 @@ class Search {
     const World first = begin();
     if (question_.until && goals_.front()->holds(first)) {
       out_.end = End::kReached;
-      return finish();
+      return out_;
     }
     seen_.add(rules_.front()->fingerprint(first));
     level_.emplace_back(bounds_).add(first);
     out_.survey.states = 1;
-    while (!level_.empty()) {
-      if (!expand()) return finish();
-      ++out_.survey.depth;
-    }
-    out_.end = End::kWhole;
-    return finish();
+    while (!level_.empty() && expand()) ++out_.survey.depth;
+    return out_;
   }
 
  private:
@@ -164,7 +164,7 @@ class Search {
   }
 
   // Makes a move of Question::made. Skips it if it is not possible here, such as the delivery of a
-  // spent letter.
+  // message that the search has dropped.
   void repeat(const Step& step, World& world) {
     Rules& rules = *rules_.front();
     std::optional<Move> found;
@@ -179,10 +179,10 @@ class Search {
     if (move.kind != step.kind || move.node + 1u != step.node.value) return false;
     if (carries(move.kind)) {
       // Whole nodes put other data into a snapshot, so compare only its type and sender.
-      const raft::Message& letter = atlas_.message(move.with);
-      const bool state = letter.type == raft::MessageType::kSnapshot;
-      return state ? step.message.type == letter.type && step.message.from == letter.from
-                   : same(letter, step.message);
+      const raft::Message& sent = atlas_.message(move.with);
+      const bool state = sent.type == raft::MessageType::kSnapshot;
+      return state ? step.message.type == sent.type && step.message.from == sent.from
+                   : same(sent, step.message);
     }
     return step.other.value == 0 || move.with == step.other.value;
   }
@@ -210,10 +210,10 @@ class Search {
       });
       for (const Findings& of : findings) {
         out_.survey.tried += of.tried;
-        if (!of.broken && !of.reached) continue;
-        out_.end = of.broken ? End::kBroken : End::kReached;
-        out_.broken = of.broken;
-        trace(of.before, of.move);
+        if (!of.hit) continue;
+        out_.end = of.hit->broken ? End::kBroken : End::kReached;
+        out_.broken = of.hit->broken;
+        trace(of.hit->before, of.hit->move);
         return false;
       }
       if (std::any_of(findings.begin(), findings.end(),
@@ -254,7 +254,7 @@ class Search {
     };
     std::vector<Result> results;
     std::uint32_t before = first;
-    for (std::size_t at = 0; at < batch.end() && !out.broken && !out.reached; ++before) {
+    for (std::size_t at = 0; at < batch.end() && !out.hit; ++before) {
       batch.read(at, world);
       std::uint16_t number = 0;
       std::size_t count = 0;
@@ -262,18 +262,10 @@ class Search {
         const std::uint16_t this_one = number++;
         if (count == results.size()) results.emplace_back();
         Result& result = results[count];
-        if (out.broken || out.reached || !rules.make(world, move, result.next)) return;
+        if (out.hit || !rules.make(world, move, result.next)) return;
         ++out.tried;
-        if (result.next.broken) {
-          out.broken = result.next.broken;
-          out.before = before;
-          out.move = this_one;
-          return;
-        }
-        if (result.next.defended) {
-          out.reached = true;
-          out.before = before;
-          out.move = this_one;
+        if (result.next.broken || result.next.defended) {
+          out.hit = Hit{result.next.broken, before, this_one};
           return;
         }
         out.crowded = out.crowded || result.next.crowded;
@@ -283,14 +275,12 @@ class Search {
         seen_.prepare(result.fingerprint);
         ++count;
       });
-      if (out.reached) return;
+      if (out.hit && !out.hit->broken) return;
       for (std::size_t i = 0; i < count; ++i) {
         const Result& result = results[i];
         if (seen_.has(result.fingerprint)) continue;
         if (question_.until && goals_[thread]->holds(result.next.world)) {
-          out.reached = true;
-          out.before = before;
-          out.move = result.move;
+          out.hit = Hit{out.hit ? out.hit->broken : std::nullopt, before, result.move};
           return;
         }
         out.candidates.push_back(
@@ -336,8 +326,6 @@ class Search {
     }
     return true;
   }
-
-  Outcome finish() { return std::move(out_); }
 
   // Rebuilds the schedule that ends with move `last` in world `before`.
   void trace(std::uint32_t before, std::uint16_t last) {

@@ -15,11 +15,7 @@ class Seen {
 
   bool has(std::uint64_t fingerprint) const {
     const Part& part = parts_[part_of(fingerprint)];
-    if (part.places.empty()) return false;
-    for (std::size_t i = part.first(fingerprint);; i = part.next(i)) {
-      if (part.places[i] == fingerprint) return true;
-      if (part.places[i] == 0) return false;
-    }
+    return !part.places.empty() && part.places[part.find(fingerprint)] != 0;
   }
   // Prefetches the memory that has() will read for this fingerprint.
   void prepare(std::uint64_t fingerprint) const {
@@ -31,10 +27,8 @@ class Seen {
     Part& part = parts_[part_of(fingerprint)];
     // Keep the table at most four fifths full.
     if (5 * (part.size + 1) > 4 * part.places.size()) part.grow();
-    std::size_t i = part.first(fingerprint);
-    for (; part.places[i] != 0; i = part.next(i)) {
-      if (part.places[i] == fingerprint) return false;
-    }
+    const std::size_t i = part.find(fingerprint);
+    if (part.places[i] != 0) return false;
     part.places[i] = fingerprint;
     ++part.size;
     return true;
@@ -55,19 +49,21 @@ class Seen {
     std::vector<std::uint64_t> places;  // 0: free
     std::size_t size = 0;
 
-    // The size is not a power of two, so that the table can grow by half. Hence scale, not mask.
+    // The size is not a power of two, so that the table can grow by half. So a mask won't do.
     std::size_t first(std::uint64_t fingerprint) const {
       return static_cast<std::size_t>((fingerprint & UINT32_MAX) * places.size() >> 32);
     }
-    std::size_t next(std::size_t i) const { return i + 1 == places.size() ? 0 : i + 1; }
+    // Returns the place of the fingerprint, or else the free place where it belongs.
+    std::size_t find(std::uint64_t fingerprint) const {
+      std::size_t i = first(fingerprint);
+      while (places[i] != fingerprint && places[i] != 0) i = i + 1 == places.size() ? 0 : i + 1;
+      return i;
+    }
     void grow() {
       const std::vector<std::uint64_t> before = std::move(places);
       places.assign(before.empty() ? 64 : before.size() + before.size() / 2, 0);
       for (const std::uint64_t fingerprint : before) {
-        if (fingerprint == 0) continue;
-        std::size_t i = first(fingerprint);
-        while (places[i] != 0) i = next(i);
-        places[i] = fingerprint;
+        if (fingerprint != 0) places[find(fingerprint)] = fingerprint;
       }
     }
   };

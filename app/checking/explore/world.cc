@@ -29,8 +29,7 @@ Rules::Rules(const Bounds& bounds, const Base& base, Atlas& atlas)
                                 Mistake::kMatchMayFall, Mistake::kTermLostOnRestart}) {
     heeds_old_news_ = heeds_old_news_ || bounds.mistakes.has(mistake);
   }
-  // Keep old letters if the goal is to see them refused, or if a node can lose its disk and with it
-  // its term.
+  // Old messages also matter if the goal is a refusal, or if a node can lose its stored term.
   heeds_old_news_ = heeds_old_news_ || bounds.refused || bounds.lost_disks;
 }
 
@@ -51,7 +50,7 @@ World Rules::begin(session::Session& from) {
   for (std::uint8_t node = 0; node < bounds_.nodes; ++node) look_at(world, node, {}, ignored);
   for (const sim::MessageView& message : from.view().messages) {
     if (message.message == nullptr || message.unwritten) continue;
-    world.under_way[world.letters++] = atlas_.number_of(*message.message);
+    world.in_flight[world.messages++] = atlas_.number_of(*message.message);
   }
   drop_spent(world);
   return world;
@@ -59,37 +58,12 @@ World Rules::begin(session::Session& from) {
 
 namespace {
 
-Act act_of(MoveKind kind) {
-  switch (kind) {
-    case MoveKind::kCampaign:
-      return Act::kCampaign;
-    case MoveKind::kPropose:
-      return Act::kPropose;
-    case MoveKind::kSync:
-      return Act::kSync;
-    case MoveKind::kCrash:
-      return Act::kCrash;
-    case MoveKind::kChange:
-      return Act::kChange;
-    case MoveKind::kTransfer:
-      return Act::kTransfer;
-    case MoveKind::kRead:
-      return Act::kRead;
-    case MoveKind::kCompact:
-      return Act::kCompact;
-    case MoveKind::kDeliver:
-    case MoveKind::kDuplicate:
-      return Act::kStep;
-  }
-  return Act::kStep;
-}
-
-void take_away(World& world, LetterNumber letter) {
-  const auto end = world.under_way.begin() + world.letters;
-  const auto found = std::find(world.under_way.begin(), end, letter);
+void take_away(World& world, MessageNumber message) {
+  const auto end = world.in_flight.begin() + world.messages;
+  const auto found = std::find(world.in_flight.begin(), end, message);
   if (found == end) return;
   std::copy(found + 1, end, found);
-  --world.letters;
+  --world.messages;
 }
 
 void count(World& world, MoveKind kind, const Bounds& bounds) {
@@ -106,10 +80,10 @@ void count(World& world, MoveKind kind, const Bounds& bounds) {
   }
 }
 
-// Copies a world, but skips the unused part of under_way.
+// Copies a world, but skips the unused part of in_flight.
 void copy(const World& from, World& to) {
-  constexpr std::size_t kHead = offsetof(World, under_way);
-  std::memcpy(static_cast<void*>(&to), &from, kHead + from.letters * sizeof(LetterNumber));
+  constexpr std::size_t kHead = offsetof(World, in_flight);
+  std::memcpy(static_cast<void*>(&to), &from, kHead + from.messages * sizeof(MessageNumber));
 }
 
 }  // namespace
@@ -118,11 +92,12 @@ bool Rules::make(const World& world, const Move& move, Next& out) {
   const bool is_crash = move.kind == MoveKind::kCrash;
   const bool last_crash = is_crash && world.crashes + 1u == bounds_.crashes;
   const bool settled = world.crashes == bounds_.crashes || last_crash;
-  const Act act = act_of(move.kind);
+  // The receiver cannot tell a duplicate from a delivery, so both share their cached reactions.
+  const MoveKind act = move.kind == MoveKind::kDuplicate ? MoveKind::kDeliver : move.kind;
   if (move.syncs == 0 && move.kind != MoveKind::kDeliver) {
-    const Deed& deed = desk_.act(world.members[move.node], act, move.with, settled);
-    const bool same = deed.next == world.members[move.node] && deed.letters == 0;
-    if (deed.refused || same) return false;
+    const Reaction& reaction = desk_.act(world.members[move.node], act, move.with, settled);
+    const bool same = reaction.next == world.members[move.node] && reaction.messages == 0;
+    if (reaction.refused || same) return false;
   }
   out.broken.reset();
   out.defended = false;
@@ -132,7 +107,7 @@ bool Rules::make(const World& world, const Move& move, Next& out) {
   copy(world, next);
   for (std::uint8_t i = 0; i < move.syncs; ++i) {
     const MemberNumber member = next.members[move.syncs_at];
-    take_over(next, move.syncs_at, desk_.act(member, Act::kSync, 0, false), out);
+    take_over(next, move.syncs_at, desk_.act(member, MoveKind::kSync, 0, false), out);
   }
   if (move.kind == MoveKind::kDeliver) take_away(next, move.with);
   count(next, move.kind, bounds_);
@@ -142,34 +117,34 @@ bool Rules::make(const World& world, const Move& move, Next& out) {
     // After the last crash no write can be lost, so finish them all.
     for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
       if (node == move.node) continue;
-      take_over(next, node, desk_.act(next.members[node], Act::kSettle, 0, true), out);
+      take_over(next, node, desk_.act(next.members[node], MoveKind::kSync, 0, true), out);
     }
   }
   drop_spent(next);
   return true;
 }
 
-void Rules::take_over(World& world, std::uint8_t node, const Deed& deed, Next& out) {
+void Rules::take_over(World& world, std::uint8_t node, const Reaction& reaction, Next& out) {
   const MemberFacts& before = atlas_.facts(world.members[node]);
-  world.members[node] = deed.next;
-  out.defended = out.defended || deed.defended;
-  if (deed.broken != 0) found(out, static_cast<Property>(deed.broken - 1));
-  out.crowded = out.crowded || world.letters + deed.letters > kMostLetters;
-  const LetterNumber* sent = deed.letters == 0 ? nullptr : atlas_.sent(deed);
-  for (std::uint16_t i = 0; i < deed.letters && !out.crowded; ++i) {
+  world.members[node] = reaction.next;
+  out.defended = out.defended || reaction.defended;
+  if (reaction.broken != 0) found(out, static_cast<Property>(reaction.broken - 1));
+  out.crowded = out.crowded || world.messages + reaction.messages > kMostMessages;
+  const MessageNumber* sent = reaction.messages == 0 ? nullptr : atlas_.sent(reaction);
+  for (std::uint16_t i = 0; i < reaction.messages && !out.crowded; ++i) {
     // A pre-vote does not raise the term, so it could be repeated forever. Keep only one copy.
-    const auto end = world.under_way.begin() + world.letters;
-    const bool again = bounds_.pre_vote && std::find(world.under_way.begin(), end, sent[i]) != end;
-    if (!again) world.under_way[world.letters++] = sent[i];
+    const auto end = world.in_flight.begin() + world.messages;
+    const bool again = bounds_.pre_vote && std::find(world.in_flight.begin(), end, sent[i]) != end;
+    if (!again) world.in_flight[world.messages++] = sent[i];
   }
   look_at(world, node, before, out);
-  if (deed.reads != 0) look_at_reads(world, deed, out);
+  if (reaction.reads != 0) look_at_reads(world, reaction, out);
 }
 
 // A read must see every write that was answered before it began (thesis section 6.4).
-void Rules::look_at_reads(const World& world, const Deed& deed, Next& out) const {
+void Rules::look_at_reads(const World& world, const Reaction& reaction, Next& out) const {
   for (std::uint64_t read = 0; read < world.reads; ++read) {
-    const std::uint64_t answer = nibble(deed.reads, read);
+    const std::uint64_t answer = nibble(reaction.reads, read);
     if (answer != 0 && answer - 1 < nibble(world.answered_before, read)) {
       found(out, Property::kLinearizability);
     }
@@ -231,32 +206,32 @@ void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, 
 
 // This relies on two facts: a member's term never falls below its stored term, and it campaigns at
 // most once in a term.
-bool Rules::is_spent(const LetterFacts& letter, const MemberFacts& to) const {
-  if (letter.term > to.durable_term || letter.term == 0) return false;
-  if (letter.term < to.durable_term) {
+bool Rules::is_spent(const MessageFacts& message, const MemberFacts& to) const {
+  if (message.term > to.durable_term || message.term == 0) return false;
+  if (message.term < to.durable_term) {
     // With pre-vote, the member answers these, and so the sender learns the newer term.
-    const bool has_answer = letter.type == MessageType::kAppend ||
-                            letter.type == MessageType::kHeartbeat ||
-                            letter.type == MessageType::kPreVote;
+    const bool has_answer = message.type == MessageType::kAppend ||
+                            message.type == MessageType::kHeartbeat ||
+                            message.type == MessageType::kPreVote;
     return !bounds_.pre_vote || !has_answer;
   }
-  if (letter.type == MessageType::kVoteReply) return to.role != Role::kCandidate;
-  if (letter.type != MessageType::kAppendReply) return false;
+  if (message.type == MessageType::kVoteReply) return to.role != Role::kCandidate;
+  if (message.type != MessageType::kAppendReply) return false;
   if (to.role != Role::kLeader) return to.role == Role::kFollower;
-  return !letter.reject && letter.index < to.match[letter.from - 1];
+  return !message.reject && message.index < to.match[message.from - 1];
 }
 
 void Rules::drop_spent(World& world) const {
   if (heeds_old_news_) return;
   std::uint16_t kept = 0;
-  for (std::uint16_t i = 0; i < world.letters; ++i) {
-    const LetterNumber letter = world.under_way[i];
-    const LetterFacts& facts = atlas_.letter(letter);
+  for (std::uint16_t i = 0; i < world.messages; ++i) {
+    const MessageNumber message = world.in_flight[i];
+    const MessageFacts& facts = atlas_.message_facts(message);
     if (!is_spent(facts, atlas_.facts(world.members[facts.to - 1]))) {
-      world.under_way[kept++] = letter;
+      world.in_flight[kept++] = message;
     }
   }
-  world.letters = kept;
+  world.messages = kept;
 }
 
 bool Rules::leads_newest(const World& world, std::uint8_t node) const {
@@ -284,7 +259,7 @@ std::uint64_t Rules::fingerprint_of(const World& world) const {
   for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
     add(atlas_.member_sums(world.members[node]));
   }
-  for (std::uint16_t i = 0; i < world.letters; ++i) add(atlas_.letter_sums(world.under_way[i]));
+  for (std::uint16_t i = 0; i < world.messages; ++i) add(atlas_.message_sums(world.in_flight[i]));
   for (std::uint64_t term = 1; term <= most_terms_; ++term) {
     const std::uint64_t leader = nibble(world.leaders, term);
     if (leader == 0) continue;

@@ -13,7 +13,7 @@
 
 namespace explore {
 
-inline constexpr std::size_t kMostLetters = 120;
+inline constexpr std::size_t kMostMessages = 120;
 
 struct World {
   std::array<MemberNumber, kMostNodes> members{};
@@ -33,17 +33,16 @@ struct World {
   std::uint8_t reads = 0;
   std::uint16_t answered_before = 0;
   std::uint8_t answered = 0;  // index of the last client write that was answered
-  std::uint16_t letters = 0;
-  std::array<LetterNumber, kMostLetters> under_way{};
+  std::uint16_t messages = 0;
+  std::array<MessageNumber, kMostMessages> in_flight{};
 };
 
 struct Move {
   MoveKind kind = MoveKind::kCampaign;
-  std::uint8_t node = 0;    // the member's position, from 0
-  std::uint32_t with = 0;   // the act's argument; see Act
-  std::uint16_t place = 0;  // the letter's position in under_way
+  std::uint8_t node = 0;   // the member's position, from 0
+  std::uint32_t with = 0;  // the argument; see MoveKind
   // Before the move, this many writes of member `syncs_at` become durable. That member either sent
-  // the letter, which waits for those writes, or is about to crash.
+  // the message, which waits for those writes, or is about to crash.
   std::uint8_t syncs = 0;
   std::uint8_t syncs_at = 0;
 };
@@ -54,7 +53,7 @@ struct Next {
   std::optional<check::Property> broken;
   bool defended = false;  // a core refused something under the rule Bounds::refused
   bool outside = false;   // a log is longer than the bounds allow
-  bool crowded = false;   // more than kMostLetters are in flight
+  bool crowded = false;   // more than kMostMessages are in flight
 };
 
 class Rules {
@@ -65,26 +64,26 @@ class Rules {
   // Returns the world at the current moment of the run.
   World begin(session::Session& from);
   // Calls `take` for each possible move, always in the same order. To save states, a follower's
-  // write finishes only together with a move that depends on it: the delivery of a waiting letter,
+  // write finishes only together with a move that depends on it: the delivery of a waiting message,
   // or a crash. For other roles, and for a follower with entries to apply, it is a separate move.
   template <class Take>
   void moves(const World& world, const Take& take) {
     for (std::uint8_t node = 0; node < bounds_.nodes; ++node) own_moves(world, node, take);
-    for (std::uint16_t i = 0; i < world.letters; ++i) {
-      const LetterNumber letter = world.under_way[i];
-      const auto begin = world.under_way.begin();
-      if (std::find(begin, begin + i, letter) != begin + i) continue;
-      const auto to = static_cast<std::uint8_t>(atlas_.letter(letter).to - 1);
-      take(Move{MoveKind::kDeliver, to, letter, i});
-      if (world.duplicates < bounds_.duplicates) take(Move{MoveKind::kDuplicate, to, letter, i});
+    for (std::uint16_t i = 0; i < world.messages; ++i) {
+      const MessageNumber message = world.in_flight[i];
+      const auto begin = world.in_flight.begin();
+      if (std::find(begin, begin + i, message) != begin + i) continue;
+      const auto to = static_cast<std::uint8_t>(atlas_.message_facts(message).to - 1);
+      take(Move{MoveKind::kDeliver, to, message});
+      if (world.duplicates < bounds_.duplicates) take(Move{MoveKind::kDuplicate, to, message});
     }
   }
   // Returns false if the move is refused or changes nothing.
   bool make(const World& world, const Move& move, Next& out);
   // Worlds that differ only in node ids have the same fingerprint.
   std::uint64_t fingerprint(const World& world) const;
-  // True if the letter can never have an effect on that member again.
-  bool is_spent(const LetterFacts& letter, const MemberFacts& to) const;
+  // True if the message can never have an effect on that member again.
+  bool is_spent(const MessageFacts& message, const MemberFacts& to) const;
 
  private:
   template <class Take>
@@ -93,47 +92,47 @@ class Rules {
     const bool leads = facts.role == raft::Role::kLeader && !facts.halted;
     const bool may_campaign = bounds_.campaigns == 0 || world.campaigns < bounds_.campaigns;
     if (!leads && !facts.halted && facts.term < most_terms_ && may_campaign) {
-      take(Move{MoveKind::kCampaign, node, 0, 0});
+      take(Move{MoveKind::kCampaign, node});
     }
     if (leads && facts.last < most_entries_) {
       if (world.writes < bounds_.writes) {
-        take(Move{MoveKind::kPropose, node, 0, 0});
+        take(Move{MoveKind::kPropose, node});
       }
-      if (world.compactions < bounds_.compactions) take(Move{MoveKind::kCompact, node, 0, 0});
+      if (world.compactions < bounds_.compactions) take(Move{MoveKind::kCompact, node});
       if (world.changes < bounds_.changes && leads_newest(world, node)) {
         for (std::uint32_t of = 1; of <= bounds_.nodes; ++of) {
-          take(Move{MoveKind::kChange, node, of, 0});
+          take(Move{MoveKind::kChange, node, of});
         }
       }
     }
     if (leads && world.transfers < bounds_.transfers && leads_newest(world, node)) {
       for (std::uint32_t to = 1; to <= bounds_.nodes; ++to) {
-        if (to != node + 1u) take(Move{MoveKind::kTransfer, node, to, 0});
+        if (to != node + 1u) take(Move{MoveKind::kTransfer, node, to});
       }
     }
     if (leads && world.reads < bounds_.reads) {
-      take(Move{MoveKind::kRead, node, world.reads + 1u, 0});
+      take(Move{MoveKind::kRead, node, world.reads + 1u});
     }
     if (facts.writes > 0) write_moves(world, node, take);
-    if (world.crashes < bounds_.crashes) take(Move{MoveKind::kCrash, node, 0, 0});
+    if (world.crashes < bounds_.crashes) take(Move{MoveKind::kCrash, node});
   }
   template <class Take>
   void write_moves(const World& world, std::uint8_t node, const Take& take) {
     const MemberFacts& facts = atlas_.facts(world.members[node]);
     if (bounds_.each_sync || facts.role != raft::Role::kFollower || facts.commit > facts.applied ||
         facts.receives_state) {
-      return take(Move{MoveKind::kSync, node, 0, 0});
+      return take(Move{MoveKind::kSync, node});
     }
     MemberNumber member = world.members[node];
     for (std::uint8_t syncs = 1; syncs <= facts.writes; ++syncs) {
-      const Deed& deed = desk_.act(member, Act::kSync, 0, false);
-      for (std::uint16_t i = 0; i < deed.letters; ++i) {
-        const LetterNumber letter = atlas_.sent(deed)[i];
-        const auto to = static_cast<std::uint8_t>(atlas_.letter(letter).to - 1);
-        take(Move{MoveKind::kDeliver, to, letter, 0, syncs, node});
+      const Reaction& reaction = desk_.act(member, MoveKind::kSync, 0, false);
+      for (std::uint16_t i = 0; i < reaction.messages; ++i) {
+        const MessageNumber message = atlas_.sent(reaction)[i];
+        const auto to = static_cast<std::uint8_t>(atlas_.message_facts(message).to - 1);
+        take(Move{MoveKind::kDeliver, to, message, syncs, node});
       }
-      if (world.crashes < bounds_.crashes) take(Move{MoveKind::kCrash, node, 0, 0, syncs, node});
-      member = deed.next;
+      if (world.crashes < bounds_.crashes) take(Move{MoveKind::kCrash, node, 0, syncs, node});
+      member = reaction.next;
     }
   }
   // True if no node leads a higher term. Changes and transfers go only to the newest leader.
@@ -143,9 +142,9 @@ class Rules {
   void found(Next& out, check::Property property) const {
     if (!out.broken && (bounds_.ends & only(property)) != 0) out.broken = property;
   }
-  void take_over(World& world, std::uint8_t node, const Deed& deed, Next& out);
+  void take_over(World& world, std::uint8_t node, const Reaction& reaction, Next& out);
   void look_at(World& world, std::uint8_t node, const MemberFacts& before, Next& out) const;
-  void look_at_reads(const World& world, const Deed& deed, Next& out) const;
+  void look_at_reads(const World& world, const Reaction& reaction, Next& out) const;
   void drop_spent(World& world) const;
 
   const Bounds& bounds_;
@@ -153,7 +152,7 @@ class Rules {
   Desk desk_;
   std::uint64_t most_terms_ = 0;  // counted from the base
   std::uint64_t most_entries_ = 0;
-  bool heeds_old_news_ = false;  // old letters can matter, so none is dropped
+  bool heeds_old_news_ = false;  // old messages can matter, so none is dropped
 };
 
 }  // namespace explore
