@@ -1,7 +1,10 @@
 #include "app/front_ends/cli/arguments.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 
+#include "app/front_ends/cli/output.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/link.h"
 #include "app/support/characters/meant.h"
@@ -11,14 +14,13 @@ namespace cli {
 namespace {
 
 Error unknown_option(const CommandSpec& command, const std::string& name) {
-  std::string message = "there is no option " + name;
-  const std::string_view near = nearest_option(command, name);
-  if (!near.empty()) message += "; did you mean " + std::string(near) + "?";
-  return usage_error(std::move(message));
+  std::vector<std::string_view> names;
+  for (const OptionSpec& option : command.options) names.push_back(option.name);
+  return usage_error("there is no option " + name + did_you_mean(name, names));
 }
 
-// What a word processor has made of a command line that was kept in it: a shell hands on its dashes
-// as they are. Empty: nothing.
+// Word processors turn "--" into a long dash, which shells pass on unchanged. Returns the error
+// message if the word is such an option, and else "".
 std::string other_dash(const CommandSpec& command, const std::string& word) {
   const characters::Meant first = characters::meant_by(characters::character_at(word, 0).code);
   if (first.ascii != "-") return {};
@@ -31,7 +33,7 @@ std::string other_dash(const CommandSpec& command, const std::string& word) {
 
 std::string count_text(const CommandSpec& command, std::size_t given) {
   return "expected " + (command.usage.empty() ? "no argument" : std::string(command.usage)) +
-         ", found " + std::to_string(given) + (given == 1 ? " argument" : " arguments");
+         ", found " + counted(given, "argument");
 }
 
 }  // namespace
@@ -72,8 +74,8 @@ Result<Arguments> Arguments::parse(const CommandSpec& command,
       return usage_error(name + " needs a value, " + std::string(option->value));
     }
     if (name == "--disk") {
-      // Two words: what kind of disk, and where.
-      if (value != "files") return usage_error("--disk expects files DIR, found '" + value + "'");
+      // This option takes two words: the kind of disk, and the folder.
+      if (value != "files") return bad_value(name, "files DIR", value);
       if (i + 1 >= words.size()) return usage_error("--disk=files needs a folder behind it");
       value = words[++i];
     }
@@ -92,12 +94,41 @@ std::optional<std::string> Arguments::value(std::string_view option) const {
   return found->second;
 }
 
-Result<std::optional<std::uint64_t>> Arguments::number(std::string_view option) const {
+Result<Arguments::Number> Arguments::number(const std::string& option) const {
   const auto text = value(option);
-  if (!text) return std::optional<std::uint64_t>();
-  const auto number = scenario::to_number(*text);
-  if (number) return number;
-  return usage_error(std::string(option) + " expects a number, found '" + *text + "'");
+  if (!text) return Number();
+  if (const auto number = scenario::to_number(*text)) return number;
+  return bad_value(option, "a number", *text);
+}
+
+Result<Arguments::Number> Arguments::number(const std::string& option, std::uint64_t least,
+                                            std::uint64_t most, const std::string& unit) const {
+  RAFT_TRY_ASSIGN(const Number given, number(option));
+  if (!given || (*given >= least && *given <= most)) return given;
+  return bad_value(option, std::to_string(least) + " to " + std::to_string(most) + unit,
+                   std::to_string(*given));
+}
+
+Result<std::string> Arguments::path(const std::string& option, const std::string& kind) const {
+  if (value(option) == "") return usage_error(option + " expects the name of a " + kind);
+  return value(option).value_or("");
+}
+
+Result<std::string> Arguments::language(const std::string& usual) const {
+  const std::string name = value("--lang").value_or(usual);
+  if (name == "en" || name == "zh") return name;
+  return bad_value("--lang", "en or zh", name);
+}
+
+Result<PixelSize> Arguments::size(PixelSize usual, std::uint64_t most,
+                                  const std::string& example) const {
+  const auto text = value("--size");
+  if (!text) return usual;
+  const auto [width, height] = number_pair(*text, "x").value_or(std::pair(0, 0));
+  if (width == 0 || height == 0 || width > most || height > most) {
+    return bad_value("--size", "WxH in pixels, such as " + example, *text);
+  }
+  return PixelSize{static_cast<int>(width), static_cast<int>(height)};
 }
 
 Result<std::optional<raft::Mistake>> Arguments::mistake() const {
@@ -108,36 +139,36 @@ Result<std::optional<raft::Mistake>> Arguments::mistake() const {
   for (std::uint8_t i = 0; i < raft::kMistakes; ++i) {
     names.push_back(raft::mistake_name(static_cast<raft::Mistake>(i)));
   }
-  const std::string_view near = scenario::nearest_word(*name, names);
-  return Error{Code::kInvalidArgument,
-               "there is no mistake '" + *name + "'" +
-                   (near.empty() ? "" : "; did you mean " + std::string(near) + "?")};
+  return usage_error("there is no mistake '" + *name + "'" + did_you_mean(*name, names));
 }
 
 Result<session::Target> Arguments::target() const {
   const auto text = value("--at");
   if (!text && !rest_.empty() && session::is_link(rest_.front())) {
-    // What is wrong with it is told by whoever opens it.
+    // A damaged link is reported later, when the command opens it.
     if (const auto linked = session::read_link(rest_.front())) return linked->target;
   }
   if (!text) return session::Target{session::AtEnd{}};
-  return session::parse_target(*text);
+  return or_usage_error(session::parse_target(*text));
 }
 
-std::optional<PixelSize> to_pixel_size(std::string_view text, std::uint64_t most) {
-  const std::size_t cross = text.find('x');
-  if (cross == std::string_view::npos) return std::nullopt;
-  const std::uint64_t width = scenario::to_number(text.substr(0, cross)).value_or(0);
-  const std::uint64_t height = scenario::to_number(text.substr(cross + 1)).value_or(0);
-  if (width == 0 || height == 0 || width > most || height > most) return std::nullopt;
-  return PixelSize{static_cast<int>(width), static_cast<int>(height)};
+std::optional<std::pair<std::uint64_t, std::uint64_t>> number_pair(std::string_view text,
+                                                                   std::string_view between) {
+  const std::size_t middle = text.find(between);
+  if (middle == std::string_view::npos) return std::nullopt;
+  const auto left = scenario::to_number(text.substr(0, middle));
+  const auto right = scenario::to_number(text.substr(middle + between.size()));
+  if (!left || !right) return std::nullopt;
+  return std::pair(*left, *right);
 }
 
-Error usage_error(std::string message) { return {Code::kInvalidArgument, std::move(message)}; }
+std::uint64_t core_count() {
+  return static_cast<std::uint64_t>(std::max(::sysconf(_SC_NPROCESSORS_ONLN), 1L));
+}
 
 Error bad_value(std::string_view option, std::string_view expects, const std::string& value) {
-  return {Code::kInvalidArgument,
-          std::string(option) + " expects " + std::string(expects) + ", found '" + value + "'"};
+  return usage_error(std::string(option) + " expects " + std::string(expects) + ", found '" +
+                     value + "'");
 }
 
 }  // namespace cli

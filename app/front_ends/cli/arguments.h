@@ -1,4 +1,4 @@
-// The words behind a command, sorted into options and the rest by the table of options.h.
+// Splits the words after a command into options and other arguments, using the table in options.h.
 #pragma once
 
 #include <cstdint>
@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "app/front_ends/cli/options.h"
@@ -14,21 +15,34 @@
 
 namespace cli {
 
+struct PixelSize {
+  int width = 0;
+  int height = 0;
+};
+
 class Arguments {
  public:
-  // Errors: kInvalidArgument, a sentence that names the word at fault and what would be right.
+  // Errors: kInvalidArgument. The message names the wrong word and says what is expected.
   static Result<Arguments> parse(const CommandSpec& command, const std::vector<std::string>& words);
 
   bool wants_help() const { return help_; }
   bool has(std::string_view option) const { return options_.count(std::string(option)) != 0; }
-  // The option's value; nullopt: it was not given.
   std::optional<std::string> value(std::string_view option) const;
   const std::vector<std::string>& rest() const { return rest_; }
 
-  // Values with a meaning. Errors: kInvalidArgument, naming option and value.
-  Result<std::optional<std::uint64_t>> number(std::string_view option) const;
-  Result<std::optional<raft::Mistake>> mistake() const;  // of --mistake
-  // Of --at; without it the moment of a link, and the end of a file.
+  // These parse an option's value. Errors: kInvalidArgument, naming the option and the value.
+  using Number = std::optional<std::uint64_t>;
+  Result<Number> number(const std::string& option) const;
+  // `unit` follows the range in the error message: " ticks".
+  Result<Number> number(const std::string& option, std::uint64_t least, std::uint64_t most,
+                        const std::string& unit) const;
+  // Returns "" if the option is not given. `kind` is "file" or "folder".
+  Result<std::string> path(const std::string& option, const std::string& kind) const;
+  Result<std::optional<raft::Mistake>> mistake() const;
+  Result<std::string> language(const std::string& usual) const;
+  // Reads --size WxH. Both numbers must be between 1 and `most`.
+  Result<PixelSize> size(PixelSize usual, std::uint64_t most, const std::string& example) const;
+  // Reads --at. The default is the moment of a link, or the end of a file.
   Result<session::Target> target() const;
 
  private:
@@ -37,18 +51,31 @@ class Arguments {
   bool help_ = false;
 };
 
-struct PixelSize {
-  int width = 0;
-  int height = 0;
-};
+// Parses two numbers with `between` in the middle, such as "3..7".
+std::optional<std::pair<std::uint64_t, std::uint64_t>> number_pair(std::string_view text,
+                                                                   std::string_view between);
+// The default for --jobs.
+std::uint64_t core_count();
 
-// Reads "WxH". Returns nullopt unless both numbers are between 1 and `most`.
-std::optional<PixelSize> to_pixel_size(std::string_view text, std::uint64_t most);
+// A handler that returns one of these errors ends with Exit::kUsage or Exit::kFile.
+inline Error usage_error(std::string message) {
+  return {Code::kInvalidArgument, std::move(message)};
+}
+inline Error file_error(std::string message) { return {Code::kIo, std::move(message)}; }
 
-// Returns an error with the code kInvalidArgument.
-Error usage_error(std::string message);
+// These two keep a value, and turn any error into their kind. `prefix` goes before its message.
+template <class T>
+Result<T> or_usage_error(Result<T> result, const std::string& prefix = "") {
+  if (result) return result;
+  return usage_error(prefix + result.error().message);
+}
+template <class T>
+Result<T> or_file_error(Result<T> result, const std::string& prefix = "") {
+  if (result) return result;
+  return file_error(prefix + result.error().message);
+}
 
-// kInvalidArgument: "OPTION expects EXPECTS, found 'VALUE'".
+// The usage error "OPTION expects EXPECTS, found 'VALUE'".
 Error bad_value(std::string_view option, std::string_view expects, const std::string& value);
 
 }  // namespace cli

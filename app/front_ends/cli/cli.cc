@@ -16,7 +16,7 @@
 namespace cli {
 namespace {
 
-// A first word that is no command may be a file to open.
+// A first word that is not a command may be a file to open.
 bool looks_like_file(const std::string& word) {
   if (session::is_link(word)) return true;
   std::error_code ignored;
@@ -25,24 +25,25 @@ bool looks_like_file(const std::string& word) {
 }
 
 Exit unknown_command(const std::string& word) {
-  std::string text = "there is no command '" + word + "'";
-  const std::string_view near = nearest_command(word);
-  if (!near.empty()) text += "; did you mean " + std::string(near) + "?";
-  return fail(Exit::kUsage, text + " (see raftarium --help)");
+  std::vector<std::string_view> names;
+  for (const CommandSpec& command : commands().subspan(1)) names.push_back(command.name);
+  return fail(Exit::kUsage, "there is no command '" + word + "'" + did_you_mean(word, names) +
+                                " (see raftarium --help)");
 }
 
 Exit run_spec(const CommandSpec& command, const std::vector<std::string>& words) {
   const auto arguments = Arguments::parse(command, words);
   if (!arguments) {
-    const std::string name =
-        command.name.empty() ? "raftarium" : "raftarium " + std::string(command.name);
-    return fail(Exit::kUsage, arguments.error().message + " (see " + name + " --help)");
+    return fail(Exit::kUsage,
+                arguments.error().message + " (see " + full_name(command) + " --help)");
   }
   if (arguments->wants_help()) {
     std::cout << command_help(command);
     return Exit::kOk;
   }
-  return command.handler(*arguments);
+  const Result<Exit> exit = command.handler(*arguments);
+  if (exit) return *exit;
+  return fail(exit.error().code == Code::kIo ? Exit::kFile : Exit::kUsage, exit.error());
 }
 
 Exit run_words(const std::vector<std::string>& words) {
@@ -56,7 +57,7 @@ Exit run_words(const std::vector<std::string>& words) {
                ", recordings of format " + std::to_string(session::kFormatVersion));
     return Exit::kOk;
   }
-  // For the package; nobody else needs it, and the help does not tell of it.
+  // Only the package build needs this option, so the help leaves it out.
   if (first == "--generate") {
     const auto text = generate(words.size() > 1 ? words[1] : "", RAFTARIUM_VERSION);
     if (!text) return fail(Exit::kUsage, text.error());
@@ -66,7 +67,7 @@ Exit run_words(const std::vector<std::string>& words) {
   if (const CommandSpec* command = find_command(first)) {
     return run_spec(*command, {words.begin() + 1, words.end()});
   }
-  if (const std::string members = family(first); !members.empty()) {
+  if (std::vector<std::string> members = family(first); !members.empty()) {
     const std::string second = words.size() > 1 ? words[1] : "";
     if (const CommandSpec* command = find_command(first + " " + second)) {
       return run_spec(*command, {words.begin() + 2, words.end()});
@@ -76,7 +77,10 @@ Exit run_words(const std::vector<std::string>& words) {
       return Exit::kOk;
     }
     const std::string found = second.empty() ? "nothing" : "'" + second + "'";
-    return fail(Exit::kUsage, first + ": expected " + members + ", found " + found +
+    std::string expected = members.back();
+    members.pop_back();
+    if (!members.empty()) expected = joined(members, ", ") + " or " + expected;
+    return fail(Exit::kUsage, first + ": expected " + expected + ", found " + found +
                                   " (see raftarium " + first + " --help)");
   }
   const bool option = !first.empty() && first[0] == '-';
@@ -84,8 +88,7 @@ Exit run_words(const std::vector<std::string>& words) {
   return run_spec(commands().front(), words);
 }
 
-// Each reader has its limits, but a machine may have less than they allow. To say so must need no
-// memory.
+// Memory can run out within the limits of the file readers. This message needs no allocation.
 Exit tell_no_memory() {
   std::fputs(
       "raftarium: there is not enough memory for that; let it have more, or try something "
@@ -94,7 +97,7 @@ Exit tell_no_memory() {
   return Exit::kFile;
 }
 
-// Where nothing may be thrown, and in other threads.
+// Handles std::bad_alloc in noexcept functions and in other threads.
 [[noreturn]] void terminate() {
   try {
     if (std::current_exception()) std::rethrow_exception(std::current_exception());

@@ -6,7 +6,7 @@
 
 namespace cli {
 
-// Without the program's name. Returns the exit code; results go to stdout, messages to stderr.
+// `arguments` does not include the program's name. Returns the exit code.
 int run(const std::vector<std::string>& arguments);
 
 }  // namespace cli

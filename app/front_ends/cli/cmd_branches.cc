@@ -1,5 +1,6 @@
-// raftarium branches, raftarium diff: what a recording holds, and where two runs part.
+// raftarium branches, raftarium diff: list a recording's branches, and find where two runs differ.
 #include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/difference.h"
 #include "app/simulation/session/position_text.h"
@@ -10,12 +11,6 @@ namespace cli {
 namespace {
 
 using session::position_text;
-
-Result<session::Recording> load(const std::string& file) {
-  RAFT_TRY_ASSIGN(session::LoadedRecording loaded, session::read_recording(file));
-  if (!loaded.note.empty()) message(loaded.note);
-  return std::move(loaded.recording);
-}
 
 std::string branch_json(const session::Recording& recording, const session::Branch& branch) {
   std::string parent = "null";
@@ -44,17 +39,12 @@ std::string branch_text(const session::Recording& recording, std::size_t number)
   return line + (number == 0 ? "" : " of its own");
 }
 
-Exit exit_of_recording(const Error& error) {
-  return error.code == Code::kCorruption ? Exit::kReplay : Exit::kFile;
-}
-
-std::string no_branch(const std::string& file, const session::Recording& recording,
-                      const std::string& name) {
-  std::string known;
-  for (std::size_t i = 0; i < recording.branches(); ++i) {
-    known += (i == 0 ? "" : ", ") + recording.branch(i).name;
-  }
-  return file + ": there is no branch '" + name + "'; there is " + known;
+Result<std::size_t> branch_named(const std::string& file, const session::Recording& recording,
+                                 const std::string& name) {
+  if (const auto found = recording.find_branch(name)) return *found;
+  std::vector<std::string> known;
+  for (std::size_t i = 0; i < recording.branches(); ++i) known.push_back(recording.branch(i).name);
+  return usage_error(file + ": there is no branch '" + name + "'; there is " + joined(known, ", "));
 }
 
 std::string text_of(const session::Difference& found, const std::string& a, const std::string& b) {
@@ -76,44 +66,39 @@ std::string json_of(const session::Difference& found) {
 
 }  // namespace
 
-Exit branches_command(const Arguments& arguments) {
-  const auto recording = load(arguments.rest().front());
-  if (!recording) return fail(Exit::kFile, recording.error());
+Result<Exit> branches_command(const Arguments& arguments) {
+  RAFT_TRY_ASSIGN(const auto recording, load_recording(arguments.rest().front()));
   if (arguments.has("--json")) {
     std::string list;
-    for (std::size_t i = 0; i < recording->branches(); ++i) {
-      list += (list.empty() ? "" : ",") + branch_json(*recording, recording->branch(i));
+    for (std::size_t i = 0; i < recording.branches(); ++i) {
+      list += (list.empty() ? "" : ",") + branch_json(recording, recording.branch(i));
     }
     print_line("[" + list + "]");
     return Exit::kOk;
   }
-  if (!recording->title.empty()) print_line(recording->title);
-  for (std::size_t i = 0; i < recording->branches(); ++i) print_line(branch_text(*recording, i));
+  if (!recording.title.empty()) print_line(recording.title);
+  for (std::size_t i = 0; i < recording.branches(); ++i) print_line(branch_text(recording, i));
   return Exit::kOk;
 }
 
-Exit diff_command(const Arguments& arguments) {
+Result<Exit> diff_command(const Arguments& arguments) {
   const std::vector<std::string>& rest = arguments.rest();
   const bool one_file = rest.size() == 3;
-  const auto a = load(rest[0]);
-  if (!a) return fail(Exit::kFile, a.error());
-  const auto b = one_file ? a : load(rest[1]);
-  if (!b) return fail(Exit::kFile, b.error());
-  std::size_t branch_a = a->active;
-  std::size_t branch_b = b->active;
+  RAFT_TRY_ASSIGN(const auto a, load_recording(rest[0]));
+  RAFT_TRY_ASSIGN(const auto b, one_file ? a : load_recording(rest[1]));
+  std::size_t branch_a = a.active;
+  std::size_t branch_b = b.active;
   if (one_file) {
-    for (const auto& [name, branch] : {std::pair(rest[1], &branch_a), {rest[2], &branch_b}}) {
-      const auto found = a->find_branch(name);
-      if (!found) return fail(Exit::kUsage, no_branch(rest[0], *a, name));
-      *branch = *found;
-    }
+    RAFT_TRY_ASSIGN(branch_a, branch_named(rest[0], a, rest[1]));
+    RAFT_TRY_ASSIGN(branch_b, branch_named(rest[0], a, rest[2]));
   }
-  ProgressLine progress("comparing");
-  const auto found = session::first_difference(
-      *a, branch_a, *b, branch_b, [&](std::uint64_t permille) { return progress.show(permille); });
-  if (!found)
-    return fail(exit_of_recording(found.error()),
+  StatusLine progress;
+  const auto found =
+      session::first_difference(a, branch_a, b, branch_b, progress.percent("comparing"));
+  if (!found) {
+    return fail(found.error().code == Code::kCorruption ? Exit::kReplay : Exit::kFile,
                 rest[0] + ", " + rest[1] + ": " + found.error().message);
+  }
   if (arguments.has("--json")) {
     print_line(json_of(*found));
   } else {

@@ -15,19 +15,7 @@
 namespace cli {
 namespace {
 
-std::string_view verdict_word(check::Verdict verdict) {
-  switch (verdict) {
-    case check::Verdict::kLinearizable:
-      return "true";
-    case check::Verdict::kNotLinearizable:
-      return "false";
-    case check::Verdict::kUnknown:
-      return "null";
-  }
-  return "null";
-}
-
-// Many stores have no null.
+// Many stores answer a get of an absent key with "" and not with null.
 std::string hint(const check::History& history, std::uint64_t operation) {
   const check::Operation& op = history.operations[operation];
   const bool empty = op.op == check::HistoryOp::kGet && op.output == "";
@@ -35,23 +23,23 @@ std::string hint(const check::History& history, std::uint64_t operation) {
   return "; an absent key is null here: if this store answers \"\" for it, add --absent ''";
 }
 
-// No shell takes a curly quote for one, and the text in them would be another one in silence.
-std::string other_quote(std::string_view value) {
+// A shell does not remove curly quotes, so they would silently become part of the value.
+Status check_quotes(std::string_view value) {
+  if (value.empty()) return ok();
   const characters::Meant first = characters::meant_by(characters::character_at(value, 0).code);
-  if (value.empty() || (first.ascii != "\"" && first.ascii != "'")) return "";
-  return "--absent begins with " + characters::named(first) + "; write --absent ''";
+  if (first.ascii != "\"" && first.ascii != "'") return ok();
+  return usage_error("--absent begins with " + characters::named(first) + "; write --absent ''");
 }
 
 }  // namespace
 
-Exit check_command(const Arguments& arguments) {
+Result<Exit> check_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   const auto absent = arguments.value("--absent");
-  if (const std::string other = other_quote(absent.value_or("")); !other.empty())
-    return fail(Exit::kUsage, other);
-  const auto text = files::read_text_file(file, session::kMaxFileBytes);
-  if (!text) return fail(Exit::kFile, text.error());
-  auto history = check::read_history(*text);
+  RAFT_TRY(check_quotes(absent.value_or("")));
+  RAFT_TRY_ASSIGN(const auto text,
+                  or_file_error(files::read_text_file(file, session::kMaxFileBytes)));
+  auto history = check::read_history(text);
   if (!history) {
     return fail(Exit::kFile,
                 file + ": " + history.error().message +
@@ -65,7 +53,8 @@ Exit check_command(const Arguments& arguments) {
   const bool linearizable = report.verdict == check::Verdict::kLinearizable;
   const bool unknown = report.verdict == check::Verdict::kUnknown;
   if (arguments.has("--json")) {
-    print_line("{\"linearizable\":" + std::string(verdict_word(report.verdict)) +
+    const std::string verdict = linearizable ? "true" : unknown ? "null" : "false";
+    print_line("{\"linearizable\":" + verdict +
                ",\"key\":" + (linearizable ? "null" : session::json_string(report.key)) + "}");
   } else if (linearizable) {
     print_line(std::to_string(history->operations.size()) + " operations are linearizable");
@@ -77,7 +66,7 @@ Exit check_command(const Arguments& arguments) {
   }
   // Jepsen calls its clients processes.
   const words::Phrase why = check::unexplained_text(history->operations[report.operation],
-                                                    check::is_jepsen_history(*text));
+                                                    check::is_jepsen_history(text));
   message(file + ": " + why.english() + hint(*history, report.operation));
   return Exit::kNotLinearizable;
 }

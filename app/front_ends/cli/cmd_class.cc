@@ -1,4 +1,4 @@
-// raftarium lesson hand-in and report: what a learner has answered, and what a class has.
+// raftarium lesson hand-in and report: export a learner's answers, and sum up those of a class.
 #include <algorithm>
 #include <filesystem>
 #include <map>
@@ -9,8 +9,6 @@
 
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
-#include "app/simulation/scenario/text.h"
-#include "app/simulation/session/recording.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
@@ -30,7 +28,7 @@ struct Received {
   progress::HandedIn what;
 };
 
-// The files of a class: those that are named, and the .json files of folders.
+// Returns the named files, and the .json files in the named folders.
 std::vector<std::string> handed_in_files(const std::vector<std::string>& places) {
   std::vector<std::string> out;
   for (const std::string& place : places) {
@@ -52,7 +50,7 @@ std::vector<std::string> handed_in_files(const std::vector<std::string>& places)
   return out;
 }
 
-// Of several files of one learner the one that has the most counts.
+// If one learner has handed in several files, only the most complete one counts.
 class Class {
  public:
   const std::vector<Received>& all() const { return all_; }
@@ -85,10 +83,10 @@ class Class {
   }
 
   std::vector<Received> all_;
-  std::multimap<std::string, std::size_t> places_;  // by what a copy has, too: its mark, its name
+  std::multimap<std::string, std::size_t> places_;  // index in all_, by copy mark and by name
 };
 
-// The lessons' texts: of files that are named, else of those that come with the program.
+// Finds a lesson by name: first among the files on the command line, then among the program's own.
 class Texts {
  public:
   explicit Texts(bool chinese) {
@@ -109,7 +107,7 @@ class Texts {
     }
   }
 
-  // Null: its file is not here.
+  // Returns null if there is no such lesson.
   const lesson::Lesson* find(const std::string& name) {
     const auto [place, added] = read_.try_emplace(name);
     const auto path = paths_.find(name);
@@ -123,7 +121,7 @@ class Texts {
   std::map<std::string, std::optional<lesson::Lesson>> read_;
 };
 
-// A question with its words, as far as the lesson has it.
+// A question's results, with its text if the lesson still has the question.
 struct Told {
   const progress::QuestionReport& report;
   std::uint64_t step, number;
@@ -148,10 +146,6 @@ Told told(const progress::QuestionReport& report, const lesson::Lesson* lesson) 
   return out;
 }
 
-std::string json_or_null(const std::string& text) {
-  return text.empty() ? "null" : session::json_string(text);
-}
-
 void print_json(const progress::LessonReport& lesson, const Told& question) {
   std::string wrong;
   for (const progress::WrongAnswer& answer : question.report.wrong) {
@@ -169,20 +163,17 @@ void print_json(const progress::LessonReport& lesson, const Told& question) {
              ",\"right\":" + std::to_string(question.report.right) + ",\"wrong\":[" + wrong + "]}");
 }
 
-// Somebody's texts stay in their line.
-void print_piece(const std::string& text) { print_line(scenario::printable(text)); }
-
 void print_text(const Told& question) {
   const std::string text = question.text();
-  print_piece("  step " + std::to_string(question.step) + ", question " +
-              std::to_string(question.number) +
-              (text.empty() ? ": is not in the lesson as it is here" : ": " + text));
+  print_one_line("  step " + std::to_string(question.step) + ", question " +
+                 std::to_string(question.number) +
+                 (text.empty() ? ": is not in the lesson as it is here" : ": " + text));
   print_line("    " + std::to_string(question.report.answered) + " answered, " +
              std::to_string(question.report.right) + " right");
   for (const progress::WrongAnswer& answer : question.report.wrong) {
     const std::string words = question.choice(answer.choice);
-    print_piece("    " + std::to_string(answer.learners) +
-                " wrong: " + (words.empty() ? "answer " + std::to_string(answer.choice) : words));
+    print_one_line("    " + std::to_string(answer.learners) + " wrong: " +
+                   (words.empty() ? "answer " + std::to_string(answer.choice) : words));
   }
 }
 
@@ -197,23 +188,22 @@ void print_writers(const std::vector<Received>& all) {
     }
   }
   if (nameless > 0 && !names.empty()) names += ", " + std::to_string(nameless) + " without a name";
-  print_piece(std::to_string(all.size()) + (all.size() == 1 ? " learner" : " learners") + names);
+  print_one_line(counted(all.size(), "learner") + names);
 }
 
 }  // namespace
 
-Exit lesson_hand_in_command(const Arguments& arguments) {
+Result<Exit> lesson_hand_in_command(const Arguments& arguments) {
   const std::string path = progress::learning_path();
-  if (path.empty())
-    return fail(Exit::kFile, "there is no home folder, and so nothing that was learnt");
+  if (path.empty()) return file_error("there is no home folder, and so nothing that was learnt");
   progress::Memory learnt;
   learnt.keep_in(std::make_unique<progress::FileStore>(path));
   if (const std::string problem = learnt.take_problem(); !problem.empty())
-    return fail(Exit::kFile, problem);
+    return file_error(problem);
   const auto kept = progress::FileStore(path).read();
   const std::size_t damaged = kept ? progress::read_learnt(*kept).damaged : 0;
   if (damaged > 0) {
-    message(path + ": " + std::to_string(damaged) + (damaged == 1 ? " line is" : " lines are") +
+    message(path + ": " + counted(damaged, "line is", "lines are") +
             " damaged, and what stood there is left out");
   }
   const auto handed_in = progress::hand_in(learnt.learnt(), arguments.value("--name").value_or(""));
@@ -222,17 +212,13 @@ Exit lesson_hand_in_command(const Arguments& arguments) {
     return fail(name ? Exit::kUsage : Exit::kFailed, handed_in.error());
   }
   const std::string& out = arguments.rest().front();
-  const Status written = files::write_file(out, progress::print_handed_in(*handed_in));
-  if (!written) return fail(Exit::kFile, written.error());
-  print_line(out + ": " + std::to_string(handed_in->lessons.size()) +
-             (handed_in->lessons.size() == 1 ? " lesson" : " lessons"));
+  RAFT_TRY(or_file_error(files::write_file(out, progress::print_handed_in(*handed_in))));
+  print_line(out + ": " + counted(handed_in->lessons.size(), "lesson"));
   return Exit::kOk;
 }
 
-Exit lesson_report_command(const Arguments& arguments) {
-  const std::string language = arguments.value("--lang").value_or("en");
-  if (language != "en" && language != "zh")
-    return fail(Exit::kUsage, "--lang expects en or zh, found '" + language + "'");
+Result<Exit> lesson_report_command(const Arguments& arguments) {
+  RAFT_TRY_ASSIGN(const std::string language, arguments.language("en"));
   Texts texts(language == "zh");
   Class learners;
   Exit exit = Exit::kOk;
@@ -259,9 +245,9 @@ Exit lesson_report_command(const Arguments& arguments) {
     const lesson::Lesson* lesson = texts.find(report.lesson);
     if (!json) {
       print_line("");
-      print_piece(report.lesson + (lesson ? ": " + lesson->title : "") + " (begun by " +
-                  std::to_string(report.learners) + ", finished by " +
-                  std::to_string(report.finished) + ")");
+      print_one_line(report.lesson + (lesson ? ": " + lesson->title : "") + " (begun by " +
+                     std::to_string(report.learners) + ", finished by " +
+                     std::to_string(report.finished) + ")");
     }
     if (lesson == nullptr && !report.questions.empty())
       message(report.lesson + ": its text is not here; name the lesson's file, too");

@@ -1,9 +1,11 @@
-// raftarium core check: what every Raft core has to do, asked of a program of somebody's own.
+// raftarium core check: tests a user's own Raft program against the rules that every core must
+// keep.
 #include <filesystem>
 
 #include "app/checking/core_check/play.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/interrupt.h"
+#include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/state_json.h"
 
@@ -13,18 +15,15 @@ namespace {
 using core_check::Behaviour;
 using core_check::Outcome;
 
-std::string or_null(const std::string& text) {
-  return text.empty() ? "null" : session::json_string(text);
-}
-
 std::string json_line(const Behaviour& behaviour, const Outcome& outcome,
                       const std::string& recording) {
   return "{\"name\":" + session::json_string(behaviour.name) +
          ",\"part\":" + session::json_string(behaviour.part) +
          ",\"holds\":" + (outcome.holds ? "true" : "false") +
-         ",\"text\":" + session::json_string(behaviour.title) + ",\"why\":" + or_null(outcome.why) +
+         ",\"text\":" + session::json_string(behaviour.title) +
+         ",\"why\":" + json_or_null(outcome.why) +
          ",\"event\":" + (outcome.holds ? "null" : std::to_string(outcome.event)) +
-         ",\"recording\":" + or_null(recording) + "}";
+         ",\"recording\":" + json_or_null(recording) + "}";
 }
 
 std::string plain_line(const Behaviour& behaviour, const Outcome& outcome,
@@ -40,21 +39,16 @@ std::string plain_line(const Behaviour& behaviour, const Outcome& outcome,
 
 }  // namespace
 
-Exit core_check_command(const Arguments& arguments) {
+Result<Exit> core_check_command(const Arguments& arguments) {
   const std::string& command = arguments.rest().front();
   if (arguments.rest().size() > 1) {
     return fail(Exit::kUsage, "put quotes around a command of several words: \"" + command + " " +
                                   arguments.rest()[1] + "\"");
   }
-  const std::string folder = arguments.value("--out").value_or("");
-  if (arguments.has("--out")) {
-    if (folder.empty()) return fail(Exit::kUsage, "--out expects the name of a folder");
-    std::error_code failed;
-    std::filesystem::create_directories(folder, failed);
-    if (failed) return fail(Exit::kFile, folder + ": " + failed.message());
-  }
+  RAFT_TRY_ASSIGN(const std::string folder, arguments.path("--out", "folder"));
+  if (!folder.empty()) RAFT_TRY(make_folder(folder));
   const bool json = arguments.has("--json");
-  // Held back until the processes of the program have ended.
+  // Ctrl+C waits until the processes of the user's program have ended.
   const Interrupt interrupt;
   StatusLine progress;
   std::vector<Behaviour> behaviours = core_check::all();

@@ -1,7 +1,4 @@
 // raftarium fuzz: many seeds under faults. raftarium shrink: the smallest run that still fails.
-#include <unistd.h>
-
-#include <algorithm>
 #include <filesystem>
 #include <optional>
 
@@ -12,10 +9,8 @@
 #include "app/front_ends/cli/interrupt.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
-#include "app/front_ends/cli/run_report.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/state_json.h"
-#include "app/support/files/new_file.h"
 #include "app/support/files/whole_file.h"
 
 namespace cli {
@@ -23,11 +18,9 @@ namespace {
 
 using fuzz::RunSpec;
 
-constexpr std::string_view kEachProfile = "each";
-
 struct Campaign {
-  RunSpec spec;               // of each run, but for the seed
-  bool each_profile = false;  // in turn, by the seed; `spec` has none then
+  RunSpec spec;               // all runs share this, except for the seed
+  bool each_profile = false;  // the seed selects the profile
   std::uint64_t first = 1;
   std::uint64_t step = 1;
   std::uint64_t count = 0;
@@ -45,22 +38,11 @@ struct Campaign {
   }
 };
 
-// Two numbers with `between` in the middle.
-std::optional<std::pair<std::uint64_t, std::uint64_t>> pair_of(const std::string& text,
-                                                               std::string_view between) {
-  const std::size_t middle = text.find(between);
-  if (middle == std::string::npos) return std::nullopt;
-  const auto left = scenario::to_number(text.substr(0, middle));
-  const auto right = scenario::to_number(text.substr(middle + between.size()));
-  if (!left || !right) return std::nullopt;
-  return std::pair(*left, *right);
-}
-
 Status read_seeds(const Arguments& arguments, Campaign& out) {
   const auto text = arguments.value("--seeds");
-  if (!text) return Error{Code::kInvalidArgument, "--seeds A..B says which runs to make"};
+  if (!text) return usage_error("--seeds A..B says which runs to make");
   constexpr std::uint64_t kLast = 1ull << 62;
-  auto seeds = pair_of(*text, "..");
+  auto seeds = number_pair(*text, "..");
   if (const auto one = scenario::to_number(*text)) seeds.emplace(*one, *one);
   if (!seeds || seeds->first > seeds->second || seeds->second > kLast) {
     return bad_value("--seeds", "A..B, from the first seed to the last", *text);
@@ -69,7 +51,7 @@ Status read_seeds(const Arguments& arguments, Campaign& out) {
   out.count = seeds->second - seeds->first + 1;
   const auto shard = arguments.value("--shard");
   if (!shard) return ok();
-  const auto part = pair_of(*shard, "/");
+  const auto part = number_pair(*shard, "/");
   if (!part || part->first == 0 || part->first > part->second) {
     return bad_value("--shard", "I/N, the I-th of N parts, such as 1/4", *shard);
   }
@@ -80,53 +62,36 @@ Status read_seeds(const Arguments& arguments, Campaign& out) {
   return ok();
 }
 
-Status read_spec(const Arguments& arguments, RunSpec& out, bool& each_profile) {
-  RAFT_TRY_ASSIGN(const auto ticks, arguments.number("--ticks"));
-  constexpr std::uint64_t kMaxTicks = 10'000'000;
-  if (ticks && (*ticks == 0 || *ticks > kMaxTicks)) {
-    return bad_value("--ticks", "1 to 10000000 ticks", std::to_string(*ticks));
-  }
-  out.ticks = ticks.value_or(out.ticks);
+Result<Campaign> read_campaign(const Arguments& arguments) {
+  Campaign out;
+  RAFT_TRY(read_seeds(arguments, out));
+  RAFT_TRY_ASSIGN(const auto ticks, arguments.number("--ticks", 1, 10'000'000, " ticks"));
+  out.spec.ticks = ticks.value_or(out.spec.ticks);
   const auto given = arguments.value("--profile");
-  each_profile = given == kEachProfile;
-  if (given && !each_profile) {
+  out.each_profile = given == "each";
+  if (given && !out.each_profile) {
     const auto profile = fuzz::profile_of(*given);
     if (!profile) {
       return bad_value("--profile", "calm, network, disk, clocks, membership, reads, all or each",
                        *given);
     }
-    out.profile = *profile;
+    out.spec.profile = *profile;
   }
-  RAFT_TRY_ASSIGN(out.mistake, arguments.mistake());
-  return ok();
-}
-
-Result<Campaign> read_campaign(const Arguments& arguments) {
-  Campaign out;
-  RAFT_TRY(read_seeds(arguments, out));
-  RAFT_TRY(read_spec(arguments, out.spec, out.each_profile));
-  RAFT_TRY_ASSIGN(const auto jobs, arguments.number("--jobs"));
-  constexpr std::uint64_t kMaxJobs = 1000;
-  if (jobs && (*jobs == 0 || *jobs > kMaxJobs)) {
-    return bad_value("--jobs", "1 to 1000 processes", std::to_string(*jobs));
-  }
-  const long cores = ::sysconf(_SC_NPROCESSORS_ONLN);
-  out.jobs = jobs.value_or(cores > 0 ? static_cast<std::uint64_t>(cores) : 1);
-  out.folder = arguments.value("--out").value_or("");
-  if (arguments.has("--out") && out.folder.empty()) {
-    return Error{Code::kInvalidArgument, "--out expects the name of a folder"};
-  }
+  RAFT_TRY_ASSIGN(out.spec.mistake, arguments.mistake());
+  RAFT_TRY_ASSIGN(const auto jobs, arguments.number("--jobs", 1, 1000, " processes"));
+  out.jobs = jobs.value_or(core_count());
+  RAFT_TRY_ASSIGN(out.folder, arguments.path("--out", "folder"));
   out.keep_going = arguments.has("--keep-going");
   out.json = arguments.has("--json");
   return out;
 }
 
-// Tells what was found, as it is found, and what it comes to.
+// Prints each failure as it arrives, and the totals at the end.
 class Findings {
  public:
   explicit Findings(const Campaign& campaign) : campaign_(campaign) {}
 
-  // False: enough.
+  // Returns false if the campaign should stop.
   bool take(std::uint64_t number, const fuzz::ChildResult& result) {
     const fuzz::SeedReport report = fuzz::decode_report(result.bytes, result.signal);
     ++seeds_;
@@ -138,10 +103,11 @@ class Findings {
       tell(number, report);
     } else if (!report.outcome.text.empty()) {
       ++undecided_;
-      tell_note(number, report.outcome.text);
+      progress_.hide();
+      message("seed " + std::to_string(campaign_.seed(number)) + ": " + report.outcome.text);
     }
     progress_.show("fuzzing: " + std::to_string(seeds_) + " of " + std::to_string(campaign_.count) +
-                   " seeds, " + failures());
+                   " seeds, " + counted(failures_, "failure"));
     return !failed || (problem_.empty() && campaign_.keep_going);
   }
 
@@ -152,7 +118,7 @@ class Findings {
                      ",\"failures\":" + std::to_string(failures_) +
                      (undecided_ == 0 ? "" : ",\"undecided\":" + std::to_string(undecided_)) + "}");
     } else {
-      print_line_now(std::to_string(seeds_) + (seeds_ == 1 ? " seed, " : " seeds, ") + failures() +
+      print_line_now(counted(seeds_, "seed") + ", " + counted(failures_, "failure") +
                      (undecided_ == 0 ? "" : ", " + std::to_string(undecided_) + " undecided"));
     }
     return problem_.empty() ? first_ : fail(Exit::kFile, problem_);
@@ -167,15 +133,6 @@ class Findings {
   }
 
  private:
-  std::string failures() const {
-    return std::to_string(failures_) + (failures_ == 1 ? " failure" : " failures");
-  }
-
-  void tell_note(std::uint64_t number, const std::string& text) {
-    progress_.hide();
-    message("seed " + std::to_string(campaign_.seed(number)) + ": " + text);
-  }
-
   std::string keep(std::uint64_t number, const fuzz::SeedReport& report) {
     if (campaign_.folder.empty() || report.recording.empty()) return {};
     const std::string name = "seed-" + std::to_string(campaign_.seed(number)) + ".raftrec";
@@ -195,9 +152,8 @@ class Findings {
     if (campaign_.json) {
       print_line_now("{" + session::json_seed(spec.seed) +
                      ",\"exit\":" + std::to_string(static_cast<int>(outcome.exit)) +
-                     ",\"property\":" + (property.empty() ? "null" : '"' + property + '"') +
-                     ",\"event\":" + std::to_string(outcome.event) +
-                     ",\"file\":" + (file.empty() ? "null" : session::json_string(file)) +
+                     ",\"property\":" + json_or_null(property) + ",\"event\":" +
+                     std::to_string(outcome.event) + ",\"file\":" + json_or_null(file) +
                      ",\"command\":" + session::json_string(command) + "}");
       return;
     }
@@ -222,67 +178,49 @@ class Findings {
 
 }  // namespace
 
-Exit fuzz_command(const Arguments& arguments) {
-  const auto campaign = read_campaign(arguments);
-  if (!campaign) return fail(Exit::kUsage, campaign.error());
-  if (!campaign->folder.empty()) {
-    std::error_code failed;
-    std::filesystem::create_directories(campaign->folder, failed);
-    if (failed) return fail(Exit::kFile, campaign->folder + ": " + failed.message());
-  }
+Result<Exit> fuzz_command(const Arguments& arguments) {
+  RAFT_TRY_ASSIGN(const Campaign campaign, read_campaign(arguments));
+  if (!campaign.folder.empty()) RAFT_TRY(make_folder(campaign.folder));
   Interrupt interrupt;
-  Findings findings(*campaign);
+  Findings findings(campaign);
   fuzz::PoolWork pool;
-  pool.count = campaign->count;
-  pool.processes = campaign->jobs;
+  pool.count = campaign.count;
+  pool.processes = campaign.jobs;
   pool.work = [&](std::uint64_t number) {
-    return fuzz::encode_report(fuzz::play(campaign->run(number)), !campaign->folder.empty());
+    return fuzz::encode_report(fuzz::play(campaign.run(number)), !campaign.folder.empty());
   };
   pool.take = [&](std::uint64_t number, const fuzz::ChildResult& result) {
     return findings.take(number, result);
   };
   pool.more = [&] { return !interrupt.came(); };
-  if (const Status done = fuzz::run_pool(pool); !done) {
-    return fail(Exit::kFile, done.error());
-  }
+  if (const Status done = fuzz::run_pool(pool); !done) return fail(Exit::kFile, done.error());
   const Exit exit = findings.finish();
   if (interrupt.came()) {
     if (!findings.complete()) message(findings.so_far());
-    // Who has found nothing yet cannot say that there is nothing: the signal says so.
+    // An unfinished campaign without failures must not exit with 0, so it dies of the signal.
     if (findings.failed() || findings.complete()) interrupt.forget();
   }
   return exit;
 }
 
-Exit shrink_command(const Arguments& arguments) {
+Result<Exit> shrink_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
-  std::filesystem::path smaller(file);
-  smaller.replace_extension(".min.raftrec");
-  const std::string out = arguments.value("--out").value_or(smaller.string());
-  if (out.empty()) return fail(Exit::kUsage, "--out expects the name of a file");
-  if (same_file(out, file))
-    return fail(Exit::kUsage, "--out would overwrite what is read, " + file);
-  if (const Status free = files::check_can_write(out); !free) {
-    return fail(Exit::kFile, free.error());
-  }
-  const auto loaded = session::read_recording(file);
-  if (!loaded) return fail(Exit::kFile, loaded.error());
-  if (!loaded->note.empty()) message(loaded->note);
+  RAFT_TRY_ASSIGN(std::string out, arguments.path("--out", "file"));
+  if (out.empty()) out = std::filesystem::path(file).replace_extension(".min.raftrec").string();
+  if (same_file(out, file)) return usage_error("--out would overwrite what is read, " + file);
+  RAFT_TRY(check_writable(out));
+  RAFT_TRY_ASSIGN(const auto recording, load_recording(file));
 
   Interrupt interrupt;
   StatusLine status;
   const auto shrunk =
-      fuzz::shrink(loaded->recording, [&](const fuzz::RunSize& smallest, std::uint64_t runs) {
+      fuzz::shrink(recording, [&](const fuzz::RunSize& smallest, std::uint64_t runs) {
         status.show("shrinking: " + fuzz::size_text(smallest) + ", " + std::to_string(runs) +
                     " runs tried");
         return !interrupt.came();
       });
   status.hide();
-  if (!shrunk) {
-    const bool nothing = shrunk.error().code == Code::kInvalidArgument;
-    return fail(nothing ? Exit::kUsage : replay_exit(shrunk.error()),
-                file + ": " + shrunk.error().message);
-  }
+  if (!shrunk) return fail(replay_exit(shrunk.error()), file + ": " + shrunk.error().message);
   if (const Status done = session::write_recording(out, shrunk->recording); !done) {
     return fail(Exit::kFile, done.error());
   }

@@ -11,24 +11,24 @@
 
 namespace cli {
 
-Exit interact_command(const Arguments& arguments) {
+Result<Exit> interact_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
-  const auto text = files::read_text_file(file, session::kMaxFileBytes);
-  if (!text) return fail(Exit::kFile, text.error());
+  RAFT_TRY_ASSIGN(const auto text,
+                  or_file_error(files::read_text_file(file, session::kMaxFileBytes)));
   if (arguments.has("--trace")) {
-    const auto trace = explore::interaction_trace(*text);
-    if (!trace) return fail(Exit::kUsage, file + ": " + trace.error().message);
-    print(*trace);
+    RAFT_TRY_ASSIGN(const auto trace,
+                    or_usage_error(explore::interaction_trace(text), file + ": "));
+    print(trace);
     return Exit::kOk;
   }
-  if (const auto parsed = interact::parse_file(*text)) {
+  if (const auto parsed = interact::parse_file(text)) {
     for (const std::string& remark : parsed->remarks) message(file + ": " + remark);
   }
-  const Status status = interact::run(*text, [](std::string_view part) {
+  const auto print_now = [](std::string_view part) {
     print(part);
     std::cout.flush();
-  });
-  if (!status) return fail(Exit::kUsage, file + ": " + status.error().message);
+  };
+  RAFT_TRY(or_usage_error(interact::run(text, print_now), file + ": "));
   return Exit::kOk;
 }
 

@@ -1,6 +1,4 @@
 // raftarium lesson: list, check and play lessons.
-#include <unistd.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
@@ -33,19 +31,18 @@ bool exists(const std::string& path) {
   return fs::exists(path, ignored);
 }
 
-// en or zh. Error: something else.
-Result<std::string> language_of(const Arguments& arguments, std::string usual) {
-  const std::string language = arguments.value("--lang").value_or(std::move(usual));
-  if (language == "en" || language == "zh") return language;
-  return Error{Code::kInvalidArgument, "--lang expects en or zh, found '" + language + "'"};
+Result<std::string> read_lesson_text(const std::string& path) {
+  // A file in UTF-16 has more bytes than its text.
+  return or_file_error(
+      files::read_text_file(path, 16 * lesson::kMaxLessonBytes, lesson::kMaxLessonBytes));
 }
 
 Result<std::string> program_lessons() {
   const std::string folder = lesson::lessons_folder();
   if (!folder.empty()) return folder;
-  return Error{Code::kNotFound,
-               "the lessons of the program are not found, neither beside its source nor in "
-               "share/raftarium/lessons; name a file or a folder"};
+  return file_error(
+      "the lessons of the program are not found, neither beside its source nor in "
+      "share/raftarium/lessons; name a file or a folder");
 }
 
 std::string padded(std::string text, std::size_t width) {
@@ -66,71 +63,69 @@ std::string json_line(const std::string& path, const lesson::Lesson& read) {
          "],\"file\":" + session::json_string(path) + "}";
 }
 
-// What was found out about one file.
+// The result of checking one file.
 struct Verdict {
   std::string path;
-  bool readable = true;
-  bool syntax = true;
+  Exit exit = Exit::kFailed;  // applies if there are errors: kFile, kUsage for syntax, or kFailed
   std::optional<lesson::Lesson> read;
-  std::optional<puzzle::Puzzle> puzzle;  // it is one, and no lesson
-  std::string shortest;                  // of it: a solution that it does not have
+  std::optional<puzzle::Puzzle> puzzle;  // set instead of `read` if the file is a puzzle
+  std::string shortest;                  // the shortest solution, if the puzzle lacks it
   std::vector<std::string> errors;
   std::vector<std::string> notes;
 };
 
-// Its lessons are checked for themselves.
-Verdict examine_playlist(const std::string& path) {
-  Verdict out;
-  out.path = path;
-  if (const auto playlist = lesson::load_playlist(path); !playlist) {
-    const bool syntax = playlist.error().code == Code::kInvalidArgument;
-    (syntax ? out.syntax : out.readable) = false;
-    out.errors.push_back(playlist.error().message);
-  }
-  return out;
+// This does not check the playlist's lessons.
+void examine_playlist(Verdict& out) {
+  const auto playlist = lesson::load_playlist(out.path);
+  if (playlist) return;
+  out.exit = playlist.error().code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile;
+  out.errors.push_back(playlist.error().message);
 }
 
-// Also that its solution is the shortest: a search over all that its player can do.
+// A search over all the player's moves also checks that the solution is the shortest.
 void examine_puzzle(puzzle::Parsed parsed, Verdict& out) {
   out.errors = std::move(parsed.errors);
-  out.syntax = out.errors.empty();
-  if (!out.syntax) return;
+  if (!out.errors.empty()) {
+    out.exit = Exit::kUsage;
+    return;
+  }
   explore::Limits limits;
-  const long cores = ::sysconf(_SC_NPROCESSORS_ONLN);
-  limits.threads = cores > 0 ? static_cast<std::uint64_t>(cores) : 1;
+  limits.threads = core_count();
   puzzle::Checked checked = puzzle::check_puzzle(*parsed.puzzle, limits);
   out.errors = std::move(checked.errors);
   out.shortest = std::move(checked.shortest);
   out.puzzle = std::move(parsed.puzzle);
 }
 
-Verdict examine(const std::string& path) {
-  if (files::ending_of(path) == ".playlist") return examine_playlist(path);
-  Verdict out;
-  out.path = path;
-  const auto text =
-      files::read_text_file(path, 16 * lesson::kMaxLessonBytes, lesson::kMaxLessonBytes);
-  if (!text) {
-    out.readable = false;
-    out.errors.push_back(text.error().message);
-    return out;
-  }
-  if (puzzle::is_puzzle(*text)) {
-    examine_puzzle(puzzle::parse_puzzle(*text, path), out);
-    return out;
-  }
-  lesson::Parsed parsed = lesson::parse_lesson(*text, path);
+void examine_lesson(lesson::Parsed parsed, Verdict& out) {
   out.errors = std::move(parsed.errors);
-  out.syntax = out.errors.empty();
-  if (!out.syntax) return out;
+  if (!out.errors.empty()) {
+    out.exit = Exit::kUsage;
+    return;
+  }
   out.read = std::move(parsed.lesson);
   lesson::Checked run = lesson::check_run(*out.read);
   out.errors = std::move(run.errors);
   out.notes = std::move(run.notes);
+}
+
+Verdict examine(const std::string& path) {
+  Verdict out;
+  out.path = path;
+  if (files::ending_of(path) == ".playlist") {
+    examine_playlist(out);
+  } else if (const auto text = read_lesson_text(path); !text) {
+    out.exit = Exit::kFile;
+    out.errors.push_back(text.error().message);
+  } else if (puzzle::is_puzzle(*text)) {
+    examine_puzzle(puzzle::parse_puzzle(*text, path), out);
+  } else {
+    examine_lesson(lesson::parse_lesson(*text, path), out);
+  }
   return out;
 }
 
-// A lesson that is needed lies beside it.
+// Checks that the lessons that this one needs are in its folder.
 void look_for_needs(const std::string& path, Verdict& verdict) {
   const std::string folder = fs::path(path).parent_path().string();
   const auto beside = lesson::lessons_in(folder.empty() ? "." : folder);
@@ -146,7 +141,7 @@ void look_for_needs(const std::string& path, Verdict& verdict) {
   }
 }
 
-// Pictures lie beside the lesson and can be drawn.
+// Checks that the lesson's pictures are in its folder and can be drawn.
 void look_for_pictures(const std::string& path, Verdict& verdict) {
   const auto look = [&](const std::vector<lesson::Block>& blocks) {
     for (const lesson::Block& block : blocks) {
@@ -170,7 +165,8 @@ void look_for_pictures(const std::string& path, Verdict& verdict) {
   }
 }
 
-// With its original or, if that is not among what is checked, its translation.
+// Compares a translation with its original. Compares an original with its translation only if that
+// is not `among` the checked files, so that each difference is reported once.
 void compare(Verdict& verdict, const std::set<std::string>& among) {
   const bool translation = lesson::is_translation(verdict.path);
   const std::string other =
@@ -228,20 +224,13 @@ Result<std::vector<std::string>> files_of(const std::vector<std::string>& words)
 
 void print_verdict(const Verdict& verdict, bool json) {
   if (json) {
-    std::string errors;
-    for (const std::string& error : verdict.errors) {
-      errors += (errors.empty() ? "" : ",") + session::json_string(error);
-    }
-    print_line_now(
-        "{\"lesson\":" + session::json_string(verdict.path) +
-        ",\"ok\":" + (verdict.errors.empty() ? "true" : "false") + ",\"errors\":[" + errors + "]" +
-        (verdict.shortest.empty() ? ""
-                                  : ",\"solution\":" + session::json_string(verdict.shortest)) +
-        "}");
-  } else if (verdict.errors.empty()) {
-    print_line_now("true   " + verdict.path);
+    const std::string solution =
+        verdict.shortest.empty() ? "" : ",\"solution\":" + session::json_string(verdict.shortest);
+    print_line_now("{\"lesson\":" + session::json_string(verdict.path) +
+                   ",\"ok\":" + (verdict.errors.empty() ? "true" : "false") +
+                   ",\"errors\":" + json_strings(verdict.errors) + solution + "}");
   } else {
-    print_line_now("FALSE  " + verdict.path);
+    print_line_now((verdict.errors.empty() ? "true   " : "FALSE  ") + verdict.path);
   }
   for (const std::string& error : verdict.errors) message(error);
   for (const std::string& note : verdict.notes) message("note: " + note);
@@ -249,17 +238,31 @@ void print_verdict(const Verdict& verdict, bool json) {
     print_line_now("```solution\n" + verdict.shortest + "```");
 }
 
+// A puzzle is found by its path or name. A number always means a lesson.
+Result<std::string> find_to_play(const std::string& name) {
+  const std::string folder = puzzle::puzzles_folder();
+  const std::string puzzle = folder + "/" + name + ".md";
+  if (!folder.empty() && !exists(name) && exists(puzzle)) return puzzle;
+  return lesson::find_lesson(name, lesson::lessons_folder());
+}
+
+Exit play_puzzle(const std::string& path, const std::string& text, const std::string& language) {
+  const puzzle::Parsed parsed = puzzle::parse_puzzle(text, path);
+  for (const std::string& error : parsed.errors) message(error);
+  if (!parsed.puzzle) return Exit::kUsage;
+  const words::LanguageScope scope(*words::find_language(language));
+  const auto solved = puzzle::play_as_text(*parsed.puzzle, std::cin, print_line_now, 78);
+  return solved ? Exit::kOk : fail(Exit::kFailed, solved.error());
+}
+
 }  // namespace
 
-Exit lesson_list_command(const Arguments& arguments) {
-  const auto language = language_of(arguments, "en");
-  if (!language) return fail(Exit::kUsage, language.error());
-  const auto folder = program_lessons();
-  if (!folder) return fail(Exit::kFile, folder.error());
-  const auto paths = lesson::lessons_in(*folder);
-  if (!paths) return fail(Exit::kFile, paths.error());
-  for (const std::string& path : *paths) {
-    if (lesson::is_translation(path) != (*language == "zh")) continue;
+Result<Exit> lesson_list_command(const Arguments& arguments) {
+  RAFT_TRY_ASSIGN(const std::string language, arguments.language("en"));
+  RAFT_TRY_ASSIGN(const std::string folder, program_lessons());
+  RAFT_TRY_ASSIGN(const auto paths, or_file_error(lesson::lessons_in(folder)));
+  for (const std::string& path : paths) {
+    if (lesson::is_translation(path) != (language == "zh")) continue;
     const lesson::Loaded loaded = lesson::load_lesson(path);
     if (!loaded.parsed.lesson) {
       message(loaded.error ? loaded.error->message : loaded.parsed.errors.front());
@@ -276,14 +279,13 @@ Exit lesson_list_command(const Arguments& arguments) {
   return Exit::kOk;
 }
 
-Exit lesson_check_command(const Arguments& arguments) {
-  const auto files = files_of(arguments.rest());
-  if (!files) return fail(Exit::kFile, files.error());
-  const std::set<std::string> among(files->begin(), files->end());
+Result<Exit> lesson_check_command(const Arguments& arguments) {
+  RAFT_TRY_ASSIGN(const auto files, or_file_error(files_of(arguments.rest())));
+  const std::set<std::string> among(files.begin(), files.end());
   const bool json = arguments.has("--json");
   Exit exit = Exit::kOk;
   std::size_t wrong = 0;
-  for (const std::string& path : *files) {
+  for (const std::string& path : files) {
     Verdict verdict = examine(path);
     if (verdict.read) {
       look_for_needs(path, verdict);
@@ -293,71 +295,44 @@ Exit lesson_check_command(const Arguments& arguments) {
     print_verdict(verdict, json);
     if (verdict.errors.empty()) continue;
     ++wrong;
-    // Of several kinds: what cannot be read at all, then syntax, then what is not true.
-    const Exit kind = !verdict.readable ? Exit::kFile
-                      : !verdict.syntax ? Exit::kUsage
-                                        : Exit::kFailed;
-    if (exit == Exit::kOk || exit == Exit::kFailed || kind == Exit::kFile) exit = kind;
+    // An unreadable file outranks a syntax error, which outranks a false statement.
+    if (exit == Exit::kOk || exit == Exit::kFailed || verdict.exit == Exit::kFile)
+      exit = verdict.exit;
   }
-  if (!json && files->size() > 1) {
-    print_line(std::to_string(files->size() - wrong) + " of " + std::to_string(files->size()) +
+  if (!json && files.size() > 1) {
+    print_line(std::to_string(files.size() - wrong) + " of " + std::to_string(files.size()) +
                " lessons are true");
   }
   return exit;
 }
 
-namespace {
-
-// Puzzles are found by their path or name; their numbers are those of lessons, too.
-Result<std::string> find_to_play(const std::string& name) {
-  const std::string folder = puzzle::puzzles_folder();
-  const std::string puzzle = folder + "/" + name + ".md";
-  if (!folder.empty() && !exists(name) && exists(puzzle)) return puzzle;
-  return lesson::find_lesson(name, lesson::lessons_folder());
-}
-
-Exit play_puzzle(const std::string& path, const std::string& text, const std::string& language) {
-  const puzzle::Parsed parsed = puzzle::parse_puzzle(text, path);
-  for (const std::string& error : parsed.errors) message(error);
-  if (!parsed.puzzle) return Exit::kUsage;
-  const words::LanguageScope scope(*words::find_language(language));
-  const auto solved = puzzle::play_as_text(
-      *parsed.puzzle, std::cin, [](std::string_view line) { print_line_now(line); }, 78);
-  return solved ? Exit::kOk : fail(Exit::kFailed, solved.error());
-}
-
-}  // namespace
-
-Exit lesson_play_command(const Arguments& arguments) {
+Result<Exit> lesson_play_command(const Arguments& arguments) {
   const auto found = find_to_play(arguments.rest().front());
   if (!found) {
     return fail(found.error().code == Code::kNotFound ? Exit::kUsage : Exit::kFile, found.error());
   }
   std::string path = *found;
-  const auto language = language_of(arguments, lesson::is_translation(path) ? "zh" : "en");
-  if (!language) return fail(Exit::kUsage, language.error());
-  if (*language == "zh" && !lesson::is_translation(path)) {
+  RAFT_TRY_ASSIGN(const std::string language,
+                  arguments.language(lesson::is_translation(path) ? "zh" : "en"));
+  if (language == "zh" && !lesson::is_translation(path)) {
     path = lesson::translation_path(path);
     if (!exists(path)) return fail(Exit::kFile, path + ": the lesson is not translated");
   }
-  if (*language == "en" && lesson::is_translation(path)) path = lesson::original_path(path);
-  const auto text =
-      files::read_text_file(path, 16 * lesson::kMaxLessonBytes, lesson::kMaxLessonBytes);
-  if (!text) return fail(Exit::kFile, text.error());
-  if (puzzle::is_puzzle(*text)) {
-    return arguments.has("--text") ? play_puzzle(path, *text, *language)
+  if (language == "en" && lesson::is_translation(path)) path = lesson::original_path(path);
+  // Read the file only once, since it may be a pipe.
+  RAFT_TRY_ASSIGN(const std::string text, read_lesson_text(path));
+  if (puzzle::is_puzzle(text)) {
+    return arguments.has("--text") ? play_puzzle(path, text, language)
                                    : lesson_window(path, arguments.value("--lang"));
   }
-  // A pipe has its text once.
-  const lesson::Parsed parsed = lesson::parse_lesson(*text, path);
+  const lesson::Parsed parsed = lesson::parse_lesson(text, path);
   if (!parsed.lesson) {
     for (const std::string& error : parsed.errors) message(error);
     return Exit::kUsage;
   }
   if (!arguments.has("--text")) return lesson_window(path, arguments.value("--lang"));
   const Status played =
-      lesson::play_as_text(*parsed.lesson, std::cin,
-                           [](std::string_view line) { print_line_now(line); }, {*language, 78});
+      lesson::play_as_text(*parsed.lesson, std::cin, print_line_now, {language, 78});
   return played ? Exit::kOk : fail(Exit::kFailed, played.error());
 }
 

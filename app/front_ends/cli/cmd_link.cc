@@ -1,4 +1,4 @@
-// raftarium link: a run and a moment of it as an address.
+// raftarium link: prints an address that opens a run at one moment.
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
@@ -8,27 +8,15 @@
 #endif
 
 namespace cli {
-namespace {
-
-std::string page_of(const Arguments& arguments) {
-  if (const auto page = arguments.value("--page")) return *page;
-#ifdef RAFTARIUM_HAS_PICTURES
-  return ui::page_of_links();
-#else
-  return "";
-#endif
-}
-
-}  // namespace
-
-Exit link_command(const Arguments& arguments) {
-  const auto target = arguments.target();
-  if (!target) return fail(Exit::kUsage, target.error());
-  const Opened opened = open_run(arguments.rest().front(), *target);
+Result<Exit> link_command(const Arguments& arguments) {
+  RAFT_TRY_ASSIGN(const auto target, arguments.target());
+  const Opened opened = open_run(arguments.rest().front(), target);
   if (!opened.session) return opened.exit;
-  if (const Status may = session::check_for_link(opened.session->recording()); !may)
-    return fail(Exit::kUsage, may.error());
-  const std::string page = page_of(arguments);
+  RAFT_TRY(or_usage_error(session::check_for_link(opened.session->recording())));
+  std::string page = arguments.value("--page").value_or("");
+#ifdef RAFTARIUM_HAS_PICTURES
+  if (!arguments.has("--page")) page = ui::page_of_links();
+#endif
   const std::string link =
       session::link_to(page, opened.session->recording(), opened.session->position());
   if (link.size() > session::kLongestLink)

@@ -1,38 +1,38 @@
-// The window, and a picture of it without a display.
+// Opens the window. raftarium shot draws it into a file, without a display.
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
-#include "app/front_ends/cli/run_report.h"
 #include "app/front_ends/window/window.h"
 #include "app/simulation/scenario/cursor.h"
-#include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
 
 namespace cli {
-namespace {
 
 #ifdef RAFTARIUM_HAS_PICTURES
 
+namespace {
+
 bool is_trace(const std::string& path) {
-  // What drives bare cores is shown as one.
+  // An interaction file (.txt) is shown as a trace, too.
   const std::string ending = files::ending_of(path);
   return ending == ".jsonl" || ending == ".txt";
 }
 
-Exit exit_of(const Error& error) {
-  return error.code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile;
+// Prints the error of a drawing and returns its exit code. Without an error, returns `exit`.
+Exit exit_of(const Status& drawn, Exit exit = Exit::kOk) {
+  if (drawn) return exit;
+  return fail(drawn.error().code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile,
+              drawn.error());
 }
 
 Result<ui::ShotOptions> shot_options(const Arguments& arguments) {
   ui::ShotOptions options;
-  if (const auto size = arguments.value("--size")) {
-    constexpr std::uint64_t kMostPixels = 16384;
-    const auto pixels = to_pixel_size(*size, kMostPixels);
-    if (!pixels) return bad_value("--size", "WxH in pixels, such as 1920x1080", *size);
-    options.width = pixels->width;
-    options.height = pixels->height;
-  }
+  constexpr std::uint64_t kMostPixels = 16384;
+  RAFT_TRY_ASSIGN(const PixelSize size,
+                  arguments.size({options.width, options.height}, kMostPixels, "1920x1080"));
+  options.width = size.width;
+  options.height = size.height;
   if (const auto scale = arguments.value("--scale")) {
     const auto parsed = scenario::to_duration(*scale);  // a number with up to three decimals
     if (!parsed || parsed->millis < 100 || parsed->millis > 10000) {
@@ -46,7 +46,7 @@ Result<ui::ShotOptions> shot_options(const Arguments& arguments) {
   return options;
 }
 
-// --at step:N; without it the first.
+// Reads --at step:N. The default is step 1.
 Result<std::uint64_t> lesson_step(const Arguments& arguments) {
   const auto at = arguments.value("--at");
   if (!at) return std::uint64_t{1};
@@ -58,43 +58,28 @@ Result<std::uint64_t> lesson_step(const Arguments& arguments) {
   return *number;
 }
 
-#endif
-
 }  // namespace
 
-#ifdef RAFTARIUM_HAS_PICTURES
-
-Exit shot_command(const Arguments& arguments) {
+Result<Exit> shot_command(const Arguments& arguments) {
   const std::string& file = arguments.rest()[0];
   const std::string& out = arguments.rest()[1];
   if (same_file(file, out)) return fail(Exit::kUsage, out + ": would overwrite what is drawn");
-  const auto options = shot_options(arguments);
-  if (!options) return fail(Exit::kUsage, options.error());
-  if (const Status free = files::check_can_write(out); !free) {
-    return fail(Exit::kFile, free.error());
+  RAFT_TRY_ASSIGN(const auto options, shot_options(arguments));
+  RAFT_TRY(check_writable(out));
+  if (files::names_lesson(file)) {
+    RAFT_TRY_ASSIGN(const std::uint64_t step, lesson_step(arguments));
+    return exit_of(ui::render_lesson_png(file, step, options, out));
   }
-  if (is_lesson(file)) {
-    const auto step = lesson_step(arguments);
-    if (!step) return fail(Exit::kUsage, step.error());
-    const Status drawn = ui::render_lesson_png(file, *step, *options, out);
-    return drawn ? Exit::kOk : fail(exit_of(drawn.error()), drawn.error());
-  }
-  const auto target = arguments.target();
-  if (!target) return fail(Exit::kUsage, target.error());
-  if (is_trace(file)) {
-    const Status drawn = ui::render_trace_png(file, *target, *options, out);
-    return drawn ? Exit::kOk : fail(exit_of(drawn.error()), drawn.error());
-  }
-  Opened opened = open_run(file, *target, arguments.value("--core").value_or(""));
+  RAFT_TRY_ASSIGN(const auto target, arguments.target());
+  if (is_trace(file)) return exit_of(ui::render_trace_png(file, target, options, out));
+  Opened opened = open_run(file, target, arguments.value("--core").value_or(""));
   if (!opened.session) return opened.exit;
-  const Status drawn = ui::render_window_png(*opened.session, *options, out);
-  if (!drawn) return fail(exit_of(drawn.error()), drawn.error());
-  return opened.exit;
+  return exit_of(ui::render_window_png(*opened.session, options, out), opened.exit);
 }
 
 #else
 
-Exit shot_command(const Arguments&) {
+Result<Exit> shot_command(const Arguments&) {
   return fail(Exit::kFile, "this build has no pictures; configure it with the target ui");
 }
 
@@ -102,31 +87,30 @@ Exit shot_command(const Arguments&) {
 
 #ifdef RAFTARIUM_HAS_WINDOW
 
-Exit window_command(const Arguments& arguments) {
+Result<Exit> window_command(const Arguments& arguments) {
   std::optional<std::string> file;
   if (!arguments.rest().empty()) file = arguments.rest().front();
-  const auto target = arguments.target();
-  if (!target) return fail(Exit::kUsage, target.error());
+  RAFT_TRY_ASSIGN(const auto target, arguments.target());
   const std::string core = arguments.value("--core").value_or("");
-  if (!core.empty() && file && (is_trace(*file) || is_lesson(*file)))
+  const bool is_lesson = file && files::names_lesson(*file);
+  if (!core.empty() && file && (is_trace(*file) || is_lesson))
     return fail(Exit::kUsage, "--core needs a scenario, a recording or no file");
   if (arguments.has("--at")) {
     if (!file) return fail(Exit::kUsage, "--at needs a file to open");
-    if (is_lesson(*file)) return fail(Exit::kUsage, "a lesson begins at its first step: no --at");
-    // What is wrong with file or position is told before any window appears, with its exit code.
+    if (is_lesson) return fail(Exit::kUsage, "a lesson begins at its first step: no --at");
+    // Report a wrong file or position with its exit code, before a window appears.
     if (!is_trace(*file)) {
-      const Opened probe = open_run(*file, *target, core);
+      const Opened probe = open_run(*file, target, core);
       if (!probe.session) return probe.exit;
     }
   }
-  if (file && is_lesson(*file)) {
-    // What is wrong with it is told with its exit code.
+  if (is_lesson) {
     const lesson::Loaded loaded = lesson::load_lesson(*file);
     if (loaded.error) return fail(Exit::kFile, *loaded.error);
     for (const std::string& error : loaded.parsed.errors) message(error);
     if (!loaded.parsed.lesson) return Exit::kUsage;
   }
-  return static_cast<Exit>(ui::run_window(std::move(file), {.target = *target, .core = core}));
+  return static_cast<Exit>(ui::run_window(std::move(file), {.target = target, .core = core}));
 }
 
 Exit lesson_window(const std::string& path, const std::optional<std::string>& language) {
@@ -139,7 +123,7 @@ Exit view_window(const std::string& trace) {
 
 #else
 
-Exit window_command(const Arguments&) {
+Result<Exit> window_command(const Arguments&) {
   return fail(Exit::kFile,
               "this build has no window; configure it with RAFTARIUM_UI=ON, or use raftarium run");
 }

@@ -7,24 +7,23 @@
 
 namespace cli {
 
-Exit recover_command(const Arguments& arguments) {
+Result<Exit> recover_command(const Arguments& arguments) {
   const std::string folder = session::journal_folder();
   if (folder.empty()) {
     return fail(Exit::kFile, "there is no home folder, so that no session was kept");
   }
   const std::vector<session::LeftBehind> found = session::left_behind(folder);
   if (arguments.has("--json")) {
-    std::string out = "[";
+    std::vector<std::string> list;
     for (const session::LeftBehind& left : found) {
-      out += out.size() > 1 ? "," : "";
-      out += "{\"file\":" + session::json_string(left.path) +
-             ",\"title\":" + session::json_string(left.title) +
-             ",\"commands\":" + std::to_string(left.commands) +
-             ",\"tick\":" + sim::short_text({left.at.at.millis}) + "," +
-             session::json_number("event", left.at.events) + ",\"problem\":" +
-             (left.problem.empty() ? "null" : session::json_string(left.problem)) + "}";
+      list.push_back("{\"file\":" + session::json_string(left.path) +
+                     ",\"title\":" + session::json_string(left.title) +
+                     ",\"commands\":" + std::to_string(left.commands) +
+                     ",\"tick\":" + sim::short_text({left.at.at.millis}) + "," +
+                     session::json_number("event", left.at.events) +
+                     ",\"problem\":" + json_or_null(left.problem) + "}");
     }
-    print_line(out + "]");
+    print_line("[" + joined(list, ",") + "]");
     return Exit::kOk;
   }
   if (found.empty()) message("no session was left behind");
@@ -35,7 +34,7 @@ Exit recover_command(const Arguments& arguments) {
     }
     std::string line = left.path + ": ";
     if (!left.title.empty()) line += left.title + ", ";
-    line += std::to_string(left.commands) + (left.commands == 1 ? " command" : " commands");
+    line += counted(left.commands, "command");
     if (left.branches > 1) line += " on " + std::to_string(left.branches) + " branches";
     print_line(line + ", up to " + session::position_text(left.at));
   }

@@ -1,16 +1,14 @@
-// raftarium replay: a recording played again, its digests compared.
+// raftarium replay: plays a recording again and compares its digests.
 #include <filesystem>
 
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
-#include "app/front_ends/cli/run_report.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_text.h"
-#include "app/simulation/session/state_json.h"
-#include "app/support/files/new_file.h"
+#include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/skeleton.h"
 #include "raft/node_name.h"
@@ -28,21 +26,17 @@ void print_replayed(const session::Session& session) {
              " digests compared on the way, digest " + session.cluster().digest().text());
 }
 
-// Where the options say, on the branch that they say. `exit`: what an error means.
+// Replays the active branch up to the target, or to where --find holds. On an error, sets `exit`.
 Result<session::Session> play(session::Recording& recording, const Arguments& arguments,
                               const session::Target& target, Exit& exit) {
-  ProgressLine progress("replaying");
-  const auto show = [&](std::uint64_t permille) { return progress.show(permille); };
+  StatusLine progress;
+  const session::Progress show = progress.percent("replaying");
   std::optional<scenario::Predicate> predicate;
   if (const auto text = arguments.value("--find")) {
-    auto parsed = scenario::parse_predicate(*text);
-    if (!parsed) {
-      exit = Exit::kUsage;
-      return Error{Code::kInvalidArgument, "--find: " + parsed.error().message};
-    }
-    predicate = *std::move(parsed);
+    exit = Exit::kUsage;
+    RAFT_TRY_ASSIGN(predicate, or_usage_error(scenario::parse_predicate(*text), "--find: "));
   }
-  // Of what is verified, all is compared before one looks at a part of it.
+  // --verify first compares all branches to their ends, and then goes to the target.
   const bool verifies = arguments.has("--verify");
   auto session = session::Session::replay(recording, verifies ? session::AtEnd{} : target, show);
   if (!session) {
@@ -80,9 +74,7 @@ Status write_scenario(const session::Recording& recording, const std::string& pa
   RAFT_TRY_ASSIGN(const std::string text, session::scenario_text(recording, folder));
   if (!recording.disk_images.empty()) {
     const std::filesystem::path images = file.parent_path() / folder;
-    std::error_code failed;
-    std::filesystem::create_directories(images, failed);
-    if (failed) return Error{Code::kIo, images.string() + ": " + failed.message()};
+    RAFT_TRY(make_folder(images.string()));
     for (std::size_t i = 0; i < recording.disk_images.size(); ++i) {
       const auto image = images / (raft::node_name({i + 1}) + ".sqlite");
       RAFT_TRY(session::write_database(image.string(), recording.disk_images[i]));
@@ -93,17 +85,14 @@ Status write_scenario(const session::Recording& recording, const std::string& pa
 
 }  // namespace
 
-Exit replay_command(const Arguments& arguments) {
+Result<Exit> replay_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
-  const auto target = arguments.target();
-  if (!target) return fail(Exit::kUsage, target.error());
-  const auto log_tail = arguments.number("--log-tail");
-  if (!log_tail) return fail(Exit::kUsage, log_tail.error());
-
-  if (const auto out = arguments.value("--scenario")) {
+  RAFT_TRY_ASSIGN(const auto target, arguments.target());
+  RAFT_TRY(arguments.number("--log-tail"));
+  const auto out = arguments.value("--scenario");
+  if (out) {
     if (same_file(*out, file)) return fail(Exit::kUsage, "--scenario would overwrite " + file);
-    const Status free = files::check_can_write(*out);
-    if (!free) return fail(Exit::kFile, free.error());
+    RAFT_TRY(check_writable(*out));
   }
   auto loaded = session::read_recording(file);
   if (!loaded) return fail(Exit::kFile, loaded.error());
@@ -117,25 +106,17 @@ Exit replay_command(const Arguments& arguments) {
     loaded->recording.active = *branch;
   }
   Exit exit = Exit::kOk;
-  auto session = play(loaded->recording, arguments, *target, exit);
+  auto session = play(loaded->recording, arguments, target, exit);
   if (!session) return fail(exit, file + ": " + session.error().message);
-  if (const auto out = arguments.value("--scenario")) {
-    const Status written = is_lesson(*out) ? lesson::save_skeleton(loaded->recording, *out)
-                                           : write_scenario(loaded->recording, *out);
-    if (!written) {
-      return fail(Exit::kFile, written.error());
-    }
+  if (out) {
+    RAFT_TRY(or_file_error(files::names_lesson(*out)
+                               ? lesson::save_skeleton(loaded->recording, *out)
+                               : write_scenario(loaded->recording, *out)));
   }
   const session::Verdict verdict = session::conclude(*session, file);
   if (!verdict.text.empty()) message(verdict.text);
   tell_rules(*session, file);
-  if (arguments.has("--state")) {
-    print_line(session::state_json(*session, {log_tail->value_or(1000)}));
-  } else if (arguments.has("--json")) {
-    print_line(outcome_json(verdict.exit, verdict.text, *session));
-  } else {
-    print_replayed(*session);
-  }
+  if (!print_as_json(arguments, *session, verdict.exit, verdict.text)) print_replayed(*session);
   return verdict.exit;
 }
 

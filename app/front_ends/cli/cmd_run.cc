@@ -1,4 +1,4 @@
-// raftarium run: a scenario from the first line to the last, told or as JSON.
+// raftarium run: plays a scenario, and prints a narration or JSON.
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/run_report.h"
@@ -6,14 +6,11 @@
 
 namespace cli {
 
-Exit run_command(const Arguments& arguments) {
+Result<Exit> run_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
-  const auto seed = arguments.number("--seed");
-  if (!seed) return fail(Exit::kUsage, seed.error());
-  auto report = RunReport::make(arguments);
-  if (!report) return fail(Exit::kUsage, report.error());
-  const Status outputs = report->check_outputs(file);
-  if (!outputs) return fail(Exit::kUsage, outputs.error());
+  RAFT_TRY_ASSIGN(const auto seed, arguments.number("--seed"));
+  RunReport report(arguments);
+  RAFT_TRY(report.check_options(file));
 
   if (arguments.has("--disk") && arguments.has("--record")) {
     return fail(Exit::kUsage,
@@ -21,12 +18,10 @@ Exit run_command(const Arguments& arguments) {
   }
 
   const session::RunOptions options{
-      *seed, &report->listener(), arguments.value("--disk").value_or(""),
-      arguments.value("--core").value_or(""),
-      [&report](session::Session& session) { return report->follow(session); }};
+      seed, &report, arguments.value("--disk").value_or(""), arguments.value("--core").value_or(""),
+      [&report](session::Session& session) { return report.follow(session); }};
   const auto onto = arguments.value("--onto");
-  const auto target = arguments.target();
-  if (!target) return fail(Exit::kUsage, target.error());
+  RAFT_TRY_ASSIGN(const auto target, arguments.target());
   if (onto && (arguments.has("--seed") || arguments.has("--disk"))) {
     return fail(Exit::kUsage, "--onto goes on with the recording's seed and disks");
   }
@@ -34,15 +29,15 @@ Exit run_command(const Arguments& arguments) {
   storage::tell_waiting([](const std::string& database) {
     message(database + ": another program has locked it; the run goes on once it lets go");
   });
-  if (const Status begun = report->begin(); !begun) return fail(Exit::kFile, begun.error());
-  auto outcome = onto ? session::run_scenario_onto(file, *onto, *target, options)
+  RAFT_TRY(report.begin());
+  auto outcome = onto ? session::run_scenario_onto(file, *onto, target, options)
                       : session::run_scenario(file, options);
-  if (outcome.session) report->tell_rest(*outcome.session);
+  if (outcome.session) report.tell_rest(*outcome.session);
   if (!outcome.message.empty()) message(outcome.message);
   if (!outcome.note.empty()) message(outcome.note);
   if (!outcome.session) return outcome.exit;
   tell_rules(*outcome.session, onto.value_or(file));
-  return report->finish(*outcome.session, outcome.exit, outcome.message);
+  return report.finish(*outcome.session, outcome.exit, outcome.message);
 }
 
 }  // namespace cli

@@ -1,4 +1,4 @@
-// raftarium view: the trace of any implementation in a window; with --check, does it keep to Raft?
+// raftarium view: shows the trace of any implementation. With --check, checks Raft's properties.
 #include <stdlib.h>
 
 #include <algorithm>
@@ -19,8 +19,6 @@
 namespace cli {
 namespace {
 
-using Runs = std::vector<check::ToldRun>;
-
 std::string as_one_file(const check::ToldRun& run) {
   std::string out;
   for (const std::string& remark : run.remarks) out += "# " + scenario::printable(remark) + "\n";
@@ -28,19 +26,10 @@ std::string as_one_file(const check::ToldRun& run) {
   return out;
 }
 
-Exit write_out(const check::ToldRun& run, const std::string& path,
-               const std::vector<std::string>& read) {
-  if (std::find(read.begin(), read.end(), path) != read.end()) {
-    return fail(Exit::kUsage, "--out would overwrite " + path);
-  }
-  const Status written = files::write_file(path, as_one_file(run));
-  return written ? Exit::kOk : fail(Exit::kFile, written.error());
-}
-
-// The window opens one file: what was put together stands in one for as long as it is open.
+// The window opens only files, so the merged trace goes into a temporary one.
 Exit show(const check::ToldRun& run, const std::string& name) {
   std::error_code failed;
-  // A name that nobody can guess, and a folder that nobody else can read.
+  // mkdtemp() picks a name that cannot be guessed, and other users cannot read the folder.
   std::string folder = std::filesystem::temp_directory_path(failed) / "raftarium-view-XXXXXX";
   if (failed || ::mkdtemp(folder.data()) == nullptr) {
     return fail(Exit::kFile, "there can be no folder for what was put together, " + folder + ": " +
@@ -73,65 +62,61 @@ Result<std::vector<check::TraceText>> read_files(const std::vector<std::string>&
 
 }  // namespace
 
-Exit view_command(const Arguments& arguments) {
+Result<Exit> view_command(const Arguments& arguments) {
   const std::vector<std::string>& names = arguments.rest();
   const auto by_rules = arguments.value("--rules");
   if (names.empty()) {
     if (!by_rules) return fail(Exit::kUsage, "expected TRACE.jsonl..., found 0 arguments");
-    const auto text = rules_text(*by_rules);
-    if (!text) return fail(Exit::kFile, text.error());
-    return print_line(std::string_view(*text).substr(0, text->find_last_not_of('\n') + 1)),
-           Exit::kOk;
+    RAFT_TRY_ASSIGN(const std::string text, rules_text(*by_rules));
+    print_line(text.substr(0, text.find_last_not_of('\n') + 1));
+    return Exit::kOk;
   }
-  const auto wanted = arguments.number("--run");
-  if (!wanted) return fail(Exit::kUsage, wanted.error());
-  auto files = read_files(names);
-  if (!files) return fail(Exit::kFile, files.error());
+  RAFT_TRY_ASSIGN(const auto wanted, arguments.number("--run"));
+  RAFT_TRY_ASSIGN(auto texts, or_file_error(read_files(names)));
   RulesOutcome rules;
   if (by_rules) {
-    auto applied = apply_rules(*by_rules, *files);
-    if (!applied) return fail(Exit::kFile, applied.error());
-    rules = *std::move(applied);
+    RAFT_TRY_ASSIGN(rules, apply_rules(*by_rules, texts));
   }
-  auto runs = check::read_traces(*files);
+  auto runs = check::read_traces(texts);
   if (!runs) {
     return fail(Exit::kFile, runs.error().message +
                                  "; a trace has an event a line, as docs/trace-your-own.md says");
   }
   if (runs->empty()) return fail(Exit::kFile, nothing_to_check(names));
-  for (check::ToldRun& run : *runs) {
-    run.remarks.insert(run.remarks.end(), rules.remarks.begin(), rules.remarks.end());
+  for (check::ToldRun& each : *runs) {
+    each.remarks.insert(each.remarks.end(), rules.remarks.begin(), rules.remarks.end());
   }
   const std::size_t count = runs->size();
-  if (*wanted && (**wanted == 0 || **wanted > count)) {
-    return fail(Exit::kUsage,
-                "--run " + std::to_string(**wanted) + ": there " +
-                    (count == 1 ? "is 1 run" : "are " + std::to_string(count) + " runs"));
+  const std::uint64_t chosen = wanted.value_or(count);
+  if (chosen == 0 || chosen > count) {
+    return usage_error("--run " + std::to_string(chosen) + ": there " +
+                       (count == 1 ? "is " : "are ") + counted(count, "run"));
   }
-  const std::size_t chosen = static_cast<std::size_t>(wanted->value_or(count));
-  const auto out = arguments.value("--out");
-  if (out) {
-    const Exit exit = write_out((*runs)[chosen - 1], *out, names);
-    if (exit != Exit::kOk) return exit;
+  const check::ToldRun& run = (*runs)[chosen - 1];
+  if (const auto out = arguments.value("--out")) {
+    if (std::find(names.begin(), names.end(), *out) != names.end()) {
+      return usage_error("--out would overwrite " + *out);
+    }
+    RAFT_TRY(or_file_error(files::write_file(*out, as_one_file(run))));
     if (!arguments.has("--check")) {
       if (!rules.unread.empty()) message(rules.unread);
-      return exit;
+      return Exit::kOk;
     }
   }
   if (arguments.has("--check")) {
     const std::string why_nothing = by_rules ? rules.why_nothing : nothing_to_check(names);
-    return check_runs(*runs, *wanted ? chosen - 1 : 0, chosen,
+    return check_runs(*runs, wanted ? chosen - 1 : 0, chosen,
                       {names.front(), rules.unread, why_nothing});
   }
-  // What is one trace anyway is opened where it is, unless it could be read but once.
+  // A single trace is opened in place, unless it is a pipe, which can be read only once.
   if (names.size() == 1 && count == 1 && !by_rules && !files::is_stream(names.front())) {
     return view_window(names.front());
   }
-  if (count > 1 && !*wanted) {
+  if (count > 1 && !wanted) {
     message("there are " + std::to_string(count) +
             " runs, and this is the last; --run N shows another");
   }
-  return show((*runs)[chosen - 1], "run-" + std::to_string(chosen));
+  return show(run, "run-" + std::to_string(chosen));
 }
 
 }  // namespace cli

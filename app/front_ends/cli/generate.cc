@@ -3,78 +3,56 @@
 #include <vector>
 
 #include "app/checking/fuzz/plan.h"
+#include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/options.h"
+#include "app/front_ends/cli/output.h"
 #include "raft/mistakes.h"
 
 namespace cli {
 namespace {
 
-// What may stand behind an option; empty: anything.
+// Returns the values that an option accepts, or "" if it accepts any.
 std::string words_of(const OptionSpec& option) {
-  std::string out;
-  const auto add = [&out](std::string_view word) {
-    out += (out.empty() ? "" : " ") + std::string(word);
-  };
+  if (option.name == "--theme") return "dark light projector";
+  if (option.name == "--view") return "ring sequence both history";
+  if (option.name == "--lang") return "en zh";
+  if (option.name == "--disk") return "files";
+  std::vector<std::string> out;
   if (option.name == "--profile") {
     for (std::uint64_t i = 0; i < fuzz::kProfiles; ++i) {
-      add(fuzz::profile_name(static_cast<fuzz::Profile>(i)));
+      out.emplace_back(fuzz::profile_name(static_cast<fuzz::Profile>(i)));
     }
-    add("each");
+    out.emplace_back("each");
   } else if (option.name == "--mistake") {
     for (std::uint8_t i = 0; i < raft::kMistakes; ++i) {
-      add(raft::mistake_name(static_cast<raft::Mistake>(i)));
+      out.emplace_back(raft::mistake_name(static_cast<raft::Mistake>(i)));
     }
-  } else if (option.name == "--theme") {
-    out = "dark light projector";
-  } else if (option.name == "--view") {
-    out = "ring sequence both history";
-  } else if (option.name == "--lang") {
-    out = "en zh";
-  } else if (option.name == "--disk") {
-    out = "files";
   }
-  return out;
+  return joined(out, " ");
 }
 
 // The ending of the files that a command reads: ".raftrec"; empty: any.
 std::string ending_of(const CommandSpec& command) {
   const std::size_t dot = command.usage.find("FILE.");
   if (dot == std::string_view::npos) return {};
-  const std::size_t end = command.usage.find_first_of(" |", dot);
-  const std::size_t begin = dot + std::string_view("FILE").size();
-  return std::string(
-      command.usage.substr(begin, end == std::string_view::npos ? end : end - begin));
+  const std::string_view rest = command.usage.substr(dot + std::string_view("FILE").size());
+  return std::string(rest.substr(0, rest.find_first_of(" |")));
 }
 
-std::string replaced(std::string_view text, std::string_view special, std::string_view before) {
+// Replaces each occurrence of a character.
+std::string replaced(std::string_view text, char special, std::string_view by) {
   std::string out;
-  for (const char c : text) {
-    if (special.find(c) != std::string_view::npos) out += before;
-    out += c;
-  }
+  for (const char& c : text) out += c == special ? by : std::string_view(&c, 1);
   return out;
 }
 
 // ---------------------------------------------------------------- the manual page
 
-// For troff: no control line, hyphens that can be copied.
+// Escapes a text for troff, so that it is not a control line and its hyphens can be copied.
 std::string roff(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    if (c == '\\') {
-      out += "\\e";
-    } else if (c == '-') {
-      out += "\\-";
-    } else {
-      out += c;
-    }
-  }
+  std::string out = replaced(replaced(text, '\\', "\\e"), '-', "\\-");
   if (!out.empty() && (out[0] == '.' || out[0] == '\'')) out.insert(0, "\\&");
   return out;
-}
-
-std::string roff_name(const CommandSpec& command) {
-  return "raftarium" + (command.name.empty() ? "" : " " + std::string(command.name));
 }
 
 void append_man_option(std::string& out, const OptionSpec& option) {
@@ -89,8 +67,8 @@ std::string manual(std::string_view version) {
                     ".SH NAME\nraftarium \\- a cluster of Raft nodes in a glass tank\n"
                     ".SH SYNOPSIS\n";
   for (const CommandSpec& command : commands()) {
-    out += ".B " + roff(roff_name(command)) + "\n.RI \"" +
-           roff(replaced(command.usage, "\"", "\\")) +
+    out += ".B " + roff(full_name(command)) + "\n.RI \"" +
+           roff(replaced(command.usage, '"', "\\\"")) +
            (command.options.empty() ? "" : " [OPTIONS]") + "\"\n.br\n";
   }
   out +=
@@ -104,10 +82,8 @@ std::string manual(std::string_view version) {
       "digit.\n"
       ".SH COMMANDS\n";
   for (const CommandSpec& command : commands()) {
-    out += ".SS \"" + roff(roff_name(command)) + "\"\n" + roff(command.summary) + "\n";
-    for (const OptionSpec& option : command.options) {
-      append_man_option(out, option);
-    }
+    out += ".SS \"" + roff(full_name(command)) + "\"\n" + roff(command.summary) + "\n";
+    for (const OptionSpec& option : command.options) append_man_option(out, option);
     out += ".PP\nExample:\n.RS\n.nf\n" + roff(command.example) + "\n.fi\n.RE\n";
   }
   out += ".SH OPTIONS\n";
@@ -129,31 +105,12 @@ std::string manual(std::string_view version) {
 
 // ---------------------------------------------------------------- shells
 
-// The families' words once.
+// Returns the first word of each command, without repeats.
 std::vector<std::string> first_words() {
   std::vector<std::string> out;
   for (const CommandSpec& command : commands()) {
     const std::string word(command.name.substr(0, command.name.find(' ')));
-    if (!word.empty() && (out.empty() || out.back() != word)) {
-      out.push_back(word);
-    }
-  }
-  return out;
-}
-
-std::string joined(const std::vector<std::string>& words) {
-  std::string out;
-  for (const std::string& word : words) out += (out.empty() ? "" : " ") + word;
-  return out;
-}
-
-// The second words of a family, such as disk.
-std::vector<std::string> second_words(std::string_view first) {
-  std::vector<std::string> out;
-  for (const CommandSpec& command : commands()) {
-    const std::size_t blank = command.name.find(' ');
-    if (blank == std::string_view::npos) continue;
-    if (command.name.substr(0, blank) == first) out.emplace_back(command.name.substr(blank + 1));
+    if (!word.empty() && (out.empty() || out.back() != word)) out.push_back(word);
   }
   return out;
 }
@@ -170,20 +127,19 @@ std::string bash_case(const CommandSpec& command) {
         (words.empty() ? std::string("_raftarium_files") : "_raftarium_words '" + words + "'") +
         "; return ;;\n";
   }
-  std::string out = "    '" + std::string(command.name) + "')\n      case $prev in\n" + values +
-                    "      esac\n      if [[ $cur == -* ]]; then _raftarium_words '" + options +
-                    "'; else _raftarium_files '" + ending_of(command) + "'; fi ;;\n";
-  return out;
+  return "    '" + std::string(command.name) + "')\n      case $prev in\n" + values +
+         "      esac\n      if [[ $cur == -* ]]; then _raftarium_words '" + options +
+         "'; else _raftarium_files '" + ending_of(command) + "'; fi ;;\n";
 }
 
 std::string bash() {
   std::string families;
   std::string cases;
   for (const std::string& word : first_words()) {
-    const auto second = second_words(word);
+    const auto second = family(word);
     if (second.empty()) continue;
     families += "    " + word + ")\n      if ((COMP_CWORD == 2)); then _raftarium_words '" +
-                joined(second) + "'; return; fi\n      command+=\" ${COMP_WORDS[2]}\" ;;\n";
+                joined(second, " ") + "'; return; fi\n      command+=\" ${COMP_WORDS[2]}\" ;;\n";
   }
   for (const CommandSpec& command : commands()) {
     if (!command.name.empty()) cases += bash_case(command);
@@ -207,7 +163,7 @@ std::string bash() {
          "    _raftarium_files\n"
          "    local -a files=(\"${COMPREPLY[@]}\")\n"
          "    if [[ $cur == -* ]]; then _raftarium_words '" +
-         options + "'; else _raftarium_words '" + joined(first_words()) +
+         options + "'; else _raftarium_words '" + joined(first_words(), " ") +
          "'; fi\n"
          "    COMPREPLY+=(\"${files[@]}\")\n"
          "    return\n"
@@ -223,18 +179,11 @@ std::string bash() {
          "complete -F _raftarium raftarium\n";
 }
 
-// For a text in single quotes that zsh reads as NAME[TEXT]:….
+// Escapes a text in single quotes that zsh reads as NAME[TEXT]:….
 std::string zsh_text(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    if (c == '\'') {
-      out += "'\\''";
-    } else {
-      if (c == '[' || c == ']' || c == ':' || c == '\\') out += '\\';
-      out += c;
-    }
-  }
-  return out;
+  std::string out(text);
+  for (const char c : {'\\', '[', ']', ':'}) out = replaced(out, c, std::string{'\\', c});
+  return replaced(out, '\'', "'\\''");
 }
 
 std::string zsh_arguments(const CommandSpec& command) {
@@ -261,11 +210,11 @@ std::string zsh() {
   std::string cases;
   for (const std::string& word : first_words()) {
     const CommandSpec* command = find_command(word);
-    const auto second = second_words(word);
+    const auto second = family(word);
     list += "    '" + word + ":" +
-            zsh_text(command ? std::string(command->summary) : joined(second)) + "'\n";
+            zsh_text(command ? std::string(command->summary) : joined(second, " ")) + "'\n";
     if (second.empty()) continue;
-    families += "  " + word + ")\n    if (( CURRENT == 3 )); then compadd " + joined(second) +
+    families += "  " + word + ")\n    if (( CURRENT == 3 )); then compadd " + joined(second, " ") +
                 "; return; fi\n    command+=\" $words[3]\"; shift words; (( CURRENT-- )) ;;\n";
   }
   for (const CommandSpec& command : commands()) {
@@ -296,8 +245,7 @@ Result<std::string> generate(std::string_view kind, std::string_view version) {
   if (kind == "man") return manual(version);
   if (kind == "bash") return bash();
   if (kind == "zsh") return zsh();
-  return Error{Code::kInvalidArgument,
-               "--generate expects man, bash or zsh, found '" + std::string(kind) + "'"};
+  return bad_value("--generate", "man, bash or zsh", std::string(kind));
 }
 
 }  // namespace cli

@@ -1,5 +1,4 @@
-// What a package needs beside the program, made from the table of commands: the manual page, and
-// how a shell completes.
+// Generates the manual page and the shell completions of a package from the table of commands.
 #pragma once
 
 #include <string>
@@ -9,7 +8,7 @@
 
 namespace cli {
 
-// "man", "bash" or "zsh". Errors: kInvalidArgument, there is no such kind.
+// `kind` is "man", "bash" or "zsh". Errors: kInvalidArgument for any other kind.
 Result<std::string> generate(std::string_view kind, std::string_view version);
 
 }  // namespace cli

@@ -1,5 +1,4 @@
-// Ctrl+C, and the wish of the system to end, held back while something is done that leaves a result
-// when it is given up.
+// Holds back Ctrl+C and SIGTERM, so that long work can stop by itself and report its result so far.
 #pragma once
 
 #include <csignal>
@@ -14,7 +13,7 @@ class Interrupt {
     sigaddset(&signals_, SIGTERM);
     sigprocmask(SIG_BLOCK, &signals_, &before_);
   }
-  // A signal that was held back strikes now, unless it was forgotten.
+  // A signal that was held back is delivered here, unless forget() has discarded it.
   ~Interrupt() { sigprocmask(SIG_SETMASK, &before_, nullptr); }
   Interrupt(const Interrupt&) = delete;
   Interrupt& operator=(const Interrupt&) = delete;
@@ -24,7 +23,7 @@ class Interrupt {
     sigpending(&pending);
     return sigismember(&pending, SIGINT) == 1 || sigismember(&pending, SIGTERM) == 1;
   }
-  // The program goes on to its own end.
+  // Discards the pending signals, so that the program ends with its own exit code.
   void forget() {
     while (came()) {
       int which = 0;

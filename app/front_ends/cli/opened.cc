@@ -1,8 +1,12 @@
 #include "app/front_ends/cli/opened.h"
 
+#include <filesystem>
+
+#include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/link_file.h"
+#include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
 
 namespace cli {
@@ -24,12 +28,26 @@ Opened open_scenario(const std::string& file, const session::Target& target,
 
 }  // namespace
 
-bool is_recording(const std::string& path) {
-  return session::is_link(path) || files::ending_of(path) == ".raftrec" ||
-         session::holds_link(path);
+Result<session::Recording> load_recording(const std::string& file) {
+  RAFT_TRY_ASSIGN(session::LoadedRecording loaded, or_file_error(session::read_recording(file)));
+  if (!loaded.note.empty()) message(loaded.note);
+  return std::move(loaded.recording);
 }
 
-bool is_lesson(const std::string& path) { return files::names_lesson(path); }
+bool same_file(const std::string& a, const std::string& b) {
+  std::error_code ignored;
+  return a == b || std::filesystem::equivalent(a, b, ignored);
+}
+
+Status check_writable(const std::string& path) {
+  return or_file_error(files::check_can_write(path));
+}
+
+Status make_folder(const std::string& path) {
+  std::error_code failed;
+  std::filesystem::create_directories(path, failed);
+  return failed ? file_error(path + ": " + failed.message()) : ok();
+}
 
 Exit replay_exit(const Error& error) {
   switch (error.code) {
@@ -47,18 +65,18 @@ Exit replay_exit(const Error& error) {
 }
 
 Opened open_recording(const std::string& file, const session::Target& target) {
-  const auto loaded = session::read_recording(file);
-  if (!loaded) return {std::nullopt, fail(Exit::kFile, loaded.error())};
-  if (!loaded->note.empty()) message(loaded->note);
-  ProgressLine progress("replaying");
-  auto session = session::Session::replay(
-      loaded->recording, target, [&](std::uint64_t permille) { return progress.show(permille); });
+  const auto recording = load_recording(file);
+  if (!recording) return {std::nullopt, fail(Exit::kFile, recording.error())};
+  StatusLine progress;
+  auto session = session::Session::replay(*recording, target, progress.percent("replaying"));
   if (session) return {*std::move(session), Exit::kOk};
   return {std::nullopt, fail(replay_exit(session.error()), file + ": " + session.error().message)};
 }
 
 Opened open_run(const std::string& file, const session::Target& target, const std::string& core) {
-  return is_recording(file) ? open_recording(file, target) : open_scenario(file, target, core);
+  const bool is_recording =
+      session::is_link(file) || files::ending_of(file) == ".raftrec" || session::holds_link(file);
+  return is_recording ? open_recording(file, target) : open_scenario(file, target, core);
 }
 
 }  // namespace cli

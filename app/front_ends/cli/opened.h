@@ -1,4 +1,4 @@
-// Files that a command works on, opened: a scenario that was run, a recording that was replayed.
+// Opens the files that commands read, and checks the places where they write.
 #pragma once
 
 #include <optional>
@@ -8,23 +8,25 @@
 
 namespace cli {
 
-// How the run that led there ended; without a session that has been told on stderr.
+// `exit` says how the run ended. If there is no session, the reason has been printed.
 struct Opened {
   std::optional<session::Session> session;
   session::Exit exit = session::Exit::kOk;
 };
 
-// By the file's ending: a recording is replayed up to `target`, anything else is run as a scenario
-// and seen at `target`. A missing tail of a recording is told.
-// `core`: the program that the nodes of a scenario run; empty: the built-in core.
+// Replays a recording up to `target`. Runs any other file as a scenario, and then goes to `target`.
+// `core` is the program that the nodes of a scenario run; empty means the built-in core.
 Opened open_run(const std::string& file, const session::Target& target,
                 const std::string& core = {});
 Opened open_recording(const std::string& file, const session::Target& target);
+// Prints a note if the recording's tail is missing. Errors: kIo.
+Result<session::Recording> load_recording(const std::string& file);
 
-// Whether the name has the ending of a recording, or is a link to a run, or the file has one.
-bool is_recording(const std::string& path);
-// ... of a lesson.
-bool is_lesson(const std::string& path);
+// True if the names are equal, or name the same existing file.
+bool same_file(const std::string& a, const std::string& b);
+// Errors of these two: kIo.
+Status check_writable(const std::string& path);
+Status make_folder(const std::string& path);
 // The exit code of an error of Session::replay().
 session::Exit replay_exit(const Error& error);
 

@@ -3,8 +3,6 @@
 #include <array>
 #include <vector>
 
-#include "app/simulation/scenario/cursor.h"
-
 namespace cli {
 namespace {
 
@@ -312,6 +310,12 @@ void append_option(std::string& out, const OptionSpec& option) {
   out += "\n";
 }
 
+std::string command_line(const CommandSpec& command) {
+  std::string out = "  ";
+  append_padded(out, command.name, 14);
+  return out + std::string(command.summary) + "\n";
+}
+
 }  // namespace
 
 std::span<const CommandSpec> commands() { return kCommands; }
@@ -330,34 +334,17 @@ const OptionSpec* find_option(const CommandSpec& command, std::string_view name)
   return nullptr;
 }
 
-std::string_view nearest_command(std::string_view name) {
-  std::vector<std::string_view> names;
+std::vector<std::string> family(std::string_view word) {
+  const std::string prefix = std::string(word) + " ";
+  std::vector<std::string> out;
   for (const CommandSpec& command : kCommands) {
-    if (!command.name.empty()) names.push_back(command.name);
-  }
-  return scenario::nearest_word(name, names);
-}
-
-std::string_view nearest_option(const CommandSpec& command, std::string_view name) {
-  std::vector<std::string_view> names;
-  for (const OptionSpec& option : command.options) names.push_back(option.name);
-  return scenario::nearest_word(name, names);
-}
-
-std::string family(std::string_view word) {
-  std::vector<std::string_view> members;
-  for (const CommandSpec& command : kCommands) {
-    const std::string_view name = command.name;
-    const bool member = name.size() > word.size() + 1 && name.substr(0, word.size()) == word &&
-                        name[word.size()] == ' ';
-    if (member) members.push_back(name.substr(word.size() + 1));
-  }
-  std::string out;
-  for (std::size_t i = 0; i < members.size(); ++i) {
-    if (i != 0) out += i + 1 == members.size() ? " or " : ", ";
-    out += members[i];
+    if (command.name.starts_with(prefix)) out.emplace_back(command.name.substr(prefix.size()));
   }
   return out;
+}
+
+std::string full_name(const CommandSpec& command) {
+  return command.name.empty() ? "raftarium" : "raftarium " + std::string(command.name);
 }
 
 std::string family_help(std::string_view word) {
@@ -366,9 +353,7 @@ std::string family_help(std::string_view word) {
   for (const CommandSpec& command : kCommands) {
     if (command.name.substr(0, command.name.find(' ')) != word) continue;
     if (example.empty()) example = command.example;
-    out += "  ";
-    append_padded(out, command.name, 14);
-    out += std::string(command.summary) + "\n";
+    out += command_line(command);
   }
   return out + "\nraftarium " + std::string(word) + " COMMAND --help says more\n\nexample\n  " +
          example + "\n";
@@ -380,13 +365,10 @@ std::string general_help() {
   std::string out =
       "Raftarium: a cluster of Raft nodes in a glass tank\n\n"
       "usage: raftarium [FILE]             open the window\n"
-      "       raftarium COMMAND [...]      see raftarium COMMAND --help\n\n";
-  out += "commands\n";
+      "       raftarium COMMAND [...]      see raftarium COMMAND --help\n\n"
+      "commands\n";
   for (const CommandSpec& command : kCommands) {
-    if (command.name.empty()) continue;
-    out += "  ";
-    append_padded(out, command.name, 14);
-    out += std::string(command.summary) + "\n";
+    if (!command.name.empty()) out += command_line(command);
   }
   out +=
       "\noptions\n"
@@ -400,8 +382,7 @@ std::string general_help() {
 }
 
 std::string command_help(const CommandSpec& command) {
-  std::string out = "usage: raftarium";
-  if (!command.name.empty()) out += " " + std::string(command.name);
+  std::string out = "usage: " + full_name(command);
   if (!command.usage.empty()) out += " " + std::string(command.usage);
   if (!command.options.empty()) out += " [OPTIONS]";
   out += "\n\n" + std::string(command.summary) + "\n";

@@ -1,4 +1,4 @@
-// One table of commands and options: parsing, --help, errors and their hints all come from it.
+// The table of commands and options. The parser, --help and the hints in errors all use it.
 #pragma once
 
 #include <cstddef>
@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "app/simulation/session/run_scenario.h"
 
@@ -13,7 +14,9 @@ namespace cli {
 
 class Arguments;
 using session::Exit;
-using Handler = Exit (*)(const Arguments&);
+// A handler may return an error instead of printing it. The exit code is then kFile if the error's
+// code is kIo, and kUsage otherwise. See or_file_error() and or_usage_error().
+using Handler = Result<Exit> (*)(const Arguments&);
 
 struct OptionSpec {
   std::string_view name;   // "--seed"
@@ -23,11 +26,11 @@ struct OptionSpec {
 
 struct CommandSpec {
   std::string_view name;   // "run", "disk check"; empty: the window
-  std::string_view usage;  // behind the name: "FILE [OPTIONS]"
+  std::string_view usage;  // follows the name: "FILE [OPTIONS]"
   std::string_view summary;
   std::string_view example;
   std::span<const OptionSpec> options;
-  std::size_t fewest = 0;  // arguments that are no options
+  std::size_t fewest = 0;  // limits on the number of arguments besides the options
   std::size_t most = 0;
   Handler handler = nullptr;  // never null
 };
@@ -36,13 +39,12 @@ struct CommandSpec {
 std::span<const CommandSpec> commands();
 const CommandSpec* find_command(std::string_view name);
 const OptionSpec* find_option(const CommandSpec& command, std::string_view name);
-// The name that was probably meant, or empty.
-std::string_view nearest_command(std::string_view name);
-std::string_view nearest_option(const CommandSpec& command, std::string_view name);
 
-// The commands whose name begins with this word, such as disk: "check, extract or boot"; empty:
-// there are none.
-std::string family(std::string_view word);
+// Returns the second words of the commands that begin with `word`: extract, check and boot for
+// disk.
+std::vector<std::string> family(std::string_view word);
+// "raftarium disk check"
+std::string full_name(const CommandSpec& command);
 
 // Each exit code with what it means.
 std::span<const std::pair<Exit, std::string_view>> exit_codes();
@@ -52,35 +54,33 @@ std::string family_help(std::string_view word);
 std::string command_help(const CommandSpec& command);
 
 // The handlers, each in the file of its family (cmd_*.cc).
-Exit run_command(const Arguments& arguments);
-Exit check_command(const Arguments& arguments);
-Exit interact_command(const Arguments& arguments);
-Exit view_command(const Arguments& arguments);
-Exit branches_command(const Arguments& arguments);
-Exit link_command(const Arguments& arguments);
-Exit diff_command(const Arguments& arguments);
-Exit recover_command(const Arguments& arguments);
-Exit replay_command(const Arguments& arguments);
-Exit shot_command(const Arguments& arguments);
-Exit disk_extract_command(const Arguments& arguments);
-Exit disk_check_command(const Arguments& arguments);
-Exit disk_boot_command(const Arguments& arguments);
-Exit export_command(const Arguments& arguments);
-Exit lesson_list_command(const Arguments& arguments);
-Exit lesson_check_command(const Arguments& arguments);
-Exit lesson_play_command(const Arguments& arguments);
-Exit lesson_hand_in_command(const Arguments& arguments);
-Exit lesson_report_command(const Arguments& arguments);
-Exit fuzz_command(const Arguments& arguments);
-Exit explore_command(const Arguments& arguments);
-Exit shrink_command(const Arguments& arguments);
-Exit core_check_command(const Arguments& arguments);
-Exit bench_command(const Arguments& arguments);
-Exit window_command(const Arguments& arguments);
-// The window on a lesson.
-// `language`: of the window; nullopt: as was chosen.
+Result<Exit> run_command(const Arguments& arguments);
+Result<Exit> check_command(const Arguments& arguments);
+Result<Exit> interact_command(const Arguments& arguments);
+Result<Exit> view_command(const Arguments& arguments);
+Result<Exit> branches_command(const Arguments& arguments);
+Result<Exit> link_command(const Arguments& arguments);
+Result<Exit> diff_command(const Arguments& arguments);
+Result<Exit> recover_command(const Arguments& arguments);
+Result<Exit> replay_command(const Arguments& arguments);
+Result<Exit> shot_command(const Arguments& arguments);
+Result<Exit> disk_extract_command(const Arguments& arguments);
+Result<Exit> disk_check_command(const Arguments& arguments);
+Result<Exit> disk_boot_command(const Arguments& arguments);
+Result<Exit> export_command(const Arguments& arguments);
+Result<Exit> lesson_list_command(const Arguments& arguments);
+Result<Exit> lesson_check_command(const Arguments& arguments);
+Result<Exit> lesson_play_command(const Arguments& arguments);
+Result<Exit> lesson_hand_in_command(const Arguments& arguments);
+Result<Exit> lesson_report_command(const Arguments& arguments);
+Result<Exit> fuzz_command(const Arguments& arguments);
+Result<Exit> explore_command(const Arguments& arguments);
+Result<Exit> shrink_command(const Arguments& arguments);
+Result<Exit> core_check_command(const Arguments& arguments);
+Result<Exit> bench_command(const Arguments& arguments);
+Result<Exit> window_command(const Arguments& arguments);
+// Opens the window on a lesson. Without `language`, the window uses the one in its settings.
 Exit lesson_window(const std::string& path, const std::optional<std::string>& language);
-// The window on a trace.
 Exit view_window(const std::string& trace);
 
 }  // namespace cli

@@ -4,6 +4,8 @@
 
 #include <iostream>
 
+#include "app/front_ends/cli/arguments.h"
+#include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/characters/meant.h"
@@ -21,6 +23,8 @@ void print_line_now(std::string_view text) {
   print_line(text);
   std::cout.flush();
 }
+
+void print_one_line(std::string_view text) { print_line(scenario::printable(text)); }
 
 void message(std::string_view text) {
   std::cout.flush();
@@ -42,34 +46,33 @@ void tell_rules(const session::Session& session, std::string_view file) {
           "; a new run is played by those of model " + std::to_string(sim::kModelVersion));
 }
 
-std::string outcome_json(Exit exit, std::string_view text, const session::Session& session) {
-  const sim::Position at = session.position();
-  return "{\"exit\":" + std::to_string(static_cast<int>(exit)) +
-         ",\"message\":" + (text.empty() ? "null" : session::json_string(text)) +
-         ",\"tick\":" + sim::short_text({at.at.millis}) +
-         ",\"event\":" + std::to_string(at.events) + ",\"digest\":\"" +
-         session.cluster().digest().text() + "\"}";
+bool print_as_json(const Arguments& arguments, session::Session& session, Exit exit,
+                   std::string_view text) {
+  if (arguments.has("--state")) {
+    // The command has checked --log-tail before the run.
+    const auto log_tail = *arguments.number("--log-tail");
+    print_line(session::state_json(session, {log_tail.value_or(session::StateOptions().log_tail)}));
+  } else if (arguments.has("--json")) {
+    const sim::Position at = session.position();
+    print_line("{\"exit\":" + std::to_string(static_cast<int>(exit)) + ",\"message\":" +
+               json_or_null(text) + ",\"tick\":" + sim::short_text({at.at.millis}) +
+               ",\"event\":" + std::to_string(at.events) + ",\"digest\":\"" +
+               session.cluster().digest().text() + "\"}");
+  }
+  return arguments.has("--state") || arguments.has("--json");
 }
-
-ProgressLine::ProgressLine(std::string_view what)
-    : what_(what), terminal_(::isatty(STDERR_FILENO) == 1) {}
-
-bool ProgressLine::show(std::uint64_t permille) {
-  const std::uint64_t percent = permille / 10;
-  if (!terminal_ || percent == shown_) return true;
-  shown_ = percent;
-  std::cerr << "\r" << what_ << " " << percent << " %" << std::flush;
-  return true;
-}
-
-void ProgressLine::hide() {
-  if (shown_ != 0) std::cerr << "\r\033[K" << std::flush;
-  shown_ = 0;
-}
-
-ProgressLine::~ProgressLine() { hide(); }
 
 StatusLine::StatusLine() : terminal_(::isatty(STDERR_FILENO) == 1) {}
+
+session::Progress StatusLine::percent(const char* what) {
+  return [this, what](std::uint64_t permille) {
+    if (!terminal_ || permille / 10 == percent_) return true;
+    percent_ = permille / 10;
+    shown_ = percent_ != 0;
+    std::cerr << "\r" << what << " " << percent_ << " %" << std::flush;
+    return true;
+  };
+}
 
 void StatusLine::show(const std::string& text) {
   if (!terminal_) return;
@@ -82,6 +85,28 @@ void StatusLine::hide() {
   shown_ = false;
 }
 
-StatusLine::~StatusLine() { hide(); }
+std::string counted(std::uint64_t count, const std::string& one, const std::string& several) {
+  return std::to_string(count) + " " + (count == 1 ? one : several.empty() ? one + "s" : several);
+}
+
+std::string joined(const std::vector<std::string>& parts, std::string_view between) {
+  std::string out;
+  for (std::size_t i = 0; i < parts.size(); ++i) out.append(i == 0 ? "" : between).append(parts[i]);
+  return out;
+}
+
+std::string did_you_mean(std::string_view word, const std::vector<std::string_view>& names) {
+  const std::string_view near = scenario::nearest_word(word, names);
+  return near.empty() ? "" : "; did you mean " + std::string(near) + "?";
+}
+
+std::string json_or_null(std::string_view text) {
+  return text.empty() ? "null" : session::json_string(text);
+}
+
+std::string json_strings(std::vector<std::string> texts) {
+  for (std::string& text : texts) text = session::json_string(text);
+  return "[" + joined(texts, ",") + "]";
+}
 
 }  // namespace cli

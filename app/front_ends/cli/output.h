@@ -1,9 +1,11 @@
-// What commands say and to whom: results to stdout, messages to stderr. Names and texts may be
-// somebody else's, so that nothing passes that a terminal would obey, or that nobody would see.
+// Commands print results to stdout and messages to stderr. Texts may come from other people's
+// files, so control characters and invisible characters are escaped.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "app/front_ends/cli/options.h"
 #include "raft/result.h"
@@ -11,46 +13,47 @@
 namespace cli {
 
 void print(std::string_view text);           // stdout
-void print_line(std::string_view text);      // with a line end
-void print_line_now(std::string_view text);  // and whoever reads it has it
+void print_line(std::string_view text);      // adds a line end
+void print_line_now(std::string_view text);  // also flushes
 void message(std::string_view text);         // stderr, "raftarium: …"
-// The message of an error, and the exit code as given.
+// Prints the text on one line: its line ends are escaped too.
+void print_one_line(std::string_view text);
+// These two print the message and return `exit`.
 Exit fail(Exit exit, const Error& error);
 Exit fail(Exit exit, std::string_view text);
-// Says so if the run was played by other rules than a new one would be. `file` names the run.
+// Prints a note if the run follows an older model than a new run would. `file` names the run.
 void tell_rules(const session::Session& session, std::string_view file);
-// The state, or the outcome, as the options ask: --state, --json, or nothing.
-std::string outcome_json(Exit exit, std::string_view text, const session::Session& session);
+// Prints the state for --state, or the outcome for --json. Returns false if neither is given.
+bool print_as_json(const Arguments& arguments, session::Session& session, Exit exit,
+                   std::string_view text);
 
-// Progress on stderr while it is a terminal; the line is removed at the end.
-class ProgressLine {
- public:
-  explicit ProgressLine(std::string_view what);
-  ~ProgressLine();
-  ProgressLine(const ProgressLine&) = delete;
-  ProgressLine& operator=(const ProgressLine&) = delete;
-  bool show(std::uint64_t permille);  // true: go on
-  void hide();                        // until it is shown again; something else is to be printed
-
- private:
-  std::string_view what_;
-  bool terminal_ = false;
-  std::uint64_t shown_ = 0;  // per cent; 0: nothing yet
-};
-
-// The same with words of one's own.
+// Shows progress on stderr if that is a terminal. The line is erased at the end.
 class StatusLine {
  public:
   StatusLine();
-  ~StatusLine();
+  ~StatusLine() { hide(); }
   StatusLine(const StatusLine&) = delete;
   StatusLine& operator=(const StatusLine&) = delete;
   void show(const std::string& text);
+  // Returns a callback that shows "WHAT 42 %" and never stops the work.
+  session::Progress percent(const char* what);
   void hide();
 
  private:
   bool terminal_ = false;
   bool shown_ = false;
+  std::uint64_t percent_ = 0;
 };
+
+// "1 seed", "2 seeds". Without `several`, the plural adds an s.
+std::string counted(std::uint64_t count, const std::string& one, const std::string& several = "");
+std::string joined(const std::vector<std::string>& parts, std::string_view between);
+// Returns "; did you mean NAME?" if the word looks like a typo for one of the names, and else "".
+std::string did_you_mean(std::string_view word, const std::vector<std::string_view>& names);
+
+// Returns a JSON string, or null for an empty text.
+std::string json_or_null(std::string_view text);
+// Returns a JSON list of strings.
+std::string json_strings(std::vector<std::string> texts);
 
 }  // namespace cli

@@ -1,6 +1,7 @@
 #include "app/front_ends/cli/printed_files.h"
 
 #include "app/checking/readers/print_rules.h"
+#include "app/front_ends/cli/arguments.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
@@ -8,7 +9,7 @@
 namespace cli {
 namespace {
 
-// Of all files together.
+// Sums over all files.
 struct Totals {
   std::uint64_t lines = 0, events = 0, words = 0, titles = 0, without_server = 0;
   std::vector<bool> used;
@@ -74,22 +75,22 @@ Result<std::string> rules_text(const std::string& name) {
   if (const auto ready = check::ready_rules(name)) return std::string(*ready);
   auto text = files::read_text_file(name, session::kMaxFileBytes);
   if (text) return text;
-  return Error{text.error().code, text.error().message + "; there are ready rules: dslogs, etcd"};
+  return file_error(text.error().message + "; there are ready rules: dslogs, etcd");
 }
 
 Result<RulesOutcome> apply_rules(const std::string& name, std::vector<check::TraceText>& files) {
   RAFT_TRY_ASSIGN(const std::string text, rules_text(name));
-  const auto rules = check::read_print_rules(text);
-  if (!rules) return Error{rules.error().code, name + ": " + rules.error().message};
+  RAFT_TRY_ASSIGN(const auto rules, or_file_error(check::read_print_rules(text), name + ": "));
   RulesOutcome outcome;
   Totals totals;
   check::LongNumbers servers;
   for (check::TraceText& file : files) {
-    auto printed = check::trace_of_print(*rules, file.text, servers, file.name);
-    if (!printed) return Error{printed.error().code, file.name + ": " + printed.error().message};
-    totals.add(*printed);
-    file.text = std::move(printed->text);
-    for (const check::UnreadValue& unread : printed->unread) {
+    RAFT_TRY_ASSIGN(auto printed,
+                    or_file_error(check::trace_of_print(rules, file.text, servers, file.name),
+                                  file.name + ": "));
+    totals.add(printed);
+    file.text = std::move(printed.text);
+    for (const check::UnreadValue& unread : printed.unread) {
       outcome.remarks.push_back(unread_text(unread, file.name, name));
       if (!unread.harmless && outcome.unread.empty()) outcome.unread = outcome.remarks.back();
     }
@@ -97,9 +98,8 @@ Result<RulesOutcome> apply_rules(const std::string& name, std::vector<check::Tra
   const std::string any_unread = outcome.remarks.empty() ? "" : outcome.remarks.front();
   outcome.why_nothing =
       why_nothing(name, totals, outcome.unread.empty() ? any_unread : outcome.unread);
-  if (totals.events + totals.words == totals.titles)
-    return Error{Code::kCorruption, outcome.why_nothing};
-  outcome.remarks.insert(outcome.remarks.begin(), summary(name, *rules, totals, servers));
+  if (totals.events + totals.words == totals.titles) return file_error(outcome.why_nothing);
+  outcome.remarks.insert(outcome.remarks.begin(), summary(name, rules, totals, servers));
   return outcome;
 }
 

@@ -8,17 +8,16 @@
 
 namespace cli {
 
-// The rules of a file, or ready ones.
+// Returns the built-in rules with this name, or else the text of the file.
 Result<std::string> rules_text(const std::string& name);
 
 struct RulesOutcome {
   std::vector<std::string> remarks;
-  std::string unread;       // the first event that a value has cost; empty: there is none
-  std::string why_nothing;  // for the case that no line can be checked
+  std::string unread;       // the first event that was lost to an unreadable value, if any
+  std::string why_nothing;  // the error message if no line can be checked
 };
 
-// Replaces the text of each file by its trace. Errors: those of the rules, and kCorruption if they
-// find nothing.
+// Replaces the text of each file by its trace. Errors: kIo, also if the rules find nothing.
 Result<RulesOutcome> apply_rules(const std::string& name, std::vector<check::TraceText>& files);
 
 }  // namespace cli

@@ -2,16 +2,15 @@
 
 #include <unistd.h>
 
-#include <filesystem>
 #include <iostream>
 
 #include "app/checking/checks/history.h"
 #include "app/checking/checks/trace.h"
 #include "app/checking/readers/history_file.h"
 #include "app/checking/readers/trace_file.h"
+#include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/disk_images.h"
-#include "app/simulation/session/state_json.h"
 #include "app/support/files/whole_file.h"
 
 namespace cli {
@@ -19,7 +18,7 @@ namespace {
 
 constexpr const char* kFileOptions[] = {"--record", "--history", "--trace"};
 
-// How long, and how much, is told at once to whoever is no terminal.
+// If stdout is not a terminal, the narration is held back for this long, or up to this size.
 constexpr std::chrono::milliseconds kTellEvery{50};
 constexpr std::size_t kMostHeldBytes = 1 << 14;
 constexpr std::uint64_t kEventsPerLook = 8;
@@ -38,40 +37,24 @@ void print_summary(session::Session& session) {
 
 }  // namespace
 
-bool same_file(const std::string& a, const std::string& b) {
-  std::error_code ignored;
-  return a == b || std::filesystem::equivalent(a, b, ignored);
-}
-
 RunReport::RunReport(const Arguments& arguments) : arguments_(&arguments) {
   const bool silent = arguments.has("--state") || arguments.has("--json");
-  // On plain files what was told stays true whenever the process dies, so it is told at once.
+  // With --disk the databases survive a kill of the process, so each line is flushed at once.
   if (!silent) narrator_.emplace(arguments.has("--disk") ? print_line_now : print_line);
 }
 
-Result<RunReport> RunReport::make(const Arguments& arguments) {
-  RAFT_TRY_ASSIGN(const auto log_tail, arguments.number("--log-tail"));
-  RunReport report(arguments);
-  report.log_tail_ = log_tail.value_or(report.log_tail_);
-  return report;
-}
-
-Status RunReport::check_outputs(const std::string& source) const {
+Status RunReport::check_options(const std::string& source) const {
+  RAFT_TRY(arguments_->number("--log-tail"));
   for (const char* option : kFileOptions) {
-    const auto path = arguments_->value(option);
-    if (!path) continue;
-    if (path->empty()) {
-      return Error{Code::kInvalidArgument, std::string(option) + " expects the name of a file"};
-    }
-    if (same_file(*path, source)) {
-      return Error{Code::kInvalidArgument,
-                   std::string(option) + " would overwrite what is read, " + source};
+    RAFT_TRY_ASSIGN(const std::string path, arguments_->path(option, "file"));
+    if (path.empty()) continue;
+    if (same_file(path, source)) {
+      return usage_error(std::string(option) + " would overwrite what is read, " + source);
     }
     for (const char* other : kFileOptions) {
       if (other == option) break;
       if (arguments_->value(other) != path) continue;
-      return Error{Code::kInvalidArgument,
-                   std::string(other) + " and " + option + " name one file, " + *path};
+      return usage_error(std::string(other) + " and " + option + " name one file, " + path);
     }
   }
   return ok();
@@ -79,13 +62,13 @@ Status RunReport::check_outputs(const std::string& source) const {
 
 Status RunReport::begin() {
   for (const char* option : {"--history", "--trace"}) {
-    if (const auto path = arguments_->value(option)) RAFT_TRY(files::check_can_write(*path));
+    if (const auto path = arguments_->value(option)) RAFT_TRY(check_writable(*path));
   }
   const auto path = arguments_->value("--record");
   if (!path) return ok();
-  RAFT_TRY_ASSIGN(recording_, session::GrowingRecording::begin(
+  RAFT_TRY_ASSIGN(recording_, or_file_error(session::GrowingRecording::begin(
                                   *path, {[this] { return is_time_to_tell(); },
-                                          [this](const std::string& problem) { tell(problem); }}));
+                                          [this](const std::string& problem) { tell(problem); }})));
   if (narrator_) narrator_.emplace([this](std::string_view line) { (held_ += line) += '\n'; });
   return ok();
 }
@@ -97,7 +80,7 @@ Status RunReport::follow(session::Session& session) {
 bool RunReport::is_time_to_tell() {
   static const bool kTerminal = ::isatty(STDOUT_FILENO) == 1;
   if (held_.size() > kMostHeldBytes || (kTerminal && !held_.empty())) return true;
-  // To ask a clock can take as long as a part of an event.
+  // Reading the clock after every event would slow the run.
   if (++asked_ % kEventsPerLook != 0) return false;
   return std::chrono::steady_clock::now() - told_at_ > kTellEvery;
 }
@@ -119,7 +102,7 @@ void RunReport::tell_rest(session::Session& session) {
 
 void RunReport::on_fact(const sim::Fact& fact) {
   if (arguments_->has("--trace")) trace_ += check::write_trace(fact) + "\n";
-  // That the nodes start with the run goes without saying, unless they do not.
+  // Of the boot (event 0), narrate only that a node has halted.
   if (narrator_ && (fact.event > 0 || fact.kind == sim::FactKind::kHalt)) narrator_->on_fact(fact);
 }
 
@@ -147,13 +130,7 @@ Status RunReport::write_outputs(session::Session& session) {
 Exit RunReport::finish(session::Session& session, Exit exit, const std::string& text) {
   const Status written = write_outputs(session);
   if (!written) return fail(Exit::kFile, written.error());
-  if (arguments_->has("--state")) {
-    print_line(session::state_json(session, {log_tail_}));
-  } else if (arguments_->has("--json")) {
-    print_line(outcome_json(exit, text, session));
-  } else {
-    print_summary(session);
-  }
+  if (!print_as_json(*arguments_, session, exit, text)) print_summary(session);
   return exit;
 }
 

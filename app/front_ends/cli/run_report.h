@@ -1,6 +1,5 @@
-// What the commands that make a run tell of it and keep of it: --state, --json, --record,
-// --history,
-// --trace, or else the narration.
+// Prints and saves a run as the options ask: --state, --json, --record, --history and --trace.
+// Without --state and --json, it prints the narration.
 #pragma once
 
 #include <chrono>
@@ -15,34 +14,24 @@
 
 namespace cli {
 
-// Whether both name one file that is there, or have the same name.
-bool same_file(const std::string& a, const std::string& b);
-
-class RunReport : private session::Listener {
+// A session's listener, so it must not move after begin().
+class RunReport : public session::Listener {
  public:
-  // Errors: kInvalidArgument, for an option's value.
-  static Result<RunReport> make(const Arguments& arguments);
-  // Options that name a file that would take the place of `source`, or of one another. Errors:
-  // kInvalidArgument.
-  Status check_outputs(const std::string& source) const;
-
-  // Whether what the options name can be written, before there is a run. This report stays where it
-  // is from then on. Errors: kIo, kNotFound.
+  explicit RunReport(const Arguments& arguments);
+  // Errors: kInvalidArgument for a wrong value, or if an output would overwrite `source` or another
+  // output.
+  Status check_options(const std::string& source) const;
+  // Checks before the run that the outputs can be written. Errors: kIo.
   Status begin();
-
-  // For the run; lives in this report.
-  session::Listener& listener() { return *this; }
-  // The run begins: from now on it is recorded, if the options say so. Errors: as begin().
+  // Starts to record the session, if the options ask for it.
   Status follow(session::Session& session);
-  // The last event is over: what was told of the run leaves the program.
+  // Prints the lines that are still held back. Call it after the last event.
   void tell_rest(session::Session& session);
-  // Writes what the options ask for and prints how the run ended. `exit`: its outcome; Exit::kFile
-  // if something could not be written.
+  // Writes the outputs and prints how the run ended. Returns `exit`, or Exit::kFile if an output
+  // could not be written.
   Exit finish(session::Session& session, Exit exit, const std::string& text);
 
  private:
-  explicit RunReport(const Arguments& arguments);
-
   void on_fact(const sim::Fact& fact) override;
   void on_begin(const scenario::Statement& statement, const sim::Position& at) override;
   void on_done(const scenario::Statement& statement, const sim::Position& at, bool done) override;
@@ -52,13 +41,12 @@ class RunReport : private session::Listener {
   void tell(const std::string& problem);
 
   const Arguments* arguments_;
-  std::unique_ptr<session::GrowingRecording> recording_;  // none: nobody asked for one
-  std::string held_;  // lines that the recording must have first
+  std::unique_ptr<session::GrowingRecording> recording_;  // null without --record
+  std::string held_;  // narration that waits until the recording has its events
   std::chrono::steady_clock::time_point told_at_;
-  std::uint64_t asked_ = 0;  // whether it is time
+  std::uint64_t asked_ = 0;  // counts calls of is_time_to_tell()
   bool problem_told_ = false;
   std::optional<session::Narrator> narrator_;  // none: silent
-  std::uint64_t log_tail_ = 1000;
   std::string trace_;
 };
 

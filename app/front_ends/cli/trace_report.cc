@@ -5,14 +5,10 @@
 #include <algorithm>
 
 #include "app/front_ends/cli/output.h"
-#include "app/simulation/scenario/text.h"
 #include "app/simulation/session/state_json.h"
 
 namespace cli {
 namespace {
-
-// Names and texts are somebody else's: a terminal must not obey them.
-void tell(const std::string& text) { print_line(scenario::printable(text)); }
 
 void add_name(std::string& list, check::Property property) {
   list += (list.empty() ? "" : ", ") + std::string(check::property_name(property));
@@ -20,20 +16,20 @@ void add_name(std::string& list, check::Property property) {
 
 void print_each_property(const check::TraceReport& report) {
   for (const check::Property property : report.checked) {
-    tell("checked: " + std::string(check::property_name(property)));
+    print_one_line("checked: " + std::string(check::property_name(property)));
   }
   for (const check::NotChecked& missing : report.not_checked) {
-    tell("not checked: " + std::string(check::property_name(missing.property)) + ": " +
-         missing.why.english());
+    print_one_line("not checked: " + std::string(check::property_name(missing.property)) + ": " +
+                   missing.why.english());
   }
 }
 
 void print_folded_properties(const check::TraceReport& report) {
   std::string checked;
   for (const check::Property property : report.checked) add_name(checked, property);
-  if (!checked.empty()) tell("checked: " + checked);
-  tell("not checked: " + std::to_string(report.not_checked.size()) +
-       " properties; add `| cat` to see which, and what each needs");
+  if (!checked.empty()) print_one_line("checked: " + checked);
+  print_one_line("not checked: " + std::to_string(report.not_checked.size()) +
+                 " properties; add `| cat` to see which, and what each needs");
 }
 
 void print_violations(const check::ToldRun& run, const check::TraceReport& report) {
@@ -44,14 +40,14 @@ void print_violations(const check::ToldRun& run, const check::TraceReport& repor
         run.records.begin(), run.records.end(),
         [&](const check::TraceRecord& record) { return record.line == violation.event; });
     if (!one_file && line != run.records.end()) where = " (" + place_of(*line) + ")";
-    tell("violated: " + session::violation_text(violation) + where);
+    print_one_line("violated: " + session::violation_text(violation) + where);
   }
 }
 
 void print_report(const check::ToldRun& run, const check::TraceReport& report, bool terminal) {
-  tell(std::to_string(run.records.size()) + " lines");
-  for (const std::string& remark : run.remarks) tell("remark: " + remark);
-  for (const std::string& remark : report.remarks) tell("remark: " + remark);
+  print_one_line(std::to_string(run.records.size()) + " lines");
+  for (const std::string& remark : run.remarks) print_one_line("remark: " + remark);
+  for (const std::string& remark : report.remarks) print_one_line("remark: " + remark);
   if (terminal) {
     print_folded_properties(report);
   } else {
@@ -76,8 +72,8 @@ Exit check_runs(const std::vector<check::ToldRun>& runs, std::size_t first, std:
     }
     const std::string which = "run " + std::to_string(i + 1);
     if (runs.size() > 1) {
-      tell(which + " of " + std::to_string(runs.size()) + ", from " +
-           place_of(run.records.front()) + (run.name.empty() ? "" : ": " + run.name));
+      print_one_line(which + " of " + std::to_string(runs.size()) + ", from " +
+                     place_of(run.records.front()) + (run.name.empty() ? "" : ": " + run.name));
     }
     print_report(run, report, terminal);
     if (report.violations.empty() || !first_violation.empty()) continue;
@@ -85,12 +81,12 @@ Exit check_runs(const std::vector<check::ToldRun>& runs, std::size_t first, std:
     first_violation += runs.size() > 1 ? " is violated in " + which : " is violated";
   }
   if (!first_violation.empty()) {
-    if (terminal) tell("verdict: " + first_violation);
+    if (terminal) print_one_line("verdict: " + first_violation);
     return Exit::kViolated;
   }
   if (!checked) return fail(Exit::kFile, doubts.why_nothing);
   if (!unread.empty()) return fail(Exit::kFile, "no verdict: " + unread);
-  if (terminal) tell("verdict: no violation in what was checked");
+  if (terminal) print_one_line("verdict: no violation in what was checked");
   return Exit::kOk;
 }
 

@@ -12,9 +12,9 @@ namespace cli {
 
 // Why a trace without a violation may still not pass.
 struct Doubts {
-  std::string file;         // its name, where the trace is one file
-  std::string unread;       // an event could not be read; empty: all were
-  std::string why_nothing;  // for the case that no line can be checked
+  std::string file;         // the trace's name, if it is one file
+  std::string unread;       // the first event that could not be read, if any
+  std::string why_nothing;  // the error message if no line can be checked
 };
 
 // Checks the runs [first, end). A terminal gets a short report that ends with the verdict. A pipe
