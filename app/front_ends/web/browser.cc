@@ -4,7 +4,7 @@
 
 #include <cstdlib>
 
-// Each hands on to the page; what a function of JavaScript looks like is not for the formatter.
+// These bodies are JavaScript, which the formatter would damage.
 // clang-format off
 EM_JS(void, page_pick_file, (), { Module.page.pickFile(); });
 EM_JS(void, page_download, (const char* path), { Module.page.download(UTF8ToString(path)); });

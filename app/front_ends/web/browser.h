@@ -1,27 +1,26 @@
-// What the page around the program does for it. The functions are those of `Page` in page/page.js.
+// Calls from the program to the web page. Each function has a twin in `Page` in page/page.js.
 #pragma once
 
 #include <string>
 
 namespace web {
 
-// Lets the person choose a file of the machine; it comes back through open_file() in main.cc.
+// Lets the user choose a local file. The page then calls web_open_by_hand() in main.cc.
 void pick_file();
-// Hands a file of the program over as a download.
 void download(const std::string& path);
 void copy(const std::string& text);
-// The pointer's form, by its name in CSS.
+// `name` is the cursor's name in CSS.
 void set_cursor(const char* name);
-// Keeps a text over the next start, under a name; empty where the browser has no storage.
+// Stores a text for the next visit. kept() returns "" if the browser has no storage.
 void keep(const char* name, const std::string& text);
 std::string kept(const char* name);
-// Another run takes the place of this one, to which one can go back.
+// Reports that another run replaces this one, so that the user can go back to it.
 void leave(const std::string& run);
-// Where the page is, without what stands behind the '#'.
+// Returns the page's address, up to the '#'.
 std::string address();
-// The page takes the whole screen, or gives it back.
+// Enters or leaves full screen.
 void fill_screen(bool whole);
-// Where text is typed: the field of the input method stands there. Off: nothing is typed.
+// Moves the input method's field to the caret. `typing` is false if no text field has the focus.
 void place_caret(bool typing, float x, float y, float height);
 
 }  // namespace web

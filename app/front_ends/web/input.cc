@@ -27,7 +27,7 @@ constexpr std::array<std::pair<std::string_view, int>, 12> kPlaces = {{
     {"Backquote", '`'},
 }};
 
-// Keys that print nothing, by `key`: whoever has made Caps Lock an Esc means Esc.
+// Keys that print nothing. They go by `key`, so a Caps Lock that is mapped to Esc acts as Esc.
 constexpr std::array<std::pair<std::string_view, int>, 19> kNamed = {{
     {"Escape", key::kEscape},
     {"Enter", key::kEnter},
@@ -58,14 +58,14 @@ int find(const std::array<std::pair<std::string_view, int>, kSize>& table, std::
   return found == table.end() ? otherwise : found->second;
 }
 
-// GLFW's code of a place on a US keyboard; -1: it has none that anybody asks for.
+// Returns GLFW's code for a position on a US keyboard, or -1 for a key that we do not use.
 int code_of(std::string_view place) {
   if (place.size() == 4 && place.starts_with("Key")) return place[3];
   if (place.size() == 6 && place.starts_with("Digit")) return place[5];
   return find(kPlaces, place, -1);
 }
 
-// 0: it prints, or nobody asks for it.
+// Returns 0 for a key that prints, or that we do not use.
 int named_key(std::string_view name) {
   if (name.size() >= 2 && name[0] == 'F' && name[1] >= '1' && name[1] <= '9') {
     const int number = name.size() == 2 ? name[1] - '0' : 10 + (name[2] - '0');
@@ -74,35 +74,35 @@ int named_key(std::string_view name) {
   return find(kNamed, name, 0);
 }
 
-// No browser tells the layout: the last letter does.
+// Browsers do not report the keyboard layout, so guess it from the last letter typed.
 bool prints_latin(std::string_view prints) {
   static bool latin = true;
   const auto head = static_cast<unsigned char>(prints.empty() ? '\0' : prints[0]);
   const bool letter = (head >= 'a' && head <= 'z') || (head >= 'A' && head <= 'Z');
-  // Heads of letters with accents; of Greek, Russian and others; behind those come signs.
+  // The first UTF-8 byte of accented letters, of other alphabets such as Greek, and of symbols.
   constexpr unsigned char kAccents = 0xC3, kOthers = 0xCD, kSigns = 0xE2;
   if ((letter && prints.size() == 1) || (head >= kAccents && head < kOthers)) latin = true;
   if (head >= kOthers && head < kSigns) latin = false;
   return latin;
 }
 
-// A number for the place, never 0: by it the window knows which key comes up.
+// Hashes the position to a number above 0. The window matches a release to its press by it.
 int scancode_of(std::string_view place) {
   unsigned sum = 17;
   for (const char c : place) sum = sum * 31 + static_cast<unsigned char>(c);
   return static_cast<int>(sum % 1'000'003) + 1;
 }
 
-// Those that a text field knows besides what the table of actions has.
+// True for the keys that a text field uses.
 bool is_for_field(int code, bool control) {
   if (!control) return true;
   if (code < key::kEscape)
     return std::string_view("ACXYZ").find(static_cast<char>(code)) != std::string::npos;
-  // The others change tabs or load the page anew.
+  // The other keys switch tabs or reload the page.
   return code <= key::kEnd && code != key::kTab && code != key::kPageUp && code != key::kPageDown;
 }
 
-// Its zoom makes the window larger, too, and it closes its tabs itself.
+// The browser's own keys already zoom the window and close its tab.
 bool is_browsers(ui::Action action) {
   return action == ui::Action::kLarger || action == ui::Action::kSmaller ||
          action == ui::Action::kNaturalSize || action == ui::Action::kQuit;
@@ -112,13 +112,13 @@ bool is_browsers(ui::Action action) {
 
 ui::Keyboard::Event key_event(std::string_view prints, std::string_view place, bool down,
                               int mods) {
-  if (prints == "F8")  // as key_of() says
+  if (prints == "F8")  // stands in for Ctrl+N, which browsers keep for themselves
     return {.down = down,
             .code = 'N',
             .scancode = scancode_of(place),
             .action = down,
             .mods = kControl};
-  const bool turkish_i = prints == "ı" || prints == "İ";  // its keyboards have both
+  const bool turkish_i = prints == "ı" || prints == "İ";  // Turkish keyboards have two i keys
   const ui::KeyGives gives{.named = named_key(prints),
                            .sign = turkish_i            ? 'i'
                                    : prints.size() == 1 ? prints[0]
@@ -133,7 +133,7 @@ bool is_ours(const ui::Keyboard::Event& event, bool typing) {
   if (event.code <= 0 || (event.mods & (kAlt | kSuper)) != 0) return false;
   if (event.code >= key::kFirstModifier && event.code <= key::kLastModifier) return true;
   const bool control = (event.mods & kControl) != 0;
-  // It tells what is pasted.
+  // The browser must handle a paste: it then calls web_paste() with the text.
   if (control && event.code == 'V') return false;
   if (event.code == key::kInsert && !control) return false;
   if (typing && is_for_field(event.code, control)) return true;

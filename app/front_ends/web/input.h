@@ -1,4 +1,4 @@
-// What a browser tells of keyboard and pointer, in the form that the window takes from GLFW.
+// Translates a browser's key events into the form that the window gets from GLFW.
 #pragma once
 
 #include <string_view>
@@ -13,8 +13,7 @@ using ui::mod::kAlt, ui::mod::kControl, ui::mod::kShift, ui::mod::kSuper;
 // keyboard.
 ui::Keyboard::Event key_event(std::string_view prints, std::string_view place, bool down, int mods);
 
-// Whether the window wants it, or leaves it to the browser: what the table of actions has, and what
-// a text field needs.
+// True for the keys of actions and of a text field. The browser handles all other keys.
 bool is_ours(const ui::Keyboard::Event& event, bool typing);
 
 }  // namespace web

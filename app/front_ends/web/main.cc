@@ -1,5 +1,5 @@
-// The window in a browser. The page owns display and input; it calls what stands in extern "C", and
-// a frame only when something may have changed.
+// The window in a browser. The page owns display and input, and calls the extern "C" functions. It
+// asks for a frame only when something may have changed.
 #include <emscripten.h>
 #include <emscripten/html5.h>
 #include <imgui.h>
@@ -36,10 +36,10 @@ struct Window {
   ui::GlFrame frame;
   ui::Keyboard keyboard;
   ui::Pointer pointer;
-  std::optional<ImVec2> caret;  // where the page knows it to be
+  std::optional<ImVec2> caret;  // as last reported to the page
   std::string pasted;
   ui::Settings kept;
-  double ratio = 1;  // pixels of the screen to one of the page
+  double ratio = 1;  // screen pixels per CSS pixel
   bool demo = false;
   ImGuiMouseCursor cursor = ImGuiMouseCursor_Arrow;
   bool typing = false;
@@ -97,7 +97,7 @@ void follow_demo() {
   fill_screen(on);
 }
 
-// ImGui tells where the caret is, for the list of an input method.
+// Reports the caret's position, so that an input method can show its list there.
 void follow_caret() {
   const std::optional<ImVec2> now = window->typing ? ui::imgui::caret() : std::nullopt;
   const std::optional<ImVec2> before = std::exchange(window->caret, now);
@@ -144,7 +144,7 @@ extern "C" {
 
 using web::window;
 
-// Once. An empty answer: it stands.
+// Call this once. Returns "" on success, or else the error.
 EMSCRIPTEN_KEEPALIVE const char* web_begin(double ratio, const char* language, const char* theme,
                                            bool reduced_motion, bool light) {
   static std::string problem;
@@ -165,11 +165,11 @@ EMSCRIPTEN_KEEPALIVE const char* web_begin(double ratio, const char* language, c
   return "";
 }
 
-// The beginning that somebody sees who brings no run.
+// Shows the start for a visitor whose link holds no run.
 EMSCRIPTEN_KEEPALIVE void web_first_start() { window->app.begin_first_start(); }
 
-// Sizes are in pixels of the screen. Milliseconds until the next frame is due: 0 at once, -1 when
-// something happens.
+// Sizes are in pixels of the screen. Returns the milliseconds until the next frame is due, or -1 to
+// wait for the next input.
 EMSCRIPTEN_KEEPALIVE int web_frame(double seconds, int width, int height, double ratio) {
   web::follow_ratio(ratio);
   const ImVec2 size{static_cast<float>(width), static_cast<float>(height)};
@@ -190,7 +190,7 @@ EMSCRIPTEN_KEEPALIVE int web_frame(double seconds, int width, int height, double
   return rest ? static_cast<int>(*rest * 1000) : -1;
 }
 
-// True: the window takes it, and the browser shall do nothing with it.
+// Returns true if the window takes the key. The browser must then ignore it.
 EMSCRIPTEN_KEEPALIVE bool web_key(const char* prints, const char* place, bool down, int mods) {
   const ui::Keyboard::Event event = web::key_event(prints, place, down, mods);
   if (down && !web::is_ours(event, window->typing)) return false;
@@ -204,7 +204,7 @@ EMSCRIPTEN_KEEPALIVE void web_character(unsigned int value) {
   window->frame.heard();
 }
 
-// `buttons`: bits of a MouseEvent. Outside of the canvas: a position far to the left.
+// `buttons` has the bits of a MouseEvent. Outside the canvas, the position is far to the left.
 EMSCRIPTEN_KEEPALIVE void web_pointer(float x, float y, int buttons) {
   window->pointer.move({x, y});
   bool changed = false;
@@ -219,7 +219,7 @@ EMSCRIPTEN_KEEPALIVE void web_wheel(float x, float y) {
   window->frame.heard();
 }
 
-// The browser shows the page among others again.
+// The browser has left full screen.
 EMSCRIPTEN_KEEPALIVE void web_leave_demo() {
   window->app.state().demo.on = window->demo = false;
   window->frame.heard();
@@ -234,13 +234,13 @@ EMSCRIPTEN_KEEPALIVE void web_paste(const char* text) {
   window->frame.heard();
 }
 
-// A file that the page has put there: what somebody chose or dropped.
+// Opens a file that the user has chosen or dropped. The page has copied it to `path`.
 EMSCRIPTEN_KEEPALIVE void web_open_by_hand(const char* path) {
   window->app.open_by_hand(path);
   window->frame.heard();
 }
 
-// For the page and for those that embed it; an empty answer: it was done.
+// The page and pages that embed it call this. Returns "" on success, or else the error.
 EMSCRIPTEN_KEEPALIVE const char* web_open(const char* path_or_link) {
   const std::string what = path_or_link;
   session::Target at = session::AtEnd{};
@@ -253,7 +253,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_open(const char* path_or_link) {
   return web::answer(window->app.open_file(what, at));
 }
 
-// By number or name, as `raftarium lesson` takes it, or by what web_lesson() said.
+// Takes a lesson's number or name like `raftarium lesson`, or the PATH:STEP from web_lesson().
 EMSCRIPTEN_KEEPALIVE const char* web_open_lesson(const char* wished) {
   const std::string_view words = wished;
   const std::size_t colon = std::min(words.find(':'), words.size());
@@ -262,13 +262,13 @@ EMSCRIPTEN_KEEPALIVE const char* web_open_lesson(const char* wished) {
       lesson::find_lesson(std::string(words.substr(0, colon)), lesson::lessons_folder());
   const Status opened = path ? window->app.open_file(*path) : Status(path.error());
   ui::Guide& guide = window->app.guide();
-  // With the lesson's own answers; what was asked can be answered again.
+  // Skips ahead with the lesson's own answers. The learner can still answer those questions.
   if (opened && step) guide.pass_to(*step);
   window->frame.heard();
   return web::answer(opened);
 }
 
-// "lesson=PATH:STEP" of one that comes with the program; empty: none is open.
+// Returns "lesson=PATH:STEP" if one of the program's own lessons is open, and else "".
 EMSCRIPTEN_KEEPALIVE const char* web_lesson() {
   const ui::LessonRun* lesson = window->app.guide().lesson();
   if (lesson == nullptr || !lesson->path().starts_with(lesson::lessons_folder()))
@@ -276,7 +276,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_lesson() {
   return web::answer("lesson=" + lesson->path() + ":" + std::to_string(lesson->walk().step()));
 }
 
-// From here on the page hears when another run takes the place of this one.
+// After this call, the page is notified whenever another run replaces the current one.
 EMSCRIPTEN_KEEPALIVE void web_watch() {
   window->app.files().watch([] { web::leave(web::kept_run()); });
 }
@@ -285,7 +285,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_show_panels(const char* list) {
   return web::answer(ui::show_panels(window->app.state(), list));
 }
 
-// Something that the person should know, where the program tells such things.
+// Shows a notice in the window.
 EMSCRIPTEN_KEEPALIVE void web_remark(const char* text) { window->app.state().notice = text; }
 
 EMSCRIPTEN_KEEPALIVE void web_cannot_keep() {
@@ -305,25 +305,24 @@ EMSCRIPTEN_KEEPALIVE const char* web_seek(const char* position) {
   const auto target = session::parse_target(position);
   if (!target) return web::answer(target.error());
   window->frame.heard();
-  window->app.state().playing = false;  // one stands there
+  window->app.state().playing = false;  // stay at the target
   const Status done = window->session.seek(*target);
   window->app.playback().arrive();
   return web::answer(done);
 }
 
-// As the command line prints it: the history is checked before.
+// Returns the same JSON as --state, so it checks the history first.
 EMSCRIPTEN_KEEPALIVE const char* web_state() {
   window->session.check_linearizability();
   return web::answer(session::state_json(window->session, {}));
 }
 
-// "r=…&at=…" of the run as it stands.
+// Returns "r=…&at=…" for the run at its current moment.
 EMSCRIPTEN_KEEPALIVE const char* web_fragment() { return web::answer(web::kept_run()); }
 
-// Another number for each run that was begun or opened, and how much was done in it.
+// Returns a number that changes when a run is started or opened, or the user does something in it.
 EMSCRIPTEN_KEEPALIVE double web_work() { return static_cast<double>(window->session.work()); }
 
-// What the picture says, for those who do not see it.
 EMSCRIPTEN_KEEPALIVE const char* web_story() { return web::answer(web::story(window->app)); }
 
 // {"play":[x,y,width,height],…}: where the widgets and what is drawn lie, in pixels of the screen.

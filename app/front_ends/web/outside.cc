@@ -1,4 +1,4 @@
-// What is around the window in a browser.
+// Implements window/platform/outside.h for a browser.
 #include "app/front_ends/window/platform/outside.h"
 
 #include "app/front_ends/web/browser.h"

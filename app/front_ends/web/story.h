@@ -1,4 +1,4 @@
-// What the picture says, in words: for screen readers.
+// Describes the picture in words, for screen readers.
 #pragma once
 
 #include <string>
