@@ -64,6 +64,16 @@ TEST(Search, AScheduleIsAScenarioThatBreaksTheSame) {
   }
 }
 
+// After two campaigns, one move reaches the goal and another one breaks a property.
+TEST(Search, AViolationBesideTheGoalHasItsOwnSchedule) {
+  Bounds bounds = small(1, 1, 0);
+  bounds.mistakes.set(raft::Mistake::kVoteTwice, true);
+  const auto goal = scenario::parse_predicate("vote n1 = n1 and vote n2 = n2 and vote n3 = n3");
+  const Outcome outcome = *search({bounds, nullptr, *goal}, {});
+  ASSERT_EQ(outcome.end, End::kBroken);
+  EXPECT_EQ(play({bounds, nullptr, {}}, outcome.schedule).broken, outcome.broken);
+}
+
 TEST(Search, TooLittleMemoryEndsIt) {
   Limits limits;
   limits.bytes = 1 << 20;

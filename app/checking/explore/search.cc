@@ -279,8 +279,9 @@ class Search {
       for (std::size_t i = 0; i < count; ++i) {
         const Result& result = results[i];
         if (seen_.has(result.fingerprint)) continue;
-        if (question_.until && goals_[thread]->holds(result.next.world)) {
-          out.hit = Hit{out.hit ? out.hit->broken : std::nullopt, before, result.move};
+        // A violation that another move of this world causes counts more than the goal.
+        if (!out.hit && question_.until && goals_[thread]->holds(result.next.world)) {
+          out.hit = Hit{std::nullopt, before, result.move};
           return;
         }
         out.candidates.push_back(
