@@ -32,9 +32,7 @@ bool exists(const std::string& path) {
 }
 
 Result<std::string> read_lesson_text(const std::string& path) {
-  // A file in UTF-16 has more bytes than its text.
-  return or_file_error(
-      files::read_text_file(path, 16 * lesson::kMaxLessonBytes, lesson::kMaxLessonBytes));
+  return or_file_error(lesson::read_lesson_file(path));
 }
 
 Result<std::string> program_lessons() {
