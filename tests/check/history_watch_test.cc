@@ -202,9 +202,6 @@ void compare(const Kind& kind, std::uint64_t seed, int rounds, int* broken) {
       ASSERT_EQ(findings_of(watch, event), then.back())
           << "round " << round << ", event " << event << "\n"
           << check::write_history(check::history_of(requests));
-      const Unexplained* first = watch.first_at(event);
-      ASSERT_EQ(first != nullptr ? first->request : 0,
-                then.back().empty() ? 0 : then.back().front().first);
     }
     for (std::uint64_t event = 0; event <= kind.events; ++event)
       ASSERT_EQ(findings_of(watch, event), then[event]) << "round " << round << ", event " << event;

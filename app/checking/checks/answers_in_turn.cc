@@ -1,8 +1,7 @@
-#include "app/checking/checks/answers_in_turn.h"
-
-#include <algorithm>
-#include <optional>
+#include <string>
 #include <vector>
+
+#include "app/checking/checks/key_searches.h"
 
 namespace check {
 namespace {
@@ -23,12 +22,12 @@ bool without_text_for_nothing(const std::string& nothing, Operation& op) {
 Judgement judge_answers(const History& history, const KeyHistory& key, std::uint64_t& steps,
                         std::uint64_t max_steps) {
   KeyOrders orders;
-  std::vector<std::uint32_t> numbers(key.operations().size());
+  std::vector<std::uint32_t> numbers(key.operations.size());
   const std::uint64_t begun = steps;
   Operation changed;
-  for (std::size_t i = 0; i < key.moments().size(); ++i) {
-    const KeyMoment& moment = key.moments()[i];
-    const KeyOperation& small = key.operations()[moment.subject];
+  for (std::size_t i = 0; i < key.moments.size(); ++i) {
+    const KeyMoment& moment = key.moments[i];
+    const KeyOperation& small = key.operations[moment.subject];
     const bool is_read = small.op == HistoryOp::kGet;
     if (is_read && !moment.is_return) continue;
     const Operation* op = &history.operations[small.place];

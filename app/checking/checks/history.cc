@@ -10,7 +10,7 @@ namespace check {
 namespace {
 
 // Added to a client's number when it needs a new one. No scenario can name a client this high.
-constexpr std::uint64_t kNextSelf = 1000000;
+constexpr std::uint64_t kClientStep = 1000000;
 
 HistoryOp op_of(sim::Operation operation) {
   switch (operation) {
@@ -22,38 +22,10 @@ HistoryOp op_of(sim::Operation operation) {
       return HistoryOp::kCas;
     case sim::Operation::kAppend:
       return HistoryOp::kAppend;
-    case sim::Operation::kGet:
-    case sim::Operation::kScan:
-    case sim::Operation::kReadIndex:
+    default:
       return HistoryOp::kGet;
   }
-  return HistoryOp::kGet;
 }
-
-}  // namespace
-
-bool answers_with_bool(HistoryOp op) { return op == HistoryOp::kCas || op == HistoryOp::kDelete; }
-bool has_value(HistoryOp op) {
-  return op == HistoryOp::kPut || op == HistoryOp::kCas || op == HistoryOp::kAppend;
-}
-
-std::string_view history_op_name(HistoryOp op) {
-  switch (op) {
-    case HistoryOp::kGet:
-      return "get";
-    case HistoryOp::kPut:
-      return "put";
-    case HistoryOp::kDelete:
-      return "delete";
-    case HistoryOp::kCas:
-      return "cas";
-    case HistoryOp::kAppend:
-      return "append";
-  }
-  return "get";
-}
-
-namespace {
 
 // Returns every key that a request names or that a scan has found.
 std::set<std::string> known_keys(const sim::Requests& requests) {
@@ -85,6 +57,16 @@ void add_scan(const sim::RequestView& request, const std::set<std::string>& keys
 }
 
 }  // namespace
+
+bool answers_with_bool(HistoryOp op) { return op == HistoryOp::kCas || op == HistoryOp::kDelete; }
+bool has_value(HistoryOp op) {
+  return op == HistoryOp::kPut || op == HistoryOp::kCas || op == HistoryOp::kAppend;
+}
+
+std::string_view history_op_name(HistoryOp op) {
+  constexpr std::string_view kNames[] = {"get", "put", "delete", "cas", "append"};
+  return kNames[static_cast<std::uint8_t>(op)];
+}
 
 Effect effect_of(const sim::RequestView& request) {
   switch (request.outcome) {
@@ -125,14 +107,14 @@ Operation operation_of(const sim::RequestView& request) {
 
 History history_of(const sim::Requests& requests) {
   History history;
-  std::map<std::uint64_t, std::uint64_t> selves;  // by client: how often it got a new number
+  std::map<std::uint64_t, std::uint64_t> renumbered;  // by client: how often it got a new number
   const std::set<std::string> keys = known_keys(requests);
   for (const sim::RequestView& request : requests) {
     // A read-index request has no key.
     if (request.request.operation == sim::Operation::kReadIndex) continue;
     Operation operation = operation_of(request);
-    std::uint64_t& before = selves[request.client];
-    operation.client += kNextSelf * before;
+    std::uint64_t& before = renumbered[request.client];
+    operation.client += kClientStep * before;
     if (operation.effect == Effect::kUnknown) ++before;
     if (request.request.operation == sim::Operation::kScan) {
       add_scan(request, keys, std::move(operation), history);

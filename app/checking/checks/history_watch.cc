@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <string_view>
-#include <tuple>
 
 #include "app/checking/checks/newer.h"
 #include "app/checking/checks/operations.h"
@@ -48,24 +47,12 @@ void HistoryWatch::begin_again(std::uint64_t event) {
 
 // Keeps the answers that were unexplained only before the watch started over. They count as
 // unexplained up to that event.
-void HistoryWatch::told_again() {
+void HistoryWatch::keep_withdrawn() {
   for (Unexplained& one : before_) {
     one.until = std::min(one.until, again_at_);
     if (one.since < one.until) unexplained_.push_back(std::move(one));
   }
   before_.clear();
-}
-
-const Unexplained* HistoryWatch::first_at(std::uint64_t event) const {
-  const Unexplained* first = nullptr;
-  for (const Unexplained& one : unexplained_) {
-    if (!one.holds_at(event)) continue;
-    if (first == nullptr ||
-        std::tie(one.returned, one.key) < std::tie(first->returned, first->key)) {
-      first = &one;
-    }
-  }
-  return first;
 }
 
 HistoryWatch::Key& HistoryWatch::key(const std::string& name) {
@@ -94,10 +81,10 @@ void HistoryWatch::note(Fit fit, const sim::Requests& requests, const sim::Reque
   const auto same = [&](const Unexplained& one) {
     return one.request == request.id && one.key == name;
   };
-  const auto told = std::find_if(before_.begin(), before_.end(), same);
-  if (told != before_.end()) {
-    unexplained_.push_back(std::move(*told));
-    before_.erase(told);
+  const auto earlier = std::find_if(before_.begin(), before_.end(), same);
+  if (earlier != before_.end()) {
+    unexplained_.push_back(std::move(*earlier));
+    before_.erase(earlier);
     return;
   }
   Unexplained& one = unexplained_.emplace_back();
@@ -223,7 +210,7 @@ bool HistoryWatch::follow(const sim::Requests& requests, std::uint64_t event, st
     }
   }
   upto_ = event;
-  if (!before_.empty()) told_again();
+  if (!before_.empty()) keep_withdrawn();
   return true;
 }
 

@@ -55,9 +55,6 @@ class HistoryWatch {
   std::uint64_t upto() const { return upto_; }
   const std::vector<Unexplained>& unexplained() const { return unexplained_; }
   const std::vector<Undecided>& undecided() const { return undecided_; }
-  // Returns the answer that check_linearizability() would blame in the history up to `event`, or
-  // null.
-  const Unexplained* first_at(std::uint64_t event) const;
 
  private:
   struct Key {
@@ -69,7 +66,7 @@ class HistoryWatch {
 
   void begin();
   void begin_again(std::uint64_t event);
-  void told_again();
+  void keep_withdrawn();
   void notice_ends(const sim::Requests& requests);
   void call(const sim::RequestView& request);
   void end(const sim::Requests& requests, const sim::RequestView& request);

@@ -18,7 +18,7 @@ struct KeyOperation {
   bool truth = false;
   std::uint32_t value_bytes = 0;
   Fingerprint value;  // the value that it writes
-  Fingerprint told;   // cas: the expected value; get, append: the answer
+  Fingerprint seen;   // cas: the expected value; get, append: the answer
 };
 
 // The call or the return of an operation.
@@ -27,24 +27,15 @@ struct KeyMoment {
   bool is_return = false;
 };
 
-class KeyHistory {
- public:
-  // `places` are ascending positions in the history. Leaves out the operations that no answer can
-  // depend on: unanswered reads, and writes with an unknown outcome whose value was never read.
-  KeyHistory(const History& history, const std::vector<std::uint64_t>& places);
-
-  const std::vector<KeyOperation>& operations() const { return operations_; }
+struct KeyHistory {
+  std::vector<KeyOperation> operations;
   // Sorted by time. At equal times calls come before returns, so those operations overlap.
-  const std::vector<KeyMoment>& moments() const { return moments_; }
-  // Returns the fingerprint of History::absent, or the empty Fingerprint if that is not set.
-  const Fingerprint& nothing() const { return nothing_; }
-
- private:
-  void leave_out_unread();
-
-  Fingerprint nothing_;
-  std::vector<KeyOperation> operations_;
-  std::vector<KeyMoment> moments_;
+  std::vector<KeyMoment> moments;
+  Fingerprint nothing;  // of History::absent; empty if that is not set
 };
+
+// `places` are ascending positions in the history. Leaves out the operations that no answer can
+// depend on: unanswered reads, and writes with an unknown outcome whose value was never read.
+KeyHistory key_history(const History& history, const std::vector<std::uint64_t>& places);
 
 }  // namespace check

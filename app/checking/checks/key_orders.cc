@@ -14,8 +14,8 @@ constexpr char kPlaced = 'p';  // has taken effect
 // get this mark.
 constexpr char kEither = 'e';
 
-// These two appear only in better_. kNotPlaced stands for any mark but kPlaced. kNone means that no
-// mark is better than another.
+// These two appear only in best_marks_. kNotPlaced stands for any mark but kPlaced. kNone means
+// that no mark allows more orders than another.
 constexpr char kNotPlaced = 'n';
 constexpr char kNone = '-';
 
@@ -34,9 +34,11 @@ bool KeyOrders::is_read(const Op& op) {
   return op.op == HistoryOp::kGet || (changes_if_true && op.has_output && !op.truth);
 }
 
-// Returns true if the operation must have taken effect by the time of its answer. The answer to a
-// put carries no other information, so a put counts as owed even before it is answered.
-bool KeyOrders::is_owed(const Op& op) { return op.known || (op.op == HistoryOp::kPut && !op.lost); }
+// Returns true if every order must contain the operation, because it has an answer. An open put
+// counts too: its answer will say only that it took effect.
+bool KeyOrders::is_required(const Op& op) {
+  return op.answered || (op.op == HistoryOp::kPut && !op.lost);
+}
 
 // Returns the value after the operation, or nullopt if its answer contradicts `state`.
 std::optional<KeyOrders::Value> KeyOrders::effect(const Op& op, const Value& state) {
@@ -71,12 +73,15 @@ std::optional<KeyOrders::Value> KeyOrders::effect(const Op& op, const Value& sta
 
 // ---------------------------------------------------------------- one answer
 
-// For each open operation, notes the mark that leaves the most possibilities open.
-void KeyOrders::note_better() {
-  better_.clear();
+// For each open operation, finds the mark that allows the most orders later. covers() uses it.
+void KeyOrders::find_best_marks() {
+  best_marks_.clear();
   for (const std::uint32_t number : now_.open) {
     const Op& op = ops_[number];
-    better_ += !is_owed(op) ? kNotPlaced : is_blind(op) ? kEither : is_read(op) ? kPlaced : kNone;
+    best_marks_ += !is_required(op) ? kNotPlaced
+                   : is_blind(op)   ? kEither
+                   : is_read(op)    ? kPlaced
+                                    : kNone;
   }
 }
 
@@ -85,20 +90,20 @@ bool KeyOrders::covers(const Configuration& a, const Configuration& b) {
   ++steps_;
   for (std::size_t i = 0; i < a.marks.size(); ++i) {
     const char mark = a.marks[i];
-    if (mark == b.marks[i] || mark == better_[i]) continue;
-    // An operation that is not owed may still take effect later, so not placed covers placed.
-    if (better_[i] != kNotPlaced || mark == kPlaced) return false;
+    if (mark == b.marks[i] || mark == best_marks_[i]) continue;
+    // An operation that is not required may be placed later or never, so waiting loses nothing.
+    if (best_marks_[i] != kNotPlaced || mark == kPlaced) return false;
   }
   return same(a.state, b.state);
 }
 
-// Adds `one` unless the list covers it. With `tidy`, also removes the configurations that it
+// Adds `one` unless the list covers it. With `prune`, also removes the configurations that it
 // covers.
-void KeyOrders::add(std::vector<Configuration>& list, Configuration&& one, bool tidy) {
+void KeyOrders::add(std::vector<Configuration>& list, Configuration&& one, bool prune) {
   for (const Configuration& other : list) {
     if (covers(other, one)) return;
   }
-  if (tidy) std::erase_if(list, [&](const Configuration& other) { return covers(one, other); });
+  if (prune) std::erase_if(list, [&](const Configuration& other) { return covers(one, other); });
   if (list.size() >= kMost) {
     now_.cut = true;
     return;
@@ -117,7 +122,7 @@ KeyOrders::Configuration KeyOrders::after(const Configuration& before, std::size
     const Op& op = ops_[now_.open[i]];
     if (is_blind(op)) {
       if (hides) next.marks[i] = kEither;
-    } else if (is_read(op) && op.known && effect(op, next.state)) {
+    } else if (is_read(op) && op.answered && effect(op, next.state)) {
       next.marks[i] = kPlaced;  // placing a matching read early loses nothing
     }
   }
@@ -162,7 +167,7 @@ bool KeyOrders::is_wanted(const Configuration& now, std::size_t not_by, const Va
 // The open operation in `slot` was answered. Keeps only the configurations in which it has taken
 // effect.
 void KeyOrders::settle(std::size_t slot) {
-  note_better();
+  find_best_marks();
   std::vector<Configuration> done, todo;
   for (Configuration& one : now_.configurations) {
     const char mark = one.marks[slot];
@@ -181,20 +186,20 @@ void KeyOrders::settle(std::size_t slot) {
     if (auto state = effect(ops_[now_.open[slot]], now.state)) {
       add(done, after(now, slot, std::move(*state)), true);
     }
-    // Try other operations before this one only if some owed answer could show the difference.
-    const auto could_tell = [&](std::size_t i) {
+    // Try other operations first only if the answer of a required one depends on the value.
+    const auto reads_value = [&](std::size_t i) {
       const Op& op = ops_[now_.open[i]];
-      return now.marks[i] != kPlaced && is_owed(op) && !is_blind(op);
+      return now.marks[i] != kPlaced && is_required(op) && !is_blind(op);
     };
-    bool somebody = false;
-    for (std::size_t i = 0; i < now.marks.size() && !somebody; ++i) somebody = could_tell(i);
-    if (!somebody) continue;
+    bool matters = false;
+    for (std::size_t i = 0; i < now.marks.size() && !matters; ++i) matters = reads_value(i);
+    if (!matters) continue;
     for (std::size_t i = 0; i < now.marks.size(); ++i) {
       if (i == slot || now.marks[i] == kPlaced) continue;
       auto state = effect(ops_[now_.open[i]], now.state);
       if (!state) continue;
-      const bool idle = !is_owed(ops_[now_.open[i]]) && same(*state, now.state);
-      if (idle || (!could_tell(i) && !is_wanted(now, i, *state))) continue;
+      const bool idle = !is_required(ops_[now_.open[i]]) && same(*state, now.state);
+      if (idle || (!reads_value(i) && !is_wanted(now, i, *state))) continue;
       add(todo, after(now, i, std::move(*state)), false);
     }
   }
@@ -212,7 +217,7 @@ void KeyOrders::take(const Moment& moment) {
   }
   now_.open.push_back(moment.op);
   for (Configuration& one : now_.configurations) {
-    const bool fits = op.known && is_read(op) && effect(op, one.state);
+    const bool fits = op.answered && is_read(op) && effect(op, one.state);
     one.marks.push_back(fits ? kPlaced : kWaits);
   }
 }
@@ -270,7 +275,7 @@ std::uint32_t KeyOrders::called(const Operation& write) {
 
 Fit KeyOrders::returned(std::uint32_t write, const Operation& answer) {
   Op& op = ops_[write];
-  op.known = true;
+  op.answered = true;
   if (op.op == HistoryOp::kPut) {
     append({answer.returned, write, true});
     return Fit::kExplained;
@@ -284,14 +289,14 @@ Fit KeyOrders::returned(std::uint32_t write, const Operation& answer) {
   const Fit fit = explain(from - 1);
   if (fit == Fit::kExplained) return fit;
   moments_.pop_back();
-  op.known = op.has_output = false;
+  op.answered = op.has_output = false;
   op.lost = true;
   return fit;
 }
 
 Fit KeyOrders::read(const Operation& answer) {
   Op op;
-  op.known = op.has_output = true;
+  op.answered = op.has_output = true;
   if (answer.output) op.output = std::make_shared<const std::string>(*answer.output);
   // If every order already ends with this value, the read adds no information.
   const bool plain =

@@ -44,7 +44,6 @@ class KeyOrders {
   // The outcome of the write will never be known.
   void lost(std::uint32_t write);
 
-  // Work done so far.
   std::uint64_t steps() const { return steps_; }
 
  private:
@@ -55,7 +54,7 @@ class KeyOrders {
     Value value, expect, output;
     bool has_output = false;
     bool truth = false;
-    bool known = false;  // its answer has come
+    bool answered = false;
     bool lost = false;
     bool refused = false;
   };
@@ -69,8 +68,9 @@ class KeyOrders {
     Value state;
     std::string marks;  // one mark (kWaits, kPlaced or kEither) per open operation
   };
+  // The state of the search after some moment.
   struct Front {
-    std::vector<std::uint32_t> open;
+    std::vector<std::uint32_t> open;  // positions in ops_ of the open operations
     std::vector<Configuration> configurations{{}};
     bool cut = false;  // some configurations were dropped at a limit
   };
@@ -83,7 +83,7 @@ class KeyOrders {
   static bool same(const Value& a, const Value& b) { return a == b || (a && b && *a == *b); }
   static bool is_blind(const Op& op);
   static bool is_read(const Op& op);
-  static bool is_owed(const Op& op);
+  static bool is_required(const Op& op);
   std::optional<Value> effect(const Op& op, const Value& state);
 
   std::size_t place_of(std::uint64_t call) const;
@@ -92,16 +92,16 @@ class KeyOrders {
   void settle(std::size_t slot);
   Configuration after(const Configuration& before, std::size_t slot, Value state);
   bool is_wanted(const Configuration& now, std::size_t not_by, const Value& state);
-  void note_better();
+  void find_best_marks();
   bool covers(const Configuration& a, const Configuration& b);
-  void add(std::vector<Configuration>& list, Configuration&& one, bool tidy);
+  void add(std::vector<Configuration>& list, Configuration&& one, bool prune);
   Fit explain(std::size_t from);
 
   std::vector<Op> ops_;
   std::vector<Moment> moments_;  // by time; calls first
   std::vector<Base> bases_;
   Front now_;
-  std::string better_;  // set by note_better(): the best mark of each open operation
+  std::string best_marks_;  // see find_best_marks()
   std::uint64_t steps_ = 0;
 };
 

@@ -5,10 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "app/checking/checks/answers_in_turn.h"
+#include "app/checking/checks/key_searches.h"
 #include "app/checking/checks/operations.h"
-#include "app/checking/checks/order_search.h"
-#include "app/checking/checks/register_zones.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 
@@ -22,27 +20,27 @@ namespace {
 // A key gets at least this many steps per operation, so that length alone never makes a history
 // undecided.
 constexpr std::uint64_t kStepsAnOperation = 16;
-// This many steps of judge_answers() count as one step of OrderSearch.
+// This many steps of judge_answers() count as one step of has_order().
 constexpr std::uint64_t kShorter = 16;
 
 std::uint64_t steps_of(std::uint64_t steps, std::size_t operations) {
   return std::max(steps, kStepsAnOperation * operations);
 }
 
-// Returns the position of the first answer that no order explains. A binary search finds it,
+// Returns the moment of the first answer that no order explains. A binary search finds it,
 // because a prefix that is not linearizable stays so when it grows. REQUIRES: the whole history is
 // not linearizable, but the prefix up to the moment `explained` is.
-std::uint64_t first_unexplained(const KeyHistory& key, std::size_t explained, std::uint64_t& steps,
-                                std::uint64_t max_steps) {
+std::size_t first_unexplained(const KeyHistory& key, std::size_t explained, std::uint64_t& steps,
+                              std::uint64_t max_steps) {
   std::vector<std::size_t> returns;
-  for (std::size_t i = explained; i < key.moments().size(); ++i) {
-    if (key.moments()[i].is_return) returns.push_back(i);
+  for (std::size_t i = explained; i < key.moments.size(); ++i) {
+    if (key.moments[i].is_return) returns.push_back(i);
   }
   std::size_t low = 0;
   std::size_t high = returns.size() - 1;
   while (low < high) {
     const std::size_t middle = (low + high) / 2;
-    const std::optional<bool> found = OrderSearch(key, returns[middle] + 1).run(steps, max_steps);
+    const std::optional<bool> found = has_order(key, returns[middle] + 1, steps, max_steps);
     if (!found) break;  // out of steps: return the best bound so far
     if (*found) {
       low = middle + 1;
@@ -50,7 +48,7 @@ std::uint64_t first_unexplained(const KeyHistory& key, std::size_t explained, st
       high = middle;
     }
   }
-  return key.operations()[key.moments()[returns[high]].subject].place;
+  return returns[high];
 }
 
 std::string shown(const std::string& text) {
@@ -66,6 +64,51 @@ std::string shown(const std::string& text) {
   return out + (begin.size() < text.size() ? "…\"" : "\"");
 }
 
+using Keys = std::map<std::string, std::vector<std::uint64_t>>;
+
+// The result is undecided if it runs out of steps.
+Judgement decide(const History& history, const KeyHistory& key, std::uint64_t limit,
+                 std::uint64_t max_steps, std::uint64_t& steps) {
+  if (const auto judged = judge_register(key)) {
+    steps += key.moments.size();
+    return *judged;
+  }
+  // If an order exists, has_order() usually finds it soon. If none exists, judge_answers() shows
+  // that faster.
+  const std::optional<bool> found = has_order(key, key.moments.size(), steps, steps + limit);
+  if (found == true) return {};
+  std::uint64_t short_steps = 0;
+  const Judgement judged = judge_answers(history, key, short_steps, kShorter * limit);
+  steps += short_steps / kShorter;
+  if (judged.fit != Fit::kUndecided || !found) return judged;
+  return {Fit::kUnexplained, first_unexplained(key, judged.moment, steps, steps + max_steps)};
+}
+
+// Decides the keys that need at most `share` steps each, and leaves the others in `open`. `tried`
+// is the share of the previous round.
+void decide_keys(const History& history, std::uint64_t tried, std::uint64_t share,
+                 std::uint64_t max_steps, Keys& open, LinearizabilityReport& report) {
+  const std::uint64_t most = 10 * max_steps + 8 * kStepsAnOperation * history.operations.size();
+  std::erase_if(open, [&](const auto& named) {
+    const auto& [name, places] = named;
+    const std::uint64_t limit = steps_of(share, places.size());
+    if (report.steps >= most || (tried > 0 && limit == steps_of(tried, places.size())))
+      return false;
+    const KeyHistory key = key_history(history, places);
+    const Judgement judged = decide(history, key, limit, max_steps, report.steps);
+    if (judged.fit != Fit::kUnexplained) return judged.fit == Fit::kExplained;
+    // If several keys fail, report the one that fails first.
+    const std::uint64_t at = key.operations[key.moments[judged.moment].subject].place;
+    if (report.verdict != Verdict::kNotLinearizable ||
+        history.operations[at].returned < history.operations[report.operation].returned) {
+      report.verdict = Verdict::kNotLinearizable;
+      report.key = name;
+      report.operation = at;
+    }
+    return true;
+  });
+}
+
 }  // namespace
 
 Phrase unexplained_text(const Operation& op, bool of_process) {
@@ -78,81 +121,14 @@ Phrase unexplained_text(const Operation& op, bool of_process) {
         "key up to then explains it",
         what, shown(op.key), who, op.call, op.returned);
   }
-  const bool yes_or_no = op.op == HistoryOp::kCas || op.op == HistoryOp::kDelete;
-  const Phrase output = yes_or_no   ? Phrase::as_is(op.truth ? "true" : "false")
-                        : op.output ? Phrase::as_is(shown(*op.output))
-                                    : phrase("nothing");
+  const Phrase output = answers_with_bool(op.op) ? Phrase::as_is(op.truth ? "true" : "false")
+                        : op.output              ? Phrase::as_is(shown(*op.output))
+                                                 : phrase("nothing");
   return phrase(
       "{1} of {2} by {3} (called {4}, returned {5}) gave {6}; no order of the operations on "
       "this key up to then explains it",
       what, shown(op.key), who, op.call, op.returned, output);
 }
-
-namespace {
-
-using Keys = std::map<std::string, std::vector<std::uint64_t>>;
-
-struct Decided {
-  bool linearizable = true;
-  std::uint64_t unexplained = 0;  // place in the history
-};
-
-// Returns nullopt if it runs out of steps.
-std::optional<Decided> decide(const History& history, const std::vector<std::uint64_t>& places,
-                              std::uint64_t limit, std::uint64_t max_steps, std::uint64_t& steps) {
-  const KeyHistory key(history, places);
-  const auto place_at = [&](std::size_t moment) {
-    return key.operations()[key.moments()[moment].subject].place;
-  };
-  if (const auto zones = RegisterZones::of(key)) {
-    steps += key.moments().size();
-    const auto wrong = zones->first_unexplained();
-    return wrong ? Decided{false, place_at(*wrong)} : Decided{};
-  }
-  // If an order exists, OrderSearch usually finds it soon. If none exists, judge_answers() shows
-  // that faster.
-  const std::optional<bool> found = OrderSearch(key).run(steps, steps + limit);
-  if (found == true) return Decided{};
-  std::uint64_t short_steps = 0;
-  const Judgement judged = judge_answers(history, key, short_steps, kShorter * limit);
-  steps += short_steps / kShorter;
-  if (judged.fit == Fit::kExplained) return Decided{};
-  if (judged.fit == Fit::kUnexplained) return Decided{false, place_at(judged.moment)};
-  if (!found) return std::nullopt;
-  return Decided{false, first_unexplained(key, judged.moment, steps, steps + max_steps)};
-}
-
-// Decides the keys that need at most `share` steps each, and leaves the others in `open`. `tried`
-// is the share of the previous round.
-void decide_keys(const History& history, std::uint64_t tried, std::uint64_t share,
-                 std::uint64_t max_steps, Keys& open, LinearizabilityReport& report) {
-  const std::uint64_t most = 10 * max_steps + 8 * kStepsAnOperation * history.operations.size();
-  for (auto key = open.begin(); key != open.end() && report.steps < most;) {
-    const std::uint64_t limit = steps_of(share, key->second.size());
-    const bool again = tried > 0 && limit == steps_of(tried, key->second.size());
-    const auto decided =
-        again ? std::nullopt : decide(history, key->second, limit, max_steps, report.steps);
-    if (!decided) {
-      ++key;
-      continue;
-    }
-    if (!decided->linearizable) {
-      // If several keys fail, report the one that fails first.
-      const std::uint64_t at = decided->unexplained;
-      const bool first =
-          report.verdict != Verdict::kNotLinearizable ||
-          history.operations[at].returned < history.operations[report.operation].returned;
-      if (first) {
-        report.verdict = Verdict::kNotLinearizable;
-        report.key = key->first;
-        report.operation = at;
-      }
-    }
-    key = open.erase(key);
-  }
-}
-
-}  // namespace
 
 // All keys first get a few steps, so that one hard key cannot use up the steps of the others.
 LinearizabilityReport check_linearizability(const History& history, std::uint64_t max_steps) {

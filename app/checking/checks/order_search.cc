@@ -1,6 +1,7 @@
-#include "app/checking/checks/order_search.h"
-
 #include <utility>
+#include <vector>
+
+#include "app/checking/checks/key_searches.h"
 
 namespace check {
 namespace {
@@ -22,176 +23,222 @@ bool changes_nothing(const KeyOperation& answered) {
          (changes_if_true && answered.has_output && !answered.truth);
 }
 
-}  // namespace
+// A 128-bit hash of the placed operations and the resulting state. Each operation and each state
+// has pseudo-random bits, and these are combined with XOR. Collisions are very unlikely.
+using OrderHash = Fingerprint;
 
-// ---------------------------------------------------------------- tried configurations
+// A hash set with open addressing. A node-based set would take most of the search's time and
+// memory.
+class TriedOrders {
+ public:
+  // Returns false if `one` was already there.
+  bool add(const OrderHash& one) {
+    if (3 * (size_ + 1) > 2 * places_.size()) {
+      const std::vector<OrderHash> before =
+          std::exchange(places_, std::vector<OrderHash>(places_.empty() ? 64 : 2 * places_.size()));
+      for (const OrderHash& old : before) {
+        if (old != OrderHash{}) places_[free_place(old)] = old;
+      }
+    }
+    OrderHash& place = places_[free_place(one)];
+    if (place == one) return false;
+    place = one;
+    ++size_;
+    return true;
+  }
 
-std::size_t OrderSearch::Tried::free_place(const Configuration& one) const {
-  const std::size_t mask = places_.size() - 1;
-  std::size_t at = static_cast<std::size_t>(one.first) & mask;
-  while (places_[at] != Configuration{} && places_[at] != one) at = (at + 1) & mask;
-  return at;
-}
+ private:
+  // Returns the slot that holds `one`, or the free slot for it.
+  std::size_t free_place(const OrderHash& one) const {
+    const std::size_t mask = places_.size() - 1;
+    std::size_t at = static_cast<std::size_t>(one.first) & mask;
+    while (places_[at] != OrderHash{} && places_[at] != one) at = (at + 1) & mask;
+    return at;
+  }
 
-bool OrderSearch::Tried::add(const Configuration& one) {
-  if (3 * (size_ + 1) > 2 * places_.size()) {
-    const std::vector<Configuration> before = std::exchange(
-        places_, std::vector<Configuration>(places_.empty() ? 64 : 2 * places_.size()));
-    for (const Configuration& old : before) {
-      if (old != Configuration{}) places_[free_place(old)] = old;
+  std::vector<OrderHash> places_;  // 0, 0: free
+  std::size_t size_ = 0;
+};
+
+class OrderSearch {
+ public:
+  OrderSearch(const KeyHistory& history, std::size_t moments) : history_(history) {
+    list_.reserve(moments + 1);
+    list_.emplace_back();
+    std::vector<std::uint32_t> calls(history.operations.size());
+    for (std::size_t i = 0; i < moments; ++i) {
+      const KeyMoment& moment = history.moments[i];
+      const auto at = static_cast<std::uint32_t>(list_.size());
+      list_.back().next = at;
+      list_.push_back({kEnd, at - 1, kEnd, moment.subject, moment.is_return});
+      if (moment.is_return) {
+        list_[calls[moment.subject]].partner = at;
+        ++open_returns_;
+      } else {
+        calls[moment.subject] = at;
+      }
+    }
+    // An open read has no answer to check.
+    for (std::uint32_t at = 1; at < list_.size(); ++at) {
+      const Item& item = list_[at];
+      const bool open = !item.is_return && item.partner == kEnd;
+      if (open && history.operations[item.subject].op == HistoryOp::kGet) unlink(at);
     }
   }
-  Configuration& place = places_[free_place(one)];
-  if (place == one) return false;
-  place = one;
-  ++size_;
-  return true;
-}
 
-// ---------------------------------------------------------------- the search
-
-OrderSearch::OrderSearch(const KeyHistory& history, std::size_t moments) : history_(history) {
-  list_.reserve(moments + 1);
-  list_.emplace_back();
-  std::vector<std::uint32_t> calls(history.operations().size());
-  for (std::size_t i = 0; i < moments; ++i) {
-    const KeyMoment& moment = history.moments()[i];
-    const auto at = static_cast<std::uint32_t>(list_.size());
-    list_.back().next = at;
-    list_.push_back({kEnd, at - 1, kEnd, moment.subject, moment.is_return});
-    if (moment.is_return) {
-      list_[calls[moment.subject]].partner = at;
-      ++open_returns_;
-    } else {
-      calls[moment.subject] = at;
+  std::optional<bool> run(std::uint64_t& steps, std::uint64_t max_steps) {
+    bool dead = !place_reads(steps);
+    std::uint32_t at = list_[kHead].next;
+    while (open_returns_ > 0) {
+      if (++steps > max_steps) return std::nullopt;
+      // Backtrack: an operation has reached its return without being placed.
+      if (dead || list_[at].is_return) {
+        while (!stack_.empty() && stack_.back().only_way) take_back();
+        if (stack_.empty()) return false;
+        at = list_[take_back()].next;
+        dead = false;
+        continue;
+      }
+      const Item& item = list_[at];
+      const auto next = step(history_.operations[item.subject], item.partner != kEnd, state_);
+      if (next && place(at, *next, false)) {
+        dead = !place_reads(steps);
+        at = list_[kHead].next;
+      } else {
+        at = item.next;  // never kEnd, because an open return follows
+      }
     }
+    return true;
   }
-  // An open read has no answer to check.
-  for (std::uint32_t at = 1; at < list_.size(); ++at) {
-    const Item& item = list_[at];
-    const bool open = !item.is_return && item.partner == kEnd;
-    if (open && history.operations()[item.subject].op == HistoryOp::kGet) unlink(at);
-  }
-}
 
-std::optional<bool> OrderSearch::run(std::uint64_t& steps, std::uint64_t max_steps) {
-  bool dead = !place_reads(steps);
-  std::uint32_t at = list_[kHead].next;
-  while (open_returns_ > 0) {
-    if (++steps > max_steps) return std::nullopt;
-    // Backtrack: an operation has reached its return without being placed.
-    if (dead || list_[at].is_return) {
-      while (!stack_.empty() && stack_.back().only_way) take_back();
-      if (stack_.empty()) return false;
-      at = list_[take_back()].next;
-      dead = false;
-      continue;
-    }
-    const Item& item = list_[at];
-    const auto next = step(history_.operations()[item.subject], item.partner != kEnd, state_);
-    if (next && place(at, *next, false)) {
-      dead = !place_reads(steps);
-      at = list_[kHead].next;
-    } else {
-      at = item.next;  // never kEnd, because an open return follows
-    }
-  }
-  return true;
-}
+ private:
+  static constexpr std::uint32_t kHead = 0;
+  static constexpr std::uint32_t kEnd = UINT32_MAX;
 
-// Places every operation that changes nothing and fits the state. Returns false if that leads to a
-// configuration that was tried before.
-bool OrderSearch::place_reads(std::uint64_t& steps) {
-  std::uint32_t before = kHead;
-  while (list_[before].next != kEnd && !list_[list_[before].next].is_return) {
-    ++steps;
-    const std::uint32_t at = list_[before].next;
-    const KeyOperation& op = history_.operations()[list_[at].subject];
-    const bool fits = list_[at].partner != kEnd && changes_nothing(op) && step(op, true, state_);
-    if (!fits) {
-      before = at;
-    } else if (!place(at, state_, true)) {
+  // Calls and returns form a linked list, sorted by time. An operation leaves the list when it is
+  // placed in the order. It must be placed before any operation that is called after its return.
+  struct Item {
+    std::uint32_t next = kEnd;
+    std::uint32_t previous = kEnd;
+    std::uint32_t partner = kEnd;  // the return of this call; kEnd: the operation has no answer
+    std::uint32_t subject = 0;     // position in the operations
+    bool is_return = false;
+  };
+  struct Placed {
+    std::uint32_t call = 0;
+    bool only_way = false;  // placing it here loses nothing, so no alternative is tried
+    Fingerprint state_before;
+  };
+
+  // Places every operation that changes nothing and fits the state. Returns false if that leads to
+  // a configuration that was tried before.
+  bool place_reads(std::uint64_t& steps) {
+    std::uint32_t before = kHead;
+    while (list_[before].next != kEnd && !list_[list_[before].next].is_return) {
+      ++steps;
+      const std::uint32_t at = list_[before].next;
+      const KeyOperation& op = history_.operations[list_[at].subject];
+      const bool fits = list_[at].partner != kEnd && changes_nothing(op) && step(op, true, state_);
+      if (!fits) {
+        before = at;
+      } else if (!place(at, state_, true)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  // Returns the state after the operation, or nullopt if its answer contradicts `state`.
+  std::optional<Fingerprint> step(const KeyOperation& op, bool answered,
+                                  const Fingerprint& state) const {
+    const bool absent = state == kAbsent;
+    const bool has_output = answered && op.has_output;
+    switch (op.op) {
+      case HistoryOp::kGet:
+        return state == op.seen ? std::optional(state) : std::nullopt;
+      case HistoryOp::kPut:
+        return op.value;
+      case HistoryOp::kDelete:
+        if (has_output && op.truth == absent) return std::nullopt;
+        return kAbsent;
+      case HistoryOp::kCas: {
+        const bool matches = state == op.seen;
+        if (has_output && op.truth != matches) return std::nullopt;
+        return matches ? op.value : state;
+      }
+      case HistoryOp::kAppend: {
+        Fingerprint value = absent ? op.value : joined(state, op.value, op.value_bytes);
+        if (value == history_.nothing) value = kAbsent;
+        if (has_output && op.seen != value) return std::nullopt;
+        return value;
+      }
+    }
+    return std::nullopt;
+  }
+
+  void toggle(std::uint32_t subject) {
+    placed_.first ^= mixed(2 * std::uint64_t{subject} + 1);
+    placed_.second ^= mixed(2 * std::uint64_t{subject} + 2);
+  }
+
+  // Places the operation whose call is at `at` next in the order. Returns false if that leads to a
+  // configuration that was tried before.
+  bool place(std::uint32_t at, const Fingerprint& state, bool only_way) {
+    const std::uint32_t subject = list_[at].subject;
+    toggle(subject);
+    if (!tried_.add({placed_.first ^ mixed(state.first), placed_.second ^ mixed(state.second)})) {
+      toggle(subject);
       return false;
     }
-  }
-  return true;
-}
-
-// Returns the state after the operation, or nullopt if its answer contradicts `state`.
-std::optional<Fingerprint> OrderSearch::step(const KeyOperation& op, bool answered,
-                                             const Fingerprint& state) const {
-  const bool absent = state == kAbsent;
-  const bool has_output = answered && op.has_output;
-  switch (op.op) {
-    case HistoryOp::kGet:
-      return state == op.told ? std::optional(state) : std::nullopt;
-    case HistoryOp::kPut:
-      return op.value;
-    case HistoryOp::kDelete:
-      if (has_output && op.truth == absent) return std::nullopt;
-      return kAbsent;
-    case HistoryOp::kCas: {
-      const bool matches = state == op.told;
-      if (has_output && op.truth != matches) return std::nullopt;
-      return matches ? op.value : state;
+    stack_.push_back({at, only_way, std::exchange(state_, state)});
+    unlink(at);
+    if (list_[at].partner != kEnd) {
+      unlink(list_[at].partner);
+      --open_returns_;
     }
-    case HistoryOp::kAppend: {
-      Fingerprint value = absent ? op.value : joined(state, op.value, op.value_bytes);
-      if (value == history_.nothing()) value = kAbsent;
-      if (has_output && op.told != value) return std::nullopt;
-      return value;
+    return true;
+  }
+
+  // Undoes the last place() and returns the position of its call.
+  std::uint32_t take_back() {
+    const Placed last = stack_.back();
+    stack_.pop_back();
+    toggle(list_[last.call].subject);
+    state_ = last.state_before;
+    if (list_[last.call].partner != kEnd) {
+      relink(list_[last.call].partner);
+      ++open_returns_;
     }
+    relink(last.call);
+    return last.call;
   }
-  return std::nullopt;
-}
 
-void OrderSearch::turn(std::uint32_t subject) {
-  placed_.first ^= mixed(2 * std::uint64_t{subject} + 1);
-  placed_.second ^= mixed(2 * std::uint64_t{subject} + 2);
-}
-
-// Places the operation whose call is at `at` next in the order. Returns false if that leads to a
-// configuration that was tried before.
-bool OrderSearch::place(std::uint32_t at, const Fingerprint& state, bool only_way) {
-  const std::uint32_t subject = list_[at].subject;
-  turn(subject);
-  if (!tried_.add({placed_.first ^ mixed(state.first), placed_.second ^ mixed(state.second)})) {
-    turn(subject);
-    return false;
+  void unlink(std::uint32_t at) {
+    const Item& item = list_[at];
+    list_[item.previous].next = item.next;
+    if (item.next != kEnd) list_[item.next].previous = item.previous;
   }
-  stack_.push_back({at, only_way, std::exchange(state_, state)});
-  unlink(at);
-  if (list_[at].partner != kEnd) {
-    unlink(list_[at].partner);
-    --open_returns_;
+
+  void relink(std::uint32_t at) {
+    const Item& item = list_[at];
+    list_[item.previous].next = at;
+    if (item.next != kEnd) list_[item.next].previous = at;
   }
-  return true;
-}
 
-// Undoes the last place() and returns the position of its call.
-std::uint32_t OrderSearch::take_back() {
-  const Placed last = stack_.back();
-  stack_.pop_back();
-  turn(list_[last.call].subject);
-  state_ = last.state_before;
-  if (list_[last.call].partner != kEnd) {
-    relink(list_[last.call].partner);
-    ++open_returns_;
-  }
-  relink(last.call);
-  return last.call;
-}
+  const KeyHistory& history_;
+  std::vector<Item> list_;  // [kHead] is a dummy before the first item
+  std::uint64_t open_returns_ = 0;
+  OrderHash placed_;
+  Fingerprint state_;
+  std::vector<Placed> stack_;
+  TriedOrders tried_;
+};
 
-void OrderSearch::unlink(std::uint32_t at) {
-  const Item& item = list_[at];
-  list_[item.previous].next = item.next;
-  if (item.next != kEnd) list_[item.next].previous = item.previous;
-}
+}  // namespace
 
-void OrderSearch::relink(std::uint32_t at) {
-  const Item& item = list_[at];
-  list_[item.previous].next = at;
-  if (item.next != kEnd) list_[item.next].previous = at;
+std::optional<bool> has_order(const KeyHistory& key, std::size_t moments, std::uint64_t& steps,
+                              std::uint64_t max_steps) {
+  return OrderSearch(key, moments).run(steps, max_steps);
 }
 
 }  // namespace check

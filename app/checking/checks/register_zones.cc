@@ -1,38 +1,50 @@
-#include "app/checking/checks/register_zones.h"
-
 #include <algorithm>
 #include <utility>
+#include <vector>
+
+#include "app/checking/checks/key_searches.h"
 
 namespace check {
+namespace {
 
-std::optional<RegisterZones> RegisterZones::of(const KeyHistory& key) {
-  RegisterZones out(key);
-  const auto& operations = key.operations();
+constexpr std::uint32_t kMissing = UINT32_MAX;
+
+struct Register {
+  // For each operation, the number of the write whose value it writes or reads. 0 is the initial
+  // value.
+  std::vector<std::uint32_t> writes;
+  std::uint32_t values = 1;
+  std::vector<std::uint32_t> returns;  // for each operation, the moment of its return
+};
+
+std::optional<Register> register_of(const KeyHistory& key) {
+  Register out;
+  const auto& operations = key.operations;
   // Each written value with the number of its write.
   std::vector<std::pair<Fingerprint, std::uint32_t>> written{{Fingerprint{}, 0}};
-  out.writes_.resize(operations.size(), kNobody);
+  out.writes.resize(operations.size(), kMissing);
   for (std::size_t i = 0; i < operations.size(); ++i) {
     const KeyOperation& op = operations[i];
     const bool writes = op.op == HistoryOp::kPut || (op.op == HistoryOp::kDelete && !op.has_output);
     if (!writes && op.op != HistoryOp::kGet) return std::nullopt;
     if (!writes) continue;
-    out.writes_[i] = out.count_++;
-    written.emplace_back(op.value, out.writes_[i]);
+    out.writes[i] = out.values++;
+    written.emplace_back(op.value, out.writes[i]);
   }
   std::sort(written.begin(), written.end());
   for (std::size_t i = 0; i < operations.size(); ++i) {
     if (operations[i].op != HistoryOp::kGet) continue;
-    const Fingerprint& value = operations[i].told;
+    const Fingerprint& value = operations[i].seen;
     const auto found = std::lower_bound(written.begin(), written.end(), std::pair(value, 0u));
     if (found == written.end() || found->first != value) continue;
     const auto other = std::next(found);
     if (other != written.end() && other->first == value) return std::nullopt;
-    out.writes_[i] = found->second;
+    out.writes[i] = found->second;
   }
-  out.returns_.resize(operations.size(), kNobody);
-  for (std::size_t at = 0; at < key.moments().size(); ++at) {
-    const KeyMoment& moment = key.moments()[at];
-    if (moment.is_return) out.returns_[moment.subject] = static_cast<std::uint32_t>(at);
+  out.returns.resize(operations.size(), kMissing);
+  for (std::size_t at = 0; at < key.moments.size(); ++at) {
+    const KeyMoment& moment = key.moments[at];
+    if (moment.is_return) out.returns[moment.subject] = static_cast<std::uint32_t>(at);
   }
   return out;
 }
@@ -41,20 +53,20 @@ std::optional<RegisterZones> RegisterZones::of(const KeyHistory& key) {
 // write or read it. If the return is earlier, the key must hold the value for that whole span, so
 // no two spans may overlap. Otherwise those operations share a moment and can all take effect then,
 // unless their shared time lies inside another value's span.
-bool RegisterZones::linearizable(std::size_t moments) const {
+bool zones_fit(const KeyHistory& key, const Register& reg, std::size_t moments) {
   struct Zone {
-    std::uint32_t first_return = kNobody;
+    std::uint32_t first_return = kMissing;
     std::uint32_t last_call = 0;
     bool written = false;
   };
-  std::vector<Zone> zones(count_);
+  std::vector<Zone> zones(reg.values);
   zones[0] = {0, 0, true};
   for (std::uint32_t at = 0; at < moments; ++at) {
-    const KeyMoment& moment = key_->moments()[at];
-    const std::uint32_t write = writes_[moment.subject];
-    const bool reads = key_->operations()[moment.subject].op == HistoryOp::kGet;
-    if (reads && returns_[moment.subject] >= moments) continue;  // the read is still open
-    if (write == kNobody) return false;
+    const KeyMoment& moment = key.moments[at];
+    const std::uint32_t write = reg.writes[moment.subject];
+    const bool reads = key.operations[moment.subject].op == HistoryOp::kGet;
+    if (reads && reg.returns[moment.subject] >= moments) continue;  // the read is still open
+    if (write == kMissing) return false;
     Zone& zone = zones[write];
     // Moments count from 1 here, because the initial value is written at 0.
     if (moment.is_return) {
@@ -81,15 +93,19 @@ bool RegisterZones::linearizable(std::size_t moments) const {
   });
 }
 
-// A binary search works, because a prefix that is not linearizable stays so when it grows.
-std::optional<std::size_t> RegisterZones::first_unexplained() const {
-  std::size_t low = 0, high = key_->moments().size();
-  if (linearizable(high)) return std::nullopt;
+}  // namespace
+
+std::optional<Judgement> judge_register(const KeyHistory& key) {
+  const std::optional<Register> reg = register_of(key);
+  if (!reg) return std::nullopt;
+  std::size_t low = 0, high = key.moments.size();
+  if (zones_fit(key, *reg, high)) return Judgement{};
+  // A binary search works, because a prefix that is not linearizable stays so when it grows.
   while (low + 1 < high) {
     const std::size_t middle = (low + high) / 2;
-    (linearizable(middle) ? low : high) = middle;
+    (zones_fit(key, *reg, middle) ? low : high) = middle;
   }
-  return high - 1;
+  return Judgement{Fit::kUnexplained, high - 1};
 }
 
 }  // namespace check
