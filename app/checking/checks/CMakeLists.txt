@@ -22,7 +22,6 @@ raftarium_library(check
   smallest.cc
   state_machine.cc
   told_logs.cc
-  trace.cc
   trace_causes.cc
   trace_check.cc
   trace_holders.cc

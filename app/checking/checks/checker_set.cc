@@ -16,7 +16,6 @@ void CheckerSet::on_fact(const sim::Fact& fact) {
   state_machine_.on_fact(fact, model_, findings_);
   monotonic_.on_fact(fact, model_, findings_);
   durability_.on_fact(fact, model_, findings_);
-  disk_logs_.on_fact(fact, model_, findings_);
   outcomes_.on_fact(fact, findings_);
   membership_.on_fact(fact, model_, findings_);
   liveness_.on_fact(fact);

@@ -8,7 +8,6 @@
 
 #include "app/checking/checks/durability.h"
 #include "app/checking/checks/elections.h"
-#include "app/checking/checks/entry_matcher.h"
 #include "app/checking/checks/liveness.h"
 #include "app/checking/checks/logs.h"
 #include "app/checking/checks/membership.h"
@@ -30,6 +29,9 @@ class CheckerSet {
   // Sorted by event, then by property. The list is final once the event is over.
   const std::vector<Violation>& violations() const { return findings_.list(); }
 
+  // The checks of a trace read the same model and add to the same findings.
+  const Model& model() const { return model_; }
+  Findings& findings() { return findings_; }
   // Adds a violation that was found elsewhere, such as one of linearizability.
   void add(Violation violation) { findings_.add(std::move(violation)); }
   // Records the vote in a kVote fact as binding, although no durable fact or reply shows it.
@@ -51,7 +53,6 @@ class CheckerSet {
   StateMachineChecks state_machine_;
   MonotonicChecks monotonic_;
   DurabilityChecks durability_;
-  DiskLogChecks disk_logs_;
   OutcomeChecks outcomes_;
   MembershipChecks membership_;
   LivenessChecks liveness_;

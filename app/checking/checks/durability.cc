@@ -95,25 +95,21 @@ void add(const sim::Fact& fact, const NodeModel& disk, Phrase text, bool ordered
 
 }  // namespace
 
-// At the first fact after a lie, the model still has the true state of the disk. Saves that state.
-void DurabilityChecks::follow_disk(const sim::Fact& fact, const NodeModel& node) {
+void DurabilityChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& findings) {
+  const NodeModel& node = model.node(fact.node);
   if (fact.disk_lied) {
+    // At the first fact after a lie, the model still has the true state of the disk.
     lies_.try_emplace(fact.node, Lie{node, false});
   } else if (!lies_.empty()) {
     lies_.erase(fact.node);
   }
-}
-
-void DurabilityChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& findings) {
-  const NodeModel& node = model.node(fact.node);
-  follow_disk(fact, node);
   if (auto text = fault_of(fact, node, node)) {
     return add(fact, node, *std::move(text), false, findings);
   }
   const auto lie = lies_.find(fact.node);
-  if (lie == lies_.end() || lie->second.told) return;
+  if (lie == lies_.end() || lie->second.reported) return;
   if (auto text = fault_of(fact, node, lie->second.before)) {
-    lie->second.told = true;
+    lie->second.reported = true;
     add(fact, lie->second.before, *std::move(text), true, findings);
   }
 }

@@ -19,11 +19,9 @@ class DurabilityChecks {
 
  private:
   struct Lie {
-    NodeModel before;   // the state at the last real sync, which is what the disk holds
-    bool told = false;  // a broken promise has been reported for this lie
+    NodeModel before;  // the state at the last real sync, which is what the disk holds
+    bool reported = false;
   };
-
-  void follow_disk(const sim::Fact& fact, const NodeModel& node);
 
   std::map<NodeId, Lie> lies_;  // the disks that hold less than they have confirmed
 };

@@ -10,25 +10,18 @@ namespace check {
 using words::phrase;
 using words::Phrase;
 
-void EntryMatcher::seen(const sim::Fact& fact, const std::vector<raft::EntryPtr>& entries,
-                        const NodeLog& log, bool unknown_base, Findings& findings) {
-  if (entries.empty()) return;
+void EntryMatcher::seen(const sim::Fact& fact, const NodeLog& log, bool unknown_base,
+                        Findings& findings) {
+  if (fact.entries.empty()) return;
   // Find the term of the entry before the first one. Before index 1, that term is 0.
-  const Index before = raft::previous_index(entries.front()->index);
+  const Index before = raft::previous_index(fact.entries.front()->index);
   const bool has_previous =
       before.value == 0 || log.has(before) || (!unknown_base && before == log.base());
   Term previous = has_previous ? log.term_at(before) : kUnknown;
-  for (const raft::EntryPtr& entry : entries) {
+  for (const raft::EntryPtr& entry : fact.entries) {
     match(fact, entry, previous, findings);
     previous = entry->term;
   }
-}
-
-// Returns the position of `term` in the sorted list, or the position at which to insert it.
-template <class List>
-auto EntryMatcher::place_of(List& list, Term term) {
-  return std::lower_bound(list.begin(), list.end(), term,
-                          [](const Known& known, Term t) { return known.entry->term < t; });
 }
 
 const EntryMatcher::Known* EntryMatcher::find(const raft::Entry& entry) const {
@@ -36,7 +29,7 @@ const EntryMatcher::Known* EntryMatcher::find(const raft::Entry& entry) const {
   if (first == nullptr || first->entry->term == entry.term) return first;
   const std::vector<Known>* others = others_.find(entry.index.value);
   if (others == nullptr) return nullptr;
-  const auto found = place_of(*others, entry.term);
+  const auto found = std::lower_bound(others->begin(), others->end(), entry.term, is_before);
   return found == others->end() || found->entry->term != entry.term ? nullptr : &*found;
 }
 
@@ -49,7 +42,7 @@ void EntryMatcher::match(const sim::Fact& fact, const raft::EntryPtr& entry, Ter
       first_.at(entry->index.value) = known;
     } else {
       std::vector<Known>& others = others_.at(entry->index.value);
-      others.insert(place_of(others, entry->term), known);
+      others.insert(std::lower_bound(others.begin(), others.end(), entry->term, is_before), known);
     }
     return;
   }
@@ -59,7 +52,8 @@ void EntryMatcher::match(const sim::Fact& fact, const raft::EntryPtr& entry, Ter
   if (same_content && same_previous) return;
   const Known& before = *found;
   const auto holder = [this](NodeId node) {
-    return on_disks_ ? phrase("the disk of {1}", node) : Phrase::as_is(raft::node_name(node));
+    return property_ == Property::kDiskLogMatching ? phrase("the disk of {1}", node)
+                                                   : Phrase::as_is(raft::node_name(node));
   };
   const Phrase what = entry_name(entry->index, entry->term);
   const Phrase here = holder(fact.node);
@@ -75,14 +69,6 @@ void EntryMatcher::match(const sim::Fact& fact, const raft::EntryPtr& entry, Ter
                note_of(before.source,
                        phrase("{1} holds entry {2} (term {3})", there, entry->index, entry->term)),
                {before.source.node, fact.node});
-}
-
-void DiskLogChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& findings) {
-  const bool stored = fact.kind == sim::FactKind::kDurable;
-  const bool read_back = fact.kind == sim::FactKind::kStart || fact.kind == sim::FactKind::kRestart;
-  if (stored || read_back) {
-    matcher_.seen(fact, fact.entries, model.node(fact.node).disk, true, findings);
-  }
 }
 
 }  // namespace check

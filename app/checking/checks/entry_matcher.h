@@ -12,14 +12,12 @@ namespace check {
 
 class EntryMatcher {
  public:
-  // With `on_disks`, violations name the disk of a node instead of the node.
-  explicit EntryMatcher(Property property, bool on_disks = false)
-      : property_(property), on_disks_(on_disks) {}
+  // With kDiskLogMatching, violations name the disk of a node instead of the node.
+  explicit EntryMatcher(Property property) : property_(property) {}
 
-  // Checks consecutive `entries` that the fact's node holds. `log` supplies the entry before them.
+  // Checks the consecutive entries in the fact. `log` supplies the entry before them.
   // If `unknown_base` is set, the term of the entry just before the start of `log` is unknown.
-  void seen(const sim::Fact& fact, const std::vector<raft::EntryPtr>& entries, const NodeLog& log,
-            bool unknown_base, Findings& findings);
+  void seen(const sim::Fact& fact, const NodeLog& log, bool unknown_base, Findings& findings);
 
  private:
   static constexpr Term kUnknown{UINT64_MAX};
@@ -29,30 +27,18 @@ class EntryMatcher {
     Source source;
   };
 
-  template <class List>
-  static auto place_of(List& list, Term term);
+  static bool is_before(const Known& known, Term term) { return known.entry->term < term; }
   const Known* find(const raft::Entry& entry) const;
 
   // `previous`: the term of the entry before it, or kUnknown.
   void match(const sim::Fact& fact, const raft::EntryPtr& entry, Term previous, Findings& findings);
 
   Property property_;
-  bool on_disks_;
   // The first copy seen of each (index, term). For each index, first_ has the term seen first, and
   // others_ has the other terms, sorted. There are few others, unless many leaders in a row commit
   // nothing.
   sim::SparseTable<Known> first_;
   sim::SparseTable<std::vector<Known>> others_;
-};
-
-// disk-log-matching: log matching for the logs on the disks. It checks the entries of each finished
-// write, and the entries that a node reads back when it starts.
-class DiskLogChecks {
- public:
-  void on_fact(const sim::Fact& fact, const Model& model, Findings& findings);
-
- private:
-  EntryMatcher matcher_{Property::kDiskLogMatching, true};
 };
 
 }  // namespace check

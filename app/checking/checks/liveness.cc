@@ -1,14 +1,12 @@
 #include "app/checking/checks/liveness.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
-
-#include "app/checking/checks/model.h"
 
 namespace check {
 
 using words::phrase;
+using words::Phrase;
 
 namespace {
 
@@ -83,22 +81,7 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
       if (fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader) return;
       std::erase_if(open_, [&](const auto& open) { return open.first.first == fact.node; });
       return;
-    case FactKind::kStart:
-    case FactKind::kRestart:
-    case FactKind::kPause:
-    case FactKind::kResume:
-    case FactKind::kTerm:
-    case FactKind::kVote:
-    case FactKind::kAppend:
-    case FactKind::kApply:
-    case FactKind::kTruncate:
-    case FactKind::kCommit:
-    case FactKind::kDurable:
-    case FactKind::kSnapshot:
-    case FactKind::kDuplicate:
-    case FactKind::kConfig:
-    case FactKind::kCommand:
-    case FactKind::kNote:
+    default:
       return;
   }
 }
@@ -106,16 +89,16 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
 void LivenessChecks::after_event(const sim::ClusterView& view, Findings& findings) {
   const bool changed = update_situation(view);
   if (changed) {
-    look_again(view.position.at);
+    find_majorities(view.position.at);
     // A receiver that was down may have lost its chunks.
-    for (auto& [leader, nearness] : nearness_) {
-      for (Nearness::Peer& peer : nearness.peers) peer.snapshot = {};
+    for (auto& [leader, catch_up] : catch_ups_) {
+      for (CatchUp::Peer& peer : catch_up.peers) peer.snapshot = {};
     }
   }
   if (find_outside_leader(view) || changed) overdue_from_ = {};
   find_leaderless(view.position, findings);
-  if (open_.empty()) return nearness_.clear();
-  see_who_comes_nearer(view);
+  if (open_.empty()) return catch_ups_.clear();
+  track_catch_ups(view);
   find_unanswered(view.position, findings);
 }
 
@@ -123,37 +106,34 @@ void LivenessChecks::after_event(const sim::ClusterView& view, Findings& finding
 // per entry (paper section 5.3, without its optimization), and sending the missing entries may take
 // as long again. Both phases end: a probe cannot go below the start of the log, and the match index
 // only counts up to the goal.
-void LivenessChecks::see_who_comes_nearer(const sim::ClusterView& view) {
-  for (auto at = nearness_.begin(); at != nearness_.end();) {
-    const auto owes = open_.lower_bound({at->first, 0});
-    at =
-        owes == open_.end() || owes->first.first != at->first ? nearness_.erase(at) : std::next(at);
-  }
+void LivenessChecks::track_catch_ups(const sim::ClusterView& view) {
+  std::erase_if(catch_ups_,
+                [&](const auto& known) { return !has_request_from(known.first, {UINT64_MAX}); });
   // Visit each leader once, however many requests it has open.
   for (auto open = open_.begin(); open != open_.end();) {
-    const sim::NodeId owes = open->first.first;
-    open = open_.lower_bound({{owes.value + 1}, 0});
-    const sim::NodeView* leader = view.node(owes);
+    const sim::NodeId id = open->first.first;
+    open = open_.lower_bound({{id.value + 1}, 0});
+    const sim::NodeView* leader = view.node(id);
     if (leader == nullptr) continue;
-    const auto [place, first_look] = nearness_.try_emplace(owes);
-    Nearness& nearness = place->second;
+    const auto [place, first_look] = catch_ups_.try_emplace(id);
+    CatchUp& catch_up = place->second;
     if (first_look) {
-      nearness.goal = leader->last;
-      nearness.goal_set = view.position.at;
+      catch_up.goal = leader->last;
+      catch_up.goal_set = view.position.at;
     }
-    nearness.peers.resize(view.nodes.back().id.value);
-    see_logs_grow(*leader, view.position.at, nearness);
-    see_chunks_arrive(*leader, view.position.at, nearness);
+    catch_up.peers.resize(view.nodes.back().id.value);
+    see_logs_grow(*leader, view.position.at, catch_up);
+    see_chunks_arrive(*leader, view.position.at, catch_up);
   }
 }
 
 void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now,
-                                   Nearness& nearness) const {
+                                   CatchUp& catch_up) const {
   for (const sim::ProgressView& peer : leader.progress) {
     const raft::Progress& progress = peer.progress;
-    if (peer.node.value > nearness.peers.size()) continue;
-    Nearness::Peer& known = nearness.peers[peer.node.value - 1];
-    // match falls if it was removed and added again.
+    if (peer.node.value > catch_up.peers.size()) continue;
+    CatchUp::Peer& known = catch_up.peers[peer.node.value - 1];
+    // The match index falls if the follower was removed and added again.
     if (!known.known || progress.match < known.match) {
       known.known = true;
       known.next = progress.next;
@@ -162,12 +142,12 @@ void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now
     }
     const bool grows = progress.match > known.match;
     // The requests that set the goal are answered, so set a new goal for the later ones.
-    if (grows && known.match >= nearness.goal && !owes_since(leader.id, nearness.goal_set)) {
-      nearness.goal = leader.last;
-      nearness.goal_set = now;
+    if (grows && known.match >= catch_up.goal && !has_request_from(leader.id, catch_up.goal_set)) {
+      catch_up.goal = leader.last;
+      catch_up.goal_set = now;
     }
     const bool probed = progress.state == raft::ProgressState::kProbe && progress.next < known.next;
-    if (probed || (grows && known.match < nearness.goal)) known.changed = now;
+    if (probed || (grows && known.match < catch_up.goal)) known.changed = now;
     if (probed) known.next = progress.next;
     known.match = progress.match;
   }
@@ -175,25 +155,25 @@ void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now
 
 // Each chunk counts once, so a transfer that keeps restarting makes no progress.
 void LivenessChecks::see_chunks_arrive(const sim::NodeView& leader, sim::Instant now,
-                                       Nearness& nearness) {
+                                       CatchUp& catch_up) {
   for (const kv::TransferStatus& transfer : leader.transfers) {
-    if (transfer.to.value > nearness.peers.size()) continue;
-    Nearness::Peer& known = nearness.peers[transfer.to.value - 1];
+    if (transfer.to.value > catch_up.peers.size()) continue;
+    CatchUp::Peer& known = catch_up.peers[transfer.to.value - 1];
     if (std::exchange(known.snapshot, transfer.index) != transfer.index) known.chunks = 0;
     if (transfer.acked <= known.chunks) continue;
     known.chunks = transfer.acked;
     known.changed = now;
     // Transfers that wait for a free stream also make progress, because their turn comes closer.
     for (const kv::TransferStatus& other : leader.transfers) {
-      if (other.waiting && other.to.value <= nearness.peers.size()) {
-        nearness.peers[other.to.value - 1].changed = now;
+      if (other.waiting && other.to.value <= catch_up.peers.size()) {
+        catch_up.peers[other.to.value - 1].changed = now;
       }
     }
   }
 }
 
-// Returns true if the leader has a request open that it got at that instant or before.
-bool LivenessChecks::owes_since(sim::NodeId leader, sim::Instant at) const {
+// Returns true if the leader has a request open that it received at or before `at`.
+bool LivenessChecks::has_request_from(sim::NodeId leader, sim::Instant at) const {
   return std::any_of(open_.lower_bound({leader, 0}), open_.lower_bound({{leader.value + 1}, 0}),
                      [at](const auto& open) { return open.second <= at; });
 }
@@ -249,7 +229,7 @@ bool LivenessChecks::is_healthy(const Situation& situation, Nodes nodes) {
 
 // Finds the healthy majorities and their leaders. A majority that was already healthy keeps its
 // start time.
-void LivenessChecks::look_again(sim::Instant now) {
+void LivenessChecks::find_majorities(sim::Instant now) {
   Nodes members = 0;
   for (const auto* list : {&situation_.config.voters, &situation_.config.outgoing}) {
     for (const sim::NodeId id : *list) {
@@ -287,9 +267,9 @@ void LivenessChecks::look_again(sim::Instant now) {
 // still leads while a majority answers it.
 bool LivenessChecks::find_outside_leader(const sim::ClusterView& view) {
   const auto before = std::exchange(outside_leader_, raft::kNoNode);
-  const bool owed = outside_leader_owes_;
+  const bool had_to_answer = outside_must_answer_;
   look_for_outside_leader(view);
-  const bool changed = outside_leader_ != before || outside_leader_owes_ != owed;
+  const bool changed = outside_leader_ != before || outside_must_answer_ != had_to_answer;
   if (changed) outside_since_ = view.position.at;
   return changed;
 }
@@ -299,20 +279,20 @@ void LivenessChecks::look_for_outside_leader(const sim::ClusterView& view) {
   const sim::NodeView* leader = view.node(view.leader);
   if (leader == nullptr || leader->state != sim::NodeState::kUp) return;
   const sim::Duration timeout = sim::ticks(leader->options.election_tick);
-  Nodes answer = bit(leader->id);
-  Nodes near = disk_is_quick(*leader, view.position.at) ? answer : Nodes{0};
+  Nodes answering = bit(leader->id);
+  Nodes fast = disk_is_quick(*leader, view.position.at) ? answering : Nodes{0};
   for (const sim::ProgressView& peer : leader->progress) {
     if (!peer.last_answer || *peer.last_answer + timeout <= view.position.at) continue;
-    answer = static_cast<Nodes>(answer | bit(peer.node));
+    answering = static_cast<Nodes>(answering | bit(peer.node));
     const sim::NodeView* other = view.node(peer.node);
     const bool both_ways = other != nullptr && disk_is_quick(*other, view.position.at) &&
                            (other->hears & bit(leader->id)) != 0 &&
                            (leader->hears & bit(peer.node)) != 0;
-    if (both_ways) near = static_cast<Nodes>(near | bit(peer.node));
+    if (both_ways) fast = static_cast<Nodes>(fast | bit(peer.node));
   }
-  if (!is_majority(leader->config, answer)) return;
+  if (!is_majority(leader->config, answering)) return;
   outside_leader_ = leader->id;
-  outside_leader_owes_ = is_majority(leader->config, near);
+  outside_must_answer_ = is_majority(leader->config, fast);
   outside_timeout_ = timeout;
   leaderless_since_ = view.position.at;
 }
@@ -323,18 +303,15 @@ void LivenessChecks::find_leaderless(const sim::Position& now, Findings& finding
     const sim::Duration limit = times(majority.timeout, kTimeoutsWithoutLeader);
     const sim::Instant since = std::max(majority.healthy_since, leaderless_since_);
     if (since + limit > now.at) continue;
-    Violation violation;
-    violation.property = Property::kLiveness;
-    violation.event = now.events;
-    violation.at = now.at;
     const std::string names = names_of(majority.nodes);
-    violation.text = phrase("for {1} ticks {2}, a majority, heard each other, and none of them led",
-                            sim::short_text(limit), names);
-    violation.earlier = {
+    const Phrase text =
+        phrase("for {1} ticks {2}, a majority, heard each other, and none of them led",
+               sim::short_text(limit), names);
+    const FactNote earlier{
         0, {}, since, phrase("{1} hear each other and nobody of them leads", names)};
-    violation.later = {0, {}, now.at, phrase("still nobody of them leads")};
-    violation.nodes = list_of(majority.nodes);
-    findings.add(std::move(violation));
+    const FactNote later{0, {}, now.at, phrase("still nobody of them leads")};
+    findings.add(
+        {Property::kLiveness, now.events, now.at, text, earlier, later, list_of(majority.nodes)});
     leaderless_since_ = now.at;  // one report for all majorities; the next comes a full limit later
     return;
   }
@@ -355,11 +332,11 @@ sim::Instant LivenessChecks::waits_since(const Majority& majority, sim::NodeId l
                                          sim::Instant since) const {
   sim::Instant from = std::max(since, majority.healthy_since);
   if (leader == outside_leader_) from = std::max(from, outside_since_);
-  const auto nearness = nearness_.find(leader);
-  if (nearness == nearness_.end()) return from;
+  const auto catch_up = catch_ups_.find(leader);
+  if (catch_up == catch_ups_.end()) return from;
   for (const sim::NodeId id : list_of(majority.nodes)) {
-    if (id.value > nearness->second.peers.size()) break;
-    from = std::max(from, nearness->second.peers[id.value - 1].changed);
+    if (id.value > catch_up->second.peers.size()) break;
+    from = std::max(from, catch_up->second.peers[id.value - 1].changed);
   }
   return from;
 }
@@ -370,9 +347,9 @@ void LivenessChecks::find_unanswered(const sim::Position& now, Findings& finding
   for (auto& [whose, since] : open_) {
     const auto& [leader, client] = whose;
     for (const Majority& majority : majorities_) {
-      const bool owes =
-          outside_leader_ == leader ? outside_leader_owes_ : majority.leader == leader;
-      if (!owes) continue;
+      const bool must_answer =
+          outside_leader_ == leader ? outside_must_answer_ : majority.leader == leader;
+      if (!must_answer) continue;
       const sim::Duration timeout = outside_leader_ == leader
                                         ? std::max(majority.timeout, outside_timeout_)
                                         : majority.timeout;
@@ -382,18 +359,14 @@ void LivenessChecks::find_unanswered(const sim::Position& now, Findings& finding
         overdue_from_ = std::min(overdue_from_, due);
         continue;
       }
-      Violation violation;
-      violation.property = Property::kLiveness;
-      violation.event = now.events;
-      violation.at = now.at;
       const std::string who = "c" + std::to_string(client);
-      violation.text = phrase(
+      const Phrase text = phrase(
           "for {1} ticks {2} led and heard a majority, {3}, and a request of {4} got no outcome",
           sim::short_text(limit), leader, names_of(majority.nodes), who);
-      violation.earlier = {0, leader, since, phrase("{1} gets a request of {2}", leader, who)};
-      violation.later = {0, leader, now.at, phrase("it still has no outcome")};
-      violation.nodes = list_of(majority.nodes);
-      findings.add(std::move(violation));
+      const FactNote earlier{0, leader, since, phrase("{1} gets a request of {2}", leader, who)};
+      const FactNote later{0, leader, now.at, phrase("it still has no outcome")};
+      findings.add(
+          {Property::kLiveness, now.events, now.at, text, earlier, later, list_of(majority.nodes)});
       since = now.at;  // the next report comes a full limit later
       overdue_from_ = std::min(overdue_from_, now.at + shortest_limit());
       break;

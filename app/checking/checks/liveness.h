@@ -65,7 +65,7 @@ class LivenessChecks {
   };
 
   // How far the followers have caught up with the log of a leader that has open requests.
-  struct Nearness {
+  struct CatchUp {
     struct Peer {
       bool known = false;
       raft::Index next;          // the lowest next index that the leader has probed
@@ -83,11 +83,11 @@ class LivenessChecks {
   bool update_situation(const sim::ClusterView& view);
   static bool is_healthy(const Situation& situation, Nodes nodes);
   static bool is_majority(const raft::ConfState& config, Nodes nodes);
-  void look_again(sim::Instant now);
-  void see_who_comes_nearer(const sim::ClusterView& view);
-  void see_logs_grow(const sim::NodeView& leader, sim::Instant now, Nearness& nearness) const;
-  static void see_chunks_arrive(const sim::NodeView& leader, sim::Instant now, Nearness& nearness);
-  bool owes_since(sim::NodeId leader, sim::Instant at) const;
+  void find_majorities(sim::Instant now);
+  void track_catch_ups(const sim::ClusterView& view);
+  void see_logs_grow(const sim::NodeView& leader, sim::Instant now, CatchUp& catch_up) const;
+  static void see_chunks_arrive(const sim::NodeView& leader, sim::Instant now, CatchUp& catch_up);
+  bool has_request_from(sim::NodeId leader, sim::Instant at) const;
   // Returns true if another leader is now responsible for the open requests.
   bool find_outside_leader(const sim::ClusterView& view);
   void look_for_outside_leader(const sim::ClusterView& view);
@@ -101,7 +101,7 @@ class LivenessChecks {
   std::vector<Majority> majorities_;
   bool led_ = false;                  // a healthy majority has a leader
   sim::NodeId outside_leader_;        // otherwise: a leader outside all healthy majorities; 0: none
-  bool outside_leader_owes_ = false;  // that leader must answer its requests in time
+  bool outside_must_answer_ = false;  // that leader must answer its requests in time
   sim::Instant outside_since_;        // when one of the two fields above last changed
   sim::Duration outside_timeout_;     // that leader's election timeout
   sim::Instant leaderless_since_;     // only valid while there is no leader of either kind
@@ -109,7 +109,7 @@ class LivenessChecks {
   std::map<std::pair<sim::NodeId, std::uint64_t>, sim::Instant> open_;
   // No request can be overdue before this time. This saves a scan of open_ after each event.
   sim::Instant overdue_from_;
-  std::map<sim::NodeId, Nearness> nearness_;  // for each leader in open_
+  std::map<sim::NodeId, CatchUp> catch_ups_;  // for each leader in open_
 };
 
 }  // namespace check

@@ -20,9 +20,14 @@ void LogChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& fin
   using sim::FactKind;
   const NodeModel& node = model.node(fact.node);
   const bool leads = fact.role == Role::kLeader;
-  if (fact.kind == FactKind::kAppend || fact.kind == FactKind::kStart ||
-      fact.kind == FactKind::kRestart) {
-    appended(fact, node, findings);
+  if (is_start(fact.kind)) {
+    matcher_.seen(fact, node.disk, true, findings);
+    disk_matcher_.seen(fact, node.disk, true, findings);
+  } else if (fact.kind == FactKind::kDurable) {
+    disk_matcher_.seen(fact, node.disk, true, findings);
+  } else if (fact.kind == FactKind::kAppend && !fact.entries.empty()) {
+    removed(fact, node, fact.entries.front()->index, findings);
+    matcher_.seen(fact, node.log, false, findings);
   } else if (fact.kind == FactKind::kTruncate) {
     removed(fact, node, fact.core.index, findings);
   } else if (fact.kind == FactKind::kRole && leads) {
@@ -32,31 +37,20 @@ void LogChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& fin
   }
 }
 
-void LogChecks::appended(const sim::Fact& fact, const NodeModel& node, Findings& findings) {
-  if (fact.entries.empty()) return;
-  const Index first = fact.entries.front()->index;
-  const bool read_back = fact.kind != sim::FactKind::kAppend;
-  if (!read_back) removed(fact, node, first, findings);
-  matcher_.seen(fact, fact.entries, read_back ? node.disk : node.log, read_back, findings);
-}
-
 // The node removes or overwrites the entries from `first` on.
 void LogChecks::removed(const sim::Fact& fact, const NodeModel& node, Index first,
                         Findings& findings) {
   // The node must be leader before and after the fact. One message can depose a leader and
   // overwrite its entries, and that is allowed.
   if (node.role != Role::kLeader || fact.role != Role::kLeader || !node.log.has(first)) return;
-  const Term term = node.log.term_at(first);
-  const Phrase what = entry_name(first, term);
+  const Phrase what = entry_name(first, node.log.term_at(first));
   findings.add(Property::kLeaderAppendOnly, fact,
                fact.kind == sim::FactKind::kAppend
                    ? phrase("{1}, leader of term {2}, overwrites {3} of its own log", fact.node,
                             fact.term, what)
                    : phrase("{1}, leader of term {2}, removes {3} of its own log", fact.node,
                             fact.term, what),
-               note_of(node.log.source(first),
-                       phrase("{1} holds entry {2} (term {3})", fact.node, first, term)),
-               {fact.node});
+               holds_note(fact.node, node.log, first), {fact.node});
 }
 
 void LogChecks::led(const sim::Fact& fact, const NodeModel& node, Findings& findings) {

@@ -1,5 +1,6 @@
 // leader-append-only (paper 5.3): a leader never overwrites or deletes entries of its log.
 // log-matching (5.3): two logs that hold an entry of the same index and term agree up to it.
+// disk-log-matching: the same for the entries of each finished write, and those read at a start.
 // leader-completeness (5.4): an entry committed in a term is in the log of every leader of a later
 // term.
 #pragma once
@@ -26,7 +27,6 @@ class LogChecks {
     Source source;
   };
 
-  void appended(const sim::Fact& fact, const NodeModel& node, Findings& findings);
   void removed(const sim::Fact& fact, const NodeModel& node, Index first, Findings& findings);
   void led(const sim::Fact& fact, const NodeModel& node, Findings& findings);
   void committed(const sim::Fact& fact, const NodeModel& node, Findings& findings);
@@ -35,6 +35,7 @@ class LogChecks {
                       Findings& findings);
 
   EntryMatcher matcher_{Property::kLogMatching};
+  EntryMatcher disk_matcher_{Property::kDiskLogMatching};
   std::map<Term, Election> elections_;  // only the newest kElectionsKept
   // The highest commit of each term. A commit replaces those of earlier terms that have no higher
   // index.

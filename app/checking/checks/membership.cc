@@ -101,19 +101,7 @@ void MembershipChecks::on_fact(const sim::Fact& fact, const Model& model, Findin
     case FactKind::kNote:
       if (counts_vote(fact)) node.votes.insert(fact.core.peer);
       return;
-    case FactKind::kCrash:
-    case FactKind::kPause:
-    case FactKind::kResume:
-    case FactKind::kHalt:
-    case FactKind::kTerm:
-    case FactKind::kVote:
-    case FactKind::kDurable:
-    case FactKind::kSend:
-    case FactKind::kReceive:
-    case FactKind::kDrop:
-    case FactKind::kDuplicate:
-    case FactKind::kCommand:
-    case FactKind::kRequest:
+    default:
       return;
   }
 }
@@ -153,7 +141,7 @@ void MembershipChecks::campaigned(const sim::Fact& fact, Node& node, Findings& f
   if (!node.config || fact.role == Role::kFollower) return;
   const FactNote by = note_of(node.source, goes_by(fact.node, *node.config));
   // A trace may leave out which votes were counted. A core always reports them.
-  const bool votes_told = fact.has_core || !node.votes.empty();
+  const bool votes_known = fact.has_core || !node.votes.empty();
   // A leader has voted for itself, but a user's own core does not report that vote.
   std::set<NodeId> granted = node.votes;
   granted.insert(fact.node);
@@ -162,7 +150,7 @@ void MembershipChecks::campaigned(const sim::Fact& fact, Node& node, Findings& f
                  phrase("{1} campaigns, but it is none of the voters {2}", fact.node,
                         in_words(*node.config)),
                  by, {fact.node});
-  } else if (fact.role == Role::kLeader && votes_told && !decides(*node.config, granted)) {
+  } else if (fact.role == Role::kLeader && votes_known && !decides(*node.config, granted)) {
     findings.add(
         Property::kMembership, fact,
         phrase("{1} leads term {2} with the votes of {3}: no majority of {4}", fact.node, fact.term,

@@ -15,6 +15,11 @@ words::Phrase entry_name(Index index, Term term) {
   return words::phrase("entry {1} (term {2})", index, term);
 }
 
+FactNote holds_note(NodeId node, const NodeLog& log, Index index) {
+  return note_of(log.source(index),
+                 words::phrase("{1} holds entry {2} (term {3})", node, index, log.term_at(index)));
+}
+
 bool same_entry(const raft::EntryPtr& a, const raft::EntryPtr& b) {
   if (a == b) return true;  // logs of one process share their entries
   return a->term == b->term && a->type == b->type && a->data == b->data;
@@ -136,9 +141,9 @@ void start(NodeModel& node, const sim::Fact& fact) {
     node.disk = before;
     node.disk.truncate_from(raft::next_index(fact.last));
   } else {
-    const bool told = fact.base.value > 0;
-    const Index base = told ? fact.base : raft::previous_index(fact.entries.front()->index);
-    node.disk.reset(base, told ? fact.base_term : before.term_at(base));
+    const bool has_base = fact.base.value > 0;
+    const Index base = has_base ? fact.base : raft::previous_index(fact.entries.front()->index);
+    node.disk.reset(base, has_base ? fact.base_term : before.term_at(base));
     for (const raft::EntryPtr& entry : fact.entries) {
       const bool known = before.has(entry->index) && same_entry(before.at(entry->index), entry);
       node.disk.append(entry, known ? before.source(entry->index) : source_of(fact));
@@ -159,14 +164,13 @@ void Model::update(const sim::Fact& fact) {
   if (fact.node == raft::kNoNode) return;
   NodeModel& node = nodes_[fact.node];
   const Source source = source_of(fact);
-  const bool starts = fact.kind == sim::FactKind::kStart || fact.kind == sim::FactKind::kRestart;
+  const bool starts = is_start(fact.kind);
   if (tells_state(fact)) {
     if (starts || fact.term != node.term) node.term_source = source;
     if (starts || fact.commit != node.commit) node.commit_source = source;
     if (starts || fact.applied != node.applied) node.applied_source = source;
     node.term = fact.term;
     node.role = fact.role;
-    node.vote = fact.vote;
     node.commit = fact.commit;
     node.applied = fact.applied;
   }
@@ -201,24 +205,7 @@ void Model::update(const sim::Fact& fact) {
       node.durable_applied = fact.durable_applied;
       node.durable_source = source;
       return;
-    case sim::FactKind::kStart:
-    case sim::FactKind::kRestart:
-    case sim::FactKind::kPause:
-    case sim::FactKind::kResume:
-    case sim::FactKind::kHalt:
-    case sim::FactKind::kTerm:
-    case sim::FactKind::kRole:
-    case sim::FactKind::kVote:
-    case sim::FactKind::kApply:
-    case sim::FactKind::kCommit:
-    case sim::FactKind::kSend:
-    case sim::FactKind::kReceive:
-    case sim::FactKind::kDrop:
-    case sim::FactKind::kDuplicate:
-    case sim::FactKind::kConfig:
-    case sim::FactKind::kCommand:
-    case sim::FactKind::kRequest:
-    case sim::FactKind::kNote:
+    default:
       return;
   }
 }

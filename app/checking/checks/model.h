@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <map>
-#include <string>
 
 #include "app/checking/checks/violation.h"
 #include "app/simulation/cluster/chunked.h"
@@ -48,7 +47,7 @@ class NodeLog {
   const raft::EntryPtr& at(Index index) const { return cells_[place(index)].entry; }
   Source source(Index index) const {
     const Cell& cell = cells_[place(index)];
-    return {cell.fact, node_, cell.told};
+    return {cell.fact, node_, cell.at};
   }
 
   // REQUIRES: entry->index is last() + 1, and all sources of one log name the same node.
@@ -61,7 +60,7 @@ class NodeLog {
   struct Cell {
     raft::EntryPtr entry;
     std::uint64_t fact = 0;
-    sim::Instant told;
+    sim::Instant at;
   };
   std::uint64_t place(Index index) const { return index.value - base_.value - 1; }
 
@@ -71,10 +70,12 @@ class NodeLog {
   sim::Chunked<Cell> cells_;
 };
 
+// Returns the note "n1 holds entry 5 (term 2)". REQUIRES: log.has(index).
+FactNote holds_note(NodeId node, const NodeLog& log, Index index);
+
 struct NodeModel {
   Term term;
   Role role = Role::kFollower;
-  NodeId vote;
   Index commit, applied;
   Source term_source, commit_source, applied_source;  // the facts that last changed them
   NodeLog log;
@@ -97,6 +98,10 @@ class Model {
  private:
   std::map<NodeId, NodeModel> nodes_;
 };
+
+inline bool is_start(sim::FactKind kind) {
+  return kind == sim::FactKind::kStart || kind == sim::FactKind::kRestart;
+}
 
 // Returns true if the fact's term, role, commit index and so on are the current state of its node.
 bool tells_state(const sim::Fact& fact);

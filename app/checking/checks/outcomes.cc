@@ -33,10 +33,10 @@ void OutcomeChecks::on_fact(const sim::Fact& fact, Findings& findings) {
   } else if (fact.kind == sim::FactKind::kApply) {
     applied(fact, findings);
   } else if (fact.kind == sim::FactKind::kReceive && fact.from.client != 0) {
-    ++owed_[{fact.to.node, fact.from.client}];
+    ++unanswered_[{fact.to.node, fact.from.client}];
   } else if (fact.kind == sim::FactKind::kSend && fact.to.client != 0) {
-    if (--owed_[{fact.from.node, fact.to.client}] >= 0) return;
-    owed_[{fact.from.node, fact.to.client}] = 0;
+    if (--unanswered_[{fact.from.node, fact.to.client}] >= 0) return;
+    unanswered_[{fact.from.node, fact.to.client}] = 0;
     const std::string client = "c" + std::to_string(fact.to.client);
     findings.add(Property::kOneOutcome, fact,
                  phrase("{1} answers {2} more often than it was asked", fact.from.node, client), {},
@@ -65,8 +65,7 @@ void OutcomeChecks::requested(const sim::Fact& fact, Findings& findings) {
   request.ending = *ending;
   request.ending_source = source_of(fact);
   if (!is_final_refusal(*ending)) return;
-  const auto client = effects_.find(request.client);
-  const Source* effect = client == effects_.end() ? nullptr : client->second.find(request.sequence);
+  const Source* effect = effects_[request.client].find(request.sequence);
   if (effect == nullptr) return;
   findings.add(Property::kOneOutcome, fact,
                phrase("request {1} was refused, yet it has taken effect", who),
@@ -84,9 +83,7 @@ void OutcomeChecks::applied(const sim::Fact& fact, Findings& findings) {
     Source& effect = effects_[command->client].at(command->sequence);
     if (effect.fact != 0) continue;
     effect = source_of(fact);
-    const auto client = by_sequence_.find(command->client);
-    const std::uint64_t* id =
-        client == by_sequence_.end() ? nullptr : client->second.find(command->sequence);
+    const std::uint64_t* id = by_sequence_[command->client].find(command->sequence);
     const Request* request = id == nullptr ? nullptr : requests_.find(*id);
     if (request == nullptr || !request->ending || !is_final_refusal(*request->ending)) continue;
     findings.add(Property::kOneOutcome, fact,

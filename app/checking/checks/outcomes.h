@@ -3,8 +3,7 @@
 #pragma once
 
 #include <map>
-#include <memory>
-#include <string>
+#include <optional>
 
 #include "app/checking/checks/model.h"
 #include "app/simulation/cluster/chunked.h"
@@ -29,12 +28,12 @@ class OutcomeChecks {
   Index seen_;  // the highest index that any node has applied; each entry is checked once
   sim::SparseTable<Request> requests_;            // by request id
   std::map<std::uint64_t, std::uint64_t> calls_;  // client -> number of its requests so far
-  std::map<std::uint64_t, sim::SparseTable<std::uint64_t>>
-      by_sequence_;  // client, sequence -> request id
+  // client, sequence -> request id.
+  std::map<std::uint64_t, sim::SparseTable<std::uint64_t>> by_sequence_;
   // client, sequence -> the fact that applied the request.
   std::map<std::uint64_t, sim::SparseTable<Source>> effects_;
   // node, client -> number of answers that the node may still send.
-  std::map<std::pair<NodeId, std::uint64_t>, std::int64_t> owed_;
+  std::map<std::pair<NodeId, std::uint64_t>, std::int64_t> unanswered_;
 };
 
 }  // namespace check

@@ -8,37 +8,6 @@ namespace check {
 using words::phrase;
 using words::Phrase;
 
-namespace {
-
-// The numbers of a node that never decrease.
-enum class Figure : std::uint8_t { kTerm, kCommit, kApplied };
-
-Phrase fell(Figure figure, NodeId node, std::uint64_t from, std::uint64_t to) {
-  switch (figure) {
-    case Figure::kTerm:
-      return phrase("the term of {1} fell from {2} to {3}", node, from, to);
-    case Figure::kCommit:
-      return phrase("the commit index of {1} fell from {2} to {3}", node, from, to);
-    case Figure::kApplied:
-      return phrase("the applied index of {1} fell from {2} to {3}", node, from, to);
-  }
-  return {};
-}
-
-Phrase stood(Figure figure, NodeId node, std::uint64_t value) {
-  switch (figure) {
-    case Figure::kTerm:
-      return phrase("the term of {1} was {2}", node, value);
-    case Figure::kCommit:
-      return phrase("the commit index of {1} was {2}", node, value);
-    case Figure::kApplied:
-      return phrase("the applied index of {1} was {2}", node, value);
-  }
-  return {};
-}
-
-}  // namespace
-
 void MonotonicChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& findings) {
   // A match index may decrease if the leader learns that disk rot destroyed acknowledged entries.
   if (fact.has_core && fact.core.reason == raft::Reason::kEntriesLost) {
@@ -50,24 +19,29 @@ void MonotonicChecks::on_fact(const sim::Fact& fact, const Model& model, Finding
   last_[fact.node] = source_of(fact);
   const NodeModel* node = model.find(fact.node);
   if (node == nullptr) return;
-  const bool restarts = fact.kind == sim::FactKind::kStart || fact.kind == sim::FactKind::kRestart;
-  const auto compare = [&](Figure figure, std::uint64_t before, std::uint64_t now,
-                           const Source& source) {
-    if (now >= before) return;
-    Phrase text = fell(figure, fact.node, before, now);
-    if (restarts) text = phrase("{1} over a restart, though it was on its disk", text);
-    findings.add(Property::kMonotonic, fact, std::move(text),
-                 note_of(source, stood(figure, fact.node, before)), {fact.node});
+  const NodeId id = fact.node;
+  const bool restarts = is_start(fact.kind);
+  const auto report = [&](const Source& source, Phrase fell, Phrase was) {
+    if (restarts) fell = phrase("{1} over a restart, though it was on its disk", fell);
+    findings.add(Property::kMonotonic, fact, std::move(fell),
+                 note_of(restarts ? node->durable_source : source, std::move(was)), {id});
   };
-  if (restarts) {
-    compare(Figure::kTerm, node->durable_term.value, fact.term.value, node->durable_source);
-    compare(Figure::kApplied, node->durable_applied.value, fact.applied.value,
-            node->durable_source);
-    return;
+  const Term term = restarts ? node->durable_term : node->term;
+  if (fact.term < term) {
+    report(node->term_source, phrase("the term of {1} fell from {2} to {3}", id, term, fact.term),
+           phrase("the term of {1} was {2}", id, term));
   }
-  compare(Figure::kTerm, node->term.value, fact.term.value, node->term_source);
-  compare(Figure::kCommit, node->commit.value, fact.commit.value, node->commit_source);
-  compare(Figure::kApplied, node->applied.value, fact.applied.value, node->applied_source);
+  if (!restarts && fact.commit < node->commit) {
+    report(node->commit_source,
+           phrase("the commit index of {1} fell from {2} to {3}", id, node->commit, fact.commit),
+           phrase("the commit index of {1} was {2}", id, node->commit));
+  }
+  const Index applied = restarts ? node->durable_applied : node->applied;
+  if (fact.applied < applied) {
+    report(node->applied_source,
+           phrase("the applied index of {1} fell from {2} to {3}", id, applied, fact.applied),
+           phrase("the applied index of {1} was {2}", id, applied));
+  }
 }
 
 void MonotonicChecks::after_event(const sim::ClusterView& view, Findings& findings) {
@@ -82,21 +56,18 @@ void MonotonicChecks::after_event(const sim::ClusterView& view, Findings& findin
       if (known.term == leader.term && known.match == match) continue;
       const Source now = last_[leader.id];
       if (known.term == leader.term && match < known.match) {
-        Violation violation;
-        violation.property = Property::kMonotonic;
-        violation.event = view.position.events;
-        violation.at = view.position.at;
-        violation.text =
+        const Phrase text =
             phrase("the match index of {1} on {2}, leader of term {3}, fell from {4} to {5}",
                    peer.node, leader.id, leader.term, known.match, match);
-        violation.earlier = note_of(
+        const FactNote earlier = note_of(
             known.source, phrase("the match index of {1} on {2}, leader of term {3}, was {4}",
                                  peer.node, leader.id, leader.term, known.match));
-        violation.later =
+        const FactNote later =
             note_of(now, phrase("the match index of {1} on {2}, leader of term {3}, is {4}",
                                 peer.node, leader.id, leader.term, match));
-        violation.nodes = {leader.id, peer.node};
-        findings.add(std::move(violation));
+        const std::vector<NodeId> nodes{leader.id, peer.node};
+        findings.add({Property::kMonotonic, view.position.events, view.position.at, text, earlier,
+                      later, nodes});
       }
       known = {peer.node, leader.term, match, now};
     }

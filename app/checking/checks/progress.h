@@ -4,7 +4,6 @@
 #pragma once
 
 #include <map>
-#include <string_view>
 #include <vector>
 
 #include "app/checking/checks/model.h"

@@ -94,10 +94,7 @@ void Replay::carry_out(const kv::Command& command, Index index) {
       if (value.size() > kv::kMaxValueBytes) value.resize(kv::kMaxValueBytes);
       return write(command.key, index, text(std::move(value)));
     }
-    case kv::Op::kRead:
-    case kv::Op::kScan:
-    case kv::Op::kBatch:
-    case kv::Op::kCompact:
+    default:
       return;
   }
 }
@@ -130,12 +127,11 @@ void StateMachineChecks::applied(const sim::Fact& fact, const NodeModel& model,
   Index last = model.applied;
   for (const raft::EntryPtr& entry : fact.entries) {
     const words::Phrase what = entry_name(entry->index, entry->term);
-    if (entry->index > raft::next_index(last)) {
-      const Index skipped = raft::next_index(last);
+    const Index due = raft::next_index(last);
+    if (entry->index > due) {
       findings.add(
           Property::kAppliedEqualsLog, fact,
-          phrase("{1} applies entry {2} and has skipped entry {3}", fact.node, entry->index,
-                 skipped),
+          phrase("{1} applies entry {2} and has skipped entry {3}", fact.node, entry->index, due),
           note_of(model.applied_source, phrase("{1} has applied up to {2}", fact.node, last)),
           {fact.node});
     }
@@ -193,22 +189,16 @@ void StateMachineChecks::after_event(const sim::ClusterView& view, const Model& 
 void StateMachineChecks::compare(const sim::NodeView& view, Node& node, const Model& model,
                                  const sim::Position& position, Findings& findings) {
   const auto add = [&](words::Phrase text) {
-    const NodeModel& known = model.node(view.id);
-    Violation violation;
-    violation.property = Property::kAppliedEqualsLog;
-    violation.event = position.events;
-    violation.at = position.at;
-    violation.text = std::move(text);
-    violation.later =
-        note_of(known.applied_source, phrase("{1} has applied up to {2}", view.id, view.applied));
-    const Applied* last = applied_.find(view.applied.value);
-    if (last != nullptr) {
-      violation.earlier =
-          note_of(last->source, phrase("{1} was the first to apply {2}", last->source.node,
-                                       entry_name(last->entry->index, last->entry->term)));
+    FactNote earlier;
+    if (const Applied* last = applied_.find(view.applied.value)) {
+      earlier = note_of(last->source, phrase("{1} was the first to apply {2}", last->source.node,
+                                             entry_name(last->entry->index, last->entry->term)));
     }
-    violation.nodes = {view.id};
-    findings.add(std::move(violation));
+    const FactNote later = note_of(model.node(view.id).applied_source,
+                                   phrase("{1} has applied up to {2}", view.id, view.applied));
+    const std::vector<NodeId> nodes{view.id};
+    findings.add({Property::kAppliedEqualsLog, position.events, position.at, std::move(text),
+                  earlier, later, nodes});
     node.diverged = true;  // report once, because later differences follow from this one
   };
   const auto check_row = [&](const std::string& key) {

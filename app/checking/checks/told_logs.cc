@@ -24,8 +24,8 @@ void ToldLogs::look(const TraceRecord& record, const sim::Fact& fact, const Mode
 std::optional<LogEnd> ToldLogs::end_of(NodeId node, const Model& model) const {
   const NodeLog& log = model.node(node).log;
   const LogEnd end{log.term_at(log.last()), log.last()};
-  const auto told = ends_.find(node);
-  const bool agrees = told != ends_.end() && (!told->second || told->second == end.index);
+  const auto stated = ends_.find(node);
+  const bool agrees = stated != ends_.end() && (!stated->second || stated->second == end.index);
   if (!agrees || (end.index.value > 0) != (end.term.value > 0)) return std::nullopt;
   return end;
 }

@@ -26,13 +26,15 @@ bool is_append_reply(const TraceRecord& record) {
 
 TraceCauses::TraceCauses(const std::vector<TraceRecord>& trace, CheckerSet& checkers)
     : checkers_(checkers),
-      holders_(trace, model_, logs_, checkers),
-      old_leaders_(trace, model_, checkers) {
+      model_(checkers.model()),
+      findings_(checkers.findings()),
+      holders_(trace, logs_, checkers),
+      old_leaders_(trace, checkers) {
   for (const TraceRecord& record : trace) {
     const bool sends = record.known == FactKind::kSend;
     answers_arrive_ =
         answers_arrive_ || (record.known == FactKind::kReceive && is_append_reply(record));
-    told_before_ = told_before_ || (sends && record.type == "append" && record.index);
+    appends_have_index_ = appends_have_index_ || (sends && record.type == "append" && record.index);
     vote_replies_ = vote_replies_ || (sends && record.type == "vote-reply");
   }
 }
@@ -71,10 +73,8 @@ void TraceCauses::look(const TraceRecord& record, const sim::Fact& fact) {
 
 void TraceCauses::finish() {
   holders_.finish();
-  for (auto& [node, commit] : old_commits_) checkers_.add(std::move(commit.violation));
-  old_commits_.clear();
+  for (auto& [node, commit] : old_commits_) findings_.add(std::move(commit.violation));
   for (const auto& [node, vote] : votes_) checkers_.count_vote(vote);
-  votes_.clear();
 }
 
 // A candidate's log does not change during its term.
@@ -124,25 +124,23 @@ void TraceCauses::see_vote(const TraceRecord& record, const sim::Fact& fact) {
   const LogEnd& theirs = asked->second.end;
   const Phrase what = entry_name(own->index, own->term);
   const NodeLog& log = model_.node(fact.node).log;
-  add(Property::kLeaderCompleteness, fact,
+  findings_.add(
+      Property::kLeaderCompleteness, fact,
       theirs.index.value == 0
           ? phrase("{1} votes in term {2} for {3}, whose log is empty; its own ends with {4}",
                    fact.node, fact.term, candidate, what)
           : phrase("{1} votes in term {2} for {3}, whose log ends with {4}; its own, which ends "
                    "with {5}, is newer",
                    fact.node, fact.term, candidate, entry_name(theirs.index, theirs.term), what),
-      log.has(own->index)
-          ? note_of(log.source(own->index),
-                    phrase("{1} holds entry {2} (term {3})", fact.node, own->index, own->term))
-          : FactNote{},
+      log.has(own->index) ? holds_note(fact.node, log, own->index) : FactNote{},
       {fact.node, candidate});
 }
 
 void TraceCauses::settle_vote(const sim::Fact& fact) {
   const auto waiting = votes_.find(fact.node);
   if (waiting == votes_.end()) return;
-  const bool lives_on = fact.kind != FactKind::kCrash && fact.kind != FactKind::kHalt &&
-                        fact.kind != FactKind::kStart && fact.kind != FactKind::kRestart;
+  const bool lives_on =
+      fact.kind != FactKind::kCrash && fact.kind != FactKind::kHalt && !is_start(fact.kind);
   if (lives_on) checkers_.count_vote(waiting->second);
   votes_.erase(waiting);
 }
@@ -152,13 +150,13 @@ void TraceCauses::see_restart(const TraceRecord& record, const sim::Fact& fact) 
   const NodeModel& node = model_.node(fact.node);
   if (!record.vote || *record.vote != raft::kNoNode || node.durable_vote == raft::kNoNode) return;
   if (node.durable_term != fact.term) return;
-  add(Property::kMonotonic, fact,
-      phrase("{1} over a restart, though it was on its disk",
-             phrase("the vote of {1} for {2} in term {3} is gone", fact.node, node.durable_vote,
-                    fact.term)),
-      note_of(node.durable_source, phrase("{1}'s vote in term {2} for {3} counts", fact.node,
-                                          fact.term, node.durable_vote)),
-      {fact.node, node.durable_vote});
+  findings_.add(Property::kMonotonic, fact,
+                phrase("{1} over a restart, though it was on its disk",
+                       phrase("the vote of {1} for {2} in term {3} is gone", fact.node,
+                              node.durable_vote, fact.term)),
+                note_of(node.durable_source, phrase("{1}'s vote in term {2} for {3} counts",
+                                                    fact.node, fact.term, node.durable_vote)),
+                {fact.node, node.durable_vote});
 }
 
 void TraceCauses::see_commit(const sim::Fact& fact) {
@@ -172,9 +170,7 @@ void TraceCauses::see_commit(const sim::Fact& fact) {
       phrase("{1}, leader of term {2}, commits {3} by counting who holds it; that is safe only for "
              "entries of its own term, which commit those before them",
              fact.node, fact.term, entry_name(fact.commit, term)),
-      note_of(node.log.source(fact.commit),
-              phrase("{1} holds entry {2} (term {3})", fact.node, fact.commit, term)),
-      {fact.node});
+      holds_note(fact.node, node.log, fact.commit), {fact.node});
   old_commits_.try_emplace(fact.node, OldCommit{std::move(violation), fact.term});
 }
 
@@ -187,7 +183,7 @@ void TraceCauses::settle_commit(const sim::Fact& fact) {
     const Term reached = model_.node(fact.node).log.term_at(fact.commit);
     if (fact.kind != FactKind::kCommit || reached < commit.term) return;
   } else {
-    checkers_.add(std::move(commit.violation));
+    findings_.add(std::move(commit.violation));
   }
   old_commits_.erase(waiting);
 }
@@ -198,21 +194,19 @@ void TraceCauses::Walk::begin(Term in, std::optional<Index> entry) {
 
 void TraceCauses::see_answer(const TraceRecord& record, const sim::Fact& fact) {
   const bool arrives = fact.kind == FactKind::kReceive;
-  const bool told = record.reject.has_value();
   if (!arrives && record.reject == true && record.message) refusals_.insert(*record.message);
   if (arrives != answers_arrive_) return;
-  const NodeId other = arrives ? record.from.value_or(sim::Endpoint{}).node
-                               : record.to.value_or(sim::Endpoint{}).node;
+  const NodeId other = (arrives ? record.from : record.to).value_or(sim::Endpoint{}).node;
   const NodeId leader = arrives ? fact.node : other;
   const NodeId follower = arrives ? other : fact.node;
-  const bool refuses = told ? *record.reject : refusals_.count(record.message.value_or(0)) > 0;
+  const bool refuses = record.reject.value_or(refusals_.contains(record.message.value_or(0)));
   Walk& walk = walks_[{leader, follower}];
   const bool late = walk.late > 0;
   if (late) --walk.late;
   if (walk.open > 0) --walk.open;
   if (!refuses) {
     walk.begin({}, {});
-  } else if (told_before_) {
+  } else if (appends_have_index_) {
     const bool of_this = !record.index || record.index == walk.before;
     walk.refused = walk.refused || (of_this && !late);
   } else if (record.index) {
@@ -237,17 +231,13 @@ void TraceCauses::refused_again(Walk& walk, NodeId leader, NodeId follower, Inde
                                 const sim::Fact& fact) {
   if (walk.times++ == 0) walk.first = source_of(fact);
   if (walk.times != (answers_arrive_ ? kMostSeen : kMostSent)) return;
-  add(Property::kLiveness, fact,
+  findings_.add(
+      Property::kLiveness, fact,
       phrase("{1} has refused {2} times what follows entry {3}, and {4}, leader of term {5}, does "
              "not go back to an earlier one",
              follower, walk.times, before, leader, fact.term),
       note_of(walk.first, phrase("{1} refuses what follows entry {2}", follower, before)),
       {leader, follower});
-}
-
-void TraceCauses::add(Property property, const sim::Fact& now, Phrase text, FactNote earlier,
-                      std::vector<NodeId> nodes) {
-  checkers_.add(violation_at(property, now, std::move(text), std::move(earlier), std::move(nodes)));
 }
 
 }  // namespace check

@@ -28,8 +28,6 @@ class TraceCauses {
 
   // Call this with each line and its fact, before the checks and the model see them.
   void look(const TraceRecord& record, const sim::Fact& fact);
-  // Call this with every fact, including those that were inferred and have no line.
-  void follow(const sim::Fact& fact) { model_.update(fact); }
   // Call this after the last line.
   void finish();
 
@@ -68,14 +66,13 @@ class TraceCauses {
   void see_append(const TraceRecord& record, const sim::Fact& fact);
   void refused_again(Walk& walk, NodeId leader, NodeId follower, Index before,
                      const sim::Fact& fact);
-  void add(Property property, const sim::Fact& now, words::Phrase text, FactNote earlier,
-           std::vector<NodeId> nodes);
 
   CheckerSet& checkers_;
-  Model model_;
-  bool answers_arrive_ = false;  // the trace has receive lines for append-replies
-  bool told_before_ = false;     // its appends state the index before their entries
-  bool vote_replies_ = false;    // it has send lines for vote-replies
+  const Model& model_;
+  Findings& findings_;
+  bool answers_arrive_ = false;      // the trace has receive lines for append-replies
+  bool appends_have_index_ = false;  // its appends state the index before their entries
+  bool vote_replies_ = false;        // it has send lines for vote-replies
   ToldLogs logs_;
   TraceHolders holders_;
   TraceOldLeaders old_leaders_;

@@ -13,14 +13,12 @@
 
 namespace check {
 
-using words::phrase;
-
 namespace {
 
 using sim::FactKind;
 
 // The content of an entry that changes the members begins with "conf-change".
-bool changes_members(const std::string& text) { return text.rfind("conf-change", 0) == 0; }
+bool changes_members(const std::string& text) { return text.starts_with("conf-change"); }
 
 std::optional<Role> role_of(const std::string& word) {
   if (word == "pre-candidate") return Role::kPreCandidate;
@@ -41,10 +39,11 @@ class Adapter {
     if (!record.known || record.node == raft::kNoNode) return;
     see_whether_it_runs(record);
     sim::Fact fact = base(record);
+    Node& node = nodes_[record.node];
     switch (*record.known) {
       case FactKind::kCrash:
         // The vote in memory dies with the node.
-        nodes_[record.node].vote = nodes_[record.node].stored_vote;
+        node.vote = node.stored_vote;
         break;
       case FactKind::kApply:
         if (!record.applied && !fact.entries.empty()) fact.applied = fact.entries.back()->index;
@@ -57,7 +56,7 @@ class Adapter {
         if (!record.from_index) return remark_unread(record, "a truncate line without 'from'");
         fact.core.index = *record.from_index;
         if (fact.core.index.value > 0) {
-          logs_[record.node] = std::min(logs_[record.node], raft::previous_index(fact.core.index));
+          node.last = std::min(node.last, raft::previous_index(fact.core.index));
         }
         break;
       case FactKind::kSnapshot:
@@ -68,8 +67,8 @@ class Adapter {
         // machine may install a snapshot at different times, as ours do.
         if (!record.commit) fact.commit = std::max(fact.commit, *record.index);
         if (!record.applied) fact.applied = std::max(fact.applied, *record.index);
-        nodes_[record.node].snapshot = *record.index;
-        logs_[record.node] = std::max(logs_[record.node], *record.index);
+        node.snapshot = *record.index;
+        node.last = std::max(node.last, *record.index);
         break;
       case FactKind::kDurable:
         make_durable(record, fact);
@@ -84,7 +83,7 @@ class Adapter {
         fact.core.granted = true;
         fact.core.peer = *record.counted;
         if (*record.counted == record.node && !(seen_.durable && seen_.vote)) {
-          nodes_[record.node].vote = fact.vote = record.node;
+          node.vote = fact.vote = record.node;
           suppose_stored(fact);
         }
         break;
@@ -110,11 +109,11 @@ class Adapter {
     Term term;
     Role role = Role::kFollower;
     NodeId vote, stored_vote;
-    Index commit, applied, stored_last;
+    Index commit, applied, last, stored_last;
     Index snapshot;  // the last index of the snapshot that replaced its log
     bool applies = false;
-    bool known = false;
-    std::string fell;  // the line of its crash, until it starts again
+    std::optional<Index> checked_applied;  // in the last fact that the checks got
+    std::string crash_line;                // the line of its crash, until it starts again
   };
 
   void remark(const TraceRecord& record, const std::string& text) {
@@ -129,14 +128,14 @@ class Adapter {
   // Adds a remark if a crashed node keeps acting. It does so once per crash, because such a server
   // prints many lines.
   void see_whether_it_runs(const TraceRecord& record) {
-    std::string& fell = nodes_[record.node].fell;
+    std::string& crash_line = nodes_[record.node].crash_line;
     switch (*record.known) {
       case FactKind::kCrash:
-        fell = place_of(record);
+        crash_line = place_of(record);
         return;
       case FactKind::kStart:
       case FactKind::kRestart:
-        fell.clear();
+        crash_line.clear();
         return;
       case FactKind::kTerm:
       case FactKind::kRole:
@@ -147,21 +146,15 @@ class Adapter {
       case FactKind::kApply:
       case FactKind::kSnapshot:
       case FactKind::kSend:
-        if (fell.empty()) return;
-        remark(record, raft::node_name(record.node) + " goes on although it crashed in " + fell +
+        if (crash_line.empty()) return;
+        remark(record, raft::node_name(record.node) + " goes on although it crashed in " +
+                           crash_line +
                            "; a start or restart is not told, or what was killed still runs");
-        fell.clear();
+        crash_line.clear();
         return;
       default:
         return;
     }
-  }
-
-  static sim::Fact kind_only(const TraceRecord& record) {
-    sim::Fact fact;
-    fact.node = record.node;
-    fact.kind = *record.known;
-    return fact;
   }
 
   void take_state(const TraceRecord& record, Node& node) {
@@ -191,7 +184,7 @@ class Adapter {
 
   sim::Fact base(const TraceRecord& record) {
     Node& node = nodes_[record.node];
-    const bool starts = record.known == FactKind::kStart || record.known == FactKind::kRestart;
+    const bool starts = is_start(*record.known);
     if (starts) {
       node.role = Role::kFollower;
       node.vote = node.stored_vote;
@@ -199,17 +192,16 @@ class Adapter {
       node.applied = {};
       node.applies = false;
       node.snapshot = {};
-      if (seen_.durable) logs_[record.node] = node.stored_last;
+      if (seen_.durable) node.last = node.stored_last;
     }
-    if (tells_state(kind_only(record))) take_state(record, node);
-
     sim::Fact fact;
+    fact.node = record.node;
+    fact.kind = *record.known;
+    if (tells_state(fact)) take_state(record, node);
     fact.id = record.id.value_or(record.line);
     fact.cause = record.cause.value_or(0);
     fact.event = record.event.value_or(record.line);
     fact.at = record.at;
-    fact.node = record.node;
-    fact.kind = *record.known;
     fact.term = node.term;
     fact.role = node.role;
     fact.core.role = node.role;
@@ -223,23 +215,21 @@ class Adapter {
     fact.core.members = record.holders;
     // If a restart line does not say where the log ends, the node has kept all stored entries.
     fact.last = record.last.value_or(Index{UINT64_MAX / 2});
-    // The entries in a message are not added to any log.
-    const auto end =
-        record.known == FactKind::kSend ? record.entries.begin() : record.entries.end();
-    for (auto entry = record.entries.begin(); entry != end; ++entry) {
+    for (const TraceEntry& entry : record.entries) {
+      if (fact.kind == FactKind::kSend) break;  // the entries in a message are not added to any log
       raft::Entry made;
-      made.index = entry->index;
-      made.term = entry->term;
-      made.data = entry->text;
-      if (changes_members(entry->text)) made.type = raft::EntryType::kConfChangeV2;
+      made.index = entry.index;
+      made.term = entry.term;
+      made.data = entry.text;
+      if (changes_members(entry.text)) made.type = raft::EntryType::kConfChangeV2;
       fact.entries.push_back(std::make_shared<const raft::Entry>(std::move(made)));
     }
     if (!fact.entries.empty()) {
       fact.core.index = fact.entries.front()->index;
       fact.core.other_index = fact.entries.back()->index;
     }
-    if (starts && !fact.entries.empty()) logs_[record.node] = fact.entries.back()->index;
-    if (starts && record.last) logs_[record.node] = std::min(logs_[record.node], *record.last);
+    if (starts && !fact.entries.empty()) node.last = fact.entries.back()->index;
+    if (starts && record.last) node.last = std::min(node.last, *record.last);
     fact.message = record.message.value_or(0);
     if (record.from) fact.from = *record.from;
     if (record.to) fact.to = *record.to;
@@ -248,15 +238,16 @@ class Adapter {
 
   // Adds a durable fact that says that the node's current state is on its disk.
   void suppose_stored(const sim::Fact& fact) {
+    Node& node = nodes_[fact.node];
     sim::Fact stored = fact;
     stored.kind = FactKind::kDurable;
     stored.entries.clear();
     stored.has_core = false;
     stored.core = {};
-    stored.core.index = seen_.durable ? nodes_[fact.node].stored_last : logs_[fact.node];
+    stored.core.index = seen_.durable ? node.stored_last : node.last;
     stored.durable_term = fact.term;
     stored.durable_vote = fact.vote;
-    nodes_[fact.node].stored_vote = fact.vote;
+    node.stored_vote = fact.vote;
     hand_over(stored);
   }
 
@@ -266,21 +257,21 @@ class Adapter {
   void begin_applying(const sim::Fact& fact) {
     Node& node = nodes_[fact.node];
     if (fact.entries.empty()) return;
-    const bool behind_snapshot =
+    const bool after_snapshot =
         node.snapshot.value > 0 && fact.entries.front()->index == raft::next_index(node.snapshot);
-    if (node.applies && !behind_snapshot) return;
+    if (node.applies && !after_snapshot) return;
     node.applies = true;
     sim::Fact before = fact;
     before.kind = FactKind::kNote;
     before.entries.clear();
     before.applied = raft::previous_index(fact.entries.front()->index);
-    if (node.known && checkers_applied_[fact.node] >= before.applied) return;
+    if (node.checked_applied >= before.applied) return;
     hand_over(before);
   }
 
   bool check_gap(const TraceRecord& record, const sim::Fact& fact) {
     if (fact.entries.empty()) return true;
-    Index& last = logs_[record.node];
+    Index& last = nodes_[record.node].last;
     const Index first = fact.entries.front()->index;
     if (last.value > 0 && first > raft::next_index(last)) {
       remark(record, raft::node_name(record.node) + " appends entry " +
@@ -308,9 +299,8 @@ class Adapter {
     const bool vote = sends(record, "vote-reply");
     if (!vote && !(sends(record, "append-reply") && record.index)) return nullptr;
     // Skip the reply if a durable line covers these entries but no append line does.
-    const bool untold = !vote && *record.index > logs_[record.node] &&
-                        *record.index <= nodes_[record.node].stored_last;
-    if (untold) return nullptr;
+    const Node& node = nodes_[record.node];
+    if (!vote && *record.index > node.last && *record.index <= node.stored_last) return nullptr;
     raft::Message reply;
     reply.type = vote ? raft::MessageType::kVoteReply : raft::MessageType::kAppendReply;
     reply.from = record.node;
@@ -325,12 +315,10 @@ class Adapter {
 
   void hand_over(const sim::Fact& fact) {
     Node& node = nodes_[fact.node];
-    node.known = true;
     node.applied = fact.applied;
     node.commit = fact.commit;
-    checkers_applied_[fact.node] = fact.applied;
+    node.checked_applied = fact.applied;
     checkers_.on_fact(fact);
-    causes_.follow(fact);
   }
 
   const Seen& seen_;
@@ -338,11 +326,20 @@ class Adapter {
   CheckerSet checkers_;
   TraceCauses causes_;
   std::map<NodeId, Node> nodes_;
-  std::map<NodeId, Index> logs_;  // where each log ends
-  std::map<NodeId, Index> checkers_applied_;
 };
 
 }  // namespace
+
+bool implies_own_vote(const TraceRecord& record) {
+  // Only role lines count, because another line may show the new term with the old role.
+  return record.known == sim::FactKind::kRole && !record.term_guessed && record.term.value > 0 &&
+         (record.role == "candidate" || record.role == "leader");
+}
+
+std::string place_of(const TraceRecord& record) {
+  const std::string line = "line " + std::to_string(record.file_line);
+  return record.file ? *record.file + " " + line : line;
+}
 
 TraceReport check_trace(const std::vector<TraceRecord>& trace) {
   TraceReport report;

@@ -8,9 +8,9 @@ namespace check {
 using sim::FactKind;
 using words::phrase;
 
-TraceHolders::TraceHolders(const std::vector<TraceRecord>& trace, const Model& model,
-                           const ToldLogs& logs, CheckerSet& checkers)
-    : model_(model), logs_(logs), checkers_(checkers) {
+TraceHolders::TraceHolders(const std::vector<TraceRecord>& trace, const ToldLogs& logs,
+                           CheckerSet& checkers)
+    : model_(checkers.model()), logs_(logs), findings_(checkers.findings()) {
   for (const TraceRecord& record : trace) {
     // Clocks of several machines may put a commit before the appends that it counts.
     if (record.config || record.file) counts_ = false;
@@ -97,7 +97,7 @@ void TraceHolders::settle_removal_at_crash(NodeId node) {
   Removal& removal = waiting->second;
   if (removal.committed.value > 0 &&
       !model_.node(node).log.holds(removal.committed, removal.committed_term)) {
-    checkers_.add(std::move(removal.violation));
+    findings_.add(std::move(removal.violation));
   }
   removals_.erase(waiting);
 }
@@ -109,7 +109,7 @@ void TraceHolders::settle_removal(NodeId node, std::optional<Index> last) {
   Removal& removal = waiting->second;
   const bool is_there =
       model_.node(node).log.holds(removal.index, removal.term) || (last && *last >= removal.index);
-  if (!is_there) checkers_.add(std::move(removal.violation));
+  if (!is_there) findings_.add(std::move(removal.violation));
   removals_.erase(waiting);
   if (!is_there) promises_.erase(node);
 }
@@ -129,17 +129,13 @@ void TraceHolders::see_commit(const sim::Fact& fact) {
   const std::size_t servers = peers->second.size() + 1 - peers->second.count(fact.node);
   const auto lacking =
       static_cast<std::size_t>(std::count_if(peers->second.begin(), peers->second.end(), lacks));
-  const auto told = told_.find(fact.node);
-  const bool known = told != told_.end() && told->second == fact.term;
-  if (2 * (servers - lacking) > servers || known) return;
-  told_[fact.node] = fact.term;
-  checkers_.add(violation_at(
-      Property::kLeaderCompleteness, fact,
-      phrase("{1}, leader of term {2}, commits {3}, which {4} of {5} servers do not hold",
-             fact.node, fact.term, entry_name(fact.commit, term), lacking, servers),
-      note_of(leader.log.source(fact.commit),
-              phrase("{1} holds entry {2} (term {3})", fact.node, fact.commit, term)),
-      {fact.node}));
+  if (2 * (servers - lacking) > servers) return;
+  const auto [reported, first] = reported_.try_emplace(fact.node, fact.term);
+  if (!first && std::exchange(reported->second, fact.term) == fact.term) return;
+  findings_.add(Property::kLeaderCompleteness, fact,
+                phrase("{1}, leader of term {2}, commits {3}, which {4} of {5} servers do not hold",
+                       fact.node, fact.term, entry_name(fact.commit, term), lacking, servers),
+                holds_note(fact.node, leader.log, fact.commit), {fact.node});
 }
 
 }  // namespace check

@@ -14,8 +14,7 @@ namespace check {
 
 class TraceHolders {
  public:
-  TraceHolders(const std::vector<TraceRecord>& trace, const Model& model, const ToldLogs& logs,
-               CheckerSet& checkers);
+  TraceHolders(const std::vector<TraceRecord>& trace, const ToldLogs& logs, CheckerSet& checkers);
 
   // Call this for each line, before the model is updated with it.
   void look(const TraceRecord& record, const sim::Fact& fact);
@@ -45,7 +44,7 @@ class TraceHolders {
 
   const Model& model_;
   const ToldLogs& logs_;
-  CheckerSet& checkers_;
+  Findings& findings_;
   // The nodes that each node sends appends or vote requests to.
   std::map<NodeId, std::set<NodeId>> peers_;
   // The members are fixed and the lines are in order, so holders can be counted.
@@ -53,7 +52,8 @@ class TraceHolders {
   std::map<NodeId, Promise> promises_;
   // Not reported yet, because the entry may be appended again at once.
   std::map<NodeId, Removal> removals_;
-  std::map<NodeId, Term> told_;  // the last term in which each leader's early commit was reported
+  std::map<NodeId, Term>
+      reported_;  // the last term in which each leader's early commit was reported
 };
 
 }  // namespace check

@@ -30,9 +30,8 @@ bool acknowledges(const TraceRecord& reply) {
 
 }  // namespace
 
-TraceOldLeaders::TraceOldLeaders(const std::vector<TraceRecord>& trace, const Model& model,
-                                 CheckerSet& checkers)
-    : model_(model), checkers_(checkers) {
+TraceOldLeaders::TraceOldLeaders(const std::vector<TraceRecord>& trace, CheckerSet& checkers)
+    : model_(checkers.model()), findings_(checkers.findings()) {
   for (const TraceRecord& record : trace) {
     if (const auto term = term_led(record)) leaderships_.emplace(record.node, *term);
   }
@@ -46,7 +45,7 @@ void TraceOldLeaders::look(const TraceRecord& record, const sim::Fact& fact) {
   if (const auto term = term_led(record)) {
     last_led_[fact.node] = std::max(last_led_[fact.node], *term);
   }
-  if (fact.kind == FactKind::kStart || fact.kind == FactKind::kRestart) requests_.erase(fact.node);
+  if (is_start(fact.kind)) requests_.erase(fact.node);
   if (fact.kind == FactKind::kReceive && is_leaders_request(record.type)) see_request(record, fact);
   const bool replies = record.type == "append-reply" || record.type == "heartbeat-reply";
   if (fact.kind == FactKind::kSend && replies) see_reply(record, fact);
@@ -107,14 +106,13 @@ bool TraceOldLeaders::took_later(NodeId follower, Term term, Index index) const 
 void TraceOldLeaders::report(const sim::Fact& fact, NodeId leader, Term old_term) {
   if (!reported_.emplace(fact.node, fact.term).second) return;
   const NodeModel& node = model_.node(fact.node);
-  checkers_.add(violation_at(Property::kLeaderCompleteness, fact,
-                             phrase("{1} is in term {2}, but acknowledges an append of {3}, leader "
-                                    "of the older term {4}: it has "
-                                    "to reject it",
-                                    fact.node, fact.term, leader, old_term),
-                             note_of(node.term == fact.term ? node.term_source : source_of(fact),
-                                     phrase("the term of {1} was {2}", fact.node, fact.term)),
-                             {fact.node, leader}));
+  findings_.add(Property::kLeaderCompleteness, fact,
+                phrase("{1} is in term {2}, but acknowledges an append of {3}, leader "
+                       "of the older term {4}: it has to reject it",
+                       fact.node, fact.term, leader, old_term),
+                note_of(node.term == fact.term ? node.term_source : source_of(fact),
+                        phrase("the term of {1} was {2}", fact.node, fact.term)),
+                {fact.node, leader});
 }
 
 }  // namespace check

@@ -1,7 +1,6 @@
-// A follower rejects the appends of a leader whose term is over (paper 5.1). If it acknowledges
-// one, that leader may commit an entry which the new leader lacks. For traces.
-//
-// A reply that only waited for the disk while the term changed is no such mistake.
+// Finds a follower in a trace that acknowledges an append of a leader whose term is over (paper
+// 5.1). That leader may then commit an entry which the new leader lacks. A reply that only waited
+// for the disk while the term changed is no such mistake.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +17,7 @@ namespace check {
 
 class TraceOldLeaders {
  public:
-  TraceOldLeaders(const std::vector<TraceRecord>& trace, const Model& model, CheckerSet& checkers);
+  TraceOldLeaders(const std::vector<TraceRecord>& trace, CheckerSet& checkers);
 
   // Call this for each line, before the model is updated with it.
   void look(const TraceRecord& record, const sim::Fact& fact);
@@ -43,7 +42,7 @@ class TraceOldLeaders {
   void report(const sim::Fact& fact, NodeId leader, Term old_term);
 
   const Model& model_;
-  CheckerSet& checkers_;
+  Findings& findings_;
   std::set<std::pair<NodeId, Term>> leaderships_;  // every leader and term in the whole trace
   std::map<NodeId, Term> last_led_;                // the last term that each node has led so far
   std::map<NodeId, std::map<NodeId, Requests>> requests_;  // by follower, then by leader

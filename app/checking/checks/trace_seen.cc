@@ -40,14 +40,6 @@ Seen what_is_told(const std::vector<TraceRecord>& trace) {
 
 namespace {
 
-// Without durable lines the state of the disks is only assumed, so it proves no violation.
-void keep_what_was_checked(const Seen& seen, std::vector<Violation>& violations) {
-  if (seen.durable) return;
-  std::erase_if(violations, [](const Violation& violation) {
-    return violation.property == Property::kDurableBeforeAck;
-  });
-}
-
 struct Requirement {
   bool met = false;
   words::Phrase why_not = phrase("a trace does not hold what it needs");
@@ -74,9 +66,9 @@ std::array<Requirement, kProperties> requirements(const Seen& seen) {
   add(Property::kDurableBeforeAck, seen.durable && (seen.append_reply || seen.vote_reply),
       phrase(
           "it needs durable lines, and send lines of vote-reply, or of append-reply with 'index'"));
-  const words::Phrase rows = phrase("the rows of the state machines are not in a trace");
   add(Property::kDiskLogMatching, false, phrase("the disks are not in a trace"));
-  add(Property::kAppliedEqualsLog, false, rows);
+  add(Property::kAppliedEqualsLog, false,
+      phrase("the rows of the state machines are not in a trace"));
   add(Property::kOneOutcome, false, phrase("requests are not in a trace"));
   add(Property::kMembership, seen.config,
       phrase("no line of kind start, restart or config says who the voters are"));
@@ -88,12 +80,14 @@ std::array<Requirement, kProperties> requirements(const Seen& seen) {
 }  // namespace
 
 void say_what_was_checked(const Seen& seen, TraceReport& report) {
-  keep_what_was_checked(seen, report.violations);
+  // Without durable lines the state of the disks is only assumed, so it proves no violation.
+  std::erase_if(report.violations, [&](const Violation& violation) {
+    return !seen.durable && violation.property == Property::kDurableBeforeAck;
+  });
   const auto needed = requirements(seen);
   for (std::uint8_t i = 0; i < kProperties; ++i) {
     const auto property = static_cast<Property>(i);
-    // A violated property is never listed as not checked, even if the trace lacks some lines for
-    // it.
+    // A violated property is never listed as not checked, even if some of its lines are missing.
     const bool broken =
         std::any_of(report.violations.begin(), report.violations.end(),
                     [&](const Violation& violation) { return violation.property == property; });

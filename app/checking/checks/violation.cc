@@ -6,21 +6,15 @@
 #include "app/support/words/narrate.h"
 
 namespace check {
+
 FactNote note_of(const sim::Fact& fact) {
   return {fact.id, fact.node, fact.at, words::narrate(fact).what};
 }
 
 Violation violation_at(Property property, const sim::Fact& now, words::Phrase text,
                        FactNote earlier, std::vector<sim::NodeId> nodes) {
-  Violation violation;
-  violation.property = property;
-  violation.event = now.event;
-  violation.at = now.at;
-  violation.text = std::move(text);
-  violation.earlier = std::move(earlier);
-  violation.later = note_of(now);
-  violation.nodes = std::move(nodes);
-  return violation;
+  return {property,           now.event,    now.at,          std::move(text),
+          std::move(earlier), note_of(now), std::move(nodes)};
 }
 
 void Findings::add(Property property, const sim::Fact& now, words::Phrase text, FactNote earlier,
@@ -38,9 +32,9 @@ void Findings::add(Violation violation) {
   for (const std::string& cause : causes_)
     violation.text = words::phrase("{1}; cause: {2}", violation.text, cause);
   auto place = list_.end();
-  const auto later = [&violation](const Violation& told) {
-    return told.event != violation.event ? told.event > violation.event
-                                         : told.property > violation.property;
+  const auto later = [&violation](const Violation& known) {
+    return known.event != violation.event ? known.event > violation.event
+                                          : known.property > violation.property;
   };
   while (place != list_.begin() && later(*std::prev(place))) --place;
   list_.insert(place, std::move(violation));

@@ -31,8 +31,7 @@ struct Violation {
   std::uint64_t event = 0;  // the world event in which the property broke
   sim::Instant at;
   words::Phrase text;              // one sentence for people
-  FactNote earlier;                // the two facts that contradict each other
-  FactNote later;                  //
+  FactNote earlier, later;         // the two facts that contradict each other
   std::vector<sim::NodeId> nodes;  // the nodes involved, ascending
   bool expected = false;           // an `expect violation` covers it, or it is `ordered`
   // A command asked for a fault that is itself this violation. It always counts as expected.
@@ -61,8 +60,7 @@ class Findings {
   void add_cause(std::string line);
 
  private:
-  // A broken cluster violates a property again and again. More violations than this add nothing
-  // new.
+  // A broken cluster violates a property again and again, so only the first ones are kept.
   static constexpr std::uint64_t kMaxPerProperty = 100;
 
   std::vector<Violation> list_;
