@@ -108,7 +108,7 @@ void LivenessChecks::after_event(const sim::ClusterView& view, Findings& finding
 // only counts up to the goal.
 void LivenessChecks::track_catch_ups(const sim::ClusterView& view) {
   std::erase_if(catch_ups_,
-                [&](const auto& known) { return !has_request_from(known.first, {UINT64_MAX}); });
+                [&](const auto& known) { return !has_open_request(known.first, {UINT64_MAX}); });
   // Visit each leader once, however many requests it has open.
   for (auto open = open_.begin(); open != open_.end();) {
     const sim::NodeId id = open->first.first;
@@ -142,7 +142,7 @@ void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now
     }
     const bool grows = progress.match > known.match;
     // The requests that set the goal are answered, so set a new goal for the later ones.
-    if (grows && known.match >= catch_up.goal && !has_request_from(leader.id, catch_up.goal_set)) {
+    if (grows && known.match >= catch_up.goal && !has_open_request(leader.id, catch_up.goal_set)) {
       catch_up.goal = leader.last;
       catch_up.goal_set = now;
     }
@@ -173,7 +173,7 @@ void LivenessChecks::see_chunks_arrive(const sim::NodeView& leader, sim::Instant
 }
 
 // Returns true if the leader has a request open that it received at or before `at`.
-bool LivenessChecks::has_request_from(sim::NodeId leader, sim::Instant at) const {
+bool LivenessChecks::has_open_request(sim::NodeId leader, sim::Instant at) const {
   return std::any_of(open_.lower_bound({leader, 0}), open_.lower_bound({{leader.value + 1}, 0}),
                      [at](const auto& open) { return open.second <= at; });
 }

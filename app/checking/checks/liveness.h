@@ -87,7 +87,7 @@ class LivenessChecks {
   void track_catch_ups(const sim::ClusterView& view);
   void see_logs_grow(const sim::NodeView& leader, sim::Instant now, CatchUp& catch_up) const;
   static void see_chunks_arrive(const sim::NodeView& leader, sim::Instant now, CatchUp& catch_up);
-  bool has_request_from(sim::NodeId leader, sim::Instant at) const;
+  bool has_open_request(sim::NodeId leader, sim::Instant at) const;
   // Returns true if another leader is now responsible for the open requests.
   bool find_outside_leader(const sim::ClusterView& view);
   void look_for_outside_leader(const sim::ClusterView& view);

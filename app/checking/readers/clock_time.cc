@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <string>
 
 #include "app/checking/readers/json_lines.h"
@@ -100,25 +101,11 @@ std::optional<ClockTime> read_clock_time(std::string_view text) {
   const std::uint64_t local = kRoomForZones + *day * kDay + *time;
   const std::uint64_t zone =
       parts.number("zone_hour") * kHour + parts.number("zone_minute") * kMinute;
-  const ClockPeriod period = parts.has("year")   ? ClockPeriod::kNone
-                             : dated             ? ClockPeriod::kYear
-                             : parts.has("hour") ? ClockPeriod::kDay
-                                                 : ClockPeriod::kHour;
-  return ClockTime{{parts.text("sign") == "-" ? local + zone : local - zone}, period};
-}
-
-sim::Duration length_of(ClockPeriod period) {
-  switch (period) {
-    case ClockPeriod::kNone:
-      return {};
-    case ClockPeriod::kYear:
-      return {366 * kDay};
-    case ClockPeriod::kDay:
-      return {kDay};
-    case ClockPeriod::kHour:
-      return {kHour};
-  }
-  return {};
+  const std::uint64_t period = parts.has("year")   ? 0
+                               : dated             ? 366 * kDay
+                               : parts.has("hour") ? kDay
+                                                   : kHour;
+  return ClockTime{{parts.text("sign") == "-" ? local + zone : local - zone}, {period}};
 }
 
 }  // namespace check

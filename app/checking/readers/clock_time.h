@@ -2,7 +2,6 @@
 // "2026-02-11T17:53:51,5Z".
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <string_view>
 
@@ -10,18 +9,13 @@
 
 namespace check {
 
-// How often a printed time repeats. A time without a date, for example, repeats every day.
-enum class ClockPeriod : std::uint8_t { kNone, kYear, kDay, kHour };
-
 struct ClockTime {
   sim::Instant at;  // 10 ms per tick; never 0, and only differences are meaningful
-  ClockPeriod period = ClockPeriod::kNone;
+  // How often the printed time repeats: every day, for example, if it has no date. 0: never.
+  sim::Duration period;
 };
 
 // Returns nullopt if the text is not a time, or if its date is ambiguous, like 02/11/2026.
 std::optional<ClockTime> read_clock_time(std::string_view text);
-
-// Returns 0 for kNone.
-sim::Duration length_of(ClockPeriod period);
 
 }  // namespace check

@@ -12,8 +12,8 @@ namespace {
 using Kind = JsonValue::Kind;
 
 constexpr std::uint64_t kMaxEdnDepth = 16;
-constexpr std::uint64_t kMaxEdnValues =
-    1000000;  // per top-level value; a value of 2 bytes takes 80 bytes of memory
+// Per top-level value; a value of 2 bytes takes 80 bytes of memory.
+constexpr std::uint64_t kMaxEdnValues = 1000000;
 
 bool ends_word(char c) {
   return std::string_view(" \t\r\n,;\"()[]{}").find(c) != std::string_view::npos;

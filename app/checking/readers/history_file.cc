@@ -11,8 +11,12 @@ namespace {
 
 using Kind = JsonValue::Kind;
 
-constexpr HistoryOp kOps[] = {HistoryOp::kGet, HistoryOp::kPut, HistoryOp::kDelete, HistoryOp::kCas,
-                              HistoryOp::kAppend};
+std::optional<HistoryOp> history_op_of(std::string_view word) {
+  for (std::uint8_t i = 0; i <= static_cast<std::uint8_t>(HistoryOp::kAppend); ++i) {
+    if (history_op_name(static_cast<HistoryOp>(i)) == word) return static_cast<HistoryOp>(i);
+  }
+  return std::nullopt;
+}
 
 std::string text_or_null(const std::optional<std::string>& text) {
   return text ? json_text(*text) : "null";
@@ -58,14 +62,9 @@ Status read_output(const JsonValue& output, Operation& operation) {
 Result<Operation> read_operation(const JsonValue& line) {
   Operation operation;
   RAFT_TRY_ASSIGN(operation.client, line["client"].number("client"));
-  bool known = false;
-  const std::string word = line["op"].is(Kind::kText) ? meant_word(line["op"].text) : "";
-  for (const HistoryOp op : kOps) {
-    if (word != history_op_name(op)) continue;
-    operation.op = op;
-    known = true;
-  }
-  if (!known) return Error{Code::kCorruption, "'op' must be get, put, delete, cas or append"};
+  const auto op = history_op_of(meant_word(line["op"].text));
+  if (!op) return Error{Code::kCorruption, "'op' must be get, put, delete, cas or append"};
+  operation.op = *op;
   RAFT_TRY_ASSIGN(operation.key, line["key"].bytes("key"));
   if (has_value(operation.op)) {
     RAFT_TRY_ASSIGN(operation.value, line["value"].bytes("value"));

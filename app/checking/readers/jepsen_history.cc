@@ -200,51 +200,41 @@ Error at_line(std::uint64_t line, const Error& error) {
   return {error.code, "line " + std::to_string(line) + ": " + error.message};
 }
 
-Result<History> read_printed(std::string_view file) {
-  JepsenReader reader;
-  RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view line) -> Status {
-    const auto place = line.find(kPrinter);
-    if (place == std::string_view::npos) return ok();
-    line.remove_prefix(place + kPrinter.size());
-    while (!line.empty()) {
-      const std::string_view next = characters::bytes_at(line, 0);
-      // Text copied from a web page has other blanks and dashes.
-      const std::string meant = characters::as_meant(next);
-      if (meant.find_first_not_of(" \t:-") != std::string::npos) break;
-      line.remove_prefix(next.size());
-    }
-    if (line.empty() || line[0] < '0' || line[0] > '9') return ok();
-    EdnReader words(line);
-    JsonValue found[4];
-    for (JsonValue& value : found) {
-      if (!words.more()) return ok();  // some other log message
-      RAFT_TRY_ASSIGN(value, words.value());
-    }
-    return reader.take({found[0].text, characters::in_small_letters(found[1].text),
-                        characters::in_small_letters(found[2].text), nullptr, &found[3], true},
-                       number);
-  }));
-  return reader.finish();
+// Returns the event in a line of Jepsen's printed log, from its process on. Returns an empty text
+// for any other line.
+std::string_view event_in_log(std::string_view line) {
+  const auto place = line.find(kPrinter);
+  if (place == std::string_view::npos) return {};
+  line.remove_prefix(place + kPrinter.size());
+  while (!line.empty()) {
+    const std::string_view next = characters::bytes_at(line, 0);
+    // Text copied from a web page has other blanks and dashes.
+    if (characters::as_meant(next).find_first_not_of(" \t:-") != std::string::npos) break;
+    line.remove_prefix(next.size());
+  }
+  return line.empty() || line[0] < '0' || line[0] > '9' ? std::string_view() : line;
 }
 
-// Reads Jepsen's history.txt, whose columns are process, type, function, value and sometimes an
-// error. It has the same meaning as history.edn.
-Result<History> read_columns(std::string_view file) {
+// Reads the printed log or history.txt. Their columns are process, type, function, value and
+// sometimes an error. history.txt has the same meaning as history.edn.
+Result<History> read_columns(std::string_view file, bool printed) {
   JepsenReader reader;
   RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view line) -> Status {
-    EdnReader words(line);
+    if (printed) line = event_in_log(line);
     const std::string_view first = first_words(line);
     if (first.empty() || first.starts_with(":nemesis")) return ok();
+    EdnReader words(line);
     JsonValue found[4];
     for (JsonValue& value : found) {
       if (!words.more()) {
+        if (printed) return ok();  // some other log message
         return bad_op("expected process, type, function and value, found '" +
                       std::string(characters::beginning(line, 40)) + "'");
       }
       RAFT_TRY_ASSIGN(value, words.value());
     }
     return reader.take({found[0].text, characters::in_small_letters(found[1].text),
-                        characters::in_small_letters(found[2].text), nullptr, &found[3], false},
+                        characters::in_small_letters(found[2].text), nullptr, &found[3], printed},
                        number);
   }));
   return reader.finish();
@@ -274,8 +264,8 @@ Result<History> read_jepsen_history(std::string_view file) {
                  "the file has more than " + std::to_string(kMaxFileBytes) + " bytes"};
   }
   const LineForm form = form_of(file);
-  if (form == LineForm::kColumns) return read_columns(file);
-  return form == LineForm::kPrinted ? read_printed(file) : read_edn(file);
+  if (form == LineForm::kOther || form == LineForm::kEdn) return read_edn(file);
+  return read_columns(file, form == LineForm::kPrinted);
 }
 
 }  // namespace check

@@ -1,6 +1,7 @@
 #include "app/checking/readers/json_lines.h"
 
 #include <algorithm>
+#include <charconv>
 #include <limits>
 #include <nlohmann/json.hpp>
 
@@ -9,6 +10,8 @@
 
 namespace check {
 namespace {
+
+using Kind = JsonValue::Kind;
 
 constexpr std::uint64_t kMaxDepth = 8;
 // Per line; a value of 2 bytes takes 80 bytes of memory.
@@ -22,30 +25,28 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
   // Position of the syntax error, from 1; past the end if the line is cut off.
   std::size_t wrong_byte = 0;
 
-  bool null() override { return put({JsonValue::Kind::kNull, {}, {}, {}}); }
+  bool null() override { return put({Kind::kNull, {}, {}, {}}); }
   bool boolean(bool value) override {
-    return put({value ? JsonValue::Kind::kTrue : JsonValue::Kind::kFalse, {}, {}, {}});
+    return put({value ? Kind::kTrue : Kind::kFalse, {}, {}, {}});
   }
   bool number_integer(number_integer_t value) override {
-    return put({JsonValue::Kind::kNumber, std::to_string(value), {}, {}});
+    return put({Kind::kNumber, std::to_string(value), {}, {}});
   }
   bool number_unsigned(number_unsigned_t value) override {
-    return put({JsonValue::Kind::kNumber, std::to_string(value), {}, {}});
+    return put({Kind::kNumber, std::to_string(value), {}, {}});
   }
   bool number_float(number_float_t, const string_t& digits) override {
-    return put({JsonValue::Kind::kNumber, digits, {}, {}});
+    return put({Kind::kNumber, digits, {}, {}});
   }
-  bool string(string_t& value) override {
-    return put({JsonValue::Kind::kText, std::move(value), {}, {}});
-  }
+  bool string(string_t& value) override { return put({Kind::kText, std::move(value), {}, {}}); }
   bool binary(binary_t&) override { return false; }
-  bool start_object(std::size_t) override { return open(JsonValue::Kind::kObject); }
+  bool start_object(std::size_t) override { return open(Kind::kObject); }
   bool key(string_t& value) override {
-    keys_.back() = std::move(value);
+    stack_.back().names.push_back(std::move(value));
     return true;
   }
   bool end_object() override { return close(); }
-  bool start_array(std::size_t) override { return open(JsonValue::Kind::kList); }
+  bool start_array(std::size_t) override { return open(Kind::kList); }
   bool end_array() override { return close(); }
   bool parse_error(std::size_t position, const std::string&,
                    const nlohmann::detail::exception&) override {
@@ -55,20 +56,18 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
   }
 
  private:
-  bool open(JsonValue::Kind kind) {
+  bool open(Kind kind) {
     if (stack_.size() >= kMaxDepth) {
       problem = "is nested too deeply: more than " + std::to_string(kMaxDepth) + " levels";
       return false;
     }
     stack_.push_back({kind, {}, {}, {}});
-    keys_.emplace_back();
     return true;
   }
 
   bool close() {
     JsonValue done = std::move(stack_.back());
     stack_.pop_back();
-    keys_.pop_back();
     return put(std::move(done));
   }
 
@@ -79,10 +78,7 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
     }
     if (stack_.empty()) {
       root = std::move(value);
-    } else if (stack_.back().is(JsonValue::Kind::kList)) {
-      stack_.back().items.push_back(std::move(value));
     } else {
-      stack_.back().names.push_back(std::move(keys_.back()));
       stack_.back().items.push_back(std::move(value));
     }
     return true;
@@ -90,7 +86,6 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
 
   std::uint64_t values_ = 0;
   std::vector<JsonValue> stack_;
-  std::vector<std::string> keys_;
 };
 
 bool is_letter(char32_t c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
@@ -158,13 +153,6 @@ std::string other_than_meant(std::string_view line) {
   return unclosed;
 }
 
-int hex_digit(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
-
 Error wrong(std::string_view what, std::string_view right) {
   return {Code::kCorruption, "'" + std::string(what) + "' must be " + std::string(right)};
 }
@@ -172,7 +160,7 @@ Error wrong(std::string_view what, std::string_view right) {
 // Like wrong(), but adds a hint if the number is in quotes.
 Error wrong_number(const JsonValue& value, std::string_view what, std::string_view right) {
   Error error = wrong(what, right);
-  if (value.is(JsonValue::Kind::kText) && scaled_number(value.text, 0))
+  if (value.is(Kind::kText) && scaled_number(value.text, 0))
     error.message += "; leave out the quotes around " + value.text.substr(0, 40);
   else
     error.message += ", found " + shown_value(value);
@@ -190,23 +178,18 @@ std::optional<std::string> of_cell(std::string_view line) {
   return out;
 }
 
-// Parses the digits. Returns `error` if the number is invalid or above `limit`.
-Result<std::uint64_t> whole(std::string_view digits, std::uint64_t limit, const Error& error) {
-  if (digits.empty()) return error;
+// Parses the digits. Returns nullopt if the number is invalid or above `limit`.
+std::optional<std::uint64_t> whole(std::string_view digits, std::uint64_t limit, int base = 10) {
   std::uint64_t value = 0;
-  for (const char c : digits) {
-    if (c < '0' || c > '9') return error;
-    const auto digit = static_cast<std::uint64_t>(c - '0');
-    if (value > (limit - digit) / 10) return error;
-    value = value * 10 + digit;
-  }
+  const char* end = digits.data() + digits.size();
+  const auto [stop, error] = std::from_chars(digits.data(), end, value, base);
+  if (error != std::errc() || stop != end || value > limit) return std::nullopt;
   return value;
 }
 
 }  // namespace
 
 std::string shown_value(const JsonValue& value) {
-  using Kind = JsonValue::Kind;
   constexpr std::size_t kMostBytes = 40;
   std::string text(characters::beginning(value.text, kMostBytes));
   if (text.size() < value.text.size()) text += "…";
@@ -240,12 +223,11 @@ const JsonValue& JsonValue::operator[](std::string_view name) const {
 }
 
 Result<std::uint64_t> JsonValue::number(std::string_view what) const {
-  const Error error = wrong_number(*this, what, "a whole number from 0 on");
-  if (kind != Kind::kNumber) return error;
   // Numbers are limited to 63 bits, so that arithmetic on them does not overflow. Many programs
   // print 3 as 3.0, and a million as 1e+06.
-  const auto number = scaled_number(text, 0, true);
-  return number ? Result<std::uint64_t>(*number) : error;
+  const auto number = kind == Kind::kNumber ? scaled_number(text, 0, true) : std::nullopt;
+  if (!number) return wrong_number(*this, what, "a whole number from 0 on");
+  return *number;
 }
 
 std::optional<std::uint64_t> scaled_number(std::string_view text, int power, bool whole_only) {
@@ -255,7 +237,7 @@ std::optional<std::uint64_t> scaled_number(std::string_view text, int power, boo
     std::string_view exponent = text.substr(exponent_at + 1);
     const bool below = !exponent.empty() && exponent.front() == '-';
     if (below || (!exponent.empty() && exponent.front() == '+')) exponent.remove_prefix(1);
-    const auto size = whole(exponent, 1000, {});
+    const auto size = whole(exponent, 1000);
     if (!size) return std::nullopt;
     power += below ? -static_cast<int>(*size) : static_cast<int>(*size);
   }
@@ -273,8 +255,7 @@ std::optional<std::uint64_t> scaled_number(std::string_view text, int power, boo
     return std::nullopt;
   }
   digits.resize(kept, '0');
-  const auto value = digits.empty() ? Result<std::uint64_t>(0) : whole(digits, kMost, {});
-  return value ? std::optional(*value) : std::nullopt;
+  return digits.empty() ? std::optional<std::uint64_t>(0) : whole(digits, kMost);
 }
 
 Result<sim::Instant> JsonValue::instant(std::string_view what, int power) const {
@@ -294,12 +275,13 @@ Result<std::string> JsonValue::bytes(std::string_view what) const {
     } else if (i + 1 < text.size() && text[i + 1] == '\\') {
       out += '\\';
       ++i;
-    } else if (i + 3 < text.size() && text[i + 1] == 'x' && hex_digit(text[i + 2]) >= 0 &&
-               hex_digit(text[i + 3]) >= 0) {
-      out += static_cast<char>(hex_digit(text[i + 2]) * 16 + hex_digit(text[i + 3]));
-      i += 3;
     } else {
-      return wrong(what, "a text in which a backslash is followed by another one or by xHH");
+      const bool hex = i + 3 < text.size() && text[i + 1] == 'x';
+      const auto byte = hex ? whole(text.substr(i + 2, 2), 255, 16) : std::nullopt;
+      if (!byte)
+        return wrong(what, "a text in which a backslash is followed by another one or by xHH");
+      out += static_cast<char>(*byte);
+      i += 3;
     }
   }
   return out;
@@ -329,7 +311,7 @@ std::optional<JsonValue> with_plain_names(const JsonValue& object) {
       plain += name[at];
     }
     plain = characters::in_small_letters(plain);
-    if (plain == given || !object[plain].is(JsonValue::Kind::kAbsent)) continue;
+    if (plain == given || !object[plain].is(Kind::kAbsent)) continue;
     if (!out) out = object;
     out->names[i] = plain;
   }
@@ -361,7 +343,7 @@ Result<JsonValue> parse_json_object(std::string_view line) {
       why = ", at '" + std::string(characters::beginning(line.substr(at - 1), 20)) + "'";
     return Error{Code::kCorruption, problem + why};
   }
-  if (!builder.root.is(JsonValue::Kind::kObject)) {
+  if (!builder.root.is(Kind::kObject)) {
     return Error{Code::kCorruption, "is no JSON object"};
   }
   return std::move(builder.root);

@@ -5,7 +5,6 @@
 #include "app/checking/readers/json_lines.h"
 #include "app/checking/readers/rule_fields.h"
 #include "app/checking/readers/trace_lines.h"
-#include "app/simulation/cluster/fact.h"
 #include "app/support/characters/meant.h"
 
 namespace check {
@@ -20,11 +19,8 @@ std::string_view trimmed(std::string_view text) {
 }
 
 bool is_kind(std::string_view word) {
-  if (word == "line" || word == "file" || word == "skip" || word == kRunKind) return true;
-  for (std::uint8_t i = 0; i <= static_cast<std::uint8_t>(sim::FactKind::kNote); ++i) {
-    if (sim::fact_kind_name(static_cast<sim::FactKind>(i)) == word) return true;
-  }
-  return false;
+  return word == "line" || word == "file" || word == "skip" || word == kRunKind ||
+         fact_kind_of(word);
 }
 
 // Returns the power of ten that converts the unit to ticks. "100us" gives -2.

@@ -1,6 +1,6 @@
 // Applies rules to printed lines, and writes the lines of a trace.
 #include <algorithm>
-#include <set>
+#include <utility>
 
 #include "app/checking/readers/clock_time.h"
 #include "app/checking/readers/json_lines.h"
@@ -37,7 +37,7 @@ std::string plain(std::string_view line) {
 }
 
 // Converts a role such as "PreCandidate" to its spelling in a trace.
-std::string small_letters(std::string text) {
+std::string role_word(std::string text) {
   text = characters::in_small_letters(text);
   return text == "precandidate" ? "pre-candidate" : text;
 }
@@ -48,19 +48,6 @@ std::string plain_number(std::string_view digits) {
   const auto first = digits.find_first_not_of('0');
   if (first == std::string::npos) return "0";
   return (digits[first] == '.' ? "0" : "") + std::string(digits.substr(first));
-}
-
-// Splits `list` into items. `part` says which characters belong to an item.
-template <class Part>
-std::vector<std::string> items_of(std::string_view list, const Part& part) {
-  std::vector<std::string> items;
-  bool inside = false;
-  for (const char c : list) {
-    if (part(c) && !inside) items.emplace_back();
-    inside = part(c);
-    if (inside) items.back() += c;
-  }
-  return items;
 }
 
 // Returns nullopt if the pattern does not match.
@@ -166,13 +153,13 @@ class Printer {
       if (rule.kind == "skip") return true;
       is_event = is_event || rule.kind != "note";
       values->insert(common.begin(), common.end());
-      if (!tell(rule.kind, *std::move(values), line)) continue;
+      if (!write_line(rule.kind, *std::move(values), line)) continue;
       ++out_.events;
       return common_is_whole || rule.kind == kRunKind || rule.kind == "note";
     }
     if (is_event) ++out_.without_server;
     // A line that matches no rule becomes a note, so that it is still shown.
-    if (tell("note", std::move(common), line)) ++out_.words;
+    if (write_line("note", std::move(common), line)) ++out_.words;
     return !is_event && unread_.size() == of_line_rules;
   }
 
@@ -192,7 +179,7 @@ class Printer {
   }
 
   // Writes one trace line. Returns false if no rule has named the server.
-  bool tell(std::string kind, Values values, const std::string& line) {
+  bool write_line(std::string kind, Values values, const std::string& line) {
     if (kind == kRunKind) values.insert_or_assign("node", "0");
     const auto node = values.find("node");
     if (node == values.end()) return false;
@@ -200,13 +187,13 @@ class Printer {
     if (const auto tick = values.find("tick"); tick != values.end()) set_tick(tick->second);
     const auto group = values.find("group");
     Server& server = known_[{group == values.end() ? "" : group->second, node->second}];
-    const auto told = values.find("term");
-    const bool has_term = told != values.end();
+    const auto term = values.find("term");
+    const bool has_term = term != values.end();
     // A server prints its start message again after every crash. If `run` lines separate the runs,
     // only its first start in a run is a real start.
     if (kind == "start" && out_.titles > 0 && !server.term.empty() && !has_term) kind = "restart";
     if (server.term.empty() || kind == "start") server = {"0", ""};
-    if (has_term) server.term = json(FieldForm::kTerm, told->second);
+    if (has_term) server.term = json(FieldForm::kTerm, term->second);
     std::string& out = out_.text;
     out += "{\"tick\":" + tick_ + ",\"node\":" + json(FieldForm::kNode, node->second) +
            ",\"kind\":\"" + kind + "\",\"term\":" + server.term;
@@ -220,7 +207,7 @@ class Printer {
       const FieldForm form = form_of(name, kind);
       const bool end = form == FieldForm::kChoice && (name == "from" || name == "to");
       if (end && is_nobody(value)) continue;
-      out += ",\"" + name + "\":" + json(form, name == "role" ? small_letters(value) : value);
+      out += ",\"" + name + "\":" + json(form, name == "role" ? role_word(value) : value);
     }
     if (!values.contains("reason")) out += ",\"reason\":" + json_text(line);
     out += '}';
@@ -235,7 +222,7 @@ class Printer {
   // for another server in the printed term, an outdated term is far more likely than a second vote.
   static bool is_sure_of_term(const Server& server, const Values& values) {
     const auto role = values.find("role");
-    const bool candidate = role != values.end() && small_letters(role->second) == "candidate";
+    const bool candidate = role != values.end() && role_word(role->second) == "candidate";
     return values.contains("term") && !(candidate && server.voted_in == server.term);
   }
 
@@ -310,12 +297,13 @@ class Printer {
   // If servers have numbers, every character that is not a digit separates them.
   std::string list_of(const std::string& value) {
     constexpr std::string_view kSeparators = " \t,;[](){}\"'";
-    const auto is_part = [&](char c) {
-      return names_ ? kSeparators.find(c) == std::string_view::npos : c >= '0' && c <= '9';
-    };
-    std::string list;
-    for (const std::string& item : items_of(value, is_part)) {
-      list += (list.empty() ? "" : ",") + server(item);
+    std::string list, item;
+    for (const char c : value + ' ') {
+      if (names_ ? kSeparators.find(c) == std::string_view::npos : c >= '0' && c <= '9') {
+        item += c;
+      } else if (!item.empty()) {
+        list += (list.empty() ? "" : ",") + server(std::exchange(item, {}));
+      }
     }
     return '[' + list + ']';
   }
@@ -328,7 +316,7 @@ class Printer {
   std::vector<UnreadValue> unread_;  // the invalid values of the current line
   std::string tick_ = "0";           // the most recent time
   bool has_tick_ = false;
-  std::optional<ClockPeriod> tick_form_;  // nullopt: the times are plain numbers
+  std::optional<sim::Duration> tick_form_;  // the clock's period; nullopt: times are plain numbers
   std::map<std::pair<std::string, std::string>, Server> known_;  // by group and name
   bool own_is_named_ = false;
   bool other_is_named_ = false;

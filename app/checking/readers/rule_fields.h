@@ -10,9 +10,9 @@ namespace check {
 
 enum class FieldForm : std::uint8_t {
   kNumber,
-  kIndex,   // may be below 0: before the first entry
-  kTerm,    // may be below 0: before the first term
-  kNode,    //
+  kIndex,  // may be below 0: before the first entry
+  kTerm,   // may be below 0: before the first term
+  kNode,
   kChoice,  // a node, or nobody
   kNodes,
   kTime,

@@ -21,7 +21,7 @@ class TraceClock {
   // Returns true if the lines of the two files can be merged by their times.
   bool compares_with(const TraceClock& other) const;
   // Returns the time after which the clock wraps around, as it does at midnight. 0 means never.
-  sim::Duration period() const { return length_of(period_); }
+  sim::Duration period() const { return period_; }
 
  private:
   void look_at_number(const JsonValue& tick);
@@ -31,7 +31,7 @@ class TraceClock {
   bool printed_ = false;  // the times are clock times
   int power_ = 3;         // thousandths of ticks = number * 10^power_
   std::string_view wall_clock_;
-  ClockPeriod period_ = ClockPeriod::kNone;
+  sim::Duration period_;
   sim::Instant last_;
 };
 

@@ -12,15 +12,6 @@ namespace {
 using Kind = JsonValue::Kind;
 using sim::FactKind;
 
-constexpr FactKind kKinds[] = {
-    FactKind::kStart,   FactKind::kCrash,   FactKind::kRestart,   FactKind::kPause,
-    FactKind::kResume,  FactKind::kHalt,    FactKind::kTerm,      FactKind::kRole,
-    FactKind::kVote,    FactKind::kAppend,  FactKind::kApply,     FactKind::kTruncate,
-    FactKind::kCommit,  FactKind::kDurable, FactKind::kSnapshot,  FactKind::kSend,
-    FactKind::kReceive, FactKind::kDrop,    FactKind::kDuplicate, FactKind::kConfig,
-    FactKind::kNote,
-};
-
 constexpr std::array<std::string_view, 6> kRoles = {"follower", "pre-candidate", "candidate",
                                                     "leader",   "learner",       "none"};
 constexpr std::array<std::string_view, 7> kTypes = {
@@ -35,11 +26,10 @@ std::string one_of(const std::array<std::string_view, kCount>& words, std::strin
   return known ? meant : text;
 }
 
+// Commands and requests count as custom kinds: they are shown, but not checked.
 std::optional<FactKind> kind_of(std::string_view word) {
-  for (const FactKind kind : kKinds) {
-    if (word == sim::fact_kind_name(kind)) return kind;
-  }
-  return std::nullopt;
+  const auto kind = fact_kind_of(word);
+  return kind == FactKind::kCommand || kind == FactKind::kRequest ? std::nullopt : kind;
 }
 
 bool is_below_0(const JsonValue& value) {
@@ -95,22 +85,12 @@ class Fields {
     out = T{*read};
   }
 
-  // Reads a log index. Many programs print -1 for the position before the first entry.
-  void place(std::string_view key, std::optional<raft::Index>& out) {
-    if (is_below_0(object_[key])) {
-      out = kBeforeLog;
-    } else {
-      number(key, out);
-    }
-  }
-
-  // Reads the term of an entry. A negative term becomes 0.
-  void term_of_place(std::string_view key, std::optional<raft::Term>& out) {
-    if (is_below_0(object_[key])) {
-      out = raft::Term{};
-    } else {
-      number(key, out);
-    }
+  // Many programs print -1 for the index and the term before the first entry. A negative number
+  // becomes `before_log`.
+  template <class T>
+  void place(std::string_view key, std::optional<T>& out, T before_log) {
+    if (!is_below_0(object_[key])) return number(key, out);
+    out = before_log;
   }
 
   // Reads a server, or a value that means nobody.
@@ -238,17 +218,17 @@ Status read_fields(const JsonValue& object, ServerNames& names, TraceRecord& rec
   record.reason = fields.text("reason");
   if (object["role"].is(Kind::kText)) record.role = one_of(kRoles, fields.text("role"));
   fields.choice("vote", record.vote);
-  fields.place("commit", record.commit);
-  fields.place("applied", record.applied);
-  fields.place("last", record.last);
+  fields.place("commit", record.commit, kBeforeLog);
+  fields.place("applied", record.applied, kBeforeLog);
+  fields.place("last", record.last, kBeforeLog);
   fields.choice("candidate", record.candidate);
   fields.flag("granted", record.granted);
   fields.flag("pre_vote", record.pre_vote);
   fields.entries(record.entries);
-  if (record.known == FactKind::kTruncate) fields.place("from", record.from_index);
-  fields.place("index", record.index);
-  fields.term_of_place("entry_term", record.entry_term);
-  fields.place("leader_commit", record.leader_commit);
+  if (record.known == FactKind::kTruncate) fields.place("from", record.from_index, kBeforeLog);
+  fields.place("index", record.index, kBeforeLog);
+  fields.place("entry_term", record.entry_term, raft::Term{});
+  fields.place("leader_commit", record.leader_commit, kBeforeLog);
   fields.number("message", record.message);
   record.type = one_of(kTypes, fields.text("type"));
   if (record.known != FactKind::kTruncate) fields.endpoint("from", record.from);
@@ -318,6 +298,13 @@ void give_time_to_first_lines(std::vector<TraceRecord>& records) {
 }
 
 }  // namespace
+
+std::optional<FactKind> fact_kind_of(std::string_view word) {
+  for (std::uint8_t i = 0; i <= static_cast<std::uint8_t>(FactKind::kNote); ++i) {
+    if (sim::fact_kind_name(static_cast<FactKind>(i)) == word) return static_cast<FactKind>(i);
+  }
+  return std::nullopt;
+}
 
 Error no_endpoint(std::string_view key, const std::string& found) {
   return {Code::kCorruption, "'" + std::string(key) +

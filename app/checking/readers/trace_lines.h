@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -23,6 +24,9 @@ struct TraceLines {
   std::vector<std::string> remarks;  // "line N: …"
   TraceClock clock;
 };
+
+// Returns the kind of fact that traces call `word`, or nullopt.
+std::optional<sim::FactKind> fact_kind_of(std::string_view word);
 
 // Returns the error for a `from` or `to` that is neither a node nor a client.
 Error no_endpoint(std::string_view key, const std::string& found);

@@ -1,10 +1,11 @@
-#include "app/checking/readers/trace_messages.h"
-
 #include <algorithm>
 #include <deque>
 #include <map>
 #include <string>
 #include <tuple>
+#include <utility>
+
+#include "app/checking/readers/trace_steps.h"
 
 namespace check {
 namespace {
@@ -30,11 +31,7 @@ Endpoint receiver(const TraceRecord& record) {
   return record.to.value_or(record.known == FactKind::kReceive ? here : Endpoint{});
 }
 
-std::pair<std::uint64_t, std::uint64_t> key(const Endpoint& end) {
-  return {end.node.value, end.client};
-}
-
-// Also returns true if a number is so high that new numbers could overflow.
+// Returns true if two senders use the same number, or if new numbers could overflow.
 bool servers_count_for_themselves(const std::vector<TraceRecord>& run) {
   std::map<std::uint64_t, Endpoint> senders;
   for (const TraceRecord& record : run) {
@@ -47,16 +44,14 @@ bool servers_count_for_themselves(const std::vector<TraceRecord>& run) {
 }
 
 void number_by_sender(std::vector<TraceRecord>& run) {
-  using Name = std::tuple<std::uint64_t, std::uint64_t, std::uint64_t>;
-  std::map<Name, std::uint64_t> numbers;
+  std::map<std::pair<Endpoint, std::uint64_t>, std::uint64_t> numbers;
   for (TraceRecord& record : run) {
     if (!of_message(record) || !record.message) continue;
-    const auto [node, client] = key(sender(record));
-    if (node == 0 && client == 0) {
+    if (sender(record) == Endpoint{}) {
       record.message.reset();  // the sender is unknown
     } else {
       record.message =
-          numbers.try_emplace({node, client, *record.message}, numbers.size() + 1).first->second;
+          numbers.try_emplace({sender(record), *record.message}, numbers.size() + 1).first->second;
     }
   }
 }
@@ -72,14 +67,12 @@ bool fits(const TraceRecord& sent, const TraceRecord& end) {
 }
 
 void match_the_rest(std::vector<TraceRecord>& run) {
-  using Way = std::tuple<std::pair<std::uint64_t, std::uint64_t>,
-                         std::pair<std::uint64_t, std::uint64_t>, std::string>;
-  std::map<Way, std::deque<TraceRecord*>> open;
+  std::map<std::tuple<Endpoint, Endpoint, std::string>, std::deque<TraceRecord*>> open;
   std::uint64_t last = 0;
   for (const TraceRecord& record : run) last = std::max(last, record.message.value_or(0));
   for (TraceRecord& record : run) {
     if (!of_message(record) || record.message || record.known == FactKind::kDuplicate) continue;
-    auto& sends = open[{key(sender(record)), key(receiver(record)), record.type}];
+    auto& sends = open[{sender(record), receiver(record), record.type}];
     if (record.known == FactKind::kSend) {
       if (record.to) sends.push_back(&record);
       continue;

@@ -1,9 +1,8 @@
-#include "app/checking/readers/trace_numbering.h"
-
 #include <algorithm>
 #include <map>
 #include <set>
 
+#include "app/checking/readers/trace_steps.h"
 #include "raft/node_name.h"
 
 namespace check {
@@ -31,7 +30,7 @@ std::uint64_t one_higher(std::uint64_t number) { return number < INT64_MAX ? num
 
 // Returns true for the kinds of line that only a server writes. The other kinds may come from a
 // client or the network, as node 0.
-bool deed_of_server(const TraceRecord& record) {
+bool is_of_server(const TraceRecord& record) {
   if (!record.known) return false;
   switch (*record.known) {
     case FactKind::kSend:
@@ -70,13 +69,12 @@ void each_server(TraceRecord& record, const Each& each) {
   });
 }
 
-bool lists_node_0(const TraceRecord& record) {
-  const auto has = [](const std::vector<raft::NodeId>& list) {
-    return !list.empty() && list.front().value == 0;
-  };
-  const auto& config = record.config;
-  return has(record.holders) || (config && (has(config->voters) || has(config->outgoing) ||
-                                            has(config->learners) || has(config->learners_next)));
+bool lists_node_0(TraceRecord& record) {
+  bool found = false;
+  each_list(record, [&](std::string_view /*key*/, const std::vector<raft::NodeId>& list) {
+    found = found || (!list.empty() && list.front().value == 0);
+  });
+  return found;
 }
 
 // If every `node` is a number, a name in another field is an error.
@@ -214,7 +212,7 @@ Result<std::vector<std::string>> number_from_1(Files& files, const ServerNames& 
   const bool name_0 = std::any_of(numbers.begin(), numbers.end(),
                                   [](const auto& named) { return named.second.value == 0; });
   const bool servers_from_0 = name_0 || any_record(files, [](const TraceRecord& record) {
-                                return record.node.value == 0 && deed_of_server(record);
+                                return record.node.value == 0 && is_of_server(record);
                               });
   RAFT_TRY(number_servers(files, servers_from_0));
   const bool entries_from_0 = entry_0_is_real(files);

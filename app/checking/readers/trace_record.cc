@@ -1,4 +1,4 @@
-// Writes a line again, with the numbers and times that it was given in its run.
+// Writes a line of a trace again, with the numbers and the time that read_traces() gave it.
 #include <algorithm>
 
 #include "app/checking/readers/json_lines.h"
@@ -68,62 +68,52 @@ std::string json_of(const JsonValue& value) {
 
 JsonValue number(std::uint64_t value) { return {Kind::kNumber, std::to_string(value), {}, {}}; }
 
-class Rewriter {
- public:
-  explicit Rewriter(JsonValue object) : object_(std::move(object)) {}
-
-  void set(std::string_view name, JsonValue value) {
-    const auto& names = object_.names;
-    const auto place = std::find(names.begin(), names.end(), name);
-    if (place == names.end()) {
-      object_.names.emplace_back(name);
-      object_.items.push_back(std::move(value));
-    } else {
-      object_.items[static_cast<std::size_t>(place - names.begin())] = std::move(value);
-    }
+void set_member(JsonValue& object, std::string_view name, JsonValue value) {
+  const auto& names = object.names;
+  const auto place = std::find(names.begin(), names.end(), name);
+  if (place == names.end()) {
+    object.names.emplace_back(name);
+    object.items.push_back(std::move(value));
+  } else {
+    object.items[static_cast<std::size_t>(place - names.begin())] = std::move(value);
   }
+}
 
-  template <class T>
-  void set(std::string_view name, const std::optional<T>& value) {
-    if (value) set(name, number(value->value));
+template <class T>
+void set_member(JsonValue& object, std::string_view name, const std::optional<T>& value) {
+  if (value) set_member(object, name, number(value->value));
+}
+
+// Clients keep their names.
+void set_member(JsonValue& object, std::string_view name, const std::optional<sim::Endpoint>& end) {
+  if (end && end->client == 0) set_member(object, name, number(end->node.value));
+}
+
+void set_member(JsonValue& object, std::string_view name, const std::vector<raft::NodeId>& nodes) {
+  if (nodes.empty()) return;
+  JsonValue list{Kind::kList, {}, {}, {}};
+  for (const raft::NodeId id : nodes) list.items.push_back(number(id.value));
+  set_member(object, name, std::move(list));
+}
+
+void set_member(JsonValue& object, std::string_view name, const std::vector<TraceEntry>& entries) {
+  if (entries.empty()) return;
+  JsonValue list{Kind::kList, {}, {}, {}};
+  for (const TraceEntry& entry : entries) {
+    const JsonValue content{Kind::kText, entry.text, {}, {}};
+    list.items.push_back(
+        {Kind::kList, {}, {number(entry.index.value), number(entry.term.value), content}, {}});
   }
+  set_member(object, name, std::move(list));
+}
 
-  // Clients keep their names.
-  void set(std::string_view name, const std::optional<sim::Endpoint>& end) {
-    if (end && end->client == 0) set(name, number(end->node.value));
-  }
-
-  void set(std::string_view name, const std::vector<raft::NodeId>& nodes) {
-    if (nodes.empty()) return;
-    JsonValue list{Kind::kList, {}, {}, {}};
-    for (const raft::NodeId id : nodes) list.items.push_back(number(id.value));
-    set(name, std::move(list));
-  }
-
-  void set(std::string_view name, const std::vector<TraceEntry>& entries) {
-    if (entries.empty()) return;
-    JsonValue list{Kind::kList, {}, {}, {}};
-    for (const TraceEntry& entry : entries) {
-      const JsonValue content{Kind::kText, entry.text, {}, {}};
-      list.items.push_back(
-          {Kind::kList, {}, {number(entry.index.value), number(entry.term.value), content}, {}});
-    }
-    set(name, std::move(list));
-  }
-
-  void forget(std::string_view name) {
-    const auto& names = object_.names;
-    const auto place = std::find(names.begin(), names.end(), name) - names.begin();
-    if (static_cast<std::size_t>(place) == names.size()) return;
-    object_.names.erase(names.begin() + place);
-    object_.items.erase(object_.items.begin() + place);
-  }
-
-  std::string text() const { return json_of(object_); }
-
- private:
-  JsonValue object_;
-};
+void forget_member(JsonValue& object, std::string_view name) {
+  const auto& names = object.names;
+  const auto place = std::find(names.begin(), names.end(), name) - names.begin();
+  if (static_cast<std::size_t>(place) == names.size()) return;
+  object.names.erase(names.begin() + place);
+  object.items.erase(object.items.begin() + place);
+}
 
 }  // namespace
 
@@ -131,41 +121,42 @@ std::string write_record(const TraceRecord& record) {
   auto object = parse_json_object(record.json);
   if (!object) return record.json;  // cannot happen, because it was parsed before
   if (record.plain_names) object = with_plain_names(*object).value_or(*object);
-  Rewriter line(*std::move(object));
-  line.set("tick", {Kind::kNumber, sim::short_text(sim::Duration{record.at.millis}), {}, {}});
-  line.set("node", number(record.node.value));
-  if (!record.known) return line.text();
-  line.set("vote", record.vote);
-  line.set("candidate", record.candidate);
-  line.set("counted", record.counted);
-  line.set("stored_vote", record.stored_vote);
-  line.set("from", record.from);
-  line.set("to", record.to);
-  line.set("holders", record.holders);
+  JsonValue& line = *object;
+  set_member(line, "tick",
+             {Kind::kNumber, sim::short_text(sim::Duration{record.at.millis}), {}, {}});
+  set_member(line, "node", number(record.node.value));
+  if (!record.known) return json_of(line);
+  set_member(line, "vote", record.vote);
+  set_member(line, "candidate", record.candidate);
+  set_member(line, "counted", record.counted);
+  set_member(line, "stored_vote", record.stored_vote);
+  set_member(line, "from", record.from);
+  set_member(line, "to", record.to);
+  set_member(line, "holders", record.holders);
   if (record.indexes_shifted) {
-    line.set("commit", record.commit);
-    line.set("applied", record.applied);
-    line.set("last", record.last);
-    line.set("from", record.from_index);
-    line.set("index", record.index);
-    line.set("leader_commit", record.leader_commit);
-    line.set("entries", record.entries);
+    set_member(line, "commit", record.commit);
+    set_member(line, "applied", record.applied);
+    set_member(line, "last", record.last);
+    set_member(line, "from", record.from_index);
+    set_member(line, "index", record.index);
+    set_member(line, "leader_commit", record.leader_commit);
+    set_member(line, "entries", record.entries);
   }
   if (record.config) {
-    line.set("voters", record.config->voters);
-    line.set("outgoing", record.config->outgoing);
-    line.set("learners", record.config->learners);
-    line.set("learners_next", record.config->learners_next);
+    set_member(line, "voters", record.config->voters);
+    set_member(line, "outgoing", record.config->outgoing);
+    set_member(line, "learners", record.config->learners);
+    set_member(line, "learners_next", record.config->learners_next);
   }
   if (record.message) {
-    line.set("message", number(*record.message));
+    set_member(line, "message", number(*record.message));
   } else {
-    line.forget("message");
+    forget_member(line, "message");
   }
-  if (!record.id) line.forget("id");
-  if (!record.cause) line.forget("cause");
-  if (!record.event) line.forget("event");
-  return line.text();
+  if (!record.id) forget_member(line, "id");
+  if (!record.cause) forget_member(line, "cause");
+  if (!record.event) forget_member(line, "event");
+  return json_of(line);
 }
 
 }  // namespace check

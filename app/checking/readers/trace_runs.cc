@@ -3,15 +3,12 @@
 #include <algorithm>
 #include <map>
 #include <memory>
-#include <set>
+#include <tuple>
 #include <utility>
 
 #include "app/checking/readers/json_lines.h"
 #include "app/checking/readers/trace_file.h"
-#include "app/checking/readers/trace_lines.h"
-#include "app/checking/readers/trace_messages.h"
-#include "app/checking/readers/trace_numbering.h"
-#include "app/checking/readers/trace_split.h"
+#include "app/checking/readers/trace_steps.h"
 
 namespace check {
 namespace {
@@ -36,33 +33,28 @@ std::vector<Records> parts_by_clock(Records records) {
 
 // Merges by time. The lines of one file keep their order.
 Records merged(std::vector<Records> files) {
-  struct Place {
-    sim::Instant at;
-    std::size_t file, line;
-  };
-  std::vector<Place> order;
+  std::vector<std::tuple<sim::Instant, std::size_t, std::size_t>> order;  // time, file, line
   for (std::size_t file = 0; file < files.size(); ++file) {
     sim::Instant last;
     for (std::size_t line = 0; line < files[file].size(); ++line) {
       last = std::max(last, files[file][line].at);
-      order.push_back({last, file, line});
+      order.emplace_back(last, file, line);
     }
   }
-  std::stable_sort(order.begin(), order.end(),
-                   [](const Place& a, const Place& b) { return a.at < b.at; });
+  std::sort(order.begin(), order.end());
   Records out;
-  for (const Place& place : order) out.push_back(std::move(files[place.file][place.line]));
+  for (const auto& [at, file, line] : order) out.push_back(std::move(files[file][line]));
   return out;
 }
 
 // If two files use the same id, each process numbers its own events. Then ids and causes are
 // meaningless in the merged trace, so they are dropped.
-void forget_ids_told_twice(Records& records) {
-  std::map<std::uint64_t, const std::string*> told;
+void forget_ambiguous_ids(Records& records) {
+  std::map<std::uint64_t, const std::string*> files;
   bool twice = false;
   for (const TraceRecord& record : records) {
     if (!record.id) continue;
-    const auto [known, added] = told.try_emplace(*record.id, record.file.get());
+    const auto [known, added] = files.try_emplace(*record.id, record.file.get());
     twice = twice || (!added && known->second != record.file.get());
   }
   if (!twice) return;
@@ -117,7 +109,7 @@ Result<Records> one_order(std::vector<TraceFile> files) {
     record.line = ++line;
     record.event.reset();
   }
-  forget_ids_told_twice(all);
+  forget_ambiguous_ids(all);
   return all;
 }
 

@@ -1,12 +1,10 @@
-#include "app/checking/readers/trace_split.h"
-
 #include <algorithm>
 #include <map>
 #include <optional>
 #include <string>
 #include <utility>
 
-#include "app/checking/readers/trace_lines.h"
+#include "app/checking/readers/trace_steps.h"
 
 namespace check {
 namespace {
@@ -19,7 +17,7 @@ constexpr std::size_t kMostLate = 20;
 // After this many starts, the search for more runs ends.
 constexpr std::size_t kMostStarts = 100000;
 
-struct Told {
+struct NodeLines {
   Places lines, starts;  // `starts` has only the starts in term 0
 };
 
@@ -34,9 +32,9 @@ class Splitter {
     for (std::size_t i = 0; i < records_.size(); ++i) {
       const TraceRecord& record = records_[i];
       if (record.node.value == 0) continue;
-      Told& told = nodes_[record.node];
-      told.lines.push_back(i);
-      if (starts_anew(record)) told.starts.push_back(i);
+      NodeLines& node = nodes_[record.node];
+      node.lines.push_back(i);
+      if (starts_anew(record)) node.starts.push_back(i);
     }
   }
 
@@ -78,18 +76,22 @@ class Splitter {
     });
   }
 
+  // Returns the position of the node's first start from `at` on, or the end of the trace.
+  std::size_t next_start(const NodeLines& node, std::size_t at) const {
+    const auto next = std::lower_bound(node.starts.begin(), node.starts.end(), at);
+    return next == node.starts.end() ? records_.size() : *next;
+  }
+
   bool cluster_begins(std::size_t at) const {
-    const Told& first = nodes_.at(records_[at].node);
-    if (count_between(first.lines, first_, at) == 0) return false;
+    if (count_between(nodes_.at(records_[at].node).lines, first_, at) == 0) return false;
     std::size_t there = 0, again = 0, late = 0;
-    for (const auto& [id, told] : nodes_) {
-      if (count_between(told.lines, first_, at) == 0) continue;
+    for (const auto& [id, node] : nodes_) {
+      if (count_between(node.lines, first_, at) == 0) continue;
       ++there;
-      const auto next = std::lower_bound(told.starts.begin(), told.starts.end(), at);
-      const std::size_t until = next == told.starts.end() ? records_.size() : *next;
-      late += count_between(told.lines, at, until);
+      const std::size_t until = next_start(node, at);
+      late += count_between(node.lines, at, until);
       if (late > kMostLate) return false;
-      again += next != told.starts.end();
+      again += until < records_.size();
     }
     return again >= 2 && 2 * again >= there;
   }
@@ -97,10 +99,8 @@ class Splitter {
   // For each node, finds the position up to which its lines still belong to the previous run.
   void find_late(std::size_t at) {
     late_.clear();
-    for (const auto& [id, told] : nodes_) {
-      if (count_between(told.lines, first_, at) == 0) continue;
-      const auto next = std::lower_bound(told.starts.begin(), told.starts.end(), at);
-      late_[id] = next == told.starts.end() ? records_.size() : *next;
+    for (const auto& [id, node] : nodes_) {
+      if (count_between(node.lines, first_, at) > 0) late_[id] = next_start(node, at);
     }
   }
 
@@ -110,7 +110,7 @@ class Splitter {
   }
 
   std::vector<TraceRecord> records_;
-  std::map<raft::NodeId, Told> nodes_;
+  std::map<raft::NodeId, NodeLines> nodes_;
   std::vector<std::vector<TraceRecord>> runs_;
   std::size_t first_ = 0;   // the first line of the current run
   std::size_t starts_ = 0;  // the number of starts examined so far

@@ -1,6 +1,3 @@
-#include "app/checking/checks/trace.h"
-
-#include <algorithm>
 #include <utility>
 
 #include "app/checking/checks/model.h"
@@ -80,17 +77,8 @@ std::string end_text(const sim::Endpoint& end) {
 }
 
 std::string_view word(Role role) {
-  switch (role) {
-    case Role::kFollower:
-      return "follower";
-    case Role::kPreCandidate:
-      return "pre-candidate";
-    case Role::kCandidate:
-      return "candidate";
-    case Role::kLeader:
-      return "leader";
-  }
-  return "follower";
+  constexpr std::string_view kWords[] = {"follower", "pre-candidate", "candidate", "leader"};
+  return kWords[static_cast<std::uint8_t>(role)];
 }
 
 std::string list_text(const std::vector<raft::NodeId>& nodes) {
@@ -219,12 +207,7 @@ std::string write_trace(const sim::Fact& fact) {
     case FactKind::kRequest:
       if (fact.client != 0) line.number("client", fact.client);
       break;
-    case FactKind::kCrash:
-    case FactKind::kPause:
-    case FactKind::kResume:
-    case FactKind::kHalt:
-    case FactKind::kTerm:
-    case FactKind::kRole:
+    default:
       break;
   }
   if (const std::string text = words::trace_text(fact); !text.empty()) line.text("text", text);
