@@ -5,20 +5,6 @@
 #include "raft/assert.h"
 
 namespace fuzz {
-namespace {
-
-// Runs with faults until `end`. Returns false if a property was violated.
-bool make_trouble(session::Session& session, const Plan& plan, sim::Instant end) {
-  Nemesis nemesis(session, plan);
-  while (true) {
-    const sim::Instant next = nemesis.next();
-    if (next >= end) return run_safely(session, end);
-    if (!run_safely(session, next)) return false;
-    nemesis.act();
-  }
-}
-
-}  // namespace
 
 Outcome outcome_of(session::Session& session) {
   const session::Verdict verdict = session::conclude(session, "");
@@ -58,7 +44,7 @@ Played play(const RunSpec& spec) {
   if (spec.mistake) must(sim::SetMistake{*spec.mistake, true, {}});
   must(plan.workload);
 
-  const bool safe = make_trouble(session, plan, sim::Instant{} + sim::ticks(spec.ticks));
+  const bool safe = Nemesis(session, plan).run_until(sim::Instant{} + sim::ticks(spec.ticks));
   std::optional<std::string> missing;
   if (safe) missing = heal_and_demand(session);
   Outcome outcome = outcome_of(session);

@@ -16,7 +16,7 @@ constexpr sim::Duration kSlowestDisk{500};
 
 // Returns true if a command made the node's disk lose stored data.
 bool was_damaged(const session::Session& session, sim::NodeId node) {
-  const std::string disk = "disk n" + std::to_string(node.value) + " ";
+  const std::string disk = "disk " + raft::node_name(node) + " ";
   const auto commands = session.commands();
   return std::any_of(commands.begin(), commands.end(), [&](const auto& command) {
     const std::string& line = command.line;
@@ -87,7 +87,7 @@ std::optional<std::string> missing(session::Session& session) {
 
 // Returns what is still missing. Returns nullopt if the cluster converged or a property was
 // violated.
-std::optional<std::string> wait_for_rest(session::Session& session) {
+std::optional<std::string> await_convergence(session::Session& session) {
   const sim::Instant end = session.position().at + kPatience;
   while (auto still = missing(session)) {
     if (session.position().at >= end) {
@@ -131,13 +131,13 @@ std::optional<std::string> heal_and_demand(session::Session& session) {
   mend_everything(session);
   if (!run_safely(session, session.position().at + kLastWork)) return std::nullopt;
   try_to(session, sim::Workload{});
-  if (auto still = wait_for_rest(session)) return still;
+  if (auto still = await_convergence(session)) return still;
   if (first_violation(session) != nullptr) return std::nullopt;
   sim::Request write;
   write.key = "healed";
   write.value = "1";
   try_to(session, write);
-  return wait_for_rest(session);
+  return await_convergence(session);
 }
 
 }  // namespace fuzz

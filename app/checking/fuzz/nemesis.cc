@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "app/checking/fuzz/healing.h"
+
 namespace fuzz {
 
 using raft::NodeId;
@@ -16,10 +18,14 @@ Nemesis::Nemesis(session::Session& session, const Plan& plan)
   next_trouble_ = session.position().at + sim::ticks(begin);
 }
 
-sim::Instant Nemesis::next() const {
-  sim::Instant next = next_trouble_;
-  for (const Due& due : due_) next = std::min(next, due.at);
-  return next;
+bool Nemesis::run_until(sim::Instant end) {
+  while (true) {
+    sim::Instant next = next_trouble_;
+    for (const Due& due : due_) next = std::min(next, due.at);
+    if (next >= end) return run_safely(session_, end);
+    if (!run_safely(session_, next)) return false;
+    act();
+  }
 }
 
 void Nemesis::act() {
@@ -48,96 +54,27 @@ void Nemesis::finish(const Due& due) {
     });
     if (!waits) return;
   }
-  doing(due.command);
+  issue(due.command);
 }
 
 void Nemesis::begin_trouble() {
   if (weights_ == 0) return;
   std::uint64_t drawn = rng_.below(weights_);
   for (const auto& [kind, weight] : plan_.troubles) {
-    if (drawn < weight) return begin(kind);
+    if (drawn < weight) return (this->*kind)();
     drawn -= weight;
-  }
-}
-
-void Nemesis::begin(Trouble trouble) {
-  switch (trouble) {
-    case Trouble::kCrash:
-      return crash();
-    case Trouble::kPowerCut:
-      return power_cut();
-    case Trouble::kLastWord:
-      return last_word();
-    case Trouble::kTrap:
-      return trap();
-    case Trouble::kPause:
-      return pause();
-    case Trouble::kPartition:
-      return partition();
-    case Trouble::kCut:
-      return cut();
-    case Trouble::kMesh:
-      return mesh();
-    case Trouble::kLink:
-      return link();
-    case Trouble::kHold:
-      return hold();
-    case Trouble::kMessage:
-      return message();
-    case Trouble::kDuel:
-      return duel();
-    case Trouble::kCampaign:
-      doing(sim::Campaign{any_node()});
-      return;
-    case Trouble::kTransfer:
-      doing(sim::Transfer{any_node()});
-      return;
-    case Trouble::kForget:
-      doing(sim::ForgetLeader{any_node()});
-      return;
-    case Trouble::kCompact:
-      doing(sim::Compact{session_.view().leader});
-      return;
-    case Trouble::kReadIndex: {
-      sim::Request request;
-      request.operation = sim::Operation::kReadIndex;
-      request.via = any_node();
-      doing(request);
-      return;
-    }
-    case Trouble::kClock: {
-      constexpr sim::Ratio kRates[] = {{1, 2}, {2, 3}, {9, 10}, {10, 9}, {3, 2}, {2, 1}};
-      const NodeId node = any_node();
-      doing(sim::SetClock{node, kRates[rng_.below(std::size(kRates))]},
-            sim::SetClock{node, {1, 1}});
-      return;
-    }
-    case Trouble::kDiskError:
-      return disk_error();
-    case Trouble::kDiskFull:
-      return full_disk();
-    case Trouble::kRot:
-      return rot();
-    case Trouble::kMisdirect: {
-      sim::DiskFault fault{fragile_node(), sim::DiskFaultKind::kMisdirect};
-      fault.after = rng_.below(6);
-      doing(fault);
-      return;
-    }
-    case Trouble::kChange:
-      return change();
   }
 }
 
 void Nemesis::crash() {
   const NodeId node = leader_or_any();
   const bool gentle = rng_.chance(1, 5);
-  doing(sim::Crash{node, gentle ? sim::Lose::kNothing : sim::Lose::kUnsynced}, sim::Restart{node});
+  issue(sim::Crash{node, gentle ? sim::Lose::kNothing : sim::Lose::kUnsynced}, sim::Restart{node});
 }
 
 void Nemesis::power_cut() {
   for (const NodeId node : in_some_order()) {
-    if (doing(sim::Crash{node})) later(sim::Restart{node}, some_time());
+    if (issue(sim::Crash{node})) later(sim::Restart{node}, some_time());
   }
 }
 
@@ -150,7 +87,7 @@ void Nemesis::last_word() {
     }
     if (speakers.empty()) return;
     const NodeId node = speakers[rng_.below(speakers.size())];
-    if (doing(sim::Crash{node})) later(sim::Restart{node}, {rng_.between(100, 3000)});
+    if (issue(sim::Crash{node})) later(sim::Restart{node}, {rng_.between(100, 3000)});
     return;
   }
   // A candidate with a slow disk crashes while the votes are on their way, and starts another
@@ -169,7 +106,7 @@ void Nemesis::last_word() {
   const auto latency = [node](const sim::Duration& of) {
     return sim::SetOption{node, "sync-latency", sim::short_text(of)};
   };
-  if (!doing(latency({crashed + 1000}))) return;
+  if (!issue(latency({crashed + 1000}))) return;
   if (leader_goes) {
     later(sim::Crash{leader}, {asked - timeout});
     later(sim::Restart{leader}, {again + rng_.between(5000, 20000)});
@@ -191,7 +128,7 @@ void Nemesis::trap() {
   const bool counted = crash.at == CrashPoint::kSnapshotChunk || crash.at == CrashPoint::kIo;
   if (counted) crash.nth = rng_.between(1, crash.at == CrashPoint::kIo ? 40 : 3);
   if (rng_.chance(1, 6)) crash.lose = sim::Lose::kNothing;
-  if (!doing(crash)) return;
+  if (!issue(crash)) return;
   // A trap that never fires counts as a failed expectation, so crash the node before it expires.
   const std::uint64_t patience = sim::kTrapPatience.millis - 1000;
   const std::uint64_t back = patience + some_time().millis;
@@ -202,7 +139,7 @@ void Nemesis::trap() {
 
 void Nemesis::pause() {
   const NodeId node = leader_or_any();
-  doing(sim::Pause{node}, sim::Resume{node});
+  issue(sim::Pause{node}, sim::Resume{node});
 }
 
 void Nemesis::partition() {
@@ -218,7 +155,7 @@ void Nemesis::partition() {
   std::erase_if(groups, [](const auto& group) { return group.empty(); });
   if (groups.empty()) return;
   for (auto& group : groups) std::sort(group.begin(), group.end());
-  doing(sim::Partition{groups}, sim::Heal{});
+  issue(sim::Partition{groups}, sim::Heal{});
 }
 
 void Nemesis::cut() {
@@ -227,7 +164,7 @@ void Nemesis::cut() {
   const sim::Endpoint from{rng_.chance(1, 2) ? leader_or_any() : nodes[0]};
   const sim::Endpoint to{nodes[0] == from.node ? nodes[1] : nodes[0]};
   const bool both = rng_.chance(1, 3);
-  doing(sim::Cut{from, to, both}, sim::Mend{from, to, both});
+  issue(sim::Cut{from, to, both}, sim::Mend{from, to, both});
 }
 
 void Nemesis::mesh() {
@@ -238,7 +175,7 @@ void Nemesis::mesh() {
     const NodeId other = star ? nodes[0] : nodes[i - 1];
     mesh.links.emplace_back(std::min(other, nodes[i]), std::max(other, nodes[i]));
   }
-  doing(mesh, sim::Heal{});
+  issue(mesh, sim::Heal{});
 }
 
 void Nemesis::link() {
@@ -250,7 +187,7 @@ void Nemesis::link() {
   if (kind == 0) link.delay = sim::DelayRange{{200}, sim::ticks(slow)};
   if (kind == 1) link.loss = sim::Ratio{1, slow / 2 + 1};
   if (kind == 2) link.duplicate = sim::Ratio{1, 2};
-  doing(link, sim::SetNetwork{plan_.network});
+  issue(link, sim::SetNetwork{plan_.network});
 }
 
 void Nemesis::hold() {
@@ -258,7 +195,7 @@ void Nemesis::hold() {
   if (nodes.size() < 2) return;
   const sim::Endpoint from{nodes[0]};
   const sim::Endpoint to{nodes[1]};
-  doing(sim::Hold{from, to}, sim::Release{from, to});
+  issue(sim::Hold{from, to}, sim::Release{from, to});
 }
 
 void Nemesis::message() {
@@ -274,28 +211,31 @@ void Nemesis::message() {
     if (alike && other.id <= chosen.id) ++selector.nth;
   }
   const std::uint64_t by = rng_.between(1, 30);
-  switch (rng_.below(4)) {
-    case 0:
-      doing(sim::Drop{selector});
-      return;
-    case 1:
-      doing(sim::Duplicate{selector});
-      doing(sim::DelayBy{selector, sim::ticks(by)});
-      return;
-    case 2:
-      doing(sim::DelayBy{selector, sim::ticks(by)});
-      return;
-    default:
-      doing(sim::Deliver{selector});
-      return;
-  }
+  const std::uint64_t kind = rng_.below(4);
+  if (kind == 0) issue(sim::Drop{selector});
+  if (kind == 1) issue(sim::Duplicate{selector});
+  if (kind == 1 || kind == 2) issue(sim::DelayBy{selector, sim::ticks(by)});
+  if (kind == 3) issue(sim::Deliver{selector});
 }
 
 void Nemesis::duel() {
   const std::vector<NodeId> nodes = in_some_order();
   const std::size_t count = std::min<std::size_t>(nodes.size(), rng_.between(1, 3));
   const std::uint64_t in = rng_.between(1, 3);
-  for (std::size_t i = 0; i < count; ++i) doing(sim::SetTimer{nodes[i], in});
+  for (std::size_t i = 0; i < count; ++i) issue(sim::SetTimer{nodes[i], in});
+}
+
+void Nemesis::read_index() {
+  sim::Request request;
+  request.operation = sim::Operation::kReadIndex;
+  request.via = any_node();
+  issue(request);
+}
+
+void Nemesis::clock() {
+  constexpr sim::Ratio kRates[] = {{1, 2}, {2, 3}, {9, 10}, {10, 9}, {3, 2}, {2, 1}};
+  const NodeId node = any_node();
+  issue(sim::SetClock{node, kRates[rng_.below(std::size(kRates))]}, sim::SetClock{node, {1, 1}});
 }
 
 void Nemesis::change() {
@@ -303,7 +243,7 @@ void Nemesis::change() {
   if (members == nullptr) return;
   raft::ConfChange change;
   if (!members->outgoing.empty() && !members->auto_leave) {  // end the joint configuration first
-    doing(sim::Change{change});
+    issue(sim::Change{change});
     return;
   }
   const auto is_in = [](const std::vector<NodeId>& list, NodeId node) {
@@ -338,7 +278,7 @@ void Nemesis::change() {
     change.transition =
         rng_.chance(1, 2) ? raft::ConfTransition::kImplicit : raft::ConfTransition::kExplicit;
   }
-  doing(sim::Change{change, first_version});
+  issue(sim::Change{change, first_version});
 }
 
 void Nemesis::rot() {
@@ -356,10 +296,16 @@ void Nemesis::rot() {
     const std::uint64_t which = rng_.below(view->rows->size());
     fault.key = std::next(view->rows->begin(), static_cast<std::ptrdiff_t>(which))->first;
   }
-  if (!doing(fault)) return;
+  if (!issue(fault)) return;
   // Restart the node, because it notices rot only when it reads its disk. Otherwise a leader would
   // keep leading while it counts as unhealthy.
-  doing(sim::Crash{node}, sim::Restart{node});
+  issue(sim::Crash{node}, sim::Restart{node});
+}
+
+void Nemesis::misdirect() {
+  sim::DiskFault fault{fragile_node(), sim::DiskFaultKind::kMisdirect};
+  fault.after = rng_.below(6);
+  issue(fault);
 }
 
 void Nemesis::disk_error() {
@@ -371,7 +317,7 @@ void Nemesis::disk_error() {
   const std::uint64_t after = rng_.below(12);
   if (fault.kind != DiskFaultKind::kReadError) fault.after = after;
   fault.always = rng_.chance(1, 3);
-  if (!doing(fault)) return;
+  if (!issue(fault)) return;
   const sim::Duration end = some_time();
   later(sim::DiskFault{fault.node, DiskFaultKind::kOk}, end);
   later(sim::Restart{fault.node}, end);
@@ -384,12 +330,12 @@ void Nemesis::full_disk() {
     const std::uint64_t room = rng_.below(20);
     fault.bytes = session_.view().node(fault.node)->disk_bytes + 4096 * room;
   }
-  doing(fault, sim::DiskFault{fault.node, sim::DiskFaultKind::kOk});
+  issue(fault, sim::DiskFault{fault.node, sim::DiskFaultKind::kOk});
 }
 
-void Nemesis::doing(const sim::Command& command, const sim::Command& after) {
+void Nemesis::issue(const sim::Command& command, const sim::Command& after) {
   const sim::Duration time = some_time();
-  if (doing(command)) later(after, time);
+  if (issue(command)) later(after, time);
 }
 
 void Nemesis::later(const sim::Command& command, sim::Duration in, bool trap) {

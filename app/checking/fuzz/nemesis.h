@@ -16,10 +16,33 @@ class Nemesis {
   // The session and the plan must outlive the nemesis.
   Nemesis(session::Session& session, const Plan& plan);
 
-  // Returns the time of its next action.
-  sim::Instant next() const;
-  // Issues all commands that are due at the session's time. Skips those that are impossible then.
-  void act();
+  // Runs the session with faults until `end`. Returns false if a property was violated.
+  bool run_until(sim::Instant end);
+
+  // The kinds of fault, from which a plan chooses.
+  void crash();      // one node crashes and restarts
+  void power_cut();  // all nodes crash at once
+  void last_word();  // a node crashes while its messages or their replies are in flight
+  void trap();       // a node crashes at a critical point, such as before a sync
+  void pause();
+  void partition();  // the nodes are split into groups, or one node is isolated
+  void cut();        // one link is cut, often in one direction
+  void mesh();       // only a star or a line of links remains
+  void link();       // one link is slow, or loses or duplicates messages
+  void hold();       // the messages on a link are held back and arrive late
+  void message();    // one message is dropped, duplicated, delayed or delivered early
+  void duel();       // timers of several nodes fire together
+  void campaign() { issue(sim::Campaign{any_node()}); }
+  void transfer() { issue(sim::Transfer{any_node()}); }
+  void forget() { issue(sim::ForgetLeader{any_node()}); }
+  void compact() { issue(sim::Compact{session_.view().leader}); }
+  void read_index();
+  void clock();       // a clock is fast or slow
+  void disk_error();  // a write, sync or read fails
+  void full_disk();
+  void rot();        // stored data is damaged, only on a fragile node
+  void misdirect();  // a write goes to the wrong place, only on a fragile node
+  void change();     // the members change
 
  private:
   // A command that is scheduled for later, usually to end a fault.
@@ -29,28 +52,12 @@ class Nemesis {
     bool trap = false;  // issue it only if the node's trap is still armed
   };
 
+  // Issues all commands that are due at the session's time. Skips those that are impossible then.
+  void act();
   void begin_trouble();
-  void begin(Trouble trouble);
-  void crash();
-  void power_cut();
-  void last_word();
-  void trap();
-  void pause();
-  void partition();
-  void cut();
-  void mesh();
-  void link();
-  void hold();
-  void message();
-  void duel();
-  void change();
-  void rot();
-  void disk_error();
-  void full_disk();
-
-  bool doing(const sim::Command& command) { return session_.act(command).has_value(); }
+  bool issue(const sim::Command& command) { return session_.act(command).has_value(); }
   // Issues `command` now. If it succeeds, schedules `after` to end the fault.
-  void doing(const sim::Command& command, const sim::Command& after);
+  void issue(const sim::Command& command, const sim::Command& after);
   void later(const sim::Command& command, sim::Duration in, bool trap = false);
   void finish(const Due& due);
   sim::Duration some_time();

@@ -3,6 +3,7 @@
 #include <array>
 #include <initializer_list>
 
+#include "app/checking/fuzz/nemesis.h"
 #include "raft/assert.h"
 
 namespace fuzz {
@@ -18,30 +19,30 @@ using Weighted = std::pair<Trouble, std::uint64_t>;
 std::vector<Weighted> troubles_of(Profile profile) {
   switch (profile) {
     case Profile::kCalm:
-      return {{Trouble::kTransfer, 1}, {Trouble::kCompact, 1}};
+      return {{&Nemesis::transfer, 1}, {&Nemesis::compact, 1}};
     case Profile::kNetwork:
-      return {{Trouble::kCrash, 2},    {Trouble::kPartition, 4}, {Trouble::kCut, 3},
-              {Trouble::kMesh, 1},     {Trouble::kLink, 3},      {Trouble::kHold, 3},
-              {Trouble::kMessage, 12}, {Trouble::kDuel, 2},      {Trouble::kTransfer, 1},
-              {Trouble::kPause, 1},    {Trouble::kLastWord, 3}};
+      return {{&Nemesis::crash, 2},    {&Nemesis::partition, 4}, {&Nemesis::cut, 3},
+              {&Nemesis::mesh, 1},     {&Nemesis::link, 3},      {&Nemesis::hold, 3},
+              {&Nemesis::message, 12}, {&Nemesis::duel, 2},      {&Nemesis::transfer, 1},
+              {&Nemesis::pause, 1},    {&Nemesis::last_word, 3}};
     case Profile::kDisk:
-      return {{Trouble::kCrash, 6},     {Trouble::kPowerCut, 2}, {Trouble::kTrap, 8},
-              {Trouble::kDiskError, 5}, {Trouble::kDiskFull, 3}, {Trouble::kRot, 4},
-              {Trouble::kMisdirect, 1}, {Trouble::kDuel, 3},     {Trouble::kPartition, 1},
-              {Trouble::kCompact, 2},   {Trouble::kLastWord, 8}};
+      return {{&Nemesis::crash, 6},      {&Nemesis::power_cut, 2}, {&Nemesis::trap, 8},
+              {&Nemesis::disk_error, 5}, {&Nemesis::full_disk, 3}, {&Nemesis::rot, 4},
+              {&Nemesis::misdirect, 1},  {&Nemesis::duel, 3},      {&Nemesis::partition, 1},
+              {&Nemesis::compact, 2},    {&Nemesis::last_word, 8}};
     case Profile::kClocks:
-      return {{Trouble::kCrash, 2}, {Trouble::kClock, 8},    {Trouble::kPause, 6},
-              {Trouble::kDuel, 4},  {Trouble::kCampaign, 2}, {Trouble::kPartition, 1},
-              {Trouble::kHold, 1}};
+      return {{&Nemesis::crash, 2}, {&Nemesis::clock, 8},    {&Nemesis::pause, 6},
+              {&Nemesis::duel, 4},  {&Nemesis::campaign, 2}, {&Nemesis::partition, 1},
+              {&Nemesis::hold, 1}};
     case Profile::kMembership:
-      return {{Trouble::kCrash, 3},    {Trouble::kChange, 12}, {Trouble::kPartition, 3},
-              {Trouble::kTransfer, 3}, {Trouble::kCut, 1},     {Trouble::kCompact, 2},
-              {Trouble::kPause, 1},    {Trouble::kDuel, 2},    {Trouble::kMessage, 4}};
+      return {{&Nemesis::crash, 3},    {&Nemesis::change, 12}, {&Nemesis::partition, 3},
+              {&Nemesis::transfer, 3}, {&Nemesis::cut, 1},     {&Nemesis::compact, 2},
+              {&Nemesis::pause, 1},    {&Nemesis::duel, 2},    {&Nemesis::message, 4}};
     case Profile::kReads:
-      return {{Trouble::kCrash, 2},    {Trouble::kPartition, 5}, {Trouble::kCut, 2},
-              {Trouble::kTransfer, 5}, {Trouble::kCampaign, 1},  {Trouble::kForget, 1},
-              {Trouble::kDuel, 2},     {Trouble::kHold, 3},      {Trouble::kMessage, 6},
-              {Trouble::kReadIndex, 4}};
+      return {{&Nemesis::crash, 2},     {&Nemesis::partition, 5}, {&Nemesis::cut, 2},
+              {&Nemesis::transfer, 5},  {&Nemesis::campaign, 1},  {&Nemesis::forget, 1},
+              {&Nemesis::duel, 2},      {&Nemesis::hold, 3},      {&Nemesis::message, 6},
+              {&Nemesis::read_index, 4}};
     case Profile::kAll:
       break;
   }
@@ -94,9 +95,9 @@ class Planner {
     }
     // The members decide how many nodes may lose data. So a run with membership changes has no data
     // loss.
-    if (!has(Trouble::kChange)) return;
+    if (!has(&Nemesis::change)) return;
     std::erase_if(plan_.troubles, [](const Weighted& entry) {
-      return entry.first == Trouble::kRot || entry.first == Trouble::kMisdirect;
+      return entry.first == &Nemesis::rot || entry.first == &Nemesis::misdirect;
     });
   }
 
@@ -109,7 +110,7 @@ class Planner {
     }
     // In plain Raft, a removed member that does not know of its removal disturbs the cluster for
     // ever (thesis section 4.2.3). Partial meshes do the same.
-    const bool guarded = has(Trouble::kChange) || has(Trouble::kMesh);
+    const bool guarded = has(&Nemesis::change) || has(&Nemesis::mesh);
     const bool pre_vote = rng_.chance(1, 2);
     const bool check_quorum = rng_.chance(1, 2);
     if (guarded || pre_vote) set("pre-vote", "on");
@@ -146,8 +147,8 @@ class Planner {
     options.think.high = sim::ticks(pick<std::uint64_t>(rng_, {2, 10, 40}));
     options.read = pick(rng_, {sim::ReadMode::kIndex, sim::ReadMode::kIndex, sim::ReadMode::kLog});
     // Leases are only safe if all clocks run at the same rate and no node is paused.
-    const bool lease = plan_.config.options[0].check_quorum && !has(Trouble::kClock) &&
-                       !has(Trouble::kPause) && rng_.chance(1, 2);
+    const bool lease = plan_.config.options[0].check_quorum && !has(&Nemesis::clock) &&
+                       !has(&Nemesis::pause) && rng_.chance(1, 2);
     if (lease) options.read = sim::ReadMode::kLease;
   }
 

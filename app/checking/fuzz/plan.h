@@ -42,32 +42,9 @@ struct RunSpec {
   std::optional<raft::Mistake> mistake;  // switched on at tick 0
 };
 
-// The kinds of fault that a run may have.
-enum class Trouble : std::uint8_t {
-  kCrash,      // one node crashes and restarts
-  kPowerCut,   // all nodes crash at once
-  kLastWord,   // a node crashes while its messages or their replies are in flight
-  kTrap,       // a node crashes at a critical point, such as before a sync
-  kPause,      //
-  kPartition,  // the nodes are split into groups, or one node is isolated
-  kCut,        // one link is cut, often in one direction
-  kMesh,       // only a star or a line of links remains
-  kLink,       // one link is slow, or loses or duplicates messages
-  kHold,       // the messages on a link are held back and arrive late
-  kMessage,    // one message is dropped, duplicated, delayed or delivered early
-  kDuel,       // timers of several nodes fire together
-  kCampaign,   //
-  kTransfer,   //
-  kForget,     //
-  kCompact,    //
-  kReadIndex,  //
-  kClock,      // a clock is fast or slow
-  kDiskError,  // a write, sync or read fails
-  kDiskFull,   //
-  kRot,        // stored data is damaged, only on a fragile node
-  kMisdirect,  // a write goes to the wrong place, only on a fragile node
-  kChange,     // the members change
-};
+class Nemesis;
+// A kind of fault: the function that injects it.
+using Trouble = void (Nemesis::*)();
 
 struct Plan {
   sim::ClusterConfig config;

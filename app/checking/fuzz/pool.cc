@@ -61,10 +61,8 @@ class Pool {
         ++begun_;
       }
       wait();
-      for (auto done = done_.find(taken_); done != done_.end(); done = done_.find(taken_)) {
-        ChildResult result = std::move(done->second);
-        done_.erase(done);
-        if (!pool_.take(taken_++, std::move(result))) return ok();
+      while (auto done = done_.extract(taken_)) {
+        if (!pool_.take(taken_++, std::move(done.mapped()))) return ok();
       }
       if (!pool_.more()) return ok();
     }

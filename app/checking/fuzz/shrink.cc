@@ -68,7 +68,6 @@ class Shrinker {
     }
   }
 
-  const session::Session& session() const { return failure_->session; }
   session::Session& session() { return failure_->session; }
   std::uint64_t runs() const { return runs_; }
   bool given_up() const { return given_up_; }
@@ -118,7 +117,7 @@ class Shrinker {
       smaller.steps.clear();
       for (const Step& step : best_.steps) {
         if (auto command = with_fewer_nodes(step.command, smaller.config.nodes)) {
-          smaller.steps.push_back({step.at, step.behind, *std::move(command)});
+          smaller.steps.push_back({step.at, step.events, *std::move(command)});
         }
       }
       if (!accept(smaller)) return;
@@ -152,8 +151,8 @@ class Shrinker {
   void close_gaps() {
     // The run stops at the violation, so the gap after the last command only matters before a
     // healing phase.
-    const std::size_t behind = goal_.healing ? 1 : 0;
-    for (std::size_t i = 0; i < best_.steps.size() + behind && !given_up_; ++i) close_gap(i);
+    const std::size_t last_gap = goal_.healing ? 1 : 0;
+    for (std::size_t i = 0; i < best_.steps.size() + last_gap && !given_up_; ++i) close_gap(i);
   }
 
   void close_gap(std::size_t i) {
@@ -165,19 +164,19 @@ class Shrinker {
       return end < begin ? 0 : (end - begin).millis;
     };
     std::uint64_t too_short = 0;
-    bool none_fails = true;
+    bool first_try = true;
     while (!given_up_) {
       const std::uint64_t now = gap();
       // Use whole ticks, which are easier to read.
       const std::uint64_t wanted =
-          none_fails ? 0 : (too_short + (now - std::min(now, too_short)) / 2) / 1000 * 1000;
-      if (wanted >= now || (!none_fails && wanted <= too_short)) return;
+          first_try ? 0 : (too_short + (now - std::min(now, too_short)) / 2) / 1000 * 1000;
+      if (wanted >= now || (!first_try && wanted <= too_short)) return;
       Candidate shorter = best_;
       const std::uint64_t less = now - wanted;
       for (std::size_t j = i; j < shorter.steps.size(); ++j) shorter.steps[j].at.millis -= less;
       shorter.end.millis -= less;
       if (!accept(shorter)) too_short = wanted;
-      none_fails = false;
+      first_try = false;
     }
   }
 

@@ -19,55 +19,38 @@ const check::Violation* found(const session::Session& session, const Goal& goal)
   return &*it;
 }
 
-class Player {
- public:
-  Player(session::Session& session, const Goal& goal) : session_(session), goal_(goal) {}
+// Returns true if a violation has decided whether the run fails in the same way.
+bool decided(const session::Session& session, const Goal& goal) {
+  return !session.violations().empty() && (goal.first || found(session, goal) != nullptr);
+}
 
-  // Runs until `at`. Returns false if it stops early, because a violation has decided the result.
-  bool go_to(sim::Instant at) {
-    while (const auto next = session_.next_instant()) {
-      if (*next >= at) break;
-      if (!step()) return false;
-    }
-    session_.run_until(at);
-    return true;
+// Runs every event before `at`, and then up to `events` events at `at`. Returns false if it stops
+// early, because a violation has decided the result.
+bool go_to(session::Session& session, const Goal& goal, sim::Instant at, std::uint64_t events) {
+  const auto step = [&] { return session.step_event() && !decided(session, goal); };
+  while (const auto next = session.next_instant()) {
+    if (*next >= at) break;
+    if (!step()) return false;
   }
-
-  bool pass(std::uint64_t events) {
-    for (; events > 0; --events) {
-      const auto next = session_.next_instant();
-      if (!next || *next != session_.position().at) break;
-      if (!step()) return false;
-    }
-    return true;
+  session.run_until(at);
+  for (; events > 0 && session.next_instant() == session.position().at; --events) {
+    if (!step()) return false;
   }
-
-  // Returns true if the command was carried out.
-  bool act(const sim::Command& command) { return session_.act(command).has_value(); }
-
-  bool decided() const {
-    const std::size_t count = session_.violations().size();
-    return count > 0 && (goal_.first || found(session_, goal_) != nullptr);
-  }
-
- private:
-  bool step() { return session_.step_event() && !decided(); }
-
-  session::Session& session_;
-  const Goal& goal_;
-};
+  return true;
+}
 
 // Plays the commands and runs to the candidate's end. Returns false if a violation decided the
 // result earlier.
-bool carry_out(Player& player, const Candidate& candidate, std::vector<Step>& kept) {
+bool carry_out(session::Session& session, const Goal& goal, const Candidate& candidate,
+               std::vector<Step>& kept) {
   for (const Step& step : candidate.steps) {
     if (step.at >= candidate.end) break;
-    if (!player.go_to(step.at) || !player.pass(step.behind)) return false;
-    if (!player.act(step.command)) continue;
+    if (!go_to(session, goal, step.at, step.events)) return false;
+    if (!session.act(step.command)) continue;
     kept.push_back(step);
-    if (player.decided()) return false;
+    if (decided(session, goal)) return false;
   }
-  return player.go_to(candidate.end);
+  return go_to(session, goal, candidate.end, 0);
 }
 
 }  // namespace
@@ -78,8 +61,7 @@ std::optional<Failure> play(const Candidate& candidate, const Goal& goal) {
   Failure failure{*std::move(booted), {}, candidate.end};
   session::Session& played = failure.session;
   played.set_checkpoint_budget(0);
-  Player player(played, goal);
-  const bool undecided = carry_out(player, candidate, failure.steps);
+  const bool undecided = carry_out(played, goal, candidate, failure.steps);
   if (goal.healing) {
     // A violation before the healing phase is a different failure.
     if (!undecided) return std::nullopt;
@@ -106,7 +88,7 @@ Result<Candidate> candidate_of(const session::Recording& recording) {
     const session::RecordedCommand& recorded = line.command(i);
     session.run_until(recorded.at.at);
     Step step{recorded.at.at, 0, {}};
-    for (; session.position().events < recorded.at.events; ++step.behind) {
+    for (; session.position().events < recorded.at.events; ++step.events) {
       if (!session.step_event()) break;
     }
     RAFT_TRY_ASSIGN(step.command, scenario::parse_command(recorded.line));

@@ -10,11 +10,10 @@
 
 namespace fuzz {
 
-// A command and its moment: after every event before `at`, and after `behind` events at `at`
-// itself.
+// A command and its moment: after every event before `at`, and after `events` events at `at`.
 struct Step {
   sim::Instant at;
-  std::uint64_t behind = 0;
+  std::uint64_t events = 0;
   sim::Command command;
 };
 
