@@ -4,7 +4,7 @@
 #pragma once
 
 #include <map>
-#include <optional>
+#include <utility>
 
 #include "app/checking/checks/model.h"
 

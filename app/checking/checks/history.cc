@@ -77,11 +77,9 @@ Effect effect_of(const sim::RequestView& request) {
     case sim::Outcome::kRefused:
       // A stale command reached a log, so an earlier try of it may have taken effect.
       return request.reason == "stale-command" ? Effect::kUnknown : Effect::kNever;
-    case sim::Outcome::kPending:
-    case sim::Outcome::kUnknown:
+    default:
       return Effect::kUnknown;
   }
-  return Effect::kUnknown;
 }
 
 Operation operation_of(const sim::RequestView& request) {

@@ -78,7 +78,7 @@ class HistoryWatch {
             const std::string& name, Key& at);
 
   std::vector<Operation> held_;
-  std::set<std::string> held_and_known_;
+  std::set<std::string> held_and_known_;  // keys of held_ that a request named after a scan
   std::map<std::string, Key> keys_;
   std::uint64_t next_ = 0;           // position of the next request whose call is to be processed
   std::vector<std::uint64_t> open_;  // ids of the pending requests

@@ -1,7 +1,6 @@
 #include "app/checking/checks/logs.h"
 
-#include <algorithm>
-#include <utility>
+#include <iterator>
 
 namespace check {
 

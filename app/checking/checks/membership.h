@@ -13,7 +13,6 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <vector>
 
 #include "app/checking/checks/model.h"
 #include "app/checking/checks/violation.h"

@@ -1,6 +1,5 @@
 #include "app/checking/checks/newer.h"
 
-#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -62,11 +61,9 @@ std::optional<Value> value_told(const sim::RequestView& request, std::string_vie
     case sim::Operation::kGet:
     case sim::Operation::kAppend:
       return done && request.has_output ? std::optional(request.output) : std::nullopt;
-    case sim::Operation::kScan:
-    case sim::Operation::kReadIndex:
-      break;
+    default:
+      return std::nullopt;
   }
-  return std::nullopt;
 }
 
 std::uint64_t newer_than(const sim::Requests& requests, const sim::RequestView& read,

@@ -1,6 +1,6 @@
 #include "app/checking/checks/outcomes.h"
 
-#include <utility>
+#include <string>
 
 #include "kv/command.h"
 #include "kv/server.h"

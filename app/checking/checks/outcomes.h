@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <utility>
 
 #include "app/checking/checks/model.h"
 #include "app/simulation/cluster/chunked.h"

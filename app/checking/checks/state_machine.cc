@@ -1,6 +1,5 @@
 #include "app/checking/checks/state_machine.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace check {

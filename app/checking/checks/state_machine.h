@@ -4,10 +4,9 @@
 #pragma once
 
 #include <map>
-#include <optional>
+#include <memory>
 #include <set>
 #include <string>
-#include <vector>
 
 #include "app/checking/checks/model.h"
 #include "app/simulation/cluster/chunked.h"

@@ -1,7 +1,5 @@
 #include "app/checking/checks/trace_causes.h"
 
-#include <algorithm>
-
 namespace check {
 
 using sim::FactKind;

@@ -45,8 +45,8 @@ class TraceCauses {
     Term term;
     std::optional<Index> before;  // the index before the entries of the last append
     bool refused = false;         // the follower has refused since that append
-    std::uint64_t times = 0;
-    Source first;
+    std::uint64_t times = 0;      // how often it has refused that append
+    Source first;                 // the first of those refusals
     // `open` counts the unanswered appends. `late` counts those among them that asked for another
     // index. Their refusals may still arrive, and few traces say which append a refusal answers.
     std::uint64_t open = 0, late = 0;

@@ -110,10 +110,10 @@ class Adapter {
     Role role = Role::kFollower;
     NodeId vote, stored_vote;
     Index commit, applied, last, stored_last;
-    Index snapshot;  // the last index of the snapshot that replaced its log
-    bool applies = false;
+    Index snapshot;                        // the last index of the snapshot that replaced its log
+    bool applies = false;                  // it has had an apply line since it started
     std::optional<Index> checked_applied;  // in the last fact that the checks got
-    std::string crash_line;                // the line of its crash, until it starts again
+    std::string crash_line;                // empty unless the node is down
   };
 
   void remark(const TraceRecord& record, const std::string& text) {
@@ -343,7 +343,7 @@ std::string place_of(const TraceRecord& record) {
 
 TraceReport check_trace(const std::vector<TraceRecord>& trace) {
   TraceReport report;
-  const Seen seen = what_is_told(trace);
+  const Seen seen = what_is_seen(trace);
   Adapter adapter(trace, seen, report);
   for (const TraceRecord& record : trace) adapter.take(record);
   report.violations = adapter.finish();

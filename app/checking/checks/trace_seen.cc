@@ -14,7 +14,7 @@ bool sends(const TraceRecord& record, std::string_view type) {
   return record.known == FactKind::kSend && record.type == type && record.to.has_value();
 }
 
-Seen what_is_told(const std::vector<TraceRecord>& trace) {
+Seen what_is_seen(const std::vector<TraceRecord>& trace) {
   Seen seen;
   for (const TraceRecord& record : trace) {
     const bool leads = record.role == "leader";

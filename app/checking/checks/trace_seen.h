@@ -18,7 +18,7 @@ struct Seen {
 
 // Returns true if the line sends a message of this type and names the receiver.
 bool sends(const TraceRecord& record, std::string_view type);
-Seen what_is_told(const std::vector<TraceRecord>& trace);
+Seen what_is_seen(const std::vector<TraceRecord>& trace);
 
 // Removes violations that the trace has no evidence for. Then lists the checked properties, and the
 // unchecked ones with a reason. REQUIRES: all violations are in the report.

@@ -17,8 +17,7 @@ struct Outcome {
   // there is none, it describes the failed expectation. It is empty if the behaviour holds.
   std::string why;
   std::uint64_t event = 0;  // the event at which that happened
-  // The program has answered a request after `start`. If it has not, no other behaviour can hold
-  // either.
+  // The program has answered more than its first request. Otherwise every behaviour will fail.
   bool answers = false;
   std::optional<session::Session> session;  // positioned where the run stopped
 };

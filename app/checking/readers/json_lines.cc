@@ -193,25 +193,11 @@ std::string shown_value(const JsonValue& value) {
   constexpr std::size_t kMostBytes = 40;
   std::string text(characters::beginning(value.text, kMostBytes));
   if (text.size() < value.text.size()) text += "…";
-  switch (value.kind) {
-    case Kind::kAbsent:
-      return "nothing";
-    case Kind::kNull:
-      return "null";
-    case Kind::kFalse:
-      return "false";
-    case Kind::kTrue:
-      return "true";
-    case Kind::kNumber:
-      return text;
-    case Kind::kText:
-      return '"' + text + '"';
-    case Kind::kList:
-      return "a list";
-    case Kind::kObject:
-      return "an object";
-  }
-  return {};
+  if (value.is(Kind::kNumber)) return text;
+  if (value.is(Kind::kText)) return '"' + text + '"';
+  constexpr const char* kWords[] = {"nothing", "null", "false",  "true",
+                                    "",        "",     "a list", "an object"};
+  return kWords[static_cast<std::uint8_t>(value.kind)];
 }
 
 const JsonValue& JsonValue::operator[](std::string_view name) const {

@@ -1,7 +1,5 @@
 #include "app/checking/readers/rule_fields.h"
 
-#include <algorithm>
-
 #include "app/checking/readers/clock_time.h"
 #include "app/checking/readers/json_lines.h"
 #include "app/checking/readers/server_names.h"

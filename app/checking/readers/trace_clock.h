@@ -1,7 +1,6 @@
 // Reads the `tick` field of one file's lines, which holds ticks, Unix times or clock times.
 #pragma once
 
-#include <cstdint>
 #include <string_view>
 
 #include "app/checking/readers/clock_time.h"

@@ -32,25 +32,13 @@ bool is_text_of_number(const JsonValue& object, const std::string& name) {
 }
 
 std::string json_of(const JsonValue& value) {
-  switch (value.kind) {
-    case Kind::kAbsent:
-    case Kind::kNull:
-      return "null";
-    case Kind::kFalse:
-      return "false";
-    case Kind::kTrue:
-      return "true";
-    case Kind::kNumber:
-      return value.text;
-    case Kind::kText: {
-      const auto bytes = value.bytes("");
-      return json_text(bytes ? *bytes : value.text);
-    }
-    case Kind::kList:
-    case Kind::kObject:
-      break;
+  if (value.is(Kind::kNumber)) return value.text;
+  if (value.is(Kind::kText)) {
+    const auto bytes = value.bytes("");
+    return json_text(bytes ? *bytes : value.text);
   }
   const bool object = value.is(Kind::kObject);
+  if (!object && !value.is(Kind::kList)) return shown_value(value);  // null, false or true
   std::string out;
   for (std::size_t i = 0; i < value.items.size(); ++i) {
     const JsonValue& item = value.items[i];
