@@ -349,7 +349,7 @@ TraceReport check_trace(const std::vector<TraceRecord>& trace) {
   report.violations = adapter.finish();
   say_what_was_checked(seen, report);
   if (seen.commit || !seen.server) return report;
-  report.remarks.push_back("no line has 'commit': of monotonic, terms alone were checked");
+  report.remarks.emplace_back("no line has 'commit': of monotonic, terms alone were checked");
   return report;
 }
 
