@@ -3,16 +3,15 @@
 
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <string_view>
 
 namespace check {
 
 enum class FieldForm : std::uint8_t {
   kNumber,
-  kIndex,   // may be below 0: before the first entry
-  kTerm,    // may be below 0: before the first term
-  kNode,    //
+  kIndex,  // may be below 0: before the first entry
+  kTerm,   // may be below 0: before the first term
+  kNode,
   kChoice,  // a node, or nobody
   kNodes,
   kTime,
