@@ -15,10 +15,6 @@ void insert(std::vector<NodeId>& ids, NodeId id) {
   if (place == ids.end() || *place != id) ids.insert(place, id);
 }
 
-void erase(std::vector<NodeId>& ids, NodeId id) {
-  ids.erase(std::remove(ids.begin(), ids.end(), id), ids.end());
-}
-
 // Applies single changes to a copy of the membership.
 class Changer {
  public:
@@ -65,8 +61,8 @@ class Changer {
     Progress* peer = find_progress(now_.progress, id);
     if (peer == nullptr) return add(id, false);
     peer->is_learner = false;
-    erase(now_.config.learners, id);
-    erase(now_.config.learners_next, id);
+    std::erase(now_.config.learners, id);
+    std::erase(now_.config.learners_next, id);
     insert(now_.config.voters, id);
   }
 
@@ -74,8 +70,8 @@ class Changer {
     Progress* peer = find_progress(now_.progress, id);
     if (peer == nullptr) return add(id, true);
     if (peer->is_learner) return;
-    erase(now_.config.voters, id);
-    erase(now_.config.learners_next, id);
+    std::erase(now_.config.voters, id);
+    std::erase(now_.config.learners_next, id);
     if (in_sorted(now_.config.outgoing, id)) {
       // It is still an outgoing voter, and becomes a learner when the joint configuration ends.
       insert(now_.config.learners_next, id);
@@ -87,13 +83,11 @@ class Changer {
 
   void remove(NodeId id) {
     if (find_progress(now_.progress, id) == nullptr) return;
-    erase(now_.config.voters, id);
-    erase(now_.config.learners, id);
-    erase(now_.config.learners_next, id);
+    std::erase(now_.config.voters, id);
+    std::erase(now_.config.learners, id);
+    std::erase(now_.config.learners_next, id);
     if (!in_sorted(now_.config.outgoing, id)) {
-      now_.progress.erase(std::remove_if(now_.progress.begin(), now_.progress.end(),
-                                         [id](const auto& p) { return p.first == id; }),
-                          now_.progress.end());
+      std::erase_if(now_.progress, [id](const auto& p) { return p.first == id; });
     }
   }
 
@@ -113,10 +107,7 @@ Result<Membership> leave_joint(Membership membership) {
   config.learners_next.clear();
   config.outgoing.clear();
   config.auto_leave = false;
-  ProgressMap& progress = membership.progress;
-  progress.erase(std::remove_if(progress.begin(), progress.end(),
-                                [&](const auto& p) { return !is_member(config, p.first); }),
-                 progress.end());
+  std::erase_if(membership.progress, [&](const auto& p) { return !is_member(config, p.first); });
   return membership;
 }
 
@@ -130,17 +121,15 @@ Result<Membership> apply_change(const Membership& before, const ConfChange& chan
                  "the joint configuration must be left before another change"};
   }
   Changer changer(before, last);
+  // A single change needs no joint configuration: if two configurations differ in one voter, their
+  // majorities always overlap (thesis section 4.1, figure 4.3).
   if (change.enters_joint()) {
     if (before.config.voters.empty()) {
       return Error{Code::kInvalidArgument, "a configuration without voters cannot become joint"};
     }
     changer.now().config.outgoing = before.config.voters;
-    RAFT_TRY(changer.apply(change.changes));
     changer.now().config.auto_leave = change.transition != ConfTransition::kExplicit;
-    return std::move(changer.now());
   }
-  // A single change needs no joint configuration: if two configurations differ in one voter, their
-  // majorities always overlap (thesis section 4.1, figure 4.3).
   RAFT_TRY(changer.apply(change.changes));
   return std::move(changer.now());
 }

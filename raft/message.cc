@@ -1,9 +1,57 @@
 #include "raft/message.h"
 
+#include <algorithm>
+#include <array>
 #include <bit>
+#include <cstddef>
 
 namespace raft {
 namespace {
+
+struct TypeRow {
+  MessageType type;
+  std::string_view core_name;
+  std::string_view scenario_name;  // empty for a local type
+  bool is_reply = false;
+};
+
+constexpr bool kReply = true;
+constexpr std::array<TypeRow, 24> kTypeRows = {{
+    {MessageType::kHup, "MsgHup", ""},
+    {MessageType::kBeat, "MsgBeat", ""},
+    {MessageType::kPropose, "MsgProp", "propose"},
+    {MessageType::kAppend, "MsgApp", "append"},
+    {MessageType::kAppendReply, "MsgAppResp", "append-reply", kReply},
+    {MessageType::kVote, "MsgVote", "vote"},
+    {MessageType::kVoteReply, "MsgVoteResp", "vote-reply", kReply},
+    {MessageType::kSnapshot, "MsgSnap", "snapshot"},
+    {MessageType::kHeartbeat, "MsgHeartbeat", "heartbeat"},
+    {MessageType::kHeartbeatReply, "MsgHeartbeatResp", "heartbeat-reply", kReply},
+    {MessageType::kUnreachable, "MsgUnreachable", "", kReply},
+    {MessageType::kSnapshotStatus, "MsgSnapStatus", ""},
+    {MessageType::kCheckQuorum, "MsgCheckQuorum", ""},
+    {MessageType::kTransferLeader, "MsgTransferLeader", "transfer"},
+    {MessageType::kTimeoutNow, "MsgTimeoutNow", "timeout-now"},
+    {MessageType::kReadIndex, "MsgReadIndex", "read-index"},
+    {MessageType::kReadIndexReply, "MsgReadIndexResp", "read-index-reply", kReply},
+    {MessageType::kPreVote, "MsgPreVote", "pre-vote"},
+    {MessageType::kPreVoteReply, "MsgPreVoteResp", "pre-vote-reply", kReply},
+    {MessageType::kStorageAppend, "MsgStorageAppend", ""},
+    {MessageType::kStorageAppendReply, "MsgStorageAppendResp", "", kReply},
+    {MessageType::kStorageApply, "MsgStorageApply", ""},
+    {MessageType::kStorageApplyReply, "MsgStorageApplyResp", "", kReply},
+    {MessageType::kForgetLeader, "MsgForgetLeader", ""},
+}};
+
+// A number that is not a MessageType gets a row without names, so it counts as local.
+constexpr TypeRow row_of(MessageType type) {
+  const auto number = static_cast<std::size_t>(type);
+  return number < kTypeRows.size() ? kTypeRows[number] : TypeRow{type, "", ""};
+}
+
+static_assert(std::all_of(kTypeRows.begin(), kTypeRows.end(),
+                          [](const TypeRow& row) { return row_of(row.type).type == row.type; }),
+              "the rows must have the order of MessageType");
 
 // Protobuf's base-128 integers: seven bits a byte, at least one.
 std::uint64_t varint_size(std::uint64_t value) {
@@ -45,168 +93,10 @@ Context::Context(std::string_view text) {
   if (!text.empty()) text_ = std::make_shared<const std::string>(text);
 }
 
-bool is_reply(MessageType type) {
-  switch (type) {
-    case MessageType::kAppendReply:
-    case MessageType::kVoteReply:
-    case MessageType::kPreVoteReply:
-    case MessageType::kHeartbeatReply:
-    case MessageType::kUnreachable:
-    case MessageType::kReadIndexReply:
-    case MessageType::kStorageAppendReply:
-    case MessageType::kStorageApplyReply:
-      return true;
-    case MessageType::kHup:
-    case MessageType::kBeat:
-    case MessageType::kPropose:
-    case MessageType::kAppend:
-    case MessageType::kVote:
-    case MessageType::kSnapshot:
-    case MessageType::kHeartbeat:
-    case MessageType::kSnapshotStatus:
-    case MessageType::kCheckQuorum:
-    case MessageType::kTransferLeader:
-    case MessageType::kTimeoutNow:
-    case MessageType::kReadIndex:
-    case MessageType::kPreVote:
-    case MessageType::kStorageAppend:
-    case MessageType::kStorageApply:
-    case MessageType::kForgetLeader:
-      return false;
-  }
-  return false;
-}
-
-bool is_local(MessageType type) {
-  switch (type) {
-    case MessageType::kHup:
-    case MessageType::kBeat:
-    case MessageType::kUnreachable:
-    case MessageType::kSnapshotStatus:
-    case MessageType::kCheckQuorum:
-    case MessageType::kStorageAppend:
-    case MessageType::kStorageAppendReply:
-    case MessageType::kStorageApply:
-    case MessageType::kStorageApplyReply:
-    case MessageType::kForgetLeader:
-      return true;
-    case MessageType::kPropose:
-    case MessageType::kAppend:
-    case MessageType::kAppendReply:
-    case MessageType::kVote:
-    case MessageType::kVoteReply:
-    case MessageType::kSnapshot:
-    case MessageType::kHeartbeat:
-    case MessageType::kHeartbeatReply:
-    case MessageType::kTransferLeader:
-    case MessageType::kTimeoutNow:
-    case MessageType::kReadIndex:
-    case MessageType::kReadIndexReply:
-    case MessageType::kPreVote:
-    case MessageType::kPreVoteReply:
-      return false;
-  }
-  return true;
-}
-
-std::string_view core_name(MessageType type) {
-  switch (type) {
-    case MessageType::kHup:
-      return "MsgHup";
-    case MessageType::kBeat:
-      return "MsgBeat";
-    case MessageType::kPropose:
-      return "MsgProp";
-    case MessageType::kAppend:
-      return "MsgApp";
-    case MessageType::kAppendReply:
-      return "MsgAppResp";
-    case MessageType::kVote:
-      return "MsgVote";
-    case MessageType::kVoteReply:
-      return "MsgVoteResp";
-    case MessageType::kSnapshot:
-      return "MsgSnap";
-    case MessageType::kHeartbeat:
-      return "MsgHeartbeat";
-    case MessageType::kHeartbeatReply:
-      return "MsgHeartbeatResp";
-    case MessageType::kUnreachable:
-      return "MsgUnreachable";
-    case MessageType::kSnapshotStatus:
-      return "MsgSnapStatus";
-    case MessageType::kCheckQuorum:
-      return "MsgCheckQuorum";
-    case MessageType::kTransferLeader:
-      return "MsgTransferLeader";
-    case MessageType::kTimeoutNow:
-      return "MsgTimeoutNow";
-    case MessageType::kReadIndex:
-      return "MsgReadIndex";
-    case MessageType::kReadIndexReply:
-      return "MsgReadIndexResp";
-    case MessageType::kPreVote:
-      return "MsgPreVote";
-    case MessageType::kPreVoteReply:
-      return "MsgPreVoteResp";
-    case MessageType::kStorageAppend:
-      return "MsgStorageAppend";
-    case MessageType::kStorageAppendReply:
-      return "MsgStorageAppendResp";
-    case MessageType::kStorageApply:
-      return "MsgStorageApply";
-    case MessageType::kStorageApplyReply:
-      return "MsgStorageApplyResp";
-    case MessageType::kForgetLeader:
-      return "MsgForgetLeader";
-  }
-  return "";
-}
-
-std::string_view scenario_name(MessageType type) {
-  switch (type) {
-    case MessageType::kPropose:
-      return "propose";
-    case MessageType::kAppend:
-      return "append";
-    case MessageType::kAppendReply:
-      return "append-reply";
-    case MessageType::kVote:
-      return "vote";
-    case MessageType::kVoteReply:
-      return "vote-reply";
-    case MessageType::kSnapshot:
-      return "snapshot";
-    case MessageType::kHeartbeat:
-      return "heartbeat";
-    case MessageType::kHeartbeatReply:
-      return "heartbeat-reply";
-    case MessageType::kTransferLeader:
-      return "transfer";
-    case MessageType::kTimeoutNow:
-      return "timeout-now";
-    case MessageType::kReadIndex:
-      return "read-index";
-    case MessageType::kReadIndexReply:
-      return "read-index-reply";
-    case MessageType::kPreVote:
-      return "pre-vote";
-    case MessageType::kPreVoteReply:
-      return "pre-vote-reply";
-    case MessageType::kHup:
-    case MessageType::kBeat:
-    case MessageType::kUnreachable:
-    case MessageType::kSnapshotStatus:
-    case MessageType::kCheckQuorum:
-    case MessageType::kStorageAppend:
-    case MessageType::kStorageAppendReply:
-    case MessageType::kStorageApply:
-    case MessageType::kStorageApplyReply:
-    case MessageType::kForgetLeader:
-      return "";
-  }
-  return "";
-}
+bool is_reply(MessageType type) { return row_of(type).is_reply; }
+bool is_local(MessageType type) { return row_of(type).scenario_name.empty(); }
+std::string_view core_name(MessageType type) { return row_of(type).core_name; }
+std::string_view scenario_name(MessageType type) { return row_of(type).scenario_name; }
 
 std::uint64_t encoded_size(const Entry& entry) {
   return (entry.type == EntryType::kNormal ? 0 : 2) + number_field(entry.term.value) +

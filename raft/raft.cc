@@ -97,28 +97,9 @@ bool Raft::waits_for_sync(MessageType type) const {
       // The leader's lease depends on this reply, so the term must be durable first. A node that
       // restarts in an older term would not know about the lease.
       return owes_lease() && term_ != durable_term_;
-    case MessageType::kAppend:
-    case MessageType::kHeartbeat:
-    case MessageType::kSnapshot:
-    case MessageType::kTimeoutNow:
-    case MessageType::kReadIndex:
-    case MessageType::kReadIndexReply:
-    case MessageType::kPropose:
-    case MessageType::kTransferLeader:
-    case MessageType::kForgetLeader:
-    // Local messages.
-    case MessageType::kHup:
-    case MessageType::kBeat:
-    case MessageType::kUnreachable:
-    case MessageType::kSnapshotStatus:
-    case MessageType::kCheckQuorum:
-    case MessageType::kStorageAppend:
-    case MessageType::kStorageAppendReply:
-    case MessageType::kStorageApply:
-    case MessageType::kStorageApplyReply:
+    default:
       return false;
   }
-  return false;
 }
 
 std::vector<Message>& Raft::outbox_of(MessageType type, NodeId to) {
@@ -384,15 +365,7 @@ Status Raft::step_in_role(const Message& message) {
       return ok();
     case MessageType::kForgetLeader:
       return forget_leader();
-    case MessageType::kHup:
-    case MessageType::kBeat:
-    case MessageType::kUnreachable:
-    case MessageType::kSnapshotStatus:
-    case MessageType::kCheckQuorum:
-    case MessageType::kStorageAppend:
-    case MessageType::kStorageAppendReply:
-    case MessageType::kStorageApply:
-    case MessageType::kStorageApplyReply:
+    default:  // a local type, or an unknown number
       break;
   }
   return Error{Code::kInvalidArgument, std::to_string(static_cast<unsigned>(message.type)) +

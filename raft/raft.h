@@ -145,7 +145,7 @@ class Raft {
   void refuse_append(const Message& message);
   void handle_snapshot(const Message& message);
   bool restore(const Message& message);
-  void cut_behind(Index vouched);  // only mistakes call this
+  void truncate_after(Index kept);
   void commit_from_leader(Index commit, NodeId leader);
 
   // --- raft_leader.cc

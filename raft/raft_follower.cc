@@ -53,7 +53,7 @@ void Raft::handle_append(const Message& message) {
   // Mistake: on a conflict, drop all entries after the commit index, even those that match.
   if (wrong(Mistake::kRollbackToCommit) && next != message.entries.end() &&
       (*next)->index <= log_.last_index() && (*next)->index > log_.committed()) {
-    cut_behind(log_.committed());
+    truncate_after(log_.committed());
     if (!log_.matches(message.index, message.log_term)) return refuse_append(message);
     next = message.entries.begin();
   }
@@ -90,7 +90,7 @@ void Raft::handle_append(const Message& message) {
     }
   } else if (wrong(Mistake::kAppendAlwaysTruncates)) {
     // Mistake: drop the entries after the message's last one, although they do not conflict.
-    cut_behind({message.index.value + message.entries.size()});
+    truncate_after({message.index.value + message.entries.size()});
     if (halted_ != nullptr) return;
   }
   // The logs are known to match only up to the message's last entry. So commit no further than that
@@ -105,9 +105,9 @@ void Raft::handle_append(const Message& message) {
   post(MessageType::kAppendReply, message.from).index = vouched;
 }
 
-// Removes all entries after `vouched`, whether they conflict or not. Only mistakes call this.
-void Raft::cut_behind(Index vouched) {
-  const Index first = next_index(vouched);
+// Removes all entries after `kept`, whether they conflict or not. Only mistakes call this.
+void Raft::truncate_after(Index kept) {
+  const Index first = next_index(kept);
   if (first > log_.last_index()) return;
   if (first <= log_.committed()) {
     return halt("it was about to cut entries that are committed here");
