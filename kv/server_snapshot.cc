@@ -55,11 +55,9 @@ void Server::start_transfers(std::vector<raft::Message>& messages) {
       return view_of(past_);
     });
   }
-  messages.erase(std::remove_if(messages.begin(), messages.end(),
-                                [](const raft::Message& message) {
-                                  return message.type == raft::MessageType::kSnapshot;
-                                }),
-                 messages.end());
+  std::erase_if(messages, [](const raft::Message& message) {
+    return message.type == raft::MessageType::kSnapshot;
+  });
   if (!sender_.idle()) pump_transfers();
 }
 
@@ -130,14 +128,12 @@ void Server::receive(const SnapshotChunk& chunk) {
 
 void Server::step_snapshot(raft::NodeId from, raft::Term term, const raft::SnapshotPtr& snapshot,
                            const raft::Context& said) {
-  raft::Message message;
-  message.type = raft::MessageType::kSnapshot;
-  message.from = from;
-  message.to = node_->id();
-  message.term = term;
-  message.snapshot = snapshot;
-  message.context = said;
-  (void)node_->step(message);
+  (void)node_->step({.type = raft::MessageType::kSnapshot,
+                     .to = node_->id(),
+                     .from = from,
+                     .term = term,
+                     .snapshot = snapshot,
+                     .context = said});
 }
 
 // What is committed and held: a damaged log lacks some of it, and is not to be taken for one that
@@ -258,10 +254,8 @@ Status Server::take_over_installed(const SnapshotWrite& write) {
   machine_ = StateMachine(std::move(rows), std::move(sessions));
   applied_ = write.index;
   // What is part of the snapshot is applied with it, and was already answered for.
-  to_apply_.erase(
-      std::remove_if(to_apply_.begin(), to_apply_.end(),
-                     [&](const raft::EntryPtr& entry) { return entry->index <= write.index; }),
-      to_apply_.end());
+  std::erase_if(to_apply_,
+                [&](const raft::EntryPtr& entry) { return entry->index <= write.index; });
   if (unwritten_apply_) {
     answers_.insert(answers_.end(), unwritten_apply_->answers.begin(),
                     unwritten_apply_->answers.end());

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "kv/command.h"
+#include "storage/node_database.h"
 #include "storage/node_store.h"
 #include "storage/schema.h"
 #include "storage/sim_vfs.h"
@@ -43,19 +44,12 @@ class HeapLimit {
 
 Error refused(std::string message) { return {Code::kCorruption, std::move(message)}; }
 
-std::string shown(std::string_view name) {
-  constexpr std::size_t kShown = 40;
-  std::string out = "\"";
-  for (const char c : name.substr(0, kShown)) out += (c >= ' ' && c < 127) ? c : '?';
-  return out + (name.size() > kShown ? "…\"" : "\"");
-}
-
 // As the sentence goes on behind the name of a file.
 std::string plain(std::string_view message) {
   constexpr std::string_view kOurs = "node database, ";
   constexpr std::string_view kTheirs = "sqlite: ";
-  if (message.substr(0, kOurs.size()) == kOurs) message.remove_prefix(kOurs.size());
-  if (message.substr(0, kTheirs.size()) != kTheirs) return std::string(message);
+  if (message.starts_with(kOurs)) message.remove_prefix(kOurs.size());
+  if (!message.starts_with(kTheirs)) return std::string(message);
   return "is damaged: " + std::string(message.substr(kTheirs.size()));
 }
 
@@ -103,18 +97,18 @@ Status check_schema(Connection& connection) {
     const std::string name = row ? objects.bytes(0) : "";
     // Both lists are in the order of names.
     if (!row || name > table.name) {
-      return refused("lacks the table " + shown(table.name) + " of a node database");
+      return refused("lacks the table " + shown_key(table.name) + " of a node database");
     }
     if (name != table.name) {
-      return refused("holds " + shown(name) + ", which does not belong into a node database");
+      return refused("holds " + shown_key(name) + ", which does not belong into a node database");
     }
     if (objects.bytes(1) != "table" || objects.bytes(2) != name || objects.bytes(3) != table.sql) {
-      return refused("has a table " + shown(name) + " with other columns than a node database");
+      return refused("has a table " + shown_key(name) + " with other columns than a node database");
     }
   }
   RAFT_TRY_ASSIGN(const bool more, objects.step());
   if (more) {
-    return refused("holds " + shown(objects.bytes(0)) +
+    return refused("holds " + shown_key(objects.bytes(0)) +
                    ", which does not belong into a node database");
   }
   return ok();

@@ -111,9 +111,7 @@ Result<bool> FrozenState::read_row(Database& database, std::string& out) {
   const std::uint64_t stored = next.number(2);
   next.reset();
   // What rotted here must not spread.
-  if (checked_ && stored != checksum(key, row)) {
-    return corrupt("kv", "row " + shown_key(key) + " does not match its checksum");
-  }
+  if (checked_ && stored != checksum(key, row)) return bad_checksum("kv", shown_key(key));
   at_.sum += stored;
   kv::append_row(out, key, row);
   at_.key = std::move(key);
@@ -130,7 +128,7 @@ Result<bool> FrozenState::read_session(Database& database, std::string& out) {
   const std::uint64_t stored = next.number(3);
   next.reset();
   if (checked_ && stored != checksum(client, session)) {
-    return corrupt("sessions", "row " + std::to_string(client) + " does not match its checksum");
+    return bad_checksum("sessions", std::to_string(client));
   }
   at_.sum += stored;
   kv::append_session(out, client, session);
@@ -150,11 +148,7 @@ Result<bool> FrozenState::read(std::string& out, std::uint64_t max_bytes) {
     }
     RAFT_TRY_ASSIGN(const bool session, read_session(*database, out));
     if (session) continue;
-    if (checked_ && at_.sum != meta_.content_sum) {
-      return corrupt("kv",
-                     "rows of kv or sessions were lost: their checksums do not add up to "
-                     "what meta says");
-    }
+    if (checked_ && at_.sum != meta_.content_sum) return rows_lost("kv");
     return false;
   }
   return true;

@@ -30,6 +30,16 @@ inline Error with_context(std::string_view where, const Error& error) {
   return {error.code, "node database, " + std::string(where) + ": " + error.message};
 }
 
+// `row` is the row's key, as the message shows it.
+inline Error bad_checksum(std::string_view table, const std::string& row) {
+  return corrupt(table, "row " + row + " does not match its checksum");
+}
+
+inline Error rows_lost(std::string_view table) {
+  return corrupt(
+      table, "rows of kv or sessions were lost: their checksums do not add up to what meta says");
+}
+
 // The connection first: statements must go before it.
 struct NodeStore::Database {
   Connection connection;

@@ -62,9 +62,7 @@ Result<kv::Rows> read_rows(Connection& connection, std::uint64_t& sum) {
     std::string key = rows.bytes(0);
     kv::Row row{rows.bytes(3), {rows.number(1)}};
     const std::uint32_t expected = checksum(key, row);
-    if (rows.number(2) != expected) {
-      return corrupt("kv", "row " + shown_key(key) + " does not match its checksum");
-    }
+    if (rows.number(2) != expected) return bad_checksum("kv", shown_key(key));
     sum += expected;
     if (!result.emplace(key, std::move(row)).second) {
       return corrupt("kv", "row " + shown_key(key) + " is there twice");
@@ -83,9 +81,7 @@ Result<kv::Sessions> read_sessions(Connection& connection, std::uint64_t& sum) {
     const std::uint64_t client = rows.number(0);
     kv::Session session{rows.number(1), rows.bytes(4), {rows.number(2)}};
     const std::uint32_t expected = checksum(client, session);
-    if (rows.number(3) != expected) {
-      return corrupt("sessions", "row " + std::to_string(client) + " does not match its checksum");
-    }
+    if (rows.number(3) != expected) return bad_checksum("sessions", std::to_string(client));
     sum += expected;
     if (!result.emplace(client, std::move(session)).second) {
       return corrupt("sessions", "row " + std::to_string(client) + " is there twice");
@@ -103,11 +99,7 @@ Result<Rows> checked_rows(const char* table, const StoredMeta& meta, Result<Rows
     return rows;
   }
   if (!other_sum) return with_context("tables kv and sessions", other_sum.error());
-  if (sum + *other_sum != meta.content_sum) {
-    return corrupt(table,
-                   "rows of kv or sessions were lost: their checksums do not add up to "
-                   "what meta says");
-  }
+  if (sum + *other_sum != meta.content_sum) return rows_lost(table);
   return rows;
 }
 

@@ -79,8 +79,7 @@ Status NodeStore::read_chunks(Database& database, const kv::SnapshotId& id, bool
       if (!found) return corrupt("snapshot_chunks", "row " + std::to_string(number) + " is gone");
       const kv::SnapshotId its{{chunk.number(0)}, {chunk.number(1)}, chunk.number(2)};
       if (its != id || chunk.number(3) != checksum(id, number, chunk.view(4))) {
-        return corrupt("snapshot_chunks",
-                       "row " + std::to_string(number) + " does not match its checksum");
+        return bad_checksum("snapshot_chunks", std::to_string(number));
       }
       return take(chunk.view(4));
     };

@@ -3,12 +3,11 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <filesystem>
-#include <vector>
 
 #include "os/range_locks.h"
+#include "raft/quorum.h"
 #include "storage/database_check.h"
 #include "storage/node_store.h"
 #include "storage/schema.h"
@@ -114,11 +113,7 @@ std::optional<raft::ConfState> members_in(const std::string& folder, std::uint64
     }
   }
   if (!found) return found;
-  std::vector<raft::NodeId>& voters = found->voters;
-  voters.insert(voters.end(), found->outgoing.begin(), found->outgoing.end());
-  std::sort(voters.begin(), voters.end());
-  voters.erase(std::unique(voters.begin(), voters.end()), voters.end());
-  return raft::ConfState{std::move(voters), {}, std::move(found->learners), {}, false};
+  return raft::ConfState{raft::voter_ids(*found), {}, found->learners, {}, false};
 }
 
 }  // namespace storage

@@ -28,6 +28,12 @@ struct VfsFile : sqlite3_file {
 VfsFile& as_file(sqlite3_file* file) { return *static_cast<VfsFile*>(file); }
 bool served(const VfsFile& file) { return file.disk != nullptr && file.disk == current_disk; }
 
+// Returns SQLite's code for the status. `io_error` is its code for a failure of this kind of call.
+int sqlite_code(DiskStatus status, int io_error) {
+  if (status == DiskStatus::kFull) return SQLITE_FULL;
+  return status == DiskStatus::kOk ? SQLITE_OK : io_error;
+}
+
 int close_file(sqlite3_file* base) {
   as_file(base).~VfsFile();
   return SQLITE_OK;
@@ -57,15 +63,8 @@ int write_file(sqlite3_file* base, const void* bytes, int length, sqlite3_int64 
     return SQLITE_OK;
   }
   if (!served(file)) return SQLITE_IOERR_WRITE;
-  switch (file.disk->write(file.handle, static_cast<std::uint64_t>(offset), view)) {
-    case DiskStatus::kOk:
-      return SQLITE_OK;
-    case DiskStatus::kFull:
-      return SQLITE_FULL;
-    case DiskStatus::kError:
-      break;
-  }
-  return SQLITE_IOERR_WRITE;
+  return sqlite_code(file.disk->write(file.handle, static_cast<std::uint64_t>(offset), view),
+                     SQLITE_IOERR_WRITE);
 }
 
 int truncate_file(sqlite3_file* base, sqlite3_int64 size) {
@@ -75,22 +74,15 @@ int truncate_file(sqlite3_file* base, sqlite3_int64 size) {
     return SQLITE_OK;
   }
   if (!served(file)) return SQLITE_IOERR_TRUNCATE;
-  switch (file.disk->truncate(file.handle, static_cast<std::uint64_t>(size))) {
-    case DiskStatus::kOk:
-      return SQLITE_OK;
-    case DiskStatus::kFull:
-      return SQLITE_FULL;
-    case DiskStatus::kError:
-      break;
-  }
-  return SQLITE_IOERR_TRUNCATE;
+  return sqlite_code(file.disk->truncate(file.handle, static_cast<std::uint64_t>(size)),
+                     SQLITE_IOERR_TRUNCATE);
 }
 
 int sync_file(sqlite3_file* base, int /*flags*/) {
   VfsFile& file = as_file(base);
   if (file.temporary != nullptr) return SQLITE_OK;
   if (!served(file)) return SQLITE_IOERR_FSYNC;
-  return file.disk->sync(file.handle) == DiskStatus::kOk ? SQLITE_OK : SQLITE_IOERR_FSYNC;
+  return sqlite_code(file.disk->sync(file.handle), SQLITE_IOERR_FSYNC);
 }
 
 int size_of_file(sqlite3_file* base, sqlite3_int64* out) {
@@ -170,8 +162,7 @@ int open_file(sqlite3_vfs* /*vfs*/, const char* name, sqlite3_file* base, int fl
 int delete_file(sqlite3_vfs* /*vfs*/, const char* name, int sync_directory) {
   if (current_disk == nullptr) return SQLITE_IOERR_DELETE;
   if (!current_disk->exists(name)) return SQLITE_IOERR_DELETE_NOENT;
-  const DiskStatus status = current_disk->remove(name, sync_directory != 0);
-  return status == DiskStatus::kOk ? SQLITE_OK : SQLITE_IOERR_DELETE;
+  return sqlite_code(current_disk->remove(name, sync_directory != 0), SQLITE_IOERR_DELETE);
 }
 
 int access_file(sqlite3_vfs* /*vfs*/, const char* name, int /*flags*/, int* out) {
