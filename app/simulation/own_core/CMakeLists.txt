@@ -8,7 +8,6 @@ raftarium_library(own
   base64.cc
   compare_with.cc
   core.cc
-  names.cc
   ${process}
   program.cc
   reference.cc

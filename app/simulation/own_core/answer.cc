@@ -2,15 +2,52 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "app/simulation/own_core/base64.h"
-#include "app/simulation/own_core/names.h"
 #include "app/support/characters/unicode.h"
 
 namespace own {
 namespace {
 
 using nlohmann::json;
+using raft::MessageType;
+
+// TinyKV's names of message types, where they differ from etcd's.
+constexpr std::pair<std::string_view, MessageType> kTinyKvNames[] = {
+    {"MsgPropose", MessageType::kPropose},
+    {"MsgAppend", MessageType::kAppend},
+    {"MsgAppendResponse", MessageType::kAppendReply},
+    {"MsgRequestVote", MessageType::kVote},
+    {"MsgRequestVoteResponse", MessageType::kVoteReply},
+    {"MsgSnapshot", MessageType::kSnapshot},
+    {"MsgHeartbeatResponse", MessageType::kHeartbeatReply},
+};
+
+// Returns nullopt if the type is unknown or is never sent between nodes.
+std::optional<MessageType> type_by_number(std::uint64_t number, Numbers numbers) {
+  if (numbers == Numbers::kTinyKv) {
+    // TinyKV and etcd use the same numbers up to the heartbeat reply.
+    if (number == 11) return MessageType::kTransferLeader;
+    if (number == 12) return MessageType::kTimeoutNow;
+    if (number > 9) return std::nullopt;
+  }
+  if (number > static_cast<std::uint64_t>(MessageType::kForgetLeader)) return std::nullopt;
+  const auto type = static_cast<MessageType>(number);
+  return raft::is_local(type) ? std::nullopt : std::optional(type);
+}
+
+// The same for a name of TinyKV or etcd.
+std::optional<MessageType> type_by_name(std::string_view name) {
+  for (const auto& [known, type] : kTinyKvNames) {
+    if (known == name) return type;
+  }
+  for (std::uint64_t i = 0; i <= static_cast<std::uint64_t>(MessageType::kForgetLeader); ++i) {
+    const auto type = static_cast<MessageType>(i);
+    if (!raft::is_local(type) && raft::core_name(type) == name) return type;
+  }
+  return std::nullopt;
+}
 
 const json& nothing() {
   static const json kNothing;
@@ -115,7 +152,10 @@ class Reader {
     return entry;
   }
 
-  raft::SnapshotPtr read_snapshot(const json& from) {
+  // Returns null if the message or Ready has no snapshot.
+  raft::SnapshotPtr snapshot_in(const json& parent) {
+    const json& from = object_in(parent, "snapshot");
+    if (from.is_null()) return nullptr;
     const json& metadata = object_in(from, "metadata");
     auto snapshot = std::make_shared<raft::Snapshot>();
     snapshot->index = {number_in(metadata, "index")};
@@ -127,12 +167,8 @@ class Reader {
 
   raft::MessageType read_type(const json& from) {
     const json& type = part(from, "msg_type");
-    std::optional<raft::MessageType> known;
-    if (type.is_string()) {
-      known = message_type(type.get_ref<const std::string&>());
-    } else {
-      known = message_type(number_in(from, "msg_type"), numbers_);
-    }
+    const auto known = type.is_string() ? type_by_name(type.get_ref<const std::string&>())
+                                        : type_by_number(number_in(from, "msg_type"), numbers_);
     if (known) return *known;
     fail("sends a message of the type " + (type.is_null() ? "0" : type.dump()) +
          ", which nodes do not send to each other");
@@ -151,9 +187,7 @@ class Reader {
     message.reject = flag_in(from, "reject");
     each_in(from, "entries",
             [&](const json& entry) { message.entries.push_back(read_entry(entry)); });
-    if (const json& snapshot = object_in(from, "snapshot"); !snapshot.is_null()) {
-      message.snapshot = read_snapshot(snapshot);
-    }
+    message.snapshot = snapshot_in(from);
     message.context = from.dump();
     return message;
   }
@@ -166,9 +200,7 @@ class Reader {
     }
     each_in(from, "entries",
             [&](const json& entry) { ready.entries.push_back(read_entry(entry)); });
-    if (const json& snapshot = object_in(from, "snapshot"); !snapshot.is_null()) {
-      ready.snapshot = read_snapshot(snapshot);
-    }
+    ready.snapshot = snapshot_in(from);
     each_in(from, "committed_entries",
             [&](const json& entry) { ready.committed.push_back(read_entry(entry)); });
     each_in(from, "messages",
@@ -243,9 +275,7 @@ json written(const raft::Snapshot& snapshot) {
 // Puts the field `call` first, where readers find it easily.
 std::string call(std::string_view name, const json& fields) {
   const std::string rest = fields.dump();
-  std::string out = "{\"call\":\"" + std::string(name) + "\"";
-  if (rest.size() > 2) out += "," + rest.substr(1);
-  return rest.size() > 2 ? out : out + "}";
+  return "{\"call\":\"" + std::string(name) + (fields.empty() ? "\"" : "\",") + rest.substr(1);
 }
 
 }  // namespace

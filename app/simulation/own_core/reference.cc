@@ -97,19 +97,18 @@ DifferencePtr compare_log(const Expected& expected, const raft::Message& message
   found.reference =
       decided(expected, {raft::EventKind::kAppendRefused, raft::EventKind::kTruncated,
                          raft::EventKind::kAppended, raft::EventKind::kMessageIgnored});
+  if (expected.may_ignore && after.log->last_index() == expected.last) return nullptr;
   for (const raft::EntryPtr& entry : expected.entries) {
     if (!after.log->contains(entry->index)) break;
     const raft::Entry& held = *after.log->at(entry->index);
     if (held.term == entry->term && held.data == entry->data) continue;
-    if (expected.may_ignore && after.log->last_index() == expected.last) continue;
     found.kind = DifferenceKind::kLogHolds;
     found.index = entry->index;
     return difference(std::move(found));
   }
   const raft::Index last =
       expected.entries.empty() ? expected.last : expected.entries.back()->index;
-  const bool ignored = expected.may_ignore && after.log->last_index() == expected.last;
-  if (after.log->last_index() == last || ignored) return nullptr;
+  if (after.log->last_index() == last) return nullptr;
   found.kind = DifferenceKind::kLogEndsAt;
   found.index = after.log->last_index();
   found.other = last;
