@@ -7,6 +7,5 @@ raftarium_library(bench
   bench_seek.cc
   bench_sim.cc
   bench_storage.cc
-  cores.cc
 )
 target_link_libraries(bench PUBLIC session PRIVATE os raft_wire nlohmann_json::nlohmann_json)

@@ -42,12 +42,14 @@ Stopwatch::Stopwatch(const char* peer)
 
 double Stopwatch::emit(const Emit& emit, std::string_view name, std::uint64_t units) const {
   const double count = static_cast<double>(units);
-  const double cpu = static_cast<double>(cpu_now() - cpu_) / count;
+  const double cpu = this->cpu() / count;
   const double wall = this->wall() / count;
   emit(figure(name, "cpu_ns", cpu, peer_));
   emit(figure(name, "ns", wall, peer_));
   return cpu;
 }
+
+double Stopwatch::cpu() const { return static_cast<double>(cpu_now() - cpu_); }
 
 double Stopwatch::wall() const {
   const auto passed = std::chrono::steady_clock::now() - wall_;

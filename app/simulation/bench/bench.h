@@ -37,7 +37,9 @@ class Stopwatch {
   explicit Stopwatch(const char* peer = kPeer);
   // `units`: what was done meanwhile. Returns cpu_ns.
   double emit(const Emit& emit, std::string_view name, std::uint64_t units) const;
-  double wall() const;  // nanoseconds so far
+  // Nanoseconds so far.
+  double cpu() const;
+  double wall() const;
 
  private:
   const char* peer_;
@@ -52,5 +54,6 @@ Status run_own(const Emit& emit);
 Status run_seek(const Emit& emit);
 Status run_sim(const Emit& emit);
 Status run_storage(const Emit& emit);
+Status run_stored_cores(const Emit& emit);  // a part of run_storage()
 
 }  // namespace bench

@@ -2,7 +2,6 @@
 // takes to stand elsewhere in it, and what it costs to be able to.
 
 #include <algorithm>
-#include <ctime>
 #include <string>
 #include <vector>
 
@@ -20,14 +19,8 @@ constexpr std::uint64_t kKeys = 64;
 constexpr std::uint64_t kSeeks = 40;
 constexpr std::uint64_t kSteps = 200;
 
-// CPU time of this process so far. Seeks wait for nothing; on a shared machine the clock on the
-// wall would count what others do.
-double milliseconds() {
-  timespec now{};
-  clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &now);
-  return static_cast<double>(now.tv_sec) * 1e3 + static_cast<double>(now.tv_nsec) / 1e6;
-}
-
+// The times are milliseconds of CPU time. A seek waits for nothing, so wall time would only add
+// the load of other programs.
 void emit_times(const Emit& emit, std::string_view name, std::vector<double> times) {
   std::sort(times.begin(), times.end());
   emit(figure(name, "median_ms", times[times.size() / 2]));
@@ -59,9 +52,9 @@ Status measure(const Emit& emit, std::uint64_t ticks, const std::string& name) {
   std::vector<double> seeks;
   for (std::uint64_t i = 0; i < kSeeks; ++i) {
     const session::AtEvent target{rng.below(events)};
-    const double start = milliseconds();
+    const Stopwatch watch;
     RAFT_TRY(session.seek(target));
-    seeks.push_back(milliseconds() - start);
+    seeks.push_back(watch.cpu() / 1e6);
   }
   emit_times(emit, name + "/seek", std::move(seeks));
 
@@ -70,9 +63,9 @@ Status measure(const Emit& emit, std::uint64_t ticks, const std::string& name) {
   RAFT_TRY(session.seek(session::AtEvent{events / 2}));
   RAFT_TRY(session.back());
   for (std::uint64_t i = 0; i < kSteps; ++i) {
-    const double start = milliseconds();
+    const Stopwatch watch;
     RAFT_TRY(session.back());
-    steps.push_back(milliseconds() - start);
+    steps.push_back(watch.cpu() / 1e6);
   }
   emit_times(emit, name + "/step_back", std::move(steps));
 

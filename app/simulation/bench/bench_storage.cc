@@ -8,8 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "app/simulation/bench/cores.h"
+#include "app/simulation/bench/bench.h"
 #include "os/files.h"
+#include "storage/node_store.h"
 
 namespace bench {
 namespace {
@@ -17,7 +18,6 @@ namespace {
 constexpr std::uint64_t kTransactions = 5'000;
 constexpr std::uint64_t kOpens = 200;
 constexpr std::uint64_t kSyncs = 400;
-constexpr std::uint64_t kStoredEntries = 15'000;
 
 raft::ConfState members() { return {{{1}, {2}, {3}, {4}, {5}}, {}, {}, {}, false}; }
 
@@ -53,14 +53,6 @@ Status appends(const Emit& emit, std::uint64_t entries) {
   for (std::uint64_t i = 0; i < transactions; ++i) RAFT_TRY(database.append(entries));
   watch.emit(emit, "storage-append-16B-" + std::to_string(entries), transactions);
   return ok();
-}
-
-// Whole cores whose every Ready with something to store is one transaction of its node, with 64
-// commands outstanding.
-Status windows(const Emit& emit) {
-  const Variant variant{"raftarium-sql", true, false, true};
-  RAFT_TRY(measure(emit, variant, "3n-16B-window", 3, 16, kStoredEntries, window));
-  return measure(emit, variant, "5n-16B-window", 5, 16, kStoredEntries, window);
 }
 
 Status applies(const Emit& emit) {
@@ -179,7 +171,7 @@ Status files(const Emit& emit) {
 Status run_storage(const Emit& emit) {
   RAFT_TRY(appends(emit, 1));
   RAFT_TRY(appends(emit, 64));
-  RAFT_TRY(windows(emit));
+  RAFT_TRY(run_stored_cores(emit));
   RAFT_TRY(applies(emit));
   RAFT_TRY(opens(emit));
   RAFT_TRY(creates(emit));
