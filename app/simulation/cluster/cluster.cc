@@ -124,9 +124,7 @@ void Cluster::run_until(Instant at) {
 std::vector<ArmedTrap> Cluster::traps() const {
   std::vector<ArmedTrap> out;
   for (const auto& slot : state_->nodes) {
-    if (!slot->trap) continue;
-    const Trap& trap = *slot->trap;
-    out.push_back({Crash{slot->id, trap.lose, trap.at, trap.nth}, trap.deadline});
+    if (slot->trap) out.push_back(*slot->trap);
   }
   return out;
 }

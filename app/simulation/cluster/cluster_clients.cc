@@ -10,28 +10,6 @@ namespace {
 
 constexpr std::uint64_t kMaxTimeouts = 10;
 
-}  // namespace
-
-std::string_view error_name(kv::ErrorKind kind) {
-  switch (kind) {
-    case kv::ErrorKind::kNone:
-      return "";
-    case kv::ErrorKind::kNotLeader:
-      return "not-leader";
-    case kv::ErrorKind::kStaleCommand:
-      return "stale-command";
-    case kv::ErrorKind::kEpochNotMatch:
-      return "epoch-not-match";
-    case kv::ErrorKind::kStoreNotMatch:
-      return "store-not-match";
-    case kv::ErrorKind::kDropped:
-      return "dropped";
-  }
-  return "";
-}
-
-namespace {
-
 kv::Op op_of(Operation operation) {
   switch (operation) {
     case Operation::kPut:
@@ -69,19 +47,37 @@ kv::ReadWay way_of(ReadMode mode) {
 
 }  // namespace
 
+std::string_view error_name(kv::ErrorKind kind) {
+  switch (kind) {
+    case kv::ErrorKind::kNone:
+      return "";
+    case kv::ErrorKind::kNotLeader:
+      return "not-leader";
+    case kv::ErrorKind::kStaleCommand:
+      return "stale-command";
+    case kv::ErrorKind::kEpochNotMatch:
+      return "epoch-not-match";
+    case kv::ErrorKind::kStoreNotMatch:
+      return "store-not-match";
+    case kv::ErrorKind::kDropped:
+      return "dropped";
+  }
+  return "";
+}
+
 Status Cluster::State::check_read_mode(ReadMode mode) const {
   if (mode != ReadMode::kLease) return ok();
   for (const auto& slot : nodes) {
-    if (config.options[slot->id.value - 1].check_quorum) continue;
+    if (options_of(slot->id).check_quorum) continue;
     return Error{Code::kInvalidArgument,
-                 "read=lease needs a lease that the members keep: set check-quorum on first (n" +
-                     std::to_string(slot->id.value) + " has it off)"};
+                 "read=lease needs a lease that the members keep: set check-quorum on first (" +
+                     raft::node_name(slot->id) + " has it off)"};
   }
   return ok();
 }
 
 // Opens a request. Errors: the client is busy, or the request is invalid.
-Result<std::uint64_t> Cluster::State::call(const Request& request) {
+Status Cluster::State::call(const Request& request) {
   if (request.via != raft::kNoNode && !has_node(request.via)) {
     return Error{Code::kNotFound, "there is no node " + raft::node_name(request.via)};
   }
@@ -128,7 +124,7 @@ Result<std::uint64_t> Cluster::State::call(const Request& request) {
   fact.text = describe(request);
   cause = tell(std::move(fact));
   ask(client);
-  return record.id;
+  return ok();
 }
 
 std::string ending_text(const Ending& ending) {
@@ -236,7 +232,7 @@ void Cluster::State::send_answers(NodeSlot& slot) {
     flight.from = {slot.id, 0};
     flight.to = found->second.client;
     flight.bytes = 16;
-    flight.cause = slot.last_fact != 0 ? slot.last_fact : cause;
+    flight.cause = cause_at(slot);
     flight.traffic = std::move(traffic);
     slot.open_tries.erase({found->second.request, found->second.attempt});
     slot.tickets.erase(found);
@@ -268,13 +264,13 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
   const bool header_wrong = answer.error == kv::ErrorKind::kEpochNotMatch ||
                             answer.error == kv::ErrorKind::kStoreNotMatch ||
                             (answer.error == kv::ErrorKind::kStaleCommand && record.request.term);
-  if (record.request.via != raft::kNoNode || header_wrong) record.answered = message.from.node;
-  // An earlier attempt that timed out may have taken effect. Model 5 reports the request as
-  // refused.
-  if (header_wrong && open.timeouts > 0 && config.rules >= 6) {
-    return finish(client, Outcome::kUnknown);
-  }
   if (record.request.via != raft::kNoNode || header_wrong) {
+    record.answered = message.from.node;
+    // An earlier attempt that timed out may have taken effect. Model 5 reports the request as
+    // refused.
+    if (header_wrong && open.timeouts > 0 && config.rules >= 6) {
+      return finish(client, Outcome::kUnknown);
+    }
     if (answer.error == kv::ErrorKind::kDropped) return finish(client, Outcome::kDropped);
     return finish(client, Outcome::kRefused, answer.error);
   }

@@ -1,6 +1,5 @@
 // What each command does. Everything is checked before anything changes.
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
@@ -11,41 +10,20 @@ namespace {
 
 Error impossible(std::string message) { return {Code::kNotFound, std::move(message)}; }
 
-// Options that the protocol for the user's program does not support.
-bool is_of_built_in_core(std::string_view key) {
-  constexpr std::array<std::string_view, 13> kKeys{"pre-vote",
-                                                   "check-quorum",
-                                                   "read-mode",
-                                                   "max-size-per-msg",
-                                                   "max-inflight",
-                                                   "max-inflight-bytes",
-                                                   "max-uncommitted-size",
-                                                   "max-committed-size",
-                                                   "fast-backtracking",
-                                                   "proposal-forwarding",
-                                                   "step-down-on-removal",
-                                                   "conf-change-validation",
-                                                   "answer-old-terms"};
-  return std::find(kKeys.begin(), kKeys.end(), key) != kKeys.end();
-}
-
 // Has one handler for each type of command.
 class Executor {
  public:
   explicit Executor(Cluster::State& state) : state_(state) {}
 
   Status operator()(const Request& command) {
-    if (asks_for_read_index(command)) return has_no_call(*state_.nodes.front());
+    if (asks_for_read_index(command)) return has_no_call(raft::kNoNode);
     if (command.operation == Operation::kReadIndex) RAFT_TRY(check_runs(command.via));
-    auto called = state_.call(command);
-    if (!called) return called.error();
-    return ok();
+    return state_.call(command);
   }
 
   Status operator()(const Campaign& command) {
     RAFT_TRY(check_runs(command.node));
-    NodeSlot& slot = state_.node(command.node);
-    slot.last_fact = 0;
+    NodeSlot& slot = acting(command.node);
     // If Raft refuses to campaign, the core reports that as a fact. Only model 5 treats it as an
     // error, which ends the run and cannot be recorded.
     const Status done = slot.server->raft().campaign();
@@ -57,8 +35,7 @@ class Executor {
   Status operator()(const Transfer& command) {
     RAFT_TRY(check_exists(command.node));
     RAFT_TRY_ASSIGN(const NodeId leader, leader_that_runs());
-    NodeSlot& slot = state_.node(leader);
-    slot.last_fact = 0;
+    NodeSlot& slot = acting(leader);
     // A transfer to the leader itself, or one that is already running, changes nothing. Report it
     // in a note.
     const NodeId before = slot.server->raft().status().transferee;
@@ -74,9 +51,8 @@ class Executor {
 
   Status operator()(const ForgetLeader& command) {
     RAFT_TRY(check_runs(command.node));
-    NodeSlot& slot = state_.node(command.node);
-    slot.last_fact = 0;
-    if (state_.config.program) return has_no_call(slot);
+    NodeSlot& slot = acting(command.node);
+    if (state_.config.program) return has_no_call(command.node);
     if (!slot.server->raft().forget_leader()) note(slot, {.kind = kv::NoteKind::kForgetsNobody});
     state_.drain(slot);
     return ok();
@@ -95,8 +71,7 @@ class Executor {
       if (!state_.has_node(single.node)) RAFT_TRY(state_.boot(state_.add_node(single.node)));
     }
     state_.cause = 0;
-    NodeSlot& slot = state_.node(leader);
-    slot.last_fact = 0;
+    NodeSlot& slot = acting(leader);
     RAFT_TRY_ASSIGN(const kv::ErrorKind refused,
                     slot.server->change(command.change, command.first_version));
     return done_or_refused(slot, refused, kv::NoteKind::kDoesNotChange);
@@ -104,8 +79,7 @@ class Executor {
 
   Status operator()(const Compact& command) {
     RAFT_TRY(check_runs(command.node));
-    NodeSlot& slot = state_.node(command.node);
-    slot.last_fact = 0;
+    NodeSlot& slot = acting(command.node);
     RAFT_TRY_ASSIGN(const kv::ErrorKind refused, slot.server->compact({command.to}));
     return done_or_refused(slot, refused, kv::NoteKind::kDoesNotCompact);
   }
@@ -158,11 +132,8 @@ class Executor {
       if (item.message == 0) {
         state_.log_durable(slot, item.write);
         state_.drain(slot);
-      } else if (const auto found = state_.messages.find(item.message);
-                 found != state_.messages.end()) {
-        InFlight message = std::move(found->second);
-        state_.messages.erase(found);
-        state_.hand_over(std::move(message));
+      } else if (state_.messages.contains(item.message)) {
+        state_.hand_over(state_.take(item.message));
       }
     }
     return ok();
@@ -184,7 +155,7 @@ class Executor {
   Status operator()(const SetTimer& command) {
     RAFT_TRY(check_runs(command.node));
     NodeSlot& slot = state_.node(command.node);
-    if (!slot.server->raft().set_timer(command.ticks)) return has_no_call(slot);
+    if (!slot.server->raft().set_timer(command.ticks)) return has_no_call(command.node);
     return ok();
   }
 
@@ -362,16 +333,14 @@ class Executor {
   Status operator()(const Workload& command) {
     const ReadMode read = command.options.read;
     const bool by_index = read == ReadMode::kIndex || read == ReadMode::kLease;
-    if (state_.config.program && by_index) return has_no_call(*state_.nodes.front());
+    if (state_.config.program && by_index) return has_no_call(raft::kNoNode);
     return state_.set_workload(command);
   }
 
   Status operator()(const SetMistake& command) {
     const bool all = command.node == raft::kNoNode;
     if (!all) RAFT_TRY(check_exists(command.node));
-    if (state_.config.program) {
-      return has_no_call(all ? *state_.nodes.front() : state_.node(command.node));
-    }
+    if (state_.config.program) return has_no_call(command.node);
     if (all) state_.mistakes.set(command.mistake, command.on);
     for (auto& slot : state_.nodes) {
       if (all || slot->id == command.node) slot->mistakes.set(command.mistake, command.on);
@@ -384,23 +353,26 @@ class Executor {
     if (command.node != raft::kNoNode) RAFT_TRY(check_exists(command.node));
     const std::uint64_t last = state_.nodes.back()->id.value;
     const bool wire = state_.config.wire;
-    if (state_.config.program && is_of_built_in_core(command.key)) {
-      return has_no_call(command.node == raft::kNoNode ? *state_.nodes.front()
-                                                       : state_.node(command.node));
-    }
+    if (state_.config.program && is_core_option(command.key)) return has_no_call(command.node);
     RAFT_TRY(set_option(state_.config, command.node, command.key, command.value, last));
     if (state_.config.wire != wire) {
       for (auto& [id, message] : state_.messages) state_.put_on_wire(message);
     }
     for (auto& slot : state_.nodes) {
-      const NodeOptions& options = state_.config.options[slot->id.value - 1];
-      slot->disk.set_power_safe_overwrite(options.power_safe_overwrite);
+      slot->disk.set_power_safe_overwrite(state_.options_of(slot->id).power_safe_overwrite);
     }
     reconfigure();
     return ok();
   }
 
  private:
+  // Returns the node whose core the command calls. Its earlier facts are not causes of this call.
+  NodeSlot& acting(NodeId id) {
+    NodeSlot& slot = state_.node(id);
+    slot.last_fact = 0;
+    return slot;
+  }
+
   // Passes changed options and mistakes to the running nodes.
   void reconfigure() {
     for (auto& slot : state_.nodes) {
@@ -415,7 +387,9 @@ class Executor {
   }
 
   // Reports that the protocol for the user's program has no call for this command. Nothing changes.
-  Status has_no_call(const NodeSlot& slot) {
+  // If the command names no node, the first node reports it.
+  Status has_no_call(NodeId id) {
+    const NodeSlot& slot = id == raft::kNoNode ? *state_.nodes.front() : state_.node(id);
     note(slot, {.kind = kv::NoteKind::kHasNoCall});
     return ok();
   }
@@ -526,13 +500,9 @@ class Executor {
     if (found.unwritten_round == 0) return id;
     const std::string which = "message m" + std::to_string(id);
     const NodeSlot& sender = std::as_const(state_).node(found.from.node);
-    if (sender.paused) {
+    if (sender.paused || sender.server->disk_is_full()) {
       return impossible(which + " waits for the disk of " + raft::node_name(sender.id) +
-                        ", which is paused");
-    }
-    if (sender.server->disk_is_full()) {
-      return impossible(which + " waits for the disk of " + raft::node_name(sender.id) +
-                        ", which is full");
+                        ", which is " + (sender.paused ? "paused" : "full"));
     }
     if (state_.link_or_default(found.from, found.to).cut) {
       return impossible(which + " has not left, and its link is cut");
@@ -562,14 +532,10 @@ class Executor {
   }
 
   InFlight take(std::uint64_t id) {
-    const auto found = state_.messages.find(id);
-    InFlight message = std::move(found->second);
-    state_.messages.erase(found);
+    InFlight message = state_.take(id);
     if (message.waiting) {
-      auto& waiting = state_.node(message.to.node).waiting;
-      waiting.erase(std::remove_if(waiting.begin(), waiting.end(),
-                                   [&](const Waiting& item) { return item.message == id; }),
-                    waiting.end());
+      std::erase_if(state_.node(message.to.node).waiting,
+                    [id](const Waiting& item) { return item.message == id; });
     }
     return message;
   }

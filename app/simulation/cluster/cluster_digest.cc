@@ -1,15 +1,10 @@
 // The digest of a cluster. Each part of the state is digested separately, so that a difference can
 // be named. Logs and requests are summed incrementally, so the cost does not grow with the run.
-#define XXH_INLINE_ALL
-#include "app/simulation/cluster/digest.h"
-
-#include <xxhash.h>
-
 #include <algorithm>
 #include <array>
-#include <cstring>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "app/simulation/cluster/digest.h"
 #include "raft/node_name.h"
 
 namespace sim {
@@ -92,35 +87,22 @@ void add(DigestBuilder& out, const kv::Rows& rows) {
   }
 }
 
-// Digests one entry. Most entries fit in the buffer and need no streaming hash.
-DigestSum digest_of(const raft::Entry& entry) {
-  std::array<char, 512> buffer;
-  const std::array<std::uint64_t, 4> head{entry.term.value, entry.index.value,
-                                          static_cast<std::uint64_t>(entry.type),
-                                          entry.data.size()};
-  std::size_t used = 0;
-  for (const std::uint64_t number : head) {
-    for (unsigned shift = 0; shift < 64; shift += 8) {
-      buffer[used++] = static_cast<char>(static_cast<unsigned char>(number >> shift));
-    }
-  }
-  if (entry.data.size() <= buffer.size() - used) {
-    std::memcpy(buffer.data() + used, entry.data.data(), entry.data.size());
-    const XXH128_hash_t hash = XXH3_128bits(buffer.data(), used + entry.data.size());
-    return {hash.high64, hash.low64};
-  }
+Digest digest_of(const raft::Entry& entry) {
+  constexpr std::size_t kShortData = 480;
   DigestBuilder out;
-  for (const std::uint64_t number : head) out.number(number);
+  out.number(entry.term.value);
+  out.number(entry.index.value);
+  out.number(static_cast<std::uint64_t>(entry.type));
+  // The digests in recordings count the size of longer data twice.
+  if (entry.data.size() > kShortData) out.number(entry.data.size());
   out.text(entry.data);
-  const Digest digest = out.finish();
-  return {digest.high, digest.low};
+  return out.finish();
 }
 
-DigestSum operator+(DigestSum a, DigestSum b) { return {a.high + b.high, a.low + b.low}; }
-DigestSum operator-(DigestSum a, DigestSum b) { return {a.high - b.high, a.low - b.low}; }
+Digest operator+(Digest a, Digest b) { return {a.high + b.high, a.low + b.low}; }
+Digest operator-(Digest a, Digest b) { return {a.high - b.high, a.low - b.low}; }
 
-Digest core_part(const NodeSlot& slot) {
-  DigestBuilder out;
+void core_part(DigestBuilder& out, const NodeSlot& slot) {
   if (slot.server) {
     const kv::Core& core = slot.server->raft();
     const raft::NodeStatus status = core.status();
@@ -149,11 +131,9 @@ Digest core_part(const NodeSlot& slot) {
     out.number(slot.content->applied.value);
     add(out, slot.content->config);
   }
-  return out.finish();
 }
 
-Digest log_part(const NodeSlot& slot) {
-  DigestBuilder out;
+void log_part(DigestBuilder& out, const NodeSlot& slot) {
   raft::Index first{1};
   raft::Index last;
   if (slot.server) {
@@ -165,24 +145,20 @@ Digest log_part(const NodeSlot& slot) {
   }
   out.number(first.value);
   out.number(last.value);
-  const DigestSum sum = slot.log_digest.sum(slot, first, last);
+  const Digest sum = slot.log_digest.sum(slot, first, last);
   out.number(sum.high);
   out.number(sum.low);
-  return out.finish();
 }
 
-Digest rows_part(const NodeSlot& slot) {
-  DigestBuilder out;
+void rows_part(DigestBuilder& out, const NodeSlot& slot) {
   if (slot.server) {
     add(out, slot.server->rows());
   } else if (slot.content) {
     add(out, slot.content->rows);
   }
-  return out.finish();
 }
 
-Digest sessions_part(const NodeSlot& slot) {
-  DigestBuilder out;
+void sessions_part(DigestBuilder& out, const NodeSlot& slot) {
   if (slot.server) {
     out.number(slot.server->sessions().size());
     for (const auto& [client, session] : slot.server->sessions()) {
@@ -193,13 +169,11 @@ Digest sessions_part(const NodeSlot& slot) {
   } else if (slot.content) {
     out.number(slot.content->sessions);
   }
-  return out.finish();
 }
 
 // Digests the outgoing and incoming snapshots.
-Digest snapshots_part(const NodeSlot& slot) {
-  DigestBuilder out;
-  if (!slot.server) return out.finish();
+void snapshots_part(DigestBuilder& out, const NodeSlot& slot) {
+  if (!slot.server) return;
   const kv::Server& server = *slot.server;
   out.number(server.snapshots().making() ? 1 : 0);
   for (const kv::TransferStatus& transfer : server.snapshots().transfers()) {
@@ -214,11 +188,9 @@ Digest snapshots_part(const NodeSlot& slot) {
     out.number(staged->id.index.value);
     out.number(staged->numbers.size());
   }
-  return out.finish();
 }
 
-Digest process_part(const NodeSlot& slot) {
-  DigestBuilder out;
+void process_part(DigestBuilder& out, const NodeSlot& slot) {
   out.number(slot.server ? 1 : 0);
   out.number(slot.paused ? 1 : 0);
   out.text(slot.halted);
@@ -230,11 +202,9 @@ Digest process_part(const NodeSlot& slot) {
   out.number(slot.tick_count);
   out.number(slot.waiting.size());
   for (const raft::Mistake mistake : slot.mistakes.list()) out.text(raft::mistake_name(mistake));
-  return out.finish();
 }
 
-Digest disk_part(const NodeSlot& slot) {
-  DigestBuilder out;
+void disk_part(DigestBuilder& out, const NodeSlot& slot) {
   out.number(slot.durable.value);
   out.number(slot.disk.pending_epochs());
   out.number(slot.syncs.size());
@@ -243,20 +213,16 @@ Digest disk_part(const NodeSlot& slot) {
     out.number(slot.server->store().compacted_rows());
   }
   for (const DiskFault& fault : disk_faults(slot.disk)) out.text(fault_text(fault));
-  out.number(slot.trap ? 1 + static_cast<std::uint64_t>(slot.trap->at) : 0);
-  return out.finish();
+  out.number(slot.trap ? 1 + static_cast<std::uint64_t>(slot.trap->crash.at) : 0);
 }
 
-Digest time_part(const Cluster::State& state) {
-  DigestBuilder out;
+void time_part(DigestBuilder& out, const Cluster::State& state) {
   out.number(state.config.seed);
   out.number(state.now.millis);
   out.number(state.events);
-  return out.finish();
 }
 
-Digest network_part(const Cluster::State& state) {
-  DigestBuilder out;
+void network_part(DigestBuilder& out, const Cluster::State& state) {
   out.number(state.sent_messages);
   out.number(state.network_rng.state());
   add(out, state.base_quality);
@@ -269,11 +235,9 @@ Digest network_part(const Cluster::State& state) {
     out.number(link.held ? 1 : 0);
     add(out, link.quality);
   }
-  return out.finish();
 }
 
-Digest messages_part(const Cluster::State& state) {
-  DigestBuilder out;
+void messages_part(DigestBuilder& out, const Cluster::State& state) {
   for (const auto& [id, message] : state.messages) {
     out.number(id);
     add(out, message.from);
@@ -303,11 +267,9 @@ Digest messages_part(const Cluster::State& state) {
       add(out, message.traffic->answer.output.rows);
     }
   }
-  return out.finish();
 }
 
-Digest clients_part(const Cluster::State& state) {
-  DigestBuilder out;
+void clients_part(DigestBuilder& out, const Cluster::State& state) {
   for (const auto& [id, client] : state.clients) {
     out.number(id);
     out.number(client.last_sequence);
@@ -317,42 +279,37 @@ Digest clients_part(const Cluster::State& state) {
     out.number(client.open ? client.open->timeouts : 0);
     out.number(client.rng ? client.rng->state() : 0);
   }
-  return out.finish();
 }
 
-Digest requests_part(const Cluster::State& state) {
-  DigestBuilder out;
+void requests_part(DigestBuilder& out, const Cluster::State& state) {
   out.number(state.requests.size());
   out.number(state.finished.high);
   out.number(state.finished.low);
-  return out.finish();
 }
 
-using ClusterPart = Digest (*)(const Cluster::State&);
-using NodePart = Digest (*)(const NodeSlot&);
-struct NamedClusterPart {
+// One part of the state of a cluster or a node.
+template <class Of>
+struct StatePart {
   std::string_view name;
-  ClusterPart digest;
-};
-struct NamedNodePart {
-  std::string_view name;
-  NodePart digest;
+  void (*add)(DigestBuilder& out, const Of& of);
 };
 
-constexpr std::array kClusterParts = {
-    NamedClusterPart{"time", time_part},         NamedClusterPart{"network", network_part},
-    NamedClusterPart{"messages", messages_part}, NamedClusterPart{"clients", clients_part},
-    NamedClusterPart{"requests", requests_part},
-};
-constexpr std::array kNodeParts = {
-    NamedNodePart{"process", process_part},
-    NamedNodePart{"core", core_part},
-    NamedNodePart{"log", log_part},
-    NamedNodePart{"rows", rows_part},
-    NamedNodePart{"sessions", sessions_part},
-    NamedNodePart{"disk", disk_part},
-    NamedNodePart{"snapshots", snapshots_part},
-};
+constexpr std::array<StatePart<Cluster::State>, 5> kClusterParts = {{
+    {"time", time_part},
+    {"network", network_part},
+    {"messages", messages_part},
+    {"clients", clients_part},
+    {"requests", requests_part},
+}};
+constexpr std::array<StatePart<NodeSlot>, 7> kNodeParts = {{
+    {"process", process_part},
+    {"core", core_part},
+    {"log", log_part},
+    {"rows", rows_part},
+    {"sessions", sessions_part},
+    {"disk", disk_part},
+    {"snapshots", snapshots_part},
+}};
 
 }  // namespace
 
@@ -369,7 +326,7 @@ void LogDigest::clear() {
   last_known_ = nullptr;
 }
 
-DigestSum LogDigest::sum(const LogView& log, raft::Index first, raft::Index last) {
+Digest LogDigest::sum(const LogView& log, raft::Index first, raft::Index last) {
   if (last < first) return {};
   const auto end = [this] { return base_.value + sums_.size(); };  // one past the cache
   // Start over if the last cached entry was replaced, or if all cached entries were compacted.
@@ -381,11 +338,11 @@ DigestSum LogDigest::sum(const LogView& log, raft::Index first, raft::Index last
     base_ = first;
   }
   for (std::uint64_t index = end(); index <= last.value; ++index) {
-    const DigestSum before = sums_.empty() ? DigestSum{} : sums_.back();
+    const Digest before = sums_.empty() ? Digest{} : sums_.back();
     sums_.push_back(before + digest_of(*log.entry({index})));
   }
   last_known_ = log.entry(last);
-  const DigestSum whole = sums_.back();
+  const Digest whole = sums_.back();
   return first == base_ ? whole : whole - sums_[first.value - base_.value - 1];
 }
 
@@ -397,22 +354,24 @@ void Cluster::State::count_finished(const RequestView& record) {
   out.text(record.reason);
   add(out, record.output);
   add(out, record.rows);
-  const Digest digest = out.finish();
-  finished = finished + DigestSum{digest.high, digest.low};
+  finished = finished + out.finish();
 }
 
 Fingerprint Cluster::fingerprint() const {
   Fingerprint out;
   DigestBuilder all;
-  const auto add_part = [&](const Digest& digest) {
+  const auto add_part = [&](const auto& part, const auto& of) {
+    DigestBuilder builder;
+    part.add(builder, of);
+    const Digest digest = builder.finish();
     all.number(digest.high);
     all.number(digest.low);
     out.parts += static_cast<char>(static_cast<unsigned char>(digest.low));
     out.parts += static_cast<char>(static_cast<unsigned char>(digest.low >> 8));
   };
-  for (const NamedClusterPart& part : kClusterParts) add_part(part.digest(*state_));
+  for (const auto& part : kClusterParts) add_part(part, *state_);
   for (const auto& slot : state_->nodes) {
-    for (const NamedNodePart& part : kNodeParts) add_part(part.digest(*slot));
+    for (const auto& part : kNodeParts) add_part(part, *slot);
   }
   out.digest = all.finish();
   return out;

@@ -21,12 +21,12 @@ void count_vote(const raft::Message& message, NodeData::Votes& votes) {
 }  // namespace
 
 Link& Cluster::State::link(Endpoint from, Endpoint to) {
-  return links.try_emplace({from, to}, Link{base_quality, false, false}).first->second;
+  return links.try_emplace({from, to}, Link{base_quality}).first->second;
 }
 
 Link Cluster::State::link_or_default(Endpoint from, Endpoint to) const {
   const auto found = links.find({from, to});
-  return found == links.end() ? Link{base_quality, false, false} : found->second;
+  return found == links.end() ? Link{base_quality} : found->second;
 }
 
 // Puts a message on its link. It gets an id even if it is lost.
@@ -35,10 +35,7 @@ void Cluster::State::send(InFlight message) {
   if (message.id == 0) message.id = ++sent_messages;
   message.sent = now;
   message.cause = tell_message(FactKind::kSend, message);
-  if (on.cut) {
-    message.fate = Fate::kLostAtCut;
-    return lose(message, Loss::kCut);
-  }
+  if (on.cut) return lose(message, Loss::kCut);
   const LinkQuality quality = on.quality;
   const bool held = on.held;
   auto draw_delay = [&] {
@@ -70,12 +67,6 @@ void Cluster::State::send(InFlight message) {
   put(*std::move(twin), twin_delay);
 }
 
-void Cluster::State::send_all(const NodeSlot& from, std::vector<raft::Message> outgoing) {
-  for (raft::Message& message : outgoing) {
-    send_raft(from, std::move(message), from.last_fact != 0 ? from.last_fact : cause);
-  }
-}
-
 InFlight Cluster::State::flight_of(NodeId from, raft::Message message,
                                    std::uint64_t caused_by) const {
   InFlight flight;
@@ -99,18 +90,12 @@ void Cluster::State::put_on_wire(InFlight& message) const {
     message.message = std::make_shared<const raft::Message>(*std::move(read));
 }
 
-void Cluster::State::send_raft(const NodeSlot& from, raft::Message message,
-                               std::uint64_t caused_by) {
-  send(flight_of(from.id, std::move(message), caused_by));
-}
-
 // Makes a candidate's vote requests visible and selectable as soon as it campaigns. They are sent
 // only when the write is durable. Requests on a cut link are not shown.
 void Cluster::State::show_asks(const NodeSlot& from, std::uint64_t round) {
   for (raft::Message& ask : from.server->asks_behind(round)) {
     if (!has_node(ask.to) || link_or_default({from.id, 0}, {ask.to, 0}).cut) continue;
-    InFlight flight =
-        flight_of(from.id, std::move(ask), from.last_fact != 0 ? from.last_fact : cause);
+    InFlight flight = flight_of(from.id, std::move(ask), cause_at(from));
     flight.id = ++sent_messages;
     flight.sent = now;
     flight.unwritten_round = round;
@@ -173,12 +158,7 @@ void Cluster::State::send_snapshots(NodeSlot& slot) {
       slot.printed = note.why;
       slot.printed_event = events;
     }
-    Fact fact;
-    fact.kind = FactKind::kNote;
-    fact.node = slot.id;
-    fact.cause = slot.last_fact != 0 ? slot.last_fact : cause;
-    fact.detail = std::move(note);
-    tell(std::move(fact));
+    tell_note(slot, std::move(note), cause_at(slot));
   }
   for (const NodeId to : slot.server->take_transfers_begun()) ++snapshots_begun[{slot.id, to}];
   const auto put = [&](std::string_view type, NodeId to, std::uint64_t bytes) {
@@ -187,7 +167,7 @@ void Cluster::State::send_snapshots(NodeSlot& slot) {
     flight.from = {slot.id, 0};
     flight.to = {to, 0};
     flight.bytes = bytes;
-    flight.cause = slot.last_fact != 0 ? slot.last_fact : cause;
+    flight.cause = cause_at(slot);
     return flight;
   };
   for (kv::ChunkPtr& chunk : slot.server->take_chunks()) {
@@ -207,31 +187,16 @@ void Cluster::State::arrive(std::uint64_t id) {
   const auto found = messages.find(id);
   RAFT_ASSERT(found != messages.end());
   InFlight& message = found->second;
-  if (message.arrived && !node(message.to.node).paused) {
-    InFlight again = std::move(message);
-    messages.erase(found);
-    return hand_over(std::move(again));
-  }
-  if (message.fate == Fate::kLostOnWay) {
-    const InFlight gone = std::move(message);
-    messages.erase(found);
-    return lose(gone, Loss::kOnTheWay);
-  }
-  if (link_or_default(message.from, message.to).cut) {
-    InFlight gone = std::move(message);
-    messages.erase(found);
-    gone.fate = Fate::kLostAtCut;
-    return lose(gone, Loss::kCutMeanwhile);
-  }
+  if (message.arrived && !node(message.to.node).paused) return hand_over(take(id));
+  if (message.fate == Fate::kLostOnWay) return lose(take(id), Loss::kOnTheWay);
+  if (link_or_default(message.from, message.to).cut) return lose(take(id), Loss::kCutMeanwhile);
   if (message.to.node != raft::kNoNode && node(message.to.node).server &&
       node(message.to.node).paused) {
     message.waiting = true;
     node(message.to.node).waiting.push_back({id, {}});
     return;
   }
-  InFlight arrived = std::move(message);
-  messages.erase(found);
-  hand_over(std::move(arrived));
+  hand_over(take(id));
 }
 
 void Cluster::State::hand_over(InFlight message) {

@@ -42,7 +42,7 @@ NodeSlot& Cluster::State::add_node(NodeId id) {
   slot->id = id;
   slot->observer = std::make_unique<NodeObserver>(*this, id);
   slot->mistakes = mistakes;
-  const bool safe = config.options[id.value - 1].power_safe_overwrite;
+  const bool safe = options_of(id).power_safe_overwrite;
   slot->disk = storage::SimDisk(storage::DiskIdentity{config.seed, id.value, safe});
   if (!config.disk_directory.empty()) {
     slot->file = config.disk_directory + "/" + storage::NodeStore::file_name(id);
@@ -63,7 +63,7 @@ Status Cluster::State::boot(NodeSlot& slot) {
 }
 
 raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
-  const NodeOptions& options = config.options[slot.id.value - 1];
+  const NodeOptions& options = options_of(slot.id);
   raft::Config core;
   core.id = slot.id;
   core.rules = config.rules;
@@ -88,13 +88,12 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   core.conf_change_validation = options.conf_change_validation;
   core.answer_old_terms = options.answer_old_terms;
   core.mistakes = slot.mistakes;
-  const std::uint64_t stream = static_cast<std::uint64_t>(Stream::kCore) << 32 | slot.id.value;
-  core.rng = raft::Rng(config.seed, stream, slot.boots);
+  core.rng = rng_of(Stream::kCore, slot.id.value, slot.boots);
   return core;
 }
 
 kv::Server::Options Cluster::State::server_options(const NodeSlot& slot) const {
-  const NodeOptions& options = config.options[slot.id.value - 1];
+  const NodeOptions& options = options_of(slot.id);
   kv::ServerOptions server;
   server.log_gc_count = options.log_gc_count;
   server.log_gc_bytes = options.log_gc_bytes;
@@ -112,12 +111,13 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   slot.halted.clear();
   slot.events_of_start.clear();
   const std::uint64_t epochs_before = slot.disk.pending_epochs();
-  auto store = open_store(slot);
-  if (!store) {
-    if (fresh) return store.error();
-    halt(slot, store.error().message);
+  const auto failed = [&](const Error& error) -> Status {
+    if (fresh) return error;
+    halt(slot, error.message);
     return ok();
-  }
+  };
+  auto store = open_store(slot);
+  if (!store) return failed(store.error());
   slot.durable = (*store)->last_index();
   kv::Server::MakeCore make_core;
   if (config.program) {
@@ -128,11 +128,7 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   }
   auto server =
       kv::Server::open(server_options(slot), *std::move(store), slot.observer.get(), make_core);
-  if (!server) {
-    if (fresh) return server.error();
-    halt(slot, server.error().message);
-    return ok();
-  }
+  if (!server) return failed(server.error());
   slot.server.emplace(*std::move(server));
   if (config.program) {
     const kv::Store& on = slot.server->store();
@@ -182,10 +178,8 @@ Status Cluster::State::check_members(const NodeSlot& slot) const {
 }
 
 void Cluster::State::start_ticking(NodeSlot& slot) {
-  raft::Rng phase(config.seed, static_cast<std::uint64_t>(Stream::kTickPhase) << 32 | slot.id.value,
-                  slot.boots);
-  const std::uint64_t draw = phase.below(1000);
-  const bool aligned = config.options[slot.id.value - 1].aligned_ticks;
+  const std::uint64_t draw = rng_of(Stream::kTickPhase, slot.id.value, slot.boots).below(1000);
+  const bool aligned = options_of(slot.id).aligned_ticks;
   // Each node gets a random tick phase. Aligned nodes tick on whole ticks.
   slot.tick_base = aligned ? Instant{now.millis / 1000 * 1000} : now + Duration{draw};
   slot.tick_count = 0;
@@ -231,7 +225,8 @@ bool Cluster::State::stage_chunk(NodeSlot& slot) {
     schedule_syncs(slot, epochs, {});
     return true;
   }
-  if (slot.trap && slot.trap->nth == round->chunk && spring(slot, CrashPoint::kSnapshotChunk)) {
+  if (slot.trap && slot.trap->crash.nth == round->chunk &&
+      spring(slot, CrashPoint::kSnapshotChunk)) {
     return false;
   }
   PendingSync write;
@@ -289,7 +284,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
     std::uint64_t epochs = slot.disk.pending_epochs();
     Result<kv::Round> round = server.persist_ready();
     if (!round) return disk_failed(slot, round.error().message);
-    const std::uint64_t caused_by = slot.last_fact != 0 ? slot.last_fact : cause;
+    const std::uint64_t caused_by = cause_at(slot);
     slot.round_causes[round->number] = caused_by;
     if (round->wrote && spring(slot, CrashPoint::kBeforeSync)) return;
     if (round->installed && spring(slot, CrashPoint::kMidApply)) return;
@@ -311,20 +306,17 @@ void Cluster::State::work_off(NodeSlot& slot) {
       }
       write.applied = server.applied();
       if (round->installed) {
-        Fact fact;
-        fact.kind = FactKind::kNote;
-        fact.node = slot.id;
-        fact.cause = caused_by;
-        fact.detail =
-            kv::Note{.kind = kv::NoteKind::kPlacedSnapshot, .entry = round->installed->index};
-        tell(std::move(fact));
+        tell_note(slot, {.kind = kv::NoteKind::kPlacedSnapshot, .entry = round->installed->index},
+                  caused_by);
       }
       schedule_syncs(slot, epochs, write);
     } else if (server.disk_is_full()) {
       // A write that failed on a full disk has also synced its rollback.
       schedule_syncs(slot, epochs, {});
     }
-    send_all(slot, std::move(round->messages));
+    for (raft::Message& message : round->messages) {
+      send(flight_of(slot.id, std::move(message), cause_at(slot)));
+    }
     show_asks(slot, round->number);
 
     epochs = slot.disk.pending_epochs();
@@ -335,7 +327,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
       Fact fact;
       fact.kind = FactKind::kApply;
       fact.node = slot.id;
-      fact.cause = slot.last_fact != 0 ? slot.last_fact : cause;
+      fact.cause = cause_at(slot);
       fact.core.index = (*applied)->first;
       fact.core.other_index = (*applied)->last;
       const raft::Index compacted = (*applied)->compacted;
@@ -359,7 +351,7 @@ void Cluster::State::schedule_syncs(NodeSlot& slot, std::uint64_t epochs_before,
   // latency.
   const bool on_file = !slot.file.empty() && write.round != 0;
   const std::uint64_t k = on_file ? 1 : slot.disk.pending_epochs() - epochs_before;
-  const Duration latency = config.options[slot.id.value - 1].sync_latency;
+  const Duration latency = options_of(slot.id).sync_latency;
   const auto kept = kept_by(write);
   if (kept) slot.durable = std::min(slot.durable, *kept);
   if (k == 0) {
@@ -418,23 +410,19 @@ bool Cluster::State::end_oldest_write(NodeSlot& slot) {
 }
 
 void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write) {
+  cause = write.cause;
+  slot.last_fact = 0;
   if (write.chunk > 0) {
-    cause = write.cause;
-    slot.last_fact = 0;
     tell_node(
         FactKind::kNote, slot, {},
         kv::Note{.kind = kv::NoteKind::kStoredChunk, .chunk = write.chunk, .chunks = write.chunks});
     return slot.server->log_durable(write.round);
   }
   if (write.installed) slot.durable = write.installed->index;
-  if (write.last.value > 0 || write.installed) {
-    if (write.last.value > 0) slot.durable = write.last;
-    if (!slot.kept_by_syncs.empty()) {
-      slot.durable = std::min(slot.durable, slot.kept_by_syncs.front().second);
-    }
+  if (write.last.value > 0) slot.durable = write.last;
+  if ((write.last.value > 0 || write.installed) && !slot.kept_by_syncs.empty()) {
+    slot.durable = std::min(slot.durable, slot.kept_by_syncs.front().second);
   }
-  cause = write.cause;
-  slot.last_fact = 0;
   Fact fact;
   fact.kind = FactKind::kDurable;
   fact.node = slot.id;
@@ -460,13 +448,13 @@ Status Cluster::State::arm_trap(NodeSlot& slot, const Crash& command) {
     faults.power_off_at_call = slot.disk.mutating_calls() + command.nth;
     slot.disk.set_faults(faults);
   }
-  slot.trap = Trap{command.at, command.lose, now + kTrapPatience, command.nth};
+  slot.trap = ArmedTrap{command, now + kTrapPatience};
   return ok();
 }
 
 bool Cluster::State::spring(NodeSlot& slot, CrashPoint moment) {
-  if (!slot.trap || slot.trap->at != moment || now > slot.trap->deadline) return false;
-  crash(slot, slot.trap->lose);
+  if (!slot.trap || slot.trap->crash.at != moment || now > slot.trap->deadline) return false;
+  crash(slot, slot.trap->crash.lose);
   return true;
 }
 
@@ -521,11 +509,7 @@ void Cluster::State::stop(NodeSlot& slot) {
   ++slot.sync_stamp;
   const auto waiting = std::exchange(slot.waiting, {});
   for (const Waiting& item : waiting) {
-    const auto found = messages.find(item.message);
-    if (found == messages.end()) continue;
-    const InFlight message = std::move(found->second);
-    messages.erase(found);
-    lose(message, Loss::kReceiverCrashed);
+    if (messages.contains(item.message)) lose(take(item.message), Loss::kReceiverCrashed);
   }
 }
 
@@ -541,13 +525,11 @@ void Cluster::State::crash(NodeSlot& slot, Lose what) {
     tell_node(FactKind::kCrash, slot);
   }
   stop(slot);
-  const raft::Rng stream(
-      config.seed, static_cast<std::uint64_t>(Stream::kCrash) << 32 | slot.id.value, slot.crashes);
   const storage::Lose lost = what == Lose::kUnsynced  ? storage::Lose::kUnsynced
                              : what == Lose::kNothing ? storage::Lose::kNothing
                                                       : storage::Lose::kDisk;
   if (!slot.file.empty() && what == Lose::kDisk) storage::NodeStore::remove(slot.file);
-  slot.disk.crash(stream, lost);
+  slot.disk.crash(rng_of(Stream::kCrash, slot.id.value, slot.crashes), lost);
   look_at_disk(slot);
 }
 

@@ -30,6 +30,9 @@ std::string_view error_name(kv::ErrorKind kind);
 // Names of the random streams: each consumer has its own.
 enum class Stream : std::uint64_t { kNetwork = 1, kCore, kTickPhase, kCrash, kWorkload };
 
+// Returns true if only the built-in core has the option. The user's program cannot be given it.
+bool is_core_option(std::string_view key);
+
 // The order of items that are due at the same instant. Ticks are ordered by node id.
 enum class Phase : std::uint8_t { kSync, kDelivery, kClient, kTick };
 
@@ -130,33 +133,19 @@ struct DiskContent {
   std::string problem;  // why the disk cannot be read; empty if it can
 };
 
-// A crash that is armed for a crash point.
-struct Trap {
-  CrashPoint at = CrashPoint::kNow;
-  Lose lose = Lose::kUnsynced;
-  Instant deadline;
-  std::uint64_t nth = 0;  // Crash::nth of the command
-};
-
-// A sum of digests. The order of the items does not matter, and an item can be subtracted again.
-struct DigestSum {
-  std::uint64_t high = 0;
-  std::uint64_t low = 0;
-  bool operator==(const DigestSum&) const = default;
-};
-
-// Digests a log incrementally: the cost depends only on the entries changed since the last call.
+// Sums the digests of a log's entries. The cost depends only on the entries that changed since the
+// last call, since a digest can be subtracted again.
 class LogDigest {
  public:
   // Forgets the entries from `first` on, because they were replaced.
   void truncate_from(raft::Index first);
   void clear();
   // Returns the sum of the entries [first, last].
-  DigestSum sum(const LogView& log, raft::Index first, raft::Index last);
+  Digest sum(const LogView& log, raft::Index first, raft::Index last);
 
  private:
   raft::Index base_;           // the index of the first cached entry
-  Chunked<DigestSum> sums_;    // sums_[i] covers the entries base_ to base_ + i
+  Chunked<Digest> sums_;       // sums_[i] covers the entries base_ to base_ + i
   raft::EntryPtr last_known_;  // the last cached entry; detects a replaced log
 };
 
@@ -213,7 +202,7 @@ struct NodeData {
   std::optional<kv::Note> difference_at_boot;
   // For each round whose messages wait for the disk, the fact that caused it.
   std::map<std::uint64_t, std::uint64_t> round_causes;
-  std::optional<Trap> trap;
+  std::optional<ArmedTrap> trap;
   raft::MistakeSet mistakes;
   std::uint16_t hears = 0;  // NodeView::hears; only commands change it
   mutable LogDigest log_digest;
@@ -285,7 +274,7 @@ struct ClusterData {
   raft::MistakeSet mistakes;  // for nodes that are created later
   CommittedTerms committed;
   Requests requests;
-  DigestSum finished;  // covers the requests that have an outcome
+  Digest finished;  // the sum of the digests of the requests that have an outcome
   // The members stored in plain databases that existed at boot. Nodes without a database start with
   // them.
   std::optional<raft::ConfState> stored_members;
@@ -322,8 +311,13 @@ struct Cluster::State : ClusterData {
   // --- Facts
   // Gives the fact an id, passes it to the sink if there is one, and returns the id.
   std::uint64_t tell(Fact fact);
-  std::uint64_t tell_node(FactKind kind, const NodeSlot& node, std::string text = {},
-                          Detail detail = {});
+  // Reports a fact about the node, and makes it the cause of what follows.
+  void tell_node(FactKind kind, const NodeSlot& node, std::string text = {}, Detail detail = {});
+  void tell_note(const NodeSlot& node, kv::Note note, std::uint64_t caused_by);
+  // Returns the cause of what the node does next: its core's newest fact in this event, if any.
+  std::uint64_t cause_at(const NodeSlot& node) const {
+    return node.last_fact != 0 ? node.last_fact : cause;
+  }
   std::uint64_t tell_message(FactKind kind, const InFlight& message, Detail detail = {});
   // Returns entries of the node's log, or nothing if there is no sink.
   std::vector<raft::EntryPtr> entries_of(const NodeSlot& node, raft::Index first,
@@ -342,6 +336,11 @@ struct Cluster::State : ClusterData {
     return at < nodes.size() && nodes[at]->id == id;
   }
   std::size_t place(NodeId id) const;
+  const NodeOptions& options_of(NodeId id) const { return config.options[id.value - 1]; }
+  // Returns the stream of a node or client. `round` gives it new numbers, such as after a restart.
+  raft::Rng rng_of(Stream stream, std::uint64_t owner, std::uint64_t round) const {
+    return raft::Rng(config.seed, static_cast<std::uint64_t>(stream) << 32 | owner, round);
+  }
   // Inserts a new node with an empty disk. REQUIRES: !has_node(id).
   NodeSlot& add_node(NodeId id);
   // Starts the node for the first time. Its first writes are durable at once.
@@ -390,14 +389,12 @@ struct Cluster::State : ClusterData {
   Link& link(Endpoint from, Endpoint to);
   Link link_or_default(Endpoint from, Endpoint to) const;
   void send(InFlight message);
-  void send_all(const NodeSlot& from, std::vector<raft::Message> messages);
   void send_synced(NodeSlot& from);
   void show_asks(const NodeSlot& from, std::uint64_t round);
   void forget_asks(NodeId from);
   // Sends a request that waits for its sender's disk, by finishing the pending writes at once.
   // Returns false if the sender crashed or halted instead.
   bool leave_now(std::uint64_t message);
-  void send_raft(const NodeSlot& from, raft::Message message, std::uint64_t caused_by);
   InFlight flight_of(NodeId from, raft::Message message, std::uint64_t caused_by) const;
   // Encodes the message or drops its bytes, depending on the option `wire`.
   void put_on_wire(InFlight& message) const;
@@ -405,6 +402,8 @@ struct Cluster::State : ClusterData {
   void receive(NodeSlot& to, const InFlight& message);
   // Sends snapshot chunks and replies to them, and turns the server's notes into facts.
   void send_snapshots(NodeSlot& from);
+  // Removes the message from those in flight. REQUIRES: it is in flight.
+  InFlight take(std::uint64_t id) { return std::move(messages.extract(id).mapped()); }
   void arrive(std::uint64_t id);
   void hand_over(InFlight message);
   // Delivers the messages that arrived while the core accepted no calls, one event each.
@@ -417,7 +416,7 @@ struct Cluster::State : ClusterData {
   // REQUIRES for both: the request exists.
   const RequestView& request(std::uint64_t id) const { return requests[id - 1]; }
   RequestView& edit_request(std::uint64_t id) { return requests.edit(id - 1); }
-  Result<std::uint64_t> call(const Request& request);
+  Status call(const Request& request);
   // Errors: the mode is a lease read, but no node keeps a lease.
   Status check_read_mode(ReadMode mode) const;
   void ask(Client& client);

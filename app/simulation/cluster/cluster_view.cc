@@ -308,7 +308,7 @@ const ClusterView& Cluster::nodes_view() const {
     const NodeSlot& slot = *state.nodes[i];
     NodeView& node = view.nodes[i];
     if (node.id != slot.id || (outdated & 1u << (slot.id.value - 1)) != 0) {
-      view_node(slot, state.config.options[slot.id.value - 1], node);
+      view_node(slot, state.options_of(slot.id), node);
     }
     node.committed = &state.committed;
     node.trap_expired = slot.trap && state.now > slot.trap->deadline;

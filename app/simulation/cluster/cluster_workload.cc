@@ -39,8 +39,7 @@ Status Cluster::State::set_workload(const Workload& command) {
     if (client.rng) continue;
     client.id = kFirstWorkloadClient + i;
     client.turn = {1 + i % config.nodes};
-    client.rng.emplace(config.seed, static_cast<std::uint64_t>(Stream::kWorkload) << 32 | client.id,
-                       ++client.shifts);
+    client.rng = rng_of(Stream::kWorkload, client.id, ++client.shifts);
     if (!client.open) think(client);
   }
   return ok();
@@ -91,23 +90,12 @@ void Cluster::State::learn(Client& client, const RequestView& record) {
   if (operation == Operation::kScan || operation == Operation::kReadIndex) return;
   if (record.outcome != Outcome::kOk) return;
   auto& seen = client.seen[record.request.key];
-  switch (operation) {
-    case Operation::kPut:
-      seen = record.request.value;
-      return;
-    case Operation::kGet:
-    case Operation::kAppend:
-      seen = record.output;
-      return;
-    case Operation::kDelete:
-      seen = std::nullopt;
-      return;
-    case Operation::kCas:
-      if (record.output == "true") seen = record.request.value;
-      return;
-    case Operation::kScan:
-    case Operation::kReadIndex:
-      return;
+  if (operation == Operation::kGet || operation == Operation::kAppend) {
+    seen = record.output;
+  } else if (operation == Operation::kDelete) {
+    seen = std::nullopt;
+  } else if (operation == Operation::kPut || record.output == "true") {  // or a cas that succeeded
+    seen = record.request.value;
   }
 }
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <optional>
 
+#include "app/simulation/cluster/cluster_state.h"
 #include "raft/node_name.h"
 
 namespace sim {
@@ -40,21 +41,21 @@ struct OptionOf {
   std::string_view expects;
   bool (*set)(Of&, std::string_view);
   std::string (*print)(const Of&);
+  bool of_core = false;  // see is_core_option()
 };
 using Option = OptionOf<NodeOptions>;
 using ClusterOption = OptionOf<ClusterConfig>;
 
-template <std::uint64_t NodeOptions::*Field, std::uint64_t Low, std::uint64_t High>
-bool set_number(NodeOptions& options, std::string_view text) {
-  const auto value = parse_number(text);
-  if (!value || *value < Low || *value > High) return false;
-  options.*Field = *value;
-  return true;
-}
-
-template <std::uint64_t NodeOptions::*Field>
-std::string print_number(const NodeOptions& options) {
-  return std::to_string(options.*Field);
+template <std::uint64_t NodeOptions::*Field, std::uint64_t Least>
+constexpr Option number_option(std::string_view key, std::string_view expects) {
+  const auto set = [](NodeOptions& options, std::string_view text) {
+    const auto value = parse_number(text);
+    if (!value || *value < Least || *value > 1'000'000'000) return false;
+    options.*Field = *value;
+    return true;
+  };
+  return {key, expects, set,
+          [](const NodeOptions& options) { return std::to_string(options.*Field); }};
 }
 
 bool read_switch(bool& field, std::string_view text) {
@@ -64,13 +65,16 @@ bool read_switch(bool& field, std::string_view text) {
 }
 
 template <bool NodeOptions::*Field>
-bool set_switch(NodeOptions& options, std::string_view text) {
-  return read_switch(options.*Field, text);
+constexpr Option switch_option(std::string_view key) {
+  return {
+      key, "on or off",
+      [](NodeOptions& options, std::string_view text) { return read_switch(options.*Field, text); },
+      [](const NodeOptions& options) { return std::string(options.*Field ? "on" : "off"); }};
 }
 
-template <bool NodeOptions::*Field>
-std::string print_switch(const NodeOptions& options) {
-  return options.*Field ? "on" : "off";
+constexpr Option core_only(Option option) {
+  option.of_core = true;
+  return option;
 }
 
 bool set_client_timeout(ClusterConfig& config, std::string_view text) {
@@ -99,59 +103,44 @@ bool set_read_mode(NodeOptions& options, std::string_view text) {
 }
 
 using O = NodeOptions;
-constexpr std::uint64_t kMany = 1'000'000'000;
 constexpr std::array kOptions = {
-    Option{"election-tick", "a number of ticks from 2 to 1000000000, above heartbeat-tick",
-           set_number<&O::election_tick, 2, kMany>, print_number<&O::election_tick>},
-    Option{"heartbeat-tick", "a number of ticks from 1, below election-tick",
-           set_number<&O::heartbeat_tick, 1, kMany>, print_number<&O::heartbeat_tick>},
-    Option{"pre-vote", "on or off", set_switch<&O::pre_vote>, print_switch<&O::pre_vote>},
-    Option{"check-quorum", "on or off", set_switch<&O::check_quorum>,
-           print_switch<&O::check_quorum>},
-    Option{"max-size-per-msg", "a number of bytes", set_number<&O::max_size_per_message, 0, kMany>,
-           print_number<&O::max_size_per_message>},
-    Option{"max-inflight", "a number of messages, at least 1",
-           set_number<&O::max_inflight, 1, kMany>, print_number<&O::max_inflight>},
-    Option{"max-inflight-bytes", "a number of bytes, 0 for no limit",
-           set_number<&O::max_inflight_bytes, 0, kMany>, print_number<&O::max_inflight_bytes>},
-    Option{"max-uncommitted-size", "a number of bytes, 0 for no limit",
-           set_number<&O::max_uncommitted_size, 0, kMany>, print_number<&O::max_uncommitted_size>},
-    Option{"max-committed-size", "a number of bytes", set_number<&O::max_committed_size, 0, kMany>,
-           print_number<&O::max_committed_size>},
-    Option{"fast-backtracking", "on or off", set_switch<&O::fast_backtracking>,
-           print_switch<&O::fast_backtracking>},
-    Option{"read-mode", "safe or lease", set_read_mode,
-           [](const O& o) {
-             return std::string(o.read_mode == raft::ReadMode::kLease ? "lease" : "safe");
-           }},
-    Option{"proposal-forwarding", "on or off", set_switch<&O::proposal_forwarding>,
-           print_switch<&O::proposal_forwarding>},
-    Option{"step-down-on-removal", "on or off", set_switch<&O::step_down_on_removal>,
-           print_switch<&O::step_down_on_removal>},
-    Option{"conf-change-validation", "on or off", set_switch<&O::conf_change_validation>,
-           print_switch<&O::conf_change_validation>},
-    Option{"answer-old-terms", "on or off", set_switch<&O::answer_old_terms>,
-           print_switch<&O::answer_old_terms>},
-    Option{"log-gc-count", "a number of entries, 0 for none",
-           set_number<&O::log_gc_count, 0, kMany>, print_number<&O::log_gc_count>},
-    Option{"log-gc-bytes", "a number of bytes, 0 for none", set_number<&O::log_gc_bytes, 0, kMany>,
-           print_number<&O::log_gc_bytes>},
-    Option{"session-limit", "a number of sessions, 0 for no limit",
-           set_number<&O::session_limit, 0, kMany>, print_number<&O::session_limit>},
-    Option{"snapshot-chunk", "a number of bytes, at least 1",
-           set_number<&O::snapshot_chunk, 1, kMany>, print_number<&O::snapshot_chunk>},
-    Option{"snapshot-window", "a number of chunks, at least 1",
-           set_number<&O::snapshot_window, 1, kMany>, print_number<&O::snapshot_window>},
-    Option{"snapshot-streams", "a number of transfers, 0 for no limit",
-           set_number<&O::snapshot_streams, 0, kMany>, print_number<&O::snapshot_streams>},
-    Option{"snapshot-rate", "a number of bytes a tick, 0 for no limit",
-           set_number<&O::snapshot_rate, 0, kMany>, print_number<&O::snapshot_rate>},
+    number_option<&O::election_tick, 2>(
+        "election-tick", "a number of ticks from 2 to 1000000000, above heartbeat-tick"),
+    number_option<&O::heartbeat_tick, 1>("heartbeat-tick",
+                                         "a number of ticks from 1, below election-tick"),
+    core_only(switch_option<&O::pre_vote>("pre-vote")),
+    core_only(switch_option<&O::check_quorum>("check-quorum")),
+    core_only(number_option<&O::max_size_per_message, 0>("max-size-per-msg", "a number of bytes")),
+    core_only(
+        number_option<&O::max_inflight, 1>("max-inflight", "a number of messages, at least 1")),
+    core_only(number_option<&O::max_inflight_bytes, 0>("max-inflight-bytes",
+                                                       "a number of bytes, 0 for no limit")),
+    core_only(number_option<&O::max_uncommitted_size, 0>("max-uncommitted-size",
+                                                         "a number of bytes, 0 for no limit")),
+    core_only(number_option<&O::max_committed_size, 0>("max-committed-size", "a number of bytes")),
+    core_only(switch_option<&O::fast_backtracking>("fast-backtracking")),
+    core_only({"read-mode", "safe or lease", set_read_mode,
+               [](const O& o) {
+                 return std::string(o.read_mode == raft::ReadMode::kLease ? "lease" : "safe");
+               }}),
+    core_only(switch_option<&O::proposal_forwarding>("proposal-forwarding")),
+    core_only(switch_option<&O::step_down_on_removal>("step-down-on-removal")),
+    core_only(switch_option<&O::conf_change_validation>("conf-change-validation")),
+    core_only(switch_option<&O::answer_old_terms>("answer-old-terms")),
+    number_option<&O::log_gc_count, 0>("log-gc-count", "a number of entries, 0 for none"),
+    number_option<&O::log_gc_bytes, 0>("log-gc-bytes", "a number of bytes, 0 for none"),
+    number_option<&O::session_limit, 0>("session-limit", "a number of sessions, 0 for no limit"),
+    number_option<&O::snapshot_chunk, 1>("snapshot-chunk", "a number of bytes, at least 1"),
+    number_option<&O::snapshot_window, 1>("snapshot-window", "a number of chunks, at least 1"),
+    number_option<&O::snapshot_streams, 0>("snapshot-streams",
+                                           "a number of transfers, 0 for no limit"),
+    number_option<&O::snapshot_rate, 0>("snapshot-rate",
+                                        "a number of bytes a tick, 0 for no limit"),
     Option{"sync-latency", "a number of ticks with at most three decimals", set_sync_latency,
            [](const O& o) { return short_text(o.sync_latency); }},
     Option{"tick-phase", "random or aligned", set_tick_phase,
            [](const O& o) { return std::string(o.aligned_ticks ? "aligned" : "random"); }},
-    Option{"power-safe-overwrite", "on or off", set_switch<&O::power_safe_overwrite>,
-           print_switch<&O::power_safe_overwrite>},
+    switch_option<&O::power_safe_overwrite>("power-safe-overwrite"),
 };
 
 // Options of the whole cluster.
@@ -170,6 +159,11 @@ Error bad_value(std::string_view key, std::string_view value, std::string_view e
 }
 
 }  // namespace
+
+bool is_core_option(std::string_view key) {
+  return std::any_of(kOptions.begin(), kOptions.end(),
+                     [key](const Option& option) { return option.key == key && option.of_core; });
+}
 
 Status set_option(ClusterConfig& config, raft::NodeId node, std::string_view key,
                   std::string_view value, std::uint64_t last_node) {

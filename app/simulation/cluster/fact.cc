@@ -29,21 +29,9 @@ FactKind kind_of(raft::EventKind kind) {
       return FactKind::kSnapshot;
     case raft::EventKind::kConfigChanged:
       return FactKind::kConfig;
-    case raft::EventKind::kVoteCounted:
-    case raft::EventKind::kAppendRefused:
-    case raft::EventKind::kCommitHeld:
-    case raft::EventKind::kProgressChanged:
-    case raft::EventKind::kProgressLowered:
-    case raft::EventKind::kSnapshotSent:
-    case raft::EventKind::kMessageIgnored:
-    case raft::EventKind::kProposalDropped:
-    case raft::EventKind::kTransferStarted:
-    case raft::EventKind::kTransferAborted:
-    case raft::EventKind::kReadConfirmed:
-    case raft::EventKind::kHalted:
+    default:
       return FactKind::kNote;
   }
-  return FactKind::kNote;
 }
 
 }  // namespace
@@ -88,8 +76,8 @@ std::vector<raft::EntryPtr> Cluster::State::entries_of(const NodeSlot& slot, raf
   return entries;
 }
 
-std::uint64_t Cluster::State::tell_node(FactKind kind, const NodeSlot& slot, std::string text,
-                                        Detail detail) {
+void Cluster::State::tell_node(FactKind kind, const NodeSlot& slot, std::string text,
+                               Detail detail) {
   Fact fact;
   fact.kind = kind;
   fact.node = slot.id;
@@ -103,9 +91,16 @@ std::uint64_t Cluster::State::tell_node(FactKind kind, const NodeSlot& slot, std
     if (const auto term = core.term_at(fact.base)) fact.base_term = *term;
     fact.config = core.status().config;
   }
-  const std::uint64_t id = tell(std::move(fact));
-  cause = id;
-  return id;
+  cause = tell(std::move(fact));
+}
+
+void Cluster::State::tell_note(const NodeSlot& slot, kv::Note note, std::uint64_t caused_by) {
+  Fact fact;
+  fact.node = slot.id;
+  fact.cause = caused_by;
+  fact.kind = FactKind::kNote;
+  fact.detail = std::move(note);
+  tell(std::move(fact));
 }
 
 std::uint64_t Cluster::State::tell_message(FactKind kind, const InFlight& message, Detail detail) {
