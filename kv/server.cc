@@ -134,7 +134,7 @@ std::vector<Answer> Server::take_answers() { return std::exchange(answers_, {});
 // newer term, which no log allows. An entry of a newer term has to wait for a commit in that term
 // or a later one.
 bool Server::is_settled(const Pending& pending, raft::Index index, raft::Term term) const {
-  // Rules 5 compare only the index, so requests past the end of the new leader's log keep waiting.
+  // Model 5 compares only the index, so requests past the end of the new leader's log keep waiting.
   if (node_->rules() < 6) return pending.index <= index;
   return std::pair(pending.term, pending.index) <= std::pair(term, index);
 }

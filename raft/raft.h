@@ -197,6 +197,7 @@ class Raft {
   void answer_read(const Message& request, Index index);
   // Any single read may ask for kLease, so the leader tracks its lease whatever read_mode says.
   bool lease_from_answers() const { return config_.check_quorum && config_.lease_from_answers; }
+  // True if this node's heartbeat replies promise the leader not to help elect another one.
   bool owes_lease() const {
     return config_.check_quorum && config_.lease_from_answers && config_.rules >= 6;
   }

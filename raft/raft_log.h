@@ -2,9 +2,15 @@
 // reading the log cannot fail. The core reads the stored log only at the start. Later it asks
 // storage only for snapshots and for the first index after compaction.
 //
-//   truncated | durable | under way to the disk | new |
-//             ^first    ^durable                ^handed out      ^last
-//             applied <= applying <= committed <= last;  applying <= durable
+// The log has up to four parts, in this order:
+//
+//   compacted       before first_index(); a snapshot has replaced these entries
+//   durable         up to durable()
+//   being written   up to handed_out(); a Ready has "handed them out" to the caller
+//   new             up to last_index()
+//
+// A Ready also hands out entries for applying, up to applying(). They are committed and durable:
+// applied() <= applying() <= committed() <= last_index().
 #pragma once
 
 #include <algorithm>
@@ -90,9 +96,9 @@ class RaftLog {
   SnapshotPtr take_next_snapshot();
   // True if some entry is not durable yet.
   bool has_unstable() const { return durable_ < last_index(); }
-  // stable_to() records that the disk holds the log up to this entry. It does nothing if the log no
-  // longer has the entry: a later leader may have replaced it during the write.
   enum class Stable { kAdvanced, kMissing, kReplaced };
+  // Records that the disk holds the log up to this entry. It does nothing if the log no
+  // longer has the entry: a later leader may have replaced it during the write.
   Stable stable_to(Index index, Term term);
   void snapshot_stable(Index index);
 

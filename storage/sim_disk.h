@@ -5,9 +5,8 @@
 // Two images and a queue lie between writing and keeping:
 //
 //   now      what programs read: every write at once
-//   epochs   each sync closes one; it holds all writes, truncations, creations and deletions since
-//   the
-//            previous sync, of whatever file. Epochs become durable in their order
+//   epochs   each sync closes one. It holds all changes to any file since the previous sync.
+//            Epochs become durable in order.
 //   durable  what surely survives
 //
 // The simulator decides when an epoch is durable (complete_epoch). docs/storage.md says how a crash

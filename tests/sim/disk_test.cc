@@ -169,9 +169,9 @@ TEST(Disk, ATrapThatWaitsInVainExpires) {
   run(cluster, 10);
   act(cluster, sim::Crash{{1}, sim::Lose::kUnsynced, sim::CrashPoint::kMidApply});
   run(cluster, 50);
-  EXPECT_FALSE(cluster.view().nodes[0].trap_expired);
+  EXPECT_LE(cluster.position().at, cluster.traps().at(0).deadline);
   run(cluster, 1);
-  EXPECT_TRUE(cluster.view().nodes[0].trap_expired);
+  EXPECT_GT(cluster.position().at, cluster.traps().at(0).deadline);
   act(cluster, put("x", "1"));
   run(cluster, 10);
   EXPECT_EQ(cluster.view().nodes[0].state, sim::NodeState::kUp);

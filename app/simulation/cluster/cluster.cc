@@ -14,8 +14,6 @@ Cluster::Cluster(Cluster&&) noexcept = default;
 Cluster& Cluster::operator=(Cluster&&) noexcept = default;
 Cluster::~Cluster() = default;
 
-Result<Cluster> Cluster::boot(ClusterConfig config) { return boot(std::move(config), {}); }
-
 Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::string>& databases) {
   if (config.nodes < 1 || config.nodes > kMaxNodes) {
     return Error{Code::kInvalidArgument,

@@ -50,12 +50,10 @@ struct ArmedTrap {
 
 class Cluster {
  public:
-  // Boots the nodes; their first writes are durable at tick 0. Errors: kInvalidArgument for a bad
-  // config.
-  static Result<Cluster> boot(ClusterConfig config);
-  // Boots node i from databases[i - 1], which holds bytes from database(), or is empty for a new
-  // node. Errors: kCorruption or kVersion if a database is damaged or is not a Raftarium database.
-  static Result<Cluster> boot(ClusterConfig config, const std::vector<std::string>& databases);
+  // Boots the nodes; their first writes are durable at tick 0. Node i starts from databases[i - 1],
+  // which holds bytes from database(), or is empty for a new node. Errors: kInvalidArgument for a
+  // bad config; kCorruption or kVersion if a database is damaged or is not a Raftarium database.
+  static Result<Cluster> boot(ClusterConfig config, const std::vector<std::string>& databases = {});
   Cluster(Cluster&&) noexcept;
   Cluster& operator=(Cluster&&) noexcept;
   ~Cluster();

@@ -106,16 +106,14 @@ void view_disk_only(const NodeSlot& slot, NodeView& view) {
 // Fills in the disk trouble of a running node.
 void view_ailment(const NodeSlot& slot, NodeView& view) {
   const auto& store = static_cast<const storage::NodeStore&>(slot.server->store());
-  view.disk_is_full = slot.server->disk_is_full();
-  view.disk_is_stalled = slot.server->disk_is_stalled();
   if (const auto& damage = store.damage()) {
     view.damage = NodeView::LogDamage{damage->first, damage->end.index, damage->text};
     view.reason = "its log is damaged from entry " + std::to_string(damage->first.value) +
                   " on, and its peers refill it up to entry " +
                   std::to_string(damage->end.index.value) + " (" + damage->text + ")";
-  } else if (view.disk_is_full) {
+  } else if (slot.server->disk_is_full()) {
     view.reason = "its disk is full: new entries wait until there is room";
-  } else if (view.disk_is_stalled) {
+  } else if (slot.server->disk_is_stalled()) {
     view.reason = "its disk is stalled: it does not lead until a write is finished";
   }
 }
@@ -134,8 +132,6 @@ void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node)
   node.state = state_of(slot);
   node.reason = slot.halted;
   node.damage.reset();
-  node.disk_is_full = false;
-  node.disk_is_stalled = false;
   if (node.state == NodeState::kDown && slot.content) node.reason = slot.content->problem;
   node.clock = slot.clock;
   node.durable = slot.durable;
@@ -311,7 +307,6 @@ const ClusterView& Cluster::nodes_view() const {
       view_node(slot, state.options_of(slot.id), node);
     }
     node.committed = &state.committed;
-    node.trap_expired = slot.trap && state.now > slot.trap->deadline;
     view.term = std::max(view.term, node.term);
     if (node.state == NodeState::kUp) view.commit = std::max(view.commit, node.commit);
     const bool leads = node.role == RoleName::kLeader &&

@@ -111,8 +111,6 @@ struct NodeView {
     bool operator==(const LogDamage&) const = default;
   };
   std::optional<LogDamage> damage;
-  bool disk_is_full = false;     // the node runs, but new entries have to wait
-  bool disk_is_stalled = false;  // the node stepped down, and its disk has finished no write since
   RoleName role = RoleName::kFollower;
   raft::Term term;
   NodeId vote;
@@ -158,7 +156,6 @@ struct NodeView {
   std::uint16_t hears = 0;
   raft::MistakeSet mistakes;  // wrong rules that are switched on
   bool trap = false;          // a crash is armed
-  bool trap_expired = false;  // the trap's deadline passed before it was sprung
   NodeOptions options;
   std::string printed;              // the last lines that the user's program printed
   std::uint64_t printed_event = 0;  // the event in which it printed them
@@ -166,7 +163,7 @@ struct NodeView {
   bool operator==(const NodeView&) const = default;  // compares `log` and `rows` by address
 };
 
-enum class Fate : std::uint8_t { kArrives, kLostOnWay, kLostAtCut };
+enum class Fate : std::uint8_t { kArrives, kLostOnWay };
 
 // A message in flight or held.
 struct MessageView {

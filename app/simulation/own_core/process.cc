@@ -51,36 +51,21 @@ Process::Process(Process&& other) noexcept
       in_(std::exchange(other.in_, -1)),
       out_(std::exchange(other.out_, -1)),
       errors_(std::exchange(other.errors_, -1)),
-      heard_(std::move(other.heard_)),
       printing_(std::move(other.printing_)) {}
 
-Process& Process::operator=(Process&& other) noexcept {
-  std::swap(process_, other.process_);
-  std::swap(in_, other.in_);
-  std::swap(out_, other.out_);
-  std::swap(errors_, other.errors_);
-  std::swap(heard_, other.heard_);
-  std::swap(printing_, other.printing_);
-  return *this;
-}
+Process::~Process() { end(); }
 
-Process::~Process() { (void)end(); }
-
-std::string Process::end() {
-  std::string how;
+void Process::end() {
   close_end(in_);
   close_end(out_);
   close_end(errors_);
   if (process_ > 0) {
-    int status = 0;
-    const bool gone = ::waitpid(process_, &status, WNOHANG) == process_;
-    if (gone) how = ending_of(status);
+    const bool gone = ::waitpid(process_, nullptr, WNOHANG) == process_;
     // Kill the whole group, which includes the processes that it started.
     ::kill(-process_, SIGKILL);
     if (!gone) os::wait_for(process_);
   }
   process_ = -1;
-  return how;
 }
 
 Result<Process> Process::start(const std::vector<std::string>& words) {
@@ -138,7 +123,7 @@ Process::Reply Process::ask(const std::string& line, const Patience& patience) {
         ::poll(nullptr, 0, 5);
       }
     }
-    (void)end();
+    end();
     reply.failure = why.empty() ? "it closed its standard output" : std::move(why);
     return reply;
   };
@@ -154,6 +139,7 @@ Process::Reply Process::ask(const std::string& line, const Patience& patience) {
   const auto until = begun + kAnswerWithin;
   auto asks_next = begun + std::chrono::milliseconds(kAskEveryMillis);
   std::array<char, 16384> buffer{};
+  std::string heard;
   bool writes = true;
   while (true) {
     // The whole line usually fits in one write.
@@ -187,19 +173,15 @@ Process::Reply Process::ask(const std::string& line, const Patience& patience) {
     const ssize_t count = ::read(out_, buffer.data(), buffer.size());
     if (count == 0) return fail({});
     if (count < 0) continue;
-    const std::size_t known = heard_.size();
-    heard_.append(buffer.data(), static_cast<std::size_t>(count));
-    const std::size_t end = heard_.find('\n', known);
+    const std::size_t known = heard.size();
+    heard.append(buffer.data(), static_cast<std::size_t>(count));
+    const std::size_t end = heard.find('\n', known);
     if (end == std::string::npos) {
-      if (heard_.size() > kLineBytesMax) return fail("its answer has more than 64 MiB");
+      if (heard.size() > kLineBytesMax) return fail("its answer has more than 64 MiB");
       continue;
     }
-    reply.line = heard_.substr(0, end);
-    heard_.erase(0, end + 1);
-    if (!heard_.empty()) {
-      reply.line.clear();
-      return fail("it answered one call with more than one line");
-    }
+    if (end + 1 < heard.size()) return fail("it answered one call with more than one line");
+    reply.line = heard.substr(0, end);
     return reply;
   }
 }

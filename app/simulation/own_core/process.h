@@ -27,7 +27,6 @@ class Process {
   // REQUIRES: words is not empty. Errors: kNotFound, kIo.
   static Result<Process> start(const std::vector<std::string>& words);
   Process(Process&& other) noexcept;
-  Process& operator=(Process&& other) noexcept;
   // Kills the process and all processes that it started.
   ~Process();
 
@@ -38,14 +37,13 @@ class Process {
  private:
   Process() = default;
   void read_printed(std::vector<std::string>& printed);
-  std::string end();
+  void end();
 
   // Unused in the browser build (process_none.cc).
   [[maybe_unused]] int process_ = -1;
   [[maybe_unused]] int in_ = -1;
   [[maybe_unused]] int out_ = -1;
   [[maybe_unused]] int errors_ = -1;
-  std::string heard_;              // the unfinished line of standard output
   std::string printing_;           // the unfinished line of standard error
   std::size_t printed_bytes_ = 0;  // in this call
 };

@@ -4,7 +4,6 @@
 namespace own {
 
 Process::Process(Process&& other) noexcept = default;
-Process& Process::operator=(Process&& other) noexcept = default;
 Process::~Process() = default;
 
 Result<Process> Process::start(const std::vector<std::string>& /*words*/) {
