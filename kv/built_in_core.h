@@ -1,4 +1,4 @@
-// The core of this project under a server.
+// Presents Raftarium's own core, raft::RawNode, to the server as a kv::Core.
 #pragma once
 
 #include "kv/core.h"

@@ -68,7 +68,7 @@ class ByteReader {
 
   std::size_t position() const { return at_; }
   bool failed() const { return problem_ != nullptr; }
-  // It failed because there is not enough, and only because of that.
+  // True if the only failure is that the data ends too early.
   bool ended_early() const { return ended_early_; }
 
   void fail(const char* problem) {

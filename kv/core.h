@@ -1,6 +1,6 @@
-// The consensus core under a server, of which there are two kinds: the built-in one (raft::RawNode,
-// whose contract this is) and a program of the user's own behind a pipe (app/simulation/own_core).
-// What only the built-in one can do has a refusal as its answer here.
+// The interface from a server to its consensus core. The core is either the built-in one or the
+// user's own program (app/simulation/own_core). The functions are documented in raft::RawNode. The
+// user's program returns an error for those that its protocol lacks.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +21,7 @@ class Core {
   Core(const Core&) = delete;
   Core& operator=(const Core&) = delete;
   virtual ~Core() = default;
-  // The same state over another storage with equal content.
+  // Copies the core. `storage` must have the same content as the original's.
   virtual std::unique_ptr<Core> clone(const raft::Storage& storage,
                                       raft::Observer* observer) const = 0;
 
@@ -59,31 +59,31 @@ class Core {
   virtual const char* halted() const = 0;
   virtual const raft::MistakeSet& mistakes() const = 0;
   virtual std::uint64_t rules() const = 0;
-  // For digests: what status() does not show of what it will do.
+  // Returns a hash of the state that status() omits but that affects the future. Digests use it.
   virtual std::uint64_t hidden_state() const = 0;
 
-  // Null: it is none.
+  // Returns null for the user's program.
   virtual const raft::RawNode* built_in() const { return nullptr; }
 
-  // --- What a program of the user's own needs besides; the built-in core is always as said here.
-  // It has no call for read indexes: reads are entries of the log.
+  // --- Only the user's program overrides the functions below.
+  // True if reads must go through the log, because the core has no ReadIndex.
   virtual bool reads_by_log() const { return false; }
-  // Calls that need an answer (step, propose) can be made now. Else whatever arrives has to wait.
+  // True if the core can handle step() and propose() now. Otherwise incoming messages must wait.
   virtual bool takes_calls() const { return true; }
-  // The owner has compacted its log through this entry, which it has applied.
+  // Reports that the server has compacted the log through this applied entry.
   virtual void compacted(raft::Index /*through*/, raft::Term /*term*/) {}
-  // What it did since the last call that no event tells.
+  // Returns what happened since the last call, apart from events.
   virtual std::vector<Note> take_notes() { return {}; }
-  // Why it has to be started anew from its disk; empty: it need not.
+  // Returns why the core must restart from its disk, or an empty string.
   virtual std::string restart_due() const { return {}; }
-  // "call 14 (step)", for sentences about what it asks for and nobody can do.
+  // Names the last call, such as "call 14 (step)", for error messages.
   virtual std::string last_call() const { return {}; }
-  // The node has crashed, or is started anew.
+  // Reports that the node has crashed or restarts.
   virtual void ended() {}
-  // The votes that others have heard of, by term: they bind its node whatever its disk holds.
+  // The votes that the node has sent, by term. They stay binding even if its disk has lost them.
   using Votes = std::map<raft::Term, raft::NodeId>;
   virtual Votes told_votes() const { return {}; }
-  // What it does not tell of itself.
+  // The values that the core does not report.
   struct Untold {
     bool role = false, leader = false, timer = false, progress = false;
   };

@@ -1,4 +1,4 @@
-// Where a program of the user's own does something else than Raft's rules have it.
+// How the user's own program deviates from Raft's rules. The comments name the fields used.
 #pragma once
 
 #include "kv/note.h"
@@ -7,32 +7,32 @@
 namespace kv {
 
 enum class DifferenceKind : std::uint8_t {
-  kGrantsVote,      // peer
-  kRefusesVote,     // peer
-  kAnswersOldTerm,  // peer; other_term: that of its answer, though it is in `term` by now
-  kVotesForItself,  // though its vote in this term is another's: reference.voted_for
-  kAcceptsAppend,   // peer; index: the entry before those of the message
-  kRefusesAppend,   // likewise
-  kLogEndsAt,       // index: after the append; other: where the reference's ends
-  kLogHolds,        // index: another entry there than the leader sent
-  kAcknowledges,    // index: more than it has compared; other: what the reference acknowledges
-  kCommits,         // index; other: up to where the reference does
-  kCommitsOldTerm,  // index: a leader's, by counting; other_term: the entry's
-  kCommitsWithoutMajority,  // index: a leader's; members: who has it
-  kLeadsWithoutMajority,    // members: who voted for it
-  kStartsInRole,            // role: what it answers to `start`
+  kGrantsVote,              // peer
+  kRefusesVote,             // peer
+  kAnswersOldTerm,          // peer; other_term: the term of its reply, which is older than `term`
+  kVotesForItself,          // peer: the node that it has already voted for in this term
+  kAcceptsAppend,           // peer; index: the entry before those of the message
+  kRefusesAppend,           // likewise
+  kLogEndsAt,               // index: its last index after the append; other: the correct one
+  kLogHolds,                // index: where its entry differs from the one that the leader sent
+  kAcknowledges,            // index: what it acknowledges; other: the most that it has checked
+  kCommits,                 // index: its commit index; other: the highest correct one
+  kCommitsOldTerm,          // index: the entry committed by counting; other_term: its term
+  kCommitsWithoutMajority,  // index: the entry; members: the nodes that have it
+  kLeadsWithoutMajority,    // members: the nodes that voted for it
+  kStartsInRole,            // role: the one that it reports at its start
 };
 
 struct Difference {
   DifferenceKind kind = DifferenceKind::kGrantsVote;
   raft::NodeId peer;
-  raft::Term term;  // of the node
+  raft::Term term;  // the node's term
   raft::Index index;
   raft::Index other;
   raft::Term other_term;
   std::vector<raft::NodeId> members;
-  // What the reference core decided, with its reason; of kinds that compare no decision the kind is
-  // kDurable, which it never tells here.
+  // The decision of the reference core, with its reason. If no decision is compared, the kind is
+  // kDurable, which the reference core never reports.
   raft::Event reference{.kind = raft::EventKind::kDurable};
   raft::Role role = raft::Role::kFollower;
 };

@@ -1,5 +1,5 @@
-// Log compaction (paper section 7): when the leader asks for it, and how a node carries it out
-// without standing still.
+// Log compaction (paper section 7): when the leader proposes it, and how a node carries it out in
+// small steps.
 #include <algorithm>
 
 #include "kv/server.h"
@@ -29,12 +29,11 @@ Result<ErrorKind> Server::compact(raft::Index last) {
   return ErrorKind::kNone;
 }
 
-// Adds what was applied and takes off what was compacted since the last count.
+// Updates log_bytes_, the size of the applied entries that are still in the log.
 void Server::count_log_bytes() {
   const raft::Index through = raft::previous_index(store_->first_index());
   if (counted_from_ < through) {
-    // The entries are gone, so that the rest is counted anew: at most a log's length per
-    // compaction.
+    // The compacted entries are gone, so count the rest again. That happens once per compaction.
     log_bytes_ = 0;
     counted_from_ = counted_to_ = through;
   }
@@ -45,8 +44,8 @@ void Server::count_log_bytes() {
   }
 }
 
-// The leader proposes compaction by count and by size. It spares what its followers still lack as
-// far as half the limit allows: sending those entries is cheaper than sending a snapshot.
+// The leader proposes a compaction when its log has too many entries or bytes. It keeps up to half
+// of them if a follower still lacks them, since entries are cheaper to send than a snapshot.
 void Server::collect_log() {
   if (node_->role() != raft::Role::kLeader) {
     compact_proposed_ = {};
@@ -96,7 +95,7 @@ void Server::remember_past(std::shared_ptr<const PastState> past) {
   if (past && raft::next_index(past->index()) == store_->first_index()) past_ = std::move(past);
 }
 
-// How far of `wanted` may go now.
+// Returns how far the log may be compacted now, at most to `wanted`.
 raft::Index Server::compactable(raft::Index wanted, raft::Index applied) const {
   const raft::Index most = std::min(wanted, applied);
   return std::min(most, sender_.needed_from().value_or(most));
@@ -105,7 +104,7 @@ raft::Index Server::compactable(raft::Index wanted, raft::Index applied) const {
 Result<bool> Server::maintain() {
   if (!maintenance_due_ || !halted_.empty()) return false;
   maintenance_due_ = false;
-  if (disk_is_full_) return false;  // what must be written first does not fit
+  if (disk_is_full_) return false;  // the waiting writes come first
   const auto written = [this](const Status& done) -> Result<bool> {
     if (done) return true;
     if (done.error().code == Code::kUnavailable)
@@ -113,7 +112,7 @@ Result<bool> Server::maintain() {
     halt("its disk did not take a piece of its housekeeping");
     return done.error();
   };
-  // What was kept for a snapshot goes when that is over.
+  // Drop the entries that were kept for a snapshot transfer, once it no longer needs them.
   if (const raft::Index through = compactable(compact_goal_, applied_);
       through >= store_->first_index()) {
     ApplyWrite write;
@@ -131,7 +130,7 @@ Result<bool> Server::maintain() {
   if (store_->compacted_rows() > 0 && !staged_is_bad_) {
     return written(store_->delete_compacted(kRowsPerPiece));
   }
-  // Chunks of a snapshot that nobody needs any more.
+  // Drop staged chunks that are damaged or no longer needed.
   const auto& staged = store_->staged();
   if (!staged) staged_is_bad_ = false;
   const bool in_use = verified_ != nullptr || unwritten_install_ != nullptr;

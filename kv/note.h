@@ -1,4 +1,4 @@
-// What a server does that no event of the core tells, for whoever looks on.
+// Notes tell observers what a server does besides the events of its core.
 #pragma once
 
 #include <cstdint>
@@ -11,11 +11,11 @@ namespace kv {
 
 enum class NoteKind : std::uint8_t {
   // Its log and its disk.
-  kCompacted,       // entry: up to which
-  kStoredChunk,     // chunk, chunks: of a snapshot that it receives
+  kCompacted,       // entry: the last one dropped
+  kStoredChunk,     // chunk, chunks: it has stored this chunk of a snapshot
   kNoRoomForChunk,  // chunk
   kPlacedSnapshot,  // entry
-  kDoesNotInstall,  // entry, why: the staged snapshot makes no state
+  kDoesNotInstall,  // entry, why: the received snapshot is damaged
   // Snapshots that it sends.
   kMakesSnapshot,    // entry
   kCannotMake,       // why
@@ -24,22 +24,22 @@ enum class NoteKind : std::uint8_t {
   kSnapshotArrived,  // peer, entry
   kNotNeeded,        // peer, entry: the receiver has no use for it
   kNotAnswered,      // peer, entry: the receiver is silent
-  kNotReadable,      // peer, entry, why: its own disk
-  kStopsSending,     // peer: it has caught up by another way
+  kNotReadable,      // peer, entry, why: the sender cannot read its disk
+  kStopsSending,     // peer: the receiver has caught up without the snapshot
   kNoLongerMember,   // peer
-  // What it was asked for and does not do.
+  // Commands that it refuses, or that change nothing.
   kLeadsAlready,
   kHandsOverAlready,  // peer
-  kForgetsNobody,     // it may count on its leader's lease
+  kForgetsNobody,     // its leader may rely on a lease
   kDoesNotCompact,    // why: the kind of the refusal
-  kDoesNotChange,     // the members; why: as above
+  kDoesNotChange,     // it refuses a membership change; why: as above
   // The user's own program.
   kPrinted,       // why: its lines
   kRefuses,       // why: the error that it answered
-  kNotRepeated,   // why: which call it answered in another way; it starts anew
-  kDiffers,       // difference: from what the rules of Raft fix
-  kAppliesAgain,  // entry: up to which it hands out again what is applied; that is passed over
-  kHasNoCall,     // what it was asked for is not part of the protocol
+  kNotRepeated,   // why: the call that it answered differently; the node restarts
+  kDiffers,       // difference: how it deviates from Raft's rules
+  kAppliesAgain,  // entry: it asks again to apply entries up to here; they are skipped
+  kHasNoCall,     // the protocol has no call for the command
 };
 
 // A point where a user's own core deviates from Raft's rules (kv/difference.h).
@@ -50,9 +50,9 @@ struct Note {
   raft::NodeId peer{};
   raft::Index entry{};
   std::uint64_t chunk = 0;
-  std::uint64_t chunks = 0;  // in all
+  std::uint64_t chunks = 0;  // the number of chunks in the snapshot
   std::uint64_t bytes = 0;
-  std::string why{};  // of a disk, a database or a program, in its own words
+  std::string why{};  // a message from the disk, the database or the program
   std::shared_ptr<const Difference> difference{};
   bool repeated = false;  // kRefuses: this process has answered the same error before
   bool operator==(const Note&) const = default;

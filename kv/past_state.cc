@@ -34,7 +34,7 @@ class PastView : public StateView {
   }
 
  private:
-  // Nobody writes to it, so that places in it stay good.
+  // The state never changes, so the iterators stay valid.
   std::shared_ptr<const PastState> state_;
   Rows::const_iterator row_;
   Sessions::const_iterator session_;

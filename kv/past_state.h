@@ -1,6 +1,6 @@
-// The state as it was at the entry up to which a log is compacted. A core that is a program of the
-// user's own names the snapshot that it sends, so that this very state has to travel; the built-in
-// core takes the newest.
+// The state machine as it was at the last compacted entry. The user's own program names that index
+// in its snapshot messages, so the server must send exactly this state. For the built-in core it
+// sends the newest state.
 #pragma once
 
 #include <memory>
@@ -21,8 +21,8 @@ class PastState {
         config_(std::move(config)),
         conf_version_(conf_version) {}
 
-  // The state at `through`, made of this one and the entries between, which `log` still has. Null:
-  // it has not, or cannot be read.
+  // Returns the state at `through`, by applying the entries of `log` to a copy of this one. Returns
+  // null if an entry is missing or unreadable.
   std::shared_ptr<const PastState> at(const Core& log, raft::Index through) const;
 
   const StateMachine& machine() const { return machine_; }

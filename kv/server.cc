@@ -53,7 +53,7 @@ void Server::tick() {
   collect_log();
   if (node_->role() != raft::Role::kLeader) return sender_.stop(*store_);
   if (sender_.idle()) return;
-  // Patience: a follower may restart meanwhile.
+  // Wait this long for a silent follower, since it may be restarting.
   const std::uint64_t patience = 5 * election_tick_;
   sender_.tick(*store_, node_->status(), options_.snapshot, compact_goal_, patience);
   report_transfers();
@@ -67,12 +67,11 @@ void Server::reconfigure(const Options& options) {
 
 // ---------------------------------------------------------------- requests
 
-// Store and leadership come first: what another node would say about term and configuration is its
-// own affair.
+// Checks the store and the leadership first, since only the leader's term and configuration matter.
 ErrorKind Server::check(const Header& header) const {
   if (header.store && *header.store != node_->id()) return ErrorKind::kStoreNotMatch;
   if (node_->role() != raft::Role::kLeader) return ErrorKind::kNotLeader;
-  // TinyKV: a header that is two terms or more behind is stale.
+  // As in TinyKV, a header is stale if its term is lower by two or more.
   if (header.term && header.term->value + 2 <= node_->term().value) return ErrorKind::kStaleCommand;
   if (header.conf_version && *header.conf_version != store_->conf_version()) {
     return ErrorKind::kEpochNotMatch;
@@ -109,11 +108,11 @@ void Server::request(Ticket ticket, const Header& header, const Command& command
   answers_.push_back(std::move(answer));
 }
 
-// The proposal that was just appended waits for its outcome under this ticket.
+// Remembers the proposal that was just appended, to answer the ticket later.
 void Server::remember(Ticket ticket, const Command& command) {
   const raft::Index index = node_->last_index();
-  // Rules 5 refused what had waited at this index or above, since this log has lost it: but others
-  // may hold the entry still, and a later leader of theirs commits it.
+  // Model 5 refuses the requests that wait at this index or later, since this log has lost their
+  // entries. That is wrong: another node may still have such an entry, and commit it as leader.
   while (node_->rules() < 6 && !pending_.empty() && pending_.back().index >= index) {
     refuse_stale(pending_.back().ticket);
     pending_.pop_back();
@@ -122,7 +121,7 @@ void Server::remember(Ticket ticket, const Command& command) {
       {node_->term(), index, ticket, command.client, command.sequence, is_read(command.op)});
 }
 
-// Mistake local-read: who once won an election may have been deposed since.
+// Mistake local-read: the leader reads its own rows, although it may have been deposed.
 bool Server::reads_carelessly() const {
   return node_->mistakes().has(raft::Mistake::kLocalRead) && node_->role() == raft::Role::kLeader;
 }
@@ -152,8 +151,8 @@ void Server::answer(raft::Index index, raft::Term term, const Output& output) {
   }
 }
 
-// The entry will not be applied here any more. Another copy of the request may have been, and the
-// session knows: a refusal must not deny it.
+// Answers a request whose entry will never be applied. Another copy of it may have been applied;
+// then its session has the result, and the request must not be refused.
 void Server::answer_unapplied(const Pending& pending) {
   const auto session = sessions().find(pending.client);
   const bool done = node_->rules() >= 6 && !pending.reads && session != sessions().end() &&
@@ -194,10 +193,10 @@ Result<Round> Server::persist_ready() {
     reply.verdict = taken ? ChunkVerdict::kInstalled : ChunkVerdict::kNotNeeded;
     owed.push_back({reply, nullptr});
   }
-  // A changed commit index alone costs no transaction: it rides with the next one
+  // A new commit index alone causes no transaction. It is written with the next one
   // (docs/storage.md).
   if (ready.must_sync || ready.snapshot != nullptr) {
-    // What an earlier Ready found no room for goes with it.
+    // Merge this write with those that did not fit on the disk earlier.
     if (!unwritten_log_) unwritten_log_.emplace();
     if (ready.hard_state) unwritten_log_->hard_state = ready.hard_state;
     std::vector<raft::EntryPtr>& entries = unwritten_log_->entries;
@@ -257,7 +256,7 @@ Status Server::write_waiting(Round& round) {
   const LogWrite write = *std::exchange(unwritten_log_, std::nullopt);
   const raft::SnapshotPtr installed = std::exchange(unwritten_install_, nullptr);
   if (!written) {
-    // The mistake: nobody waits for it.
+    // Mistake sync-error-ignored: do not wait for the failed write.
     outstanding_.back().wrote = false;
     return ok();
   }
@@ -277,8 +276,8 @@ Status Server::write_waiting(Round& round) {
   return ok();
 }
 
-// A node without room keeps what it promised, promises nothing more, and leaves the lead to one
-// that can store entries. Once there is room it goes on as if nothing had been.
+// A node with a full disk keeps its promises but makes no new ones, and does not lead. It continues
+// normally once there is space.
 void Server::note_room() {
   const bool full = unwritten_log_.has_value() || unwritten_apply_.has_value();
   if (full == disk_is_full_) return;
@@ -313,9 +312,9 @@ void Server::log_durable(std::uint64_t number) {
   finish_rounds();
 }
 
-// A round is finished when every write up to its own is durable. One that wrote nothing still waits
-// for the writes before it: a reply to a duplicate append speaks of entries that an earlier round
-// is still writing.
+// A round is finished when all writes up to its own are durable. A round that wrote nothing also
+// waits for earlier writes: its reply to a duplicate append may confirm entries that are still
+// being written.
 void Server::finish_rounds() {
   while (!outstanding_.empty()) {
     Outstanding& first = outstanding_.front();
@@ -361,13 +360,13 @@ Result<std::optional<Applied>> Server::apply_committed() {
   done.last = done.entries.back()->index;
   if (done.first != raft::next_index(applied_) &&
       !node_->mistakes().has(raft::Mistake::kPageLimitSkips)) {
-    // Only the mistake, while it was on, leaves such a gap.
+    // Only the mistake page-limit-skips leaves such a gap. It has been switched off since.
     halt("a committed entry was never handed to its state machine");
     return Error{Code::kCorruption, "a committed entry was never handed to the state machine"};
   }
-  // Mistake no-dedupe: a client that did not hear the answer asks again.
+  // Mistake no-dedupe: apply a retried request again.
   const bool forgets = node_->mistakes().has(raft::Mistake::kNoDedupe);
-  // Nobody is answered before the write is done.
+  // Hold the new answers back until the write has succeeded.
   std::vector<Answer> before = std::exchange(answers_, {});
   ApplyWrite write;
   for (const raft::EntryPtr& entry : done.entries) {
@@ -405,7 +404,7 @@ Result<std::optional<Applied>> Server::apply_committed() {
 Result<std::optional<Applied>> Server::write_apply() {
   const Status written = store_->write_apply(unwritten_apply_->write);
   if (!written && written.error().code == Code::kUnavailable) {
-    // Rules 5 let rows and sessions run ahead of the applied index until there was room.
+    // In model 5, rows and sessions stay ahead of the applied index while the disk is full.
     if (node_->rules() >= 6 && !std::exchange(unwritten_apply_->undone, true)) machine_.undo();
     note_room();
     return std::optional<Applied>();
@@ -439,8 +438,8 @@ Result<ErrorKind> Server::change(const raft::ConfChange& change, bool first_vers
   return ErrorKind::kDropped;
 }
 
-// It takes effect here and now (thesis section 4.1; on applying, as etcd does), in the transaction
-// of the applied index. A change that cannot be made leaves every member's configuration as it was.
+// A change takes effect when it is applied, as in etcd, and is stored with the applied index
+// (thesis section 4.1). An impossible change leaves the configuration as it is, on every member.
 void Server::apply_change(const raft::Entry& entry, ApplyWrite& write) {
   const Result<raft::ConfChange> change = raft::decode_conf_change(entry.type, entry.data);
   if (!change) return;

@@ -1,6 +1,6 @@
-// A replicated key-value server on one node: hands requests to Raft, applies what is committed,
-// answers each request once. It runs the Ready loop over a kv::Store; when a write is
-// durable its owner says so, since only the owner knows the disk's time.
+// The key-value server of one node. It passes requests to Raft, applies committed entries, and
+// answers each request once. It runs the Ready loop over a kv::Store. Its owner, the simulation,
+// reports when a write is durable, since only the owner knows how long the disk takes.
 #pragma once
 
 #include <cstdint>
@@ -22,14 +22,13 @@
 
 namespace kv {
 
-// Names a request for its answer. The owner chooses it; unique among those open at this server.
+// Matches an answer to its request. The owner chooses it; it must be unique among open requests.
 using Ticket = std::uint64_t;
 
 enum class ErrorKind : std::uint8_t {
   kNone,
-  kNotLeader,      // asked a node that does not lead; certainly without effect
-  kStaleCommand,   // its entry can never commit any more: without effect unless an earlier try had
-                   // one
+  kNotLeader,      // the node is not the leader; the request has no effect
+  kStaleCommand,   // its entry can never commit; only an earlier attempt can have taken effect
   kEpochNotMatch,  // the request's conf_ver is not the configuration's
   kStoreNotMatch,  // the request names another node
   kDropped,        // Raft did not take the proposal
@@ -38,9 +37,9 @@ enum class ErrorKind : std::uint8_t {
 struct Answer {
   Ticket ticket = 0;
   ErrorKind error = ErrorKind::kNone;
-  raft::NodeId hint;  // kNotLeader: who leads, as far as known; 0: nobody known
+  raft::NodeId hint;  // kNotLeader: the leader, or 0 if it is unknown
   Output output;
-  raft::Index index;  // of the entry that was applied; 0: none
+  raft::Index index;  // the entry that was applied; 0: none
 };
 
 // What the server checks before it proposes, in this order: store, leadership, term, conf_ver.
@@ -54,9 +53,9 @@ struct Header {
 enum class ReadWay : std::uint8_t {
   kUsual,  // by a read index, as raft::Config::read_mode says
   kIndex,  // by a read index that a majority confirms
-  kLease,  // the same, at once while the leader's lease holds
+  kLease,  // by a read index, without a heartbeat while the leader's lease holds
   kLog,    // as an entry of the log
-  kLocal,  // from this node's own rows, whoever leads; a history check finds it out
+  kLocal,  // from this node's own rows, even if it is not the leader
 };
 
 // What happened when entries were applied, for observers.
@@ -67,13 +66,13 @@ struct Applied {
   raft::Index compacted;  // the log now starts after this entry; 0: nothing was compacted
 };
 
-// How a server keeps house.
+// The options for compaction, sessions and snapshots.
 struct ServerOptions {
   // A leader proposes to compact the log once this many applied entries, or bytes of them, lie in
   // it. 0: never.
   std::uint64_t log_gc_count = 0;
   std::uint64_t log_gc_bytes = 0;
-  std::uint64_t session_limit = 1000;  // sessions that a leader's commands leave; 0: no limit
+  std::uint64_t session_limit = 1000;  // the most sessions to keep; 0: no limit
   SnapshotLimits snapshot;
   bool operator==(const ServerOptions&) const = default;
 };
@@ -82,41 +81,41 @@ struct ServerOptions {
 struct Round {
   std::uint64_t number = 0;  // from 1
   bool wrote = false;        // one transaction was written; nothing of it is durable yet
-  raft::Index first;         // entries of the log that it replaced; 0: none
+  raft::Index first;         // the first entry that it wrote; 0: none
   raft::Index last;
-  raft::SnapshotPtr installed;  // a snapshot took the place of log and state; null: none
-  std::uint64_t chunk = 0;      // of a snapshot that is being received: this was staged; 0: none
-  std::uint64_t chunks = 0;     // of so many
-  std::vector<raft::Message> messages;  // may leave at once
+  raft::SnapshotPtr installed;          // a snapshot took the place of log and state; null: none
+  std::uint64_t chunk = 0;              // the snapshot chunk that it wrote to the disk; 0: none
+  std::uint64_t chunks = 0;             // the number of chunks in that snapshot
+  std::vector<raft::Message> messages;  // may be sent at once
 };
 
-// A message for which no write is outstanding any more.
+// A message that may be sent, because the writes that it waited for are durable.
 struct SyncedMessage {
   raft::Message message;
-  std::uint64_t round = 0;  // Round::number of the one that it came out of
+  std::uint64_t round = 0;  // the round that produced it
 };
 
-// All that a server remembers beside its core and its store. It copies as it stands: whatever a
-// server is to remember has its place here, so that no copy can lack it.
+// The state of a server apart from its core and its store. It is copied member by member, so each
+// new member belongs here; otherwise copies would lack it.
 class ServerState {
  protected:
-  // A proposal without an outcome: the entry that it is, and the request.
+  // A proposal that has no outcome yet: its log entry and its request.
   struct Pending {
     raft::Term term;
     raft::Index index;
     Ticket ticket = 0;
     std::uint64_t client = 0;
     std::uint64_t sequence = 0;
-    bool reads = false;  // only: it leaves no trace
+    bool reads = false;  // the request is a read, so no session records it
   };
   // A read that waits for its index, or for the state machine to reach it.
   struct Read {
     std::optional<Command> command;  // nullopt: the index itself is asked for
-    raft::Term term;                 // the question is void once term or leader has changed
+    raft::Term term;                 // the read is refused if the term or the leader changes
     raft::NodeId leader;
     std::optional<raft::Index> index;
   };
-  // An answer that waits for the disk. `reply.term` is that of the chunk until it leaves.
+  // A reply to a chunk that waits for the disk. Until it is sent, `reply.term` is the chunk's term.
   struct ChunkAnswer {
     ChunkReply reply;
     raft::SnapshotPtr snapshot;
@@ -129,42 +128,42 @@ class ServerState {
     bool wrote = false;
     std::vector<raft::Message> after_sync;
     std::vector<ChunkAnswer> chunks;
-    bool of_raft = true;    // `id` is a Ready's
-    bool installs = false;  // a snapshot
+    bool of_raft = true;    // false for a snapshot chunk, which has no `id`
+    bool installs = false;  // the write installs a snapshot
   };
   // Applied entries that found no room on the disk.
   struct UnwrittenApply {
     ApplyWrite write;
     Applied what;
     std::vector<Answer> answers;
-    bool undone = false;             // the rows in memory are those before it
-    raft::Term compacted_term = {};  // of the entry `what.compacted`
+    bool undone = false;             // the rows in memory were rolled back
+    raft::Term compacted_term = {};  // the term of the entry `what.compacted`
   };
 
   ServerOptions options_;
   std::uint64_t election_tick_ = 10;
   StateMachine machine_;
   raft::Index applied_;
-  // Compaction that was applied; what is still needed here goes later.
+  // The highest index in an applied compaction. Entries that a snapshot transfer needs go later.
   raft::Index compact_goal_;
-  raft::Index compact_proposed_;  // by this leader
-  raft::Index counted_from_;      // log_bytes_ is of (counted_from_, counted_to_]
+  raft::Index compact_proposed_;  // the last compaction that this leader has proposed
+  raft::Index counted_from_;      // log_bytes_ covers the entries (counted_from_, counted_to_]
   raft::Index counted_to_;
   std::uint64_t log_bytes_ = 0;
   bool maintenance_due_ = false;
   SnapshotSender sender_;
-  std::vector<ChunkPtr> arrived_;  // not staged yet
+  std::vector<ChunkPtr> arrived_;  // snapshot chunks that are not on the disk yet
   std::vector<ReplyPtr> chunk_replies_;
   std::vector<Note> notes_;
-  // A snapshot that came in whole, checked and handed to the core, which decides what becomes of
-  // it.
+  // A complete and checked snapshot that was passed to the core. The core decides whether to
+  // install it.
   std::shared_ptr<const SnapshotWrite> verified_;
-  std::optional<ChunkReply> verified_by_;     // the answer that is owed for it
-  std::optional<ChunkAnswer> late_snapshot_;  // whole, and the core takes no calls at the moment
-  raft::Term staged_term_;      // of the chunk that was staged last, since the process started
-  bool staged_is_bad_ = false;  // the staged chunks do not make a snapshot: housekeeping drops them
+  std::optional<ChunkReply> verified_by_;     // the reply to send once the core has decided
+  std::optional<ChunkAnswer> late_snapshot_;  // complete, but the core takes no calls yet
+  raft::Term staged_term_;                    // the term of the last chunk staged since the start
+  bool staged_is_bad_ = false;    // the staged chunks are damaged; maintain() drops them
   std::uint64_t installing_ = 0;  // installs that are not durable
-  std::deque<Pending> pending_;   // as proposed: terms never fall, indexes rise within a term
+  std::deque<Pending> pending_;   // in the order of proposal: by term, then by index
   std::map<Ticket, Read> reads_;
   std::vector<Answer> answers_;
   std::vector<raft::EntryPtr> to_apply_;
@@ -172,15 +171,15 @@ class ServerState {
   std::vector<SyncedMessage> synced_;
   std::uint64_t next_round_ = 1;
   std::uint64_t durable_round_ = 0;
-  std::string halted_;  // why; empty: it runs
+  std::string halted_;  // why the server is halted; empty if it runs
   bool disk_is_full_ = false;
   std::uint64_t ticks_waiting_for_disk_ = 0;  // since the disk last finished a write of the log
   bool disk_is_stalled_ = false;
-  // Of the Readies that found no room, together; nullopt: nothing waits.
+  // The merged writes of the Readies that did not fit on the disk; nullopt if none wait.
   std::optional<LogWrite> unwritten_log_;
   raft::SnapshotPtr unwritten_install_;  // the snapshot in it
   std::optional<UnwrittenApply> unwritten_apply_;
-  // Of cores that are a program of the user's own, if it is known.
+  // Set only for the user's own program, and only if the state is known.
   std::shared_ptr<const PastState> past_;
 };
 
@@ -191,20 +190,20 @@ class Server : private ServerState {
     ServerOptions server;
   };
 
-  // Makes the core over what the store holds.
+  // Creates the core from the content of the store.
   using MakeCore = std::function<Result<std::unique_ptr<Core>>(
       const raft::Config& config, const Store& store, raft::Observer* observer)>;
 
-  // Opens the server over what the store holds. `make_core`: empty for the built-in one. Errors:
-  // kCorruption, kInvalidArgument; those of `make_core`.
+  // Opens the server on the store. An empty `make_core` selects the built-in core. Errors:
+  // kCorruption, kInvalidArgument, and those of `make_core`.
   static Result<Server> open(Options options, std::unique_ptr<Store> store,
                              raft::Observer* observer, const MakeCore& make_core = {});
   Server(Server&&) noexcept = default;
   Server& operator=(Server&&) noexcept = default;
-  // The same server over a store with equal content.
+  // Copies the server. `store` must have the same content as the original's.
   Server clone(std::unique_ptr<Store> store, raft::Observer* observer) const;
 
-  // Takes a request. Its answer comes out of take_answers(), perhaps at once; `way` is of reads.
+  // Handles a request. take_answers() returns its answer, perhaps at once. `way` is for reads.
   void request(Ticket ticket, const Header& header, const Command& command,
                ReadWay way = ReadWay::kUsual);
   // Asks the core for a read index; a follower asks its leader. The answer is the index, as text,
@@ -215,17 +214,16 @@ class Server : private ServerState {
   // happens if it is compacted already. Errors: kInvalidArgument if `last` is not applied here.
   // The answer has no ticket.
   Result<ErrorKind> compact(raft::Index last);
-  // Proposes a change of the members (thesis chapter 4); with `first_version` as an entry that
-  // knows no joint configurations. Errors: kInvalidArgument for a first version that is none. The
-  // answer has no ticket.
+  // Proposes a membership change (thesis chapter 4). `first_version` selects the V1 entry. Errors:
+  // kInvalidArgument if the change does not fit a V1 entry. It produces no Answer.
   Result<ErrorKind> change(const raft::ConfChange& change, bool first_version);
-  // Answers that became known since the last call, in order. A request gets one, or none if nobody
-  // here can know what became of it: its client asks again.
+  // Returns the new answers, in order. A request gets one answer. It gets none if this node cannot
+  // know its outcome; the client then retries.
   std::vector<Answer> take_answers();
 
   // One tick of the node's clock, for the core and for housekeeping.
   void tick();
-  // Takes over what may change while running (see RawNode::reconfigure).
+  // Changes the settings of a running server (see RawNode::reconfigure).
   void reconfigure(const Options& options);
 
   // True if there is anything to write, send or apply.
@@ -237,8 +235,8 @@ class Server : private ServerState {
   // Applies what the last Ready handed out, in one transaction. nullopt: there was nothing. Errors
   // as above.
   Result<std::optional<Applied>> apply_committed();
-  // Housekeeping of this tick: a bounded piece of it, in one transaction. True if it wrote. Errors
-  // as above.
+  // Does a bounded piece of compaction or cleanup, in one transaction. Returns true if it wrote.
+  // Errors as above.
   Result<bool> maintain();
   // The write of round `number` is durable, and with it all before it.
   void log_durable(std::uint64_t number);
@@ -251,22 +249,22 @@ class Server : private ServerState {
   Result<Round> stage_chunk();
   std::vector<ChunkPtr> take_chunks() { return sender_.take_chunks(); }
   std::vector<ReplyPtr> take_chunk_replies() { return std::exchange(chunk_replies_, {}); }
-  // Whom it began to send a snapshot since the last call.
+  // Returns the nodes to which a snapshot transfer has started since the last call.
   std::vector<raft::NodeId> take_transfers_begun() { return sender_.take_begun(); }
-  // What happened to snapshots since the last call, for people: "sends n3 its snapshot at …".
+  // Returns the notes of the core and the server since the last call.
   std::vector<Note> take_notes();
   const SnapshotSender& snapshots() const { return sender_; }
-  // What a program's snapshots are made of; its owner hands it on over a crash.
+  // The source of snapshots for the user's program. The owner keeps it across a crash.
   const std::shared_ptr<const PastState>& past() const { return past_; }
   void remember_past(std::shared_ptr<const PastState> past);
 
   // True if no round waits for its write, and none has messages that were not taken.
   bool rounds_finished() const { return outstanding_.empty() && synced_.empty(); }
-  // Requests for votes that leave when the write of that round is durable.
+  // Returns the vote requests that wait until the write of that round is durable.
   std::vector<raft::Message> asks_behind(std::uint64_t round) const;
-  // Messages for which no write is outstanding any more, in order.
+  // Returns the messages whose writes have become durable, in order.
   std::vector<SyncedMessage> take_synced_messages();
-  // Stops for good: the node must be restarted. `reason`: one clause.
+  // Stops the server until the node restarts. `reason` is one clause.
   void halt(std::string reason);
 
   Core& raft() { return *node_; }
@@ -276,13 +274,13 @@ class Server : private ServerState {
   const Rows& rows() const { return machine_.rows(); }
   const Sessions& sessions() const { return machine_.sessions(); }
   raft::Index applied() const { return applied_; }
-  // True while a write waits for room. The node goes on with what it has: it neither leads nor
-  // acknowledges, and what the disk holds (term, vote, log) stays as it is. Each persist_ready()
-  // and apply_committed() tries again.
+  // True while a write waits for disk space. The node neither leads nor acknowledges, and its
+  // stored term, vote and log do not change. Each persist_ready() and apply_committed() retries the
+  // write.
   bool disk_is_full() const { return disk_is_full_; }
   // True from the moment it steps down because its disk hangs until that disk finishes a write.
   bool disk_is_stalled() const { return disk_is_stalled_; }
-  // Why the server does not go on; null: it runs.
+  // Returns why the server is halted, or null if it runs.
   const char* halted() const;
 
  private:
@@ -328,12 +326,12 @@ class Server : private ServerState {
   void count_log_bytes();
   // The store has dropped its log up to this entry, of this term.
   void log_compacted(raft::Index through, raft::Term term);
-  // Writes what waits for the log. Without room it goes on waiting, and `round` wrote nothing.
+  // Writes `unwritten_log_`. If the disk is full, it keeps waiting, and `round.wrote` stays false.
   Status write_waiting(Round& round);
   void note_room();
   void watch_disk();
   void update_may_lead();
-  // Writes `unwritten_apply_` and answers whoever waits for it; without room both wait.
+  // Writes `unwritten_apply_` and answers its requests. If the disk is full, both wait.
   Result<std::optional<Applied>> write_apply();
 
   std::unique_ptr<Core> node_;

@@ -1,5 +1,5 @@
-// Reads that make no entry (thesis section 6.4): the core says from which index on the answer is
-// right, the state machine answers once it has applied that much.
+// Reads without a log entry (thesis section 6.4). The core provides a read index, and the server
+// answers once it has applied that index.
 #include <utility>
 
 #include "kv/server.h"
@@ -23,7 +23,7 @@ void Server::ask_for_index(Ticket ticket, Read read, std::optional<raft::ReadMod
   read.term = node_->term();
   read.leader = node_->leader();
   reads_.emplace(ticket, std::move(read));
-  // It fails only on a core that is halted, and then nobody is answered any more.
+  // This fails only if the core is halted, and a halted node answers no request.
   (void)node_->read_index(std::to_string(ticket), mode);
 }
 
@@ -35,8 +35,8 @@ void Server::take_read_states(const std::vector<raft::ReadState>& states) {
   }
 }
 
-// Each read is answered once: from the state, or refused when whoever was asked leads no more. A
-// read has no effect, so that its client may ask again.
+// Answers each read once: with the result, or with a refusal if the term or the leader has changed.
+// A read has no effect, so its client can safely retry.
 void Server::answer_reads() {
   for (auto at = reads_.begin(); at != reads_.end();) {
     const Read& read = at->second;

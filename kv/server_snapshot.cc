@@ -1,5 +1,5 @@
-// Snapshots at a server: the leader's transfers are kv/snapshot_sender.h's; here is how they meet
-// the core, and the receiver's side.
+// How a server receives snapshots, and how it connects the core to the transfers that
+// kv/snapshot_sender.h sends.
 #include <algorithm>
 #include <utility>
 
@@ -13,7 +13,7 @@ SnapshotId id_of(const SnapshotChunk& chunk) {
   return {chunk.snapshot->index, chunk.snapshot->term, chunk.count};
 }
 
-// What a right sender would have sent, whatever the checksum says.
+// True if the chunk's numbers and size fit its snapshot. A valid checksum does not prove that.
 bool makes_sense(const SnapshotChunk& chunk) {
   if (chunk.number == 0 || chunk.number > chunk.count || chunk.snapshot->index.value == 0) {
     return false;
@@ -29,7 +29,7 @@ bool has(const StagedSnapshot& staged, std::uint64_t number) {
   return std::binary_search(staged.numbers.begin(), staged.numbers.end(), number);
 }
 
-// Chunks 1 to this one are there.
+// Returns the highest n such that the chunks 1 to n are all staged.
 std::uint64_t through(const StagedSnapshot& staged) {
   std::uint64_t count = 0;
   while (count < staged.numbers.size() && staged.numbers[count] == count + 1) ++count;
@@ -40,7 +40,7 @@ std::uint64_t through(const StagedSnapshot& staged) {
 
 // ---------------------------------------------------------------- sending
 
-// MsgSnap does not leave as it is: a transfer takes its place.
+// Replaces each MsgSnap with a transfer in chunks.
 void Server::start_transfers(std::vector<raft::Message>& messages) {
   const bool leads = node_->role() == raft::Role::kLeader;
   if (!leads) sender_.stop(*store_);
@@ -48,7 +48,7 @@ void Server::start_transfers(std::vector<raft::Message>& messages) {
     if (leads && message.type == raft::MessageType::kSnapshot) sender_.begin(node_->id(), message);
   }
   if (leads && store_->take_snapshot_wanted()) {
-    // Mistake snapshot-unchecked: what rotted on the leader's disk spreads.
+    // Mistake snapshot-unchecked: skip the checksums, so that damaged rows spread to followers.
     const bool checked = !node_->mistakes().has(raft::Mistake::kSnapshotUnchecked);
     sender_.make(*store_, options_.snapshot, [&]() -> Result<std::unique_ptr<StateView>> {
       if (past_ == nullptr || past_->index().value == 0) return store_->freeze(checked);
@@ -69,8 +69,8 @@ void Server::report_transfers() {
   pump_transfers();
 }
 
-// A leader that cannot read its own state makes room for a leader that can: a follower that needs
-// it would get it from nobody. (Rules 5 led on, and tried again for ever.)
+// A leader that cannot read its own state halts, so that another leader can send the snapshot. In
+// model 5 it stays leader and retries forever.
 void Server::pump_transfers() {
   sender_.pump(options_.snapshot);
   if (node_->rules() >= 6 && !sender_.damage().empty()) {
@@ -100,7 +100,7 @@ void Server::receive(const SnapshotChunk& chunk) {
   if (chunk.checksum != checksum_of(chunk)) return answer_chunk(chunk, ChunkVerdict::kDamaged);
   const bool stale = chunk.term < node_->term();
   if (stale || !makes_sense(chunk)) return answer_chunk(chunk, ChunkVerdict::kNotNeeded);
-  // What is being installed is answered when it is on the disk.
+  // During an install, ignore chunks. The reply is sent when the install is durable.
   if (installing_ > 0 || verified_by_) return;
   // Mistake snapshot-replaces-log: a late copy of what was installed is received once more.
   const bool again = node_->mistakes().has(raft::Mistake::kSnapshotReplacesLog) &&
@@ -114,8 +114,8 @@ void Server::receive(const SnapshotChunk& chunk) {
     return answer_chunk(chunk, ChunkVerdict::kInstalled);
   }
   const auto& staged = store_->staged();
-  // A late chunk of the same leader's older snapshot must not push out a newer one. What another
-  // leader has sent counts no more than what its successor sends, even if that is older.
+  // A late chunk of an older snapshot must not replace a newer one from the same leader. A leader
+  // of a later term may replace any snapshot, even with an older one.
   const bool late = chunk.term < staged_term_ || (chunk.term == staged_term_ && staged &&
                                                   staged->id.index > chunk.snapshot->index);
   if (late) return answer_chunk(chunk, ChunkVerdict::kNotNeeded);
@@ -136,8 +136,8 @@ void Server::step_snapshot(raft::NodeId from, raft::Term term, const raft::Snaps
                      .context = said});
 }
 
-// What is committed and held: a damaged log lacks some of it, and is not to be taken for one that
-// needs no snapshot.
+// Returns the last committed entry that the log has. A damaged log lacks committed entries, and may
+// need a snapshot for them.
 raft::Index Server::held_commit() const { return std::min(node_->commit(), node_->last_index()); }
 
 Result<Round> Server::stage_chunk() {
@@ -145,14 +145,13 @@ Result<Round> Server::stage_chunk() {
   const ChunkPtr chunk = arrived_.front();
   arrived_.erase(arrived_.begin());
   Round round;
-  // Its number must not overtake that of a write which waits for room; the sender will ask again.
+  // This round must not overtake a write that waits for disk space. The sender will resend.
   if (unwritten_log_) return round;
-  // What is being installed is read from the staged chunks: another snapshot's must not push them
-  // out.
+  // The install reads the staged chunks, so a chunk of another snapshot must not replace them.
   if (verified_ && verified_->id() != id_of(*chunk)) return round;
   const Status staged = store_->stage_chunk(id_of(*chunk), chunk->number, chunk->data);
   if (!staged && staged.error().code == Code::kUnavailable) {
-    // A full disk takes it later: the sender will ask again.
+    // The disk is full. The sender will resend the chunk.
     notes_.push_back({.kind = NoteKind::kNoRoomForChunk, .chunk = chunk->number});
     return round;
   }
@@ -181,7 +180,7 @@ Result<Round> Server::stage_chunk() {
   return round;
 }
 
-// Refusals leave at once; what speaks of the disk waits for it.
+// Sends most replies at once. Only kStaged waits until earlier writes are durable.
 void Server::answer_chunk(const SnapshotChunk& chunk, ChunkVerdict verdict) {
   ChunkReply reply{node_->id(), chunk.from, chunk.term, chunk.transfer, verdict, chunk.number, 0};
   if (verdict != ChunkVerdict::kStaged) return send_chunk_answer(reply);
@@ -199,7 +198,7 @@ void Server::send_chunk_answer(ChunkReply reply) {
   chunk_replies_.push_back(std::make_shared<const ChunkReply>(reply));
 }
 
-// A chunk is on the disk for sure. With the last of them the core gets the snapshot.
+// Called when a chunk is durable. After the last chunk, the core gets the snapshot.
 void Server::chunk_staged(const ChunkAnswer& answer) {
   const ChunkReply& reply = answer.reply;
   const auto& staged = store_->staged();
@@ -213,7 +212,7 @@ void Server::chunk_staged(const ChunkAnswer& answer) {
   late_snapshot_ = answer;
 }
 
-// The core decides what becomes of it, in the Ready that follows.
+// Passes the snapshot to the core. The next Ready shows whether the core installs it.
 void Server::hand_over_snapshot(const ChunkAnswer& answer) {
   const ChunkReply& reply = answer.reply;
   if (!verify_staged(*answer.snapshot)) return;
@@ -221,7 +220,7 @@ void Server::hand_over_snapshot(const ChunkAnswer& answer) {
   step_snapshot(reply.to, reply.term, answer.snapshot, answer.said);
 }
 
-// Reads it once before the core hears of it: what does not make a state must not end as a failed
+// Reads the whole snapshot before the core gets it, so that a damaged one does not cause a failed
 // write. The install reads it again.
 bool Server::verify_staged(const raft::Snapshot& snapshot) {
   auto write = std::make_shared<SnapshotWrite>();
@@ -236,8 +235,8 @@ bool Server::verify_staged(const raft::Snapshot& snapshot) {
     return reader.finish(write->stream);
   };
   if (const Status good = read(); !good) {
-    // Nothing of it has touched the state. The chunks go with the next housekeeping, and come
-    // again when the sender has found out.
+    // The state is unchanged. The next maintain() drops the chunks, and the sender later sends them
+    // again.
     staged_is_bad_ = true;
     notes_.push_back(
         {.kind = NoteKind::kDoesNotInstall, .entry = snapshot.index, .why = good.error().message});
@@ -247,13 +246,13 @@ bool Server::verify_staged(const raft::Snapshot& snapshot) {
   return true;
 }
 
-// Log and state on the disk are the snapshot's now; so is what is in memory.
+// Loads the installed snapshot from the disk into memory.
 Status Server::take_over_installed(const SnapshotWrite& write) {
   RAFT_TRY_ASSIGN(Rows rows, store_->load_rows());
   RAFT_TRY_ASSIGN(Sessions sessions, store_->load_sessions());
   machine_ = StateMachine(std::move(rows), std::move(sessions));
   applied_ = write.index;
-  // What is part of the snapshot is applied with it, and was already answered for.
+  // Entries that the snapshot covers need not be applied.
   std::erase_if(to_apply_,
                 [&](const raft::EntryPtr& entry) { return entry->index <= write.index; });
   if (unwritten_apply_) {
@@ -273,19 +272,19 @@ Status Server::take_over_installed(const SnapshotWrite& write) {
   return ok();
 }
 
-// A snapshot has taken the place of the log up to here, and of what was proposed here.
+// Answers the waiting proposals that a snapshot through this entry has settled.
 void Server::answer_covered(raft::Index index, raft::Term term) {
   while (!pending_.empty() && is_settled(pending_.front(), index, term)) {
     const Pending pending = pending_.front();
     pending_.pop_front();
-    // Rules 5 refused all of them, also what had taken effect.
+    // Model 5 refuses all of them, even those that have taken effect.
     if (knows_outcome(pending, index) || node_->rules() < 6) answer_unapplied(pending);
   }
 }
 
-// The state of a snapshot through `covered` may contain the request, and only its client's session
-// can tell. A client without one had no effect there, unless sessions are so many that his may have
-// been forgotten: then any answer could be wrong.
+// True if the server can know whether the request is part of a snapshot through `covered`. Only the
+// client's session shows that. A missing session means that it is not, unless the table is full and
+// the session may have expired.
 bool Server::knows_outcome(const Pending& pending, raft::Index covered) const {
   if (pending.index > covered || pending.reads) return true;
   if (pending.client == 0) return false;

@@ -13,7 +13,7 @@ namespace {
 
 constexpr char kRowRecord = 'R';
 constexpr char kSessionRecord = 'S';
-// A result holds at most what a batch of appends gives; a record beyond this is damage.
+// No result is larger than that of a batch of appends, so a larger record is damaged.
 constexpr std::uint64_t kMaxResultBytes = (kMaxBatchOps + 1) * (kMaxValueBytes + kMaxKeyBytes);
 
 Error damaged(const std::string& what) {

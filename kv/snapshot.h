@@ -1,6 +1,6 @@
-// A state as it travels from a leader to a follower that its log no longer serves (paper section
-// 7): a stream of bytes in chunks, each with a checksum, beside the messages of Raft. The core's
-// MsgSnap says only which state it is; the receiver's core gets it when the last chunk is verified.
+// How a snapshot travels to a follower that needs compacted entries (paper section 7). The state is
+// a stream of bytes, sent in chunks with checksums. The core's MsgSnap only names the snapshot; the
+// receiver's core gets that message when the last chunk is verified.
 #pragma once
 
 #include <cstdint>
@@ -22,14 +22,14 @@ Result<StreamInfo> decode_stream_info(std::string_view data);
 
 struct SnapshotChunk {
   raft::NodeId from, to;
-  raft::Term term;             // of the leader that sends it
+  raft::Term term;             // the term of the leader that sends it
   std::uint64_t transfer = 0;  // which of the sender's transfers it belongs to
   raft::SnapshotPtr snapshot;  // never null
   raft::Context said;          // the context of the core's MsgSnap
   std::uint64_t number = 1;    // from 1
   std::uint64_t count = 1;     // how many there are
   std::string data;
-  std::uint32_t checksum = 0;  // checksum_of() all the rest
+  std::uint32_t checksum = 0;  // the result of checksum_of()
   bool operator==(const SnapshotChunk&) const = default;
 };
 using ChunkPtr = std::shared_ptr<const SnapshotChunk>;
@@ -38,7 +38,7 @@ std::uint32_t checksum_of(const SnapshotChunk& chunk);
 enum class ChunkVerdict : std::uint8_t {
   kStaged,     // the chunk is on the receiver's disk
   kDamaged,    // its checksum is wrong: send it again
-  kNotNeeded,  // the receiver has more than that, or knows a later leader
+  kNotNeeded,  // the receiver has a newer snapshot or a higher term
   kInstalled,  // the whole snapshot is part of the receiver's state, durably
 };
 
@@ -53,7 +53,7 @@ struct ChunkReply {
 };
 using ReplyPtr = std::shared_ptr<const ChunkReply>;
 
-// Bytes on the wire, about.
+// Estimates the chunk's size on the network.
 std::uint64_t encoded_size(const SnapshotChunk& chunk);
 
 // Continues the CRC-32 `before` over more bytes.
@@ -69,9 +69,9 @@ class StreamReader {
   using OnSession = std::function<Status(std::uint64_t client, Session session)>;
   StreamReader(OnRow on_row, OnSession on_session)
       : on_row_(std::move(on_row)), on_session_(std::move(on_session)) {}
-  // Errors: kCorruption for what is no record or out of order; those of the functions.
+  // Errors: kCorruption for a damaged or misordered record, and any error of the two callbacks.
   Status feed(std::string_view piece);
-  // All has come. Errors: kCorruption if it is not what `info` says.
+  // Call this after the last piece. Errors: kCorruption if the stream does not match `info`.
   Status finish(const StreamInfo& info) const;
 
  private:

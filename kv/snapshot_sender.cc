@@ -9,7 +9,7 @@
 namespace kv {
 namespace {
 
-// What is read of the state in one tick while a snapshot is made, and at a time.
+// How much of the state is read per tick, and per call, while a snapshot is made.
 constexpr std::uint64_t kMakeBytesPerTick = 4 << 20;
 constexpr std::uint64_t kMakePiece = 64 << 10;
 // Ticks without an acknowledgement after which a chunk goes out again.
@@ -44,12 +44,12 @@ void SnapshotSender::members_changed(Store& store, const raft::ConfState& member
                        [&](raft::NodeId id) { return !raft::is_member(config, id); });
   };
   if (maker_ && lacks_one(maker_->view->config())) maker_.reset();
-  // What was made stays for whom the core has asked to send it already.
+  // Keep the snapshot itself, since the core may already have asked to send it.
   if (made_ && lacks_one(made_->snapshot->config)) store.offer_snapshot(nullptr);
 }
 
-// Reads on, counts and checks. What is read is dropped again: a follower gets it later, from the
-// same view.
+// Reads more of the state to compute its size and checksum. The bytes are discarded; each transfer
+// reads them again from the same view.
 void SnapshotSender::make_some(Store& store) {
   std::string piece;
   for (std::uint64_t read = 0; read < kMakeBytesPerTick; read += piece.size()) {
@@ -121,7 +121,7 @@ Result<ChunkPtr> SnapshotSender::next_chunk(raft::NodeId to, Transfer& transfer)
   return ChunkPtr(std::move(chunk));
 }
 
-// False if nothing went out and nothing more can.
+// Returns false, and ends the transfer, if the state cannot be read.
 bool SnapshotSender::send_next(raft::NodeId to, Transfer& transfer) {
   Result<ChunkPtr> chunk = next_chunk(to, transfer);
   if (!chunk) {
@@ -129,8 +129,7 @@ bool SnapshotSender::send_next(raft::NodeId to, Transfer& transfer) {
     finish(to, NoteKind::kNotReadable, damage_);
     return false;
   }
-  // What the receiver's disk holds already, from an earlier transfer of the same state, is only
-  // read past.
+  // Skip chunks that the receiver has stored in an earlier transfer of the same snapshot.
   if ((*chunk)->number <= transfer.through) return true;
   budget_ -= std::min<std::uint64_t>(budget_, (*chunk)->data.size());
   transfer.out[(*chunk)->number] = {*chunk, now_};
@@ -206,7 +205,7 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
   ++now_;
   if (maker_) make_some(store);
   if (limits.rate > 0) {
-    // What was not used is not saved up, beyond one chunk.
+    // Unused budget is kept only up to the size of one chunk.
     budget_ = std::min(budget_ + limits.rate, std::max(limits.rate, limits.chunk_bytes));
   }
   for (const auto& [id, progress] : leader.progress) {
@@ -214,7 +213,7 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
       if (progress.state == raft::ProgressState::kSnapshot) {
         look_after(id, found->second, patience);
       } else {
-        // The follower has caught up by another way.
+        // The follower has caught up without the snapshot.
         note({.kind = NoteKind::kStopsSending, .peer = id});
         transfers_.erase(found);
       }
@@ -226,7 +225,7 @@ void SnapshotSender::tick(Store& store, const raft::NodeStatus& leader,
       if (caught_up || now_ - found->second.tick > patience) behind_.erase(found);
     }
   }
-  // Who is no member any more neither takes up a stream nor keeps the log from being compacted.
+  // A removed member must neither occupy a stream nor block compaction.
   const auto is_gone = [&leader](const auto& of) {
     return raft::find_progress(leader.progress, of.first) == nullptr;
   };
@@ -252,7 +251,7 @@ void SnapshotSender::look_after(raft::NodeId to, Transfer& transfer, std::uint64
     sent.tick = now_;
     chunks_.push_back(sent.chunk);
   }
-  // All is staged, and nobody says that it is installed: that answer may be lost.
+  // All chunks are stored, but the install is not confirmed. That reply may be lost, so ask again.
   const bool silent = now_ - std::max(transfer.heard, transfer.asked) >= kResendTicks;
   if (transfer.out.empty() && transfer.last && silent) {
     transfer.asked = now_;

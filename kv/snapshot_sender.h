@@ -1,7 +1,6 @@
-// The leader's side of snapshots: makes one beside the running server, and sends it to whoever the
-// core says, in chunks, with a window of unacknowledged ones. It keeps no more of the state in
-// memory than those windows; the rest stays in a view of the disk as it was (kv/store.h,
-// StateView).
+// The leader's side of snapshots. It makes a snapshot while the server keeps running, and sends it
+// in chunks to the followers that the core names. Only unacknowledged chunks are in memory; the
+// rest is read from a frozen view of the disk (StateView in kv/store.h).
 #pragma once
 
 #include <cstdint>
@@ -28,33 +27,33 @@ struct SnapshotLimits {
   bool operator==(const SnapshotLimits&) const = default;
 };
 
-// A transfer as one looks at it.
+// The state of a transfer, for display and digests.
 struct TransferStatus {
   raft::NodeId to;
-  raft::Index index;        // of the snapshot
+  raft::Index index;        // the snapshot's index
   std::uint64_t sent = 0;   // the highest chunk that was sent
   std::uint64_t acked = 0;  // chunks 1 to this one are on the receiver's disk
   std::uint64_t count = 0;
   std::uint64_t buffered_bytes = 0;  // kept in memory for it
-  bool waiting = false;              // for one of the streams
+  bool waiting = false;              // it waits until fewer transfers run
   bool operator==(const TransferStatus&) const = default;
 };
 
 class SnapshotSender {
  public:
-  // Starts to make a snapshot of what `freeze` gives, unless one is in the making or the last try
-  // failed a moment ago.
+  // make() starts a snapshot of the view that `freeze` returns. It does nothing while one is being
+  // made, or shortly after a failure.
   using Freeze = std::function<Result<std::unique_ptr<StateView>>()>;
   void make(Store& store, const SnapshotLimits& limits, const Freeze& freeze);
-  // The members have changed: a snapshot from before one of them was a member is of no use to it,
-  // and is not offered any more. Whoever needs one asks for a newer one.
+  // Stops offering a snapshot that lacks one of the members, since that member would reject it. The
+  // core then asks for a newer one.
   void members_changed(Store& store, const raft::ConfState& members);
-  // Takes a MsgSnap of the core over. REQUIRES: made here.
+  // Starts the transfer for a MsgSnap of the core. REQUIRES: this sender made its snapshot.
   void begin(raft::NodeId self, const raft::Message& message);
   void received(const ChunkReply& reply);
-  // A tick of the leader's clock: goes on making, sends again what got no answer, gives up on who
-  // is silent.
-  // `wanted`: how far the log shall be compacted; `patience` in ticks.
+  // Continues making the snapshot, resends unanswered chunks, and gives up on a follower that has
+  // been silent for `patience` ticks. `wanted` is the index up to which the log should be
+  // compacted.
   void tick(Store& store, const raft::NodeStatus& leader, const SnapshotLimits& limits,
             raft::Index wanted, std::uint64_t patience);
   // Sends what windows, streams and rate allow.
@@ -62,20 +61,20 @@ class SnapshotSender {
   // Ends everything: the node does not lead any more, or its state was replaced.
   void stop(Store& store);
 
-  // The log may not be compacted beyond this entry: a snapshot ends there, or somebody who got one
-  // is still behind. nullopt: no such bound.
+  // Returns the index beyond which the log must not be compacted, if there is one. A follower needs
+  // the entries after its snapshot until it has caught up.
   std::optional<raft::Index> needed_from() const;
   std::vector<TransferStatus> transfers() const;
   bool making() const { return maker_.has_value(); }
   bool idle() const { return !maker_ && !made_ && transfers_.empty() && behind_.empty(); }
 
-  // What has come up since the last call.
+  // Each of these returns what is new since the last call.
   std::vector<ChunkPtr> take_chunks() { return std::exchange(chunks_, {}); }
-  // How transfers ended, for the core: to whom, and whether it has it.
+  // The finished transfers: the receiver, and whether it has the snapshot.
   std::vector<std::pair<raft::NodeId, bool>> take_reports() { return std::exchange(reports_, {}); }
   std::vector<raft::NodeId> take_begun() { return std::exchange(begun_, {}); }
   std::vector<Note> take_notes() { return std::exchange(notes_, {}); }
-  // What is wrong with the state on this node's own disk, found while it was read; empty: nothing.
+  // Describes the damage found while reading this node's own state. Empty if there is none.
   const std::string& damage() const { return damage_; }
 
  private:
@@ -84,7 +83,7 @@ class SnapshotSender {
     StreamInfo info;
   };
   struct Made {
-    OwnedView view;  // at its beginning
+    OwnedView view;  // positioned at the first record
     raft::SnapshotPtr snapshot;
     StreamInfo info;
     std::uint64_t tick = 0;  // when it was ready
@@ -107,20 +106,20 @@ class SnapshotSender {
     std::uint64_t through = 0;          // acknowledged without a gap
     std::map<std::uint64_t, Sent> out;  // not acknowledged, by number
     ChunkPtr last;                      // the last chunk, until all is installed
-    std::uint64_t heard = 0;            // tick of the last answer that brought it on
+    std::uint64_t heard = 0;            // the tick of the last reply that showed progress
     std::uint64_t asked = 0;            // tick at which the last chunk went out again
   };
-  // Somebody who got a snapshot and lacks what came since.
+  // A follower that has received a snapshot and still lacks later entries.
   struct Behind {
     raft::Index match;
-    std::uint64_t tick = 0;  // when that was new
+    std::uint64_t tick = 0;  // when `match` last rose
   };
 
   void make_some(Store& store);
   void look_after(raft::NodeId to, Transfer& transfer, std::uint64_t patience);
   Result<ChunkPtr> next_chunk(raft::NodeId to, Transfer& transfer);
   bool send_next(raft::NodeId to, Transfer& transfer);
-  // `how` it ended: kSnapshotArrived, or why not.
+  // `how` is kSnapshotArrived, or the reason for the failure.
   void finish(raft::NodeId to, NoteKind how, const std::string& why = {});
   void note(Note told) { notes_.push_back(std::move(told)); }
 

@@ -20,7 +20,7 @@ Output StateMachine::apply(const Command& command, raft::Index index, bool dedup
   const auto found = sessions().find(command.client);
   const bool again = found != sessions().end() && command.sequence <= found->second.sequence;
   if (again && dedupe) {
-    // An older one than the last cannot be waited for any more: its answer goes nowhere.
+    // The session has only the last result. That is enough: no client waits for an older request.
     Result<Output> before = decode_output(found->second.result);
     return before ? *before : Output{};
   }
@@ -41,7 +41,7 @@ void StateMachine::expire_sessions(std::uint64_t limit, ApplyWrite& write) {
   }
 }
 
-// Sets it, or takes it away, and keeps what was there.
+// Sets or deletes the row, and remembers the old one for undo().
 void StateMachine::set_row(const std::string& key, std::optional<Row> row) {
   Rows& rows = own_tables().rows;
   std::optional<Row> before;

@@ -24,10 +24,10 @@ class StateMachine {
   // client's last request changes nothing and gives the first answer again (thesis 6.3), unless
   // `dedupe` is false.
   Output apply(const Command& command, raft::Index index, bool dedupe, ApplyWrite& write);
-  // A write that holds changes of apply() is stored: they stay.
+  // Makes the changes of apply() final. Call it once their write is stored.
   void keep() { before_.clear(); }
-  // The write found no room: rows and sessions are again as they were at the last keep(), so that
-  // they go with the applied index. redo() brings back what was in it.
+  // Rolls rows and sessions back to the last keep(), so that they match the applied index while the
+  // disk is full. redo() applies the write again.
   void undo();
   void redo(const ApplyWrite& write);
   // Answers a get or a scan. REQUIRES: is_read(command.op).
@@ -41,9 +41,9 @@ class StateMachine {
   struct Tables {
     Rows rows;
     Sessions sessions;
-    std::map<raft::Index, std::uint64_t> by_age;  // sessions: index of the last entry, client
+    std::map<raft::Index, std::uint64_t> by_age;  // maps each session's last entry to its client
   };
-  // To write to.
+  // Returns the tables for writing, and copies them first if they are shared.
   Tables& own_tables();
   Output execute(const Command& command, raft::Index index, ApplyWrite& write);
   void expire_sessions(std::uint64_t limit, ApplyWrite& write);

@@ -29,17 +29,17 @@ using Rows = std::map<std::string, Row>;
 struct Session {
   std::uint64_t sequence = 0;
   std::string result;  // encoded (kv/command.h)
-  raft::Index index;   // of the entry, for expiry by log order
+  raft::Index index;   // its log entry; the oldest sessions expire first
   bool operator==(const Session&) const = default;
 };
 using Sessions = std::map<std::uint64_t, Session>;  // by client id
 
-// A state as a stream of bytes (kv/snapshot.h), cut into chunks. What raft::Snapshot::data says.
+// Describes a snapshot's stream of bytes (kv/snapshot.h). raft::Snapshot::data holds it, encoded.
 struct StreamInfo {
   std::uint64_t bytes = 0;
-  std::uint32_t checksum = 0;      // over all of them
-  std::uint64_t chunk_bytes = 1;   // of each chunk but the last
-  std::uint64_t conf_version = 1;  // of the configuration
+  std::uint32_t checksum = 0;      // covers the whole stream
+  std::uint64_t chunk_bytes = 1;   // the size of each chunk but the last
+  std::uint64_t conf_version = 1;  // Store::conf_version() at the snapshot
   std::uint64_t chunks() const { return bytes == 0 ? 1 : (bytes + chunk_bytes - 1) / chunk_bytes; }
   bool operator==(const StreamInfo&) const = default;
 };
@@ -52,12 +52,11 @@ struct SnapshotId {
   bool operator==(const SnapshotId&) const = default;
 };
 
-// A snapshot that takes the place of log and state machine. Its rows and sessions are the chunks
-// that are staged: they go from table to table one chunk at a time, so that memory never holds
-// them all.
+// A snapshot that replaces the log and the state machine. Its rows and sessions come from the
+// staged chunks, one chunk at a time, so that memory never holds them all.
 struct SnapshotWrite {
   raft::Index index;  // last entry that it replaces
-  raft::Term term;    // of that entry
+  raft::Term term;    // the term of that entry
   raft::ConfState config;
   StreamInfo stream;
   SnapshotId id() const { return {index, term, stream.chunks()}; }
@@ -78,13 +77,13 @@ struct ApplyWrite {
   std::vector<std::pair<std::uint64_t, std::optional<Session>>> sessions;
   std::optional<raft::ConfState> config = {};
   std::optional<std::uint64_t> conf_version = {};
-  // Entries up to here no longer count (TruncatedState); 0: no change. Their rows stay until
-  // delete_compacted() takes them. At most `applied`; what is compacted already changes nothing.
+  // Compacts the log up to here, at most to `applied`; 0 or a compacted index changes nothing. The
+  // table rows stay until delete_compacted() removes them.
   raft::Index compact_to = {};
 };
 
-// The state machine as it was at one moment, the source of a snapshot. Whoever reads it disturbs
-// nobody.
+// The state machine as it was at one moment, the source of a snapshot. Reading it does not block
+// the server's writes.
 class StateView {
  public:
   virtual ~StateView() = default;
@@ -92,7 +91,7 @@ class StateView {
   virtual raft::Term applied_term() const = 0;
   virtual const raft::ConfState& config() const = 0;
   virtual std::uint64_t conf_version() const = 0;
-  // Another one at the same place.
+  // Returns a copy that continues reading at the same position.
   virtual std::unique_ptr<StateView> clone() const = 0;
   virtual void rewind() = 0;
   // Appends the next records of the state to `out` (kv/snapshot.h), until they have `max_bytes` or
@@ -100,7 +99,7 @@ class StateView {
   virtual Result<bool> read(std::string& out, std::uint64_t max_bytes) = 0;
 };
 
-// Holds a view; a copy holds another one at the same place.
+// Owns a view. Copying it clones the view.
 class OwnedView {
  public:
   OwnedView() = default;
@@ -118,7 +117,7 @@ class OwnedView {
   std::unique_ptr<StateView> view_;
 };
 
-// What has arrived of it and is kept, so that a transfer goes on where a crash cut it.
+// The stored chunks of an incoming snapshot. They let a transfer resume after a crash.
 struct StagedSnapshot {
   SnapshotId id;
   std::vector<std::uint64_t> numbers;  // chunks from 1, ascending
@@ -139,21 +138,21 @@ class Store : public raft::Storage {
   virtual Status write_apply(const ApplyWrite& write) = 0;
 
   // --- Compaction: rows of compacted entries go later, in transactions of bounded size
-  virtual std::uint64_t compacted_rows() const = 0;  // that wait for it, at most
+  virtual std::uint64_t compacted_rows() const = 0;  // an upper bound for the rows left to delete
   // Deletes those with the lowest indexes, at most `rows_max` of them; nothing written if none
   // wait.
   virtual Status delete_compacted(std::uint64_t rows_max) = 0;
 
   // --- Snapshots
-  // The state machine as it is now; `checked`: whoever reads it is told of damaged rows. Errors:
+  // Returns a view of the current state. With `checked`, reading a damaged row is an error. Errors:
   // kIo if the store has failed.
   virtual Result<std::unique_ptr<StateView>> freeze(bool checked) = 0;
   // What raft::Storage::snapshot() gives from now on; null: kUnavailable.
   virtual void offer_snapshot(raft::SnapshotPtr snapshot) = 0;
-  // True if snapshot() was asked for in vain since the last call of this.
+  // Returns true if snapshot() has found no snapshot since the last call of this function.
   virtual bool take_snapshot_wanted() = 0;
-  // Keeps a chunk of a snapshot that is being received: one transaction. Those of any other
-  // snapshot go. Errors: those of writes, kInvalidArgument for a number outside 1..id.chunks.
+  // Stores ("stages") a chunk of an incoming snapshot and deletes other snapshots' chunks, in one
+  // transaction. Errors: those of writes; kInvalidArgument for a number outside 1..id.chunks.
   virtual Status stage_chunk(const SnapshotId& id, std::uint64_t number,
                              std::string_view bytes) = 0;
   virtual const std::optional<StagedSnapshot>& staged() const = 0;
@@ -161,7 +160,7 @@ class Store : public raft::Storage {
   // kCorruption if one does not match its checksum; those of `take`.
   using TakeChunk = std::function<Status(std::string_view chunk)>;
   virtual Status read_staged(const TakeChunk& take) const = 0;
-  // One transaction, or none if nothing is staged. Installing a snapshot does it, too.
+  // Deletes the staged chunks, if any, in one transaction. Installing a snapshot also deletes them.
   virtual Status discard_staged() = 0;
 };
 

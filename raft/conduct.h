@@ -19,7 +19,7 @@ void append_conduct(const Raft& core, const NodeNames& names, std::string& out);
 
 void append_bytes(const Message& message, const NodeNames& names, std::string& out);
 void append_bytes(const Entry& entry, const NodeNames& names, std::string& out);
-// Seven bits a byte, lowest first.
+// Appends the number with seven bits in each byte, lowest bits first.
 void append_number(std::uint64_t number, std::string& out);
 
 }  // namespace raft

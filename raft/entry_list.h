@@ -46,7 +46,7 @@ class EntryList {
   // Removes the entries up to and including `index`, if there are any. REQUIRES: index <=
   // last_index().
   void compact_through(Index index);
-  // Removes all; the next entry will have index `first`.
+  // Removes all entries. The next entry will have the index `first`.
   void reset(Index first);
 
   // Lists are equal if they have equal entries at the same indexes.

@@ -10,7 +10,7 @@ namespace raft {
 // The members of the cluster, and the leader's Progress for each. The two always change together.
 struct Membership {
   ConfState config;
-  ProgressMap progress;  // of all members of `config`, ascending
+  ProgressMap progress;  // one for each member of `config`, ascending
 };
 
 // Returns the membership after the change. New members start in Probe at `last`, the end of the

@@ -12,7 +12,7 @@ namespace raft {
 class MemoryStorage : public Storage {
  public:
   MemoryStorage() = default;
-  // An empty log of a cluster with these voters (ascending).
+  // Returns an empty storage for a cluster with these voters, which must be ascending.
   static MemoryStorage with_voters(std::vector<NodeId> voters);
 
   Result<InitialState> initial_state() const override;
@@ -44,7 +44,7 @@ class MemoryStorage : public Storage {
   HardState hard_state_;
   ConfState config_;
   SnapshotPtr snapshot_;  // null: none yet
-  Term truncated_term_;   // of entry first_index() - 1
+  Term truncated_term_;   // the term of the entry just before the log
   EntryList log_;
 };
 

@@ -22,8 +22,8 @@ struct Entry {
 };
 using EntryPtr = std::shared_ptr<const Entry>;  // never null
 
-// Who is in the cluster (thesis section 4.3). While `outgoing` is not empty the cluster is in a
-// joint configuration and decisions need both majorities.
+// The members of the cluster (thesis section 4.3). While `outgoing` is not empty, the cluster is in
+// a joint configuration, and decisions need a majority of both `voters` and `outgoing`.
 struct ConfState {
   std::vector<NodeId> voters;  // each list ascending, without duplicates
   std::vector<NodeId> outgoing;
@@ -34,8 +34,8 @@ struct ConfState {
 };
 
 struct Snapshot {
-  Index index;  // last entry it replaces
-  Term term;    // of that entry
+  Index index;  // the last entry that it replaces
+  Term term;    // the term of that entry
   ConfState config;
   std::string data;  // opaque to the core
   bool operator==(const Snapshot&) const = default;
@@ -109,7 +109,7 @@ struct Message {
   Index commit{};
   std::vector<EntryPtr> entries{};
   bool reject = false;
-  Index reject_hint{};     // kAppendReply: where the leader may look next
+  Index reject_hint{};     // a refused append: the highest index where the logs may match
   SnapshotPtr snapshot{};  // kSnapshot only
   Context context{};       // kVote: "CampaignTransfer"; heartbeats: the read's number
   bool operator==(const Message&) const = default;

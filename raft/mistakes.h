@@ -64,7 +64,7 @@ class MistakeSet {
   bool has(Mistake mistake) const { return (bits_ & bit(mistake)) != 0; }
   bool empty() const { return bits_ == 0; }
   void set(Mistake mistake, bool on) { bits_ = on ? bits_ | bit(mistake) : bits_ & ~bit(mistake); }
-  // In the order of the documentation.
+  // Returns the mistakes that are on, in the order of the documentation.
   std::vector<Mistake> list() const;
   bool operator==(const MistakeSet&) const = default;
 

@@ -22,7 +22,7 @@ enum class EventKind : std::uint8_t {
   kAppendRefused,     // peer: leader, index and term: previous entry of the message
   kTruncated,         // index: first entry removed, term: its term, other_term: the leader's
   kCommitAdvanced,    // index: new commit index, other_index: the old one, members: holders
-  kCommitHeld,        // a majority holds `index` but it is of an older term (paper 5.4.2)
+  kCommitHeld,        // a majority holds `index`, but the leader may not commit it yet
   kDurable,           // entries up to `index` are on disk
   kProgressChanged,   // leader only; peer, index: match, other_index: next
   kProgressLowered,   // leader only: peer refused `index`, next is now other_index
@@ -60,8 +60,8 @@ enum class Reason : std::uint8_t {
   kPreviousDiffers,    // append: own term at index is other_term
   kAlreadyCommitted,   // the append starts below the commit index
   kHeldByMajority,     // commit: `members` hold the entry
-  kLeaderSaid,         // commit: learnt from peer's message
-  kOldTermNotCounted,  // commit held: paper 5.4.2, figure 8
+  kLeaderSaid,         // commit or append: the leader, `peer`, sent it
+  kOldTermNotCounted,  // commit held: the entry is of an older term (paper 5.4.2, figure 8)
   kConflict,           // truncation
   kNoLeader,
   kTransferring,
@@ -104,7 +104,7 @@ struct Event {
   Index other_index{};
   std::vector<NodeId> members{};
   const char* text = "";  // kHalted only: the reason in words
-  bool request = false;  // kTermOlder: the message is a request, which the paper's figure 2 answers
+  bool request = false;   // kTermOlder: the message is a request, not a reply
 };
 
 // The places where etcd's core writes a log line. They are finer than events. Interaction files

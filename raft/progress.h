@@ -23,7 +23,7 @@ struct InflightLimits {
 struct Inflights {
   struct Append {
     Index last;
-    std::uint64_t bytes = 0;  // of its commands
+    std::uint64_t bytes = 0;  // the size of its commands
     bool operator==(const Append&) const = default;
   };
   // Only the elements from `freed` on are in flight. This is not a deque, because an empty deque
@@ -57,8 +57,8 @@ struct Progress {
   // follower forever.
   bool paused = false;
   bool is_learner = false;
-  // The next Ready will send this follower an append. With `owed_empty` it does so even without
-  // entries, to probe or to pass on a new commit index.
+  // `owed`: the next Ready sends this follower an append if it has entries for it. `owed_empty`: it
+  // sends one even without entries, to probe or to pass on a new commit index.
   bool owed = false;
   bool owed_empty = false;
   // The highest commit index that the leader has sent to the follower.

@@ -14,7 +14,7 @@ namespace raft {
 
 enum class VoteResult : std::uint8_t { kPending, kLost, kWon };
 
-// What each member voted, ascending by member, without duplicates.
+// Each member's vote (true: granted), sorted by id and without duplicates.
 using Votes = std::vector<std::pair<NodeId, bool>>;
 // The leader's Progress for each member, sorted by id.
 using ProgressMap = std::vector<std::pair<NodeId, Progress>>;

@@ -79,7 +79,7 @@ Message& Raft::post(MessageType type, NodeId to) {
   return message;
 }
 
-// A message that must stay true after its sender crashes has to wait for the disk. docs/raft.md
+// A message waits for the disk if it makes a promise that must survive a crash. docs/raft.md
 // explains each type. A leader may send its entries at once (thesis section 10.2.1).
 bool Raft::waits_for_sync(MessageType type) const {
   switch (type) {

@@ -169,11 +169,11 @@ class Raft {
   }
   void broadcast_append();
   void owe_append(NodeId to, Progress& peer, bool even_if_empty);
-  // True if send_append() would send, unless storage has no snapshot ready.
+  // True if send_append() has something to send. A snapshot counts even if it is not ready.
   bool append_sendable(const Progress& peer, bool even_if_empty) const;
   bool send_append(NodeId to, Progress& peer, bool even_if_empty);
   bool send_snapshot(NodeId to, Progress& peer);
-  // Sends as many messages as fit.
+  // Sends appends until the follower's window is full or no entry is left.
   void send_all(NodeId to, Progress& peer);
   void flush_appends();
 
@@ -220,10 +220,10 @@ class Raft {
   std::uint64_t heartbeat_elapsed_ = 0;
   Votes votes_;
   ProgressMap progress_;
-  Index held_;                           // highest index reported with kCommitHeld in this term
+  Index held_;                           // the last index reported as kCommitHeld this term
   NodeId transferee_;                    // the target of a leadership transfer; 0: none
   Index pending_change_;                 // no other membership change before this entry is applied
-  std::uint64_t uncommitted_bytes_ = 0;  // of commands in the log that are not applied
+  std::uint64_t uncommitted_bytes_ = 0;  // the size of the commands that are not applied yet
   ReadQueue reads_;
   Lease lease_;
   // This leader has sent TimeoutNow. The target may still win after the transfer is aborted, so the
@@ -241,7 +241,7 @@ class Raft {
   bool may_lead_ = true;
   Reason may_not_lead_because_ = Reason::kNone;
 
-  std::vector<Message> messages_;             // may leave at once
+  std::vector<Message> messages_;             // may be sent at once
   std::vector<Message> messages_after_sync_;  // must wait for the next Ready's write
   // The node's messages to itself: its own vote, and acknowledgements of its own entries. They
   // count only once they are durable. The first to_self_taken_ of them belong to outstanding

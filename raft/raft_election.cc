@@ -146,11 +146,11 @@ void Raft::start_campaign(Campaign kind, Reason reason) {
   } else {
     become_candidate(reason);
   }
-  // A pre-vote asks for the term in which the election would be.
+  // A pre-vote request carries the term that the real election would have.
   const Term asked = pre ? Term{term_.value + 1} : term_;
   for (const NodeId id : voter_ids(members_)) {
     if (id == config_.id) {
-      // Its own vote, too, counts only when it is durable.
+      // The node votes for itself with a message, so that the vote counts only once it is durable.
       send({.type = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply,
             .to = id,
             .term = asked,

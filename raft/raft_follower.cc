@@ -185,7 +185,7 @@ void Raft::handle_snapshot(const Message& message) {
         .index = restored ? log_.last_index() : log_.held_commit()});
 }
 
-// False if the log needs no snapshot, or this node may not take it.
+// Installs the snapshot. Returns false if the node needs none or is not a member in it.
 bool Raft::restore(const Message& message) {
   const SnapshotPtr& snapshot = message.snapshot;
   const NodeId from = message.from;

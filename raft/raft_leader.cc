@@ -179,7 +179,7 @@ void Raft::handle_append_reply(const Message& message, Progress& peer) {
       peer.become_replicate();
       break;
     case ProgressState::kSnapshot:
-      // Resume as soon as the follower's log reaches this log, with or without the snapshot.
+      // Resume appends once the follower needs no compacted entry, with or without the snapshot.
       if (next_index(peer.match) >= log_.first_index()) {
         note({.kind = StepKind::kSnapshotRecovered, .peer = message.from, .progress = &peer});
         peer.become_probe();

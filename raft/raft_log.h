@@ -33,8 +33,8 @@ class RaftLog {
   void rebind(const Storage& storage) { storage_ = &storage; }
   const Storage& storage() const { return *storage_; }
 
-  // Storage may compact at any time. A snapshot that is not durable yet also moves the start of the
-  // log. The higher of the two counts.
+  // Returns the higher of two starts: storage may compact at any time, and a snapshot that is not
+  // durable yet has already moved the start of the log in memory.
   Index first_index() const { return std::max(entries_.first_index(), storage_->first_index()); }
   Index last_index() const { return entries_.last_index(); }
   Term last_term() const { return term_or_zero(last_index()); }
@@ -46,11 +46,11 @@ class RaftLog {
 
   // REQUIRES: first_index() <= index <= last_index().
   const EntryPtr& entry(Index index) const { return entries_.at(index); }
-  // False if the entry was truncated or does not exist. Known down to first_index() - 1.
+  // True if the log knows the entry's term: from first_index() - 1 to last_index().
   bool knows_term(Index index) const {
     return index <= last_index() && next_index(index) >= entries_.first_index();
   }
-  // The entry's term, 0 where it is not known.
+  // Returns the entry's term, or 0 if the log does not know it.
   Term term_or_zero(Index index) const {
     if (entries_.contains(index)) return entries_.at(index)->term;
     return next_index(index) == entries_.first_index() ? truncated_term_ : Term{0};
@@ -71,7 +71,7 @@ class RaftLog {
   // leader sends them again, it must not lead. It also must not vote for a log that is older than
   // its own was before the damage ("protocol-aware recovery", FAST'18).
   bool damaged() const { return lost_end_.has_value(); }
-  // The last committed entry that this log holds. It equals committed() unless the log is damaged.
+  // The last committed entry that the log has. It is below committed() only if the log is damaged.
   Index held_commit() const { return std::min(committed_, last_index()); }
   // True if (applied, committed] holds a membership change.
   bool has_unapplied_config_change() const;
@@ -102,9 +102,9 @@ class RaftLog {
   Stable stable_to(Index index, Term term);
   void snapshot_stable(Index index);
 
-  // These two deal with entries that are committed and durable but not handed out yet. They wait
-  // while a snapshot is being written. `max_bytes` limits the entries that are handed out and not
-  // yet applied.
+  // The next batch for the caller to apply: entries that are committed, durable and not handed out
+  // yet. It is empty while a snapshot is being written. `max_bytes` limits the entries that are
+  // handed out and not yet applied.
   bool has_next_committed(std::uint64_t max_bytes) const;
   void take_next_committed(std::uint64_t max_bytes, std::vector<EntryPtr>& out);
   // Mistake page-limit-skips: marks all committed entries as handed out.
@@ -113,8 +113,8 @@ class RaftLog {
   // REQUIRES: index <= committed().
   void applied_to(Index index);
 
-  // With true, committed entries are handed out before they are durable: only for a caller that
-  // writes each Ready before it applies it (Config::apply_unstable).
+  // Lets the core hand out committed entries before they are durable. This is safe only if the
+  // caller writes each Ready before it applies it (Config::apply_unstable).
   void set_apply_unstable(bool apply_unstable) { apply_unstable_ = apply_unstable; }
   // Drops the entries that storage has compacted.
   void follow_compaction();
@@ -127,13 +127,13 @@ class RaftLog {
 
   const Storage* storage_;
   EntryList entries_;
-  Term truncated_term_;  // of entry entries_.first_index() - 1
+  Term truncated_term_;  // the term of the entry just before entries_
   Index durable_;
   Index handed_out_;
   Index committed_;
-  Index applying_;  // handed out for application
+  Index applying_;  // the last entry that a Ready has handed out for applying
   Index applied_;
-  std::uint64_t applying_bytes_ = 0;  // of (applied_, applying_]
+  std::uint64_t applying_bytes_ = 0;  // the encoded size of the entries (applied_, applying_]
   // The size limit cut the last batch short. The next batch waits until the caller applies entries.
   bool applying_paused_ = false;
   SnapshotPtr pending_snapshot_;  // not yet durable

@@ -44,7 +44,7 @@ void Raft::handle_read_index(const Message& message, ReadMode mode) {
 void Raft::start_read(Message request, ReadMode mode) {
   // Without check-quorum there is no lease, so a lease read is handled as a safe read.
   if (mode == ReadMode::kLease && config_.check_quorum) {
-    // In a transfer, voters ignore the lease. So it is void once TimeoutNow may be in flight.
+    // In a transfer, voters ignore the lease. So it is invalid once TimeoutNow may be in flight.
     const bool given_up = transferee_ != kNoNode || (lease_given_up_ && config_.rules >= 6);
     // Nodes do not tick in step, so a follower's timeout may end up to one tick earlier.
     const std::uint64_t now = config_.rules >= 6 ? ticks_ + 1 : ticks_;

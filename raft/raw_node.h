@@ -58,17 +58,17 @@ struct Ready {
   std::optional<SoftState> soft_state;  // only if changed
   std::optional<HardState> hard_state;  // only if changed
   std::vector<ReadState> read_states;
-  std::vector<EntryPtr> entries;  // to append; replaces what is stored from its first index on
+  std::vector<EntryPtr> entries;  // to store; they replace stored entries from their index on
   SnapshotPtr snapshot;           // to install before the entries; null: none
   std::vector<EntryPtr> committed_entries;   // to apply; all of them are durable here
-  std::vector<Message> messages;             // may leave at once
+  std::vector<Message> messages;             // may be sent at once
   std::vector<Message> messages_after_sync;  // must wait for the write of this Ready
   bool must_sync = false;  // entries, term or vote changed (a snapshot is written in any case)
 };
 
 struct Timer {
   std::uint64_t elapsed = 0;  // ticks since the last reset
-  std::uint64_t limit = 0;    // ticks at which a follower or candidate campaigns
+  std::uint64_t limit = 0;    // a follower or candidate campaigns when `elapsed` reaches this
   bool operator==(const Timer&) const = default;
 };
 

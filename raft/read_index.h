@@ -25,7 +25,7 @@ class ReadQueue {
   // Queues a read at `index`, with the leader's own acknowledgement, and returns its number.
   // Numbers never repeat, so a reply to an older heartbeat cannot confirm a newer read.
   std::uint64_t add(Message request, Index index, NodeId leader);
-  // A number for a heartbeat that no read waits for.
+  // Returns a new number for a heartbeat that confirms no read.
   std::uint64_t next_number() { return next_number_++; }
   // The newest read's number, 0 if there is none.
   std::uint64_t newest() const { return reads_.empty() ? 0 : reads_.back().number; }

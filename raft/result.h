@@ -1,4 +1,4 @@
-// How an operation that may fail in a correct program reports it: a value, or an Error for people.
+// The result of an operation that may fail: a value, or an Error with a message for the user.
 #pragma once
 
 #include <string>
@@ -23,7 +23,7 @@ template <class T>
 class [[nodiscard]] Result {
  public:
   Result(T value) : v_(std::move(value)) {}
-  // Cold: the compiler then spends little time and space on the code that leads to an error.
+  // gnu::cold makes the compiler spend little time and space on paths that lead to an error.
   [[gnu::cold, gnu::noinline]] Result(const Error& error) : v_(error) {}
   [[gnu::cold, gnu::noinline]] Result(Error&& error) : v_(std::move(error)) {}
   bool has_value() const { return v_.index() == 0; }
@@ -45,7 +45,7 @@ inline Status ok() { return std::monostate{}; }
 #define RAFT_CONCAT_INNER(a, b) a##b
 #define RAFT_CONCAT(a, b) RAFT_CONCAT_INNER(a, b)
 
-// Hands an error on to the caller, or goes on.
+// Returns from the calling function if the expression is an error.
 #define RAFT_TRY(expression)                                         \
   do {                                                               \
     auto raft_try_status = (expression);                             \

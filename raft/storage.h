@@ -45,7 +45,7 @@ class Storage {
   virtual Result<Term> term(Index index) const = 0;
   virtual Index first_index() const = 0;
   virtual Index last_index() const = 0;  // first_index() - 1 if there is no entry
-  // kUnavailable: not ready yet, ask again (SnapshotTemporarilyUnavailable).
+  // Errors: kUnavailable if no snapshot is ready yet; the core asks again later.
   virtual Result<SnapshotPtr> snapshot() const = 0;
 };
 

@@ -9,10 +9,10 @@
 
 namespace raft {
 
-// Storage::entries() of this log.
+// Implements Storage::entries() for this log.
 Result<std::vector<EntryPtr>> stored_entries(const EntryList& log, Index first, Index end,
                                              std::uint64_t max_bytes);
-// Storage::term(); `truncated` is the term of the entry before the log's first.
+// Implements Storage::term(). `truncated` is the term of the entry just before the log.
 Result<Term> stored_term(const EntryList& log, Term truncated, Index index);
 
 }  // namespace raft

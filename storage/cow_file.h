@@ -47,8 +47,8 @@ class CowFile {
   bool operator==(const CowFile& other) const;
 
  private:
-  // Chunks in groups, so that copying a file costs one pointer in 256 KiB. A null chunk or group is
-  // zeros.
+  // Chunks are kept in groups, so a copy of a file costs one pointer per 256 KiB. A null chunk or
+  // group stands for zeros.
   static constexpr std::uint64_t kGroupChunks = 64;
   using Group = std::array<std::shared_ptr<Chunk>, kGroupChunks>;
 

@@ -54,8 +54,8 @@ std::uint64_t word_at(const char* bytes) {
 
 #if defined(__x86_64__)
 
-// The processor's own step, a twentieth of the time of the tables for short rows. Asked once: a
-// package for all machines of this kind may not assume it.
+// For short rows, the processor's instruction is twenty times as fast as the tables. Not every x86
+// processor has it, so check once at the start.
 const bool kHasInstruction = __builtin_cpu_supports("sse4.2") != 0;
 
 __attribute__((target("sse4.2"))) std::uint32_t crc32c_by_instruction(std::uint32_t crc,

@@ -25,9 +25,9 @@ constexpr std::int64_t kHeapBytes = 256ll << 20;
 // queries of some ten steps each; more than this no honest file needs.
 constexpr std::uint64_t kStepsAtLeast = 10'000'000;
 constexpr std::uint64_t kStepsPerByte = 4;
-// Terms and indexes beyond come from no run; so no sum of them overflows.
+// No run reaches a higher term or index. The limit keeps sums from overflowing.
 constexpr std::uint64_t kNumbersMost = 1ull << 48;
-// What ids a cluster may have is the simulator's business; this keeps lists short.
+// The simulation checks the ids. This limit only keeps the lists short.
 constexpr std::size_t kMembersMost = 100;
 
 // SQLite's limit of memory is one per process.
@@ -44,7 +44,7 @@ class HeapLimit {
 
 Error refused(std::string message) { return {Code::kCorruption, std::move(message)}; }
 
-// As the sentence goes on behind the name of a file.
+// Rewords an error message so that it can follow the name of a file.
 std::string plain(std::string_view message) {
   constexpr std::string_view kOurs = "node database, ";
   constexpr std::string_view kTheirs = "sqlite: ";
@@ -53,7 +53,7 @@ std::string plain(std::string_view message) {
   return "is damaged: " + std::string(message.substr(kTheirs.size()));
 }
 
-// What the bytes say before SQLite has seen them.
+// Checks the header before SQLite reads the file.
 Status check_header(std::string_view bytes) {
   if (bytes.empty()) return refused("is empty, and no database");
   if (bytes.size() > kMaxDatabaseBytes) {
@@ -122,7 +122,7 @@ Status check_pages(Connection& connection) {
   return refused("is damaged: " + said);
 }
 
-// Each step only once the ones before it are passed.
+// Runs each check only after the earlier ones have passed.
 Status check_file(SimDisk& disk, std::string_view bytes) {
   const DiskGuard guard(disk);
   RAFT_TRY_ASSIGN(Connection connection,
@@ -144,7 +144,7 @@ Status check_members(const raft::ConfState& config) {
   return ok();
 }
 
-// Checksums prove that rows are as somebody wrote them, not that a node wrote them.
+// Checks that a node could have written these rows. Valid checksums do not prove that.
 Status check_sense(const NodeStore& store) {
   const raft::HardState& hard_state = store.hard_state();
   if (std::max({hard_state.term.value, hard_state.vote.value, store.last_index().value,
@@ -197,10 +197,10 @@ DatabaseReport check_database(std::string_view bytes) {
   const auto store = NodeStore::open(disk, {});
   if (!store) return fail(store.error());
   report.problems = (*store)->problems();
-  // What remains are copies of rows that the open could do without.
+  // It is usable if the only problems are damaged rows that have an intact second copy.
   report.usable = report.problems == (*store)->notes();
   for (std::string& problem : report.problems) problem = plain(problem);
-  // A node would start and be refilled by its peers; whoever sends a file should send a whole one.
+  // A node could repair its log from its peers, but a file from outside must be complete.
   if ((*store)->damage()) return report;
   if (const Status sense = check_sense(**store); !sense) return fail(sense.error());
   return report;

@@ -1,6 +1,6 @@
-// Node databases from outside: files that somebody else made, or that rot has met. They are checked
-// in a copy in memory and within limits before anything else reads them (docs/storage.md, "Files
-// from strangers").
+// Checks node databases that come from another person or may be damaged. The check runs on a copy
+// in memory and within limits, before anything else reads the file (docs/storage.md, "Files from
+// strangers").
 #pragma once
 
 #include <cstdint>
@@ -15,16 +15,15 @@ namespace storage {
 inline constexpr std::uint64_t kMaxDatabaseBytes = 256ull << 20;
 
 struct DatabaseReport {
-  // A sentence each. None: the database is whole.
+  // One sentence for each problem. Empty if the database is intact.
   std::vector<std::string> problems;
-  // The worst of them can be lived with (one of two copies of a row is damaged): a node starts on
-  // it.
+  // True if a node can start on the database: at worst, one of a row's two copies is damaged.
   bool usable = false;
 };
 
-// Checks the bytes of a database file, all of it: what a file of this kind must say of itself, its
-// schema word for word, SQLite's own check, each checksum, and what the rows say of each other.
-// Takes time in proportion to its size, whatever is in it.
+// Checks a whole database file: its header, its exact schema, SQLite's own check, each checksum,
+// and whether the rows are consistent. The time is proportional to the file's size, whatever it
+// holds.
 DatabaseReport check_database(std::string_view bytes);
 
 // ok() if a node can start on it, else the first problem as kCorruption.

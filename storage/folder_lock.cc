@@ -10,7 +10,7 @@
 namespace storage {
 namespace {
 
-// Looks take as long as reading a few databases does.
+// Readers hold the lock only while they read a few databases.
 constexpr int kLockTries = 1000;
 constexpr useconds_t kLockPause = 10'000;
 
@@ -28,7 +28,7 @@ bool lock_whole(int file, int how) {
   return true;
 }
 
-// What errno says of a lock that was refused.
+// Builds the error for a refused lock from errno.
 Error folder_in_use(const std::string& folder) {
   if (errno == EWOULDBLOCK) {
     return {Code::kUnavailable, folder +
@@ -46,7 +46,7 @@ Result<FolderLock> FolderLock::hold(const std::string& folder) {
   FolderLock held(file);
   for (int tries = 0; tries < kLockTries; ++tries) {
     if (lock_whole(file, LOCK_EX)) return held;
-    // Whoever can look sees that only others who look are in the way.
+    // If a shared lock succeeds, only readers hold the folder, so wait for them.
     if (errno != EWOULDBLOCK || !lock_whole(file, LOCK_SH)) return folder_in_use(folder);
     ::flock(file, LOCK_UN);
     ::usleep(kLockPause);

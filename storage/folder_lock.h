@@ -1,6 +1,6 @@
-// A folder of plain databases belongs to one program at a time. The lock lies on the folder itself,
-// so that nothing is left in it, a folder that one may only read has it too, and the system drops
-// it when the program ends, however it ends.
+// Only one program at a time may use a folder of plain databases. The lock is on the folder itself,
+// so it leaves no file and works for a read-only folder. The system releases it however the program
+// ends.
 #pragma once
 
 #include <string>
@@ -12,12 +12,11 @@ namespace storage {
 
 class FolderLock {
  public:
-  // To write: nobody else reads or writes there as long as this lives. Waits for those who only
-  // look. Errors: kUnavailable, at once, if another program (or another run of this one) writes
-  // there; kIo.
+  // Locks the folder for writing, which excludes all other programs. Waits for readers. Errors:
+  // kUnavailable, at once, if another program or run writes there; kIo.
   static Result<FolderLock> hold(const std::string& folder);
-  // To read: nobody writes there as long as this lives, so that what is read is whole. Errors: as
-  // above; a folder that is not there is kNotFound.
+  // Locks the folder for reading, which excludes writers. Errors: as above, and kNotFound if the
+  // folder does not exist.
   static Result<FolderLock> look(const std::string& folder);
 
   FolderLock(FolderLock&& other) noexcept : folder_(std::exchange(other.folder_, -1)) {}

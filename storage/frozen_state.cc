@@ -12,7 +12,7 @@ namespace storage {
 
 namespace {
 
-// Beside the database, so that there is room for it where there is room for that.
+// A copy is in the database's folder, so that it uses the same file system.
 constexpr std::string_view kFrozen = "-frozen-";
 
 }  // namespace
@@ -48,7 +48,7 @@ FrozenFile::~FrozenFile() {
   std::filesystem::remove(path_, error);
 }
 
-// The connection first: statements must go before it.
+// The connection is declared first, because the statements must be destroyed before it.
 struct FrozenState::Database {
   Connection connection;
   Statement first_row, next_row, first_session, next_session;
@@ -110,7 +110,7 @@ Result<bool> FrozenState::read_row(Database& database, std::string& out) {
   const kv::Row row{next.bytes(3), {next.number(1)}};
   const std::uint64_t stored = next.number(2);
   next.reset();
-  // What rotted here must not spread.
+  // A damaged row must not spread to other nodes.
   if (checked_ && stored != checksum(key, row)) return bad_checksum("kv", shown_key(key));
   at_.sum += stored;
   kv::append_row(out, key, row);

@@ -1,7 +1,6 @@
-// A node's state machine as it lay on its disk at one moment: the source of a snapshot. It is a
-// copy of the disk with a connection of its own that only reads; the server goes on writing beside
-// it. A copy of a simulated disk shares what neither side has changed since; a plain file has no
-// such thing, and a reader on it would hold up its writer, so its copy is a file beside it.
+// A node's state machine as it was on its disk at one moment: the source of a snapshot. It reads a
+// copy of the disk, so the server can keep writing. A simulated disk shares unchanged data with its
+// copy. A plain file is really copied, because a reader on it would block the writer.
 #pragma once
 
 #include <memory>
@@ -15,8 +14,8 @@
 
 namespace storage {
 
-// The copy of a plain file; gone with the last view of it. What a killed process has left is
-// removed by the next open of the database.
+// The copy of a plain file, deleted with its last view. If a process is killed, the next open of
+// the database deletes its copies.
 class FrozenFile {
  public:
   // Errors: kIo.
@@ -50,10 +49,10 @@ class FrozenState : public kv::StateView {
  private:
   struct Database;
   struct Place {
-    std::optional<std::string> key;         // of the last row that was read
+    std::optional<std::string> key;         // the key of the last row that was read
     bool in_sessions = false;               // all rows were read
-    std::optional<std::uint64_t> client{};  // of the last session that was read
-    std::uint64_t sum = 0;                  // of the checksums so far
+    std::optional<std::uint64_t> client{};  // the client of the last session that was read
+    std::uint64_t sum = 0;                  // the sum of the checksums so far
   };
 
   SimDisk* disk() { return file_ == nullptr ? &disk_ : nullptr; }
@@ -61,7 +60,7 @@ class FrozenState : public kv::StateView {
   Result<bool> read_row(Database& database, std::string& out);
   Result<bool> read_session(Database& database, std::string& out);
 
-  SimDisk disk_;                            // unused beside a file
+  SimDisk disk_;                            // unused if file_ is set
   std::shared_ptr<const FrozenFile> file_;  // null: it is on disk_
   StoredMeta meta_;
   bool checked_;

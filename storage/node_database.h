@@ -40,7 +40,7 @@ inline Error rows_lost(std::string_view table) {
       table, "rows of kv or sessions were lost: their checksums do not add up to what meta says");
 }
 
-// The connection first: statements must go before it.
+// The connection is declared first, because the statements must be destroyed before it.
 struct NodeStore::Database {
   Connection connection;
   Statement begin, commit, rollback;
@@ -50,9 +50,8 @@ struct NodeStore::Database {
   Statement session_checksum, put_session, delete_session;
   Statement first_row, delete_rows;
   Statement put_chunk, get_chunk, delete_chunk, delete_other_chunks;
-  // kRowsAtOnce rows of the log in one statement: half of what a row costs is its statement's
-  // beginning and end. Prepared at the first write of so many, which few runs of the simulator
-  // have.
+  // Inserts kRowsAtOnce log rows at once, since starting and ending a statement is half the cost of
+  // a row. It is prepared on first use, because few runs write that many entries together.
   static constexpr std::size_t kRowsAtOnce = 16;
   std::optional<Statement> insert_log_rows;
 
@@ -107,14 +106,14 @@ struct NodeStore::Database {
 template <class Body>
 Status NodeStore::transact(const std::string& what, const Body& body) {
   DiskGuard guard(disk_);
-  // Another process would read the disk where this one has it in its cache, and ask what it
-  // promises.
+  // Reconnect if the page cache could hide a disk fault, or if power-safe overwrite has changed. A
+  // restored checkpoint has a new connection, and must behave the same.
   if (disk_ != nullptr &&
       (disk_->reads_differ() || disk_->identity().power_safe_overwrite != promised_)) {
     database_.reset();
   }
   RAFT_TRY_ASSIGN(Database * database, this->database());
-  // Behind it, since it may have opened the connection: what the opening drew leaves no trace.
+  // This comes after database(), so that random numbers drawn while connecting have no effect.
   if (!holding_) begin_on_disk();
   const bool alone = !holding_;
   const auto run = [&]() -> Status {
@@ -126,7 +125,7 @@ Status NodeStore::transact(const std::string& what, const Body& body) {
   Status done = run();
   if (done) return done;
   Error error = with_context(what, done.error());
-  // Writes that share the transaction go with it, and their caller was told that they are there.
+  // Earlier writes of a shared transaction are lost too, although they were reported as done.
   if (!alone) error.code = Code::kIo;
   after_failure(error);
   return error;

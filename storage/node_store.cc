@@ -13,12 +13,11 @@
 namespace storage {
 
 // --- Reading
-// ---------------------------------------------------------------------------------------
 
 Result<raft::InitialState> NodeStore::initial_state() const {
   raft::InitialState state{hard_state_, meta_->config};
   if (damage_) state.lost_end = damage_->end;
-  // A commit index alone costs no transaction, so the stored one may lag behind what was applied.
+  // A new commit index alone is not written, so the stored one may be below the applied index.
   state.hard_state.commit =
       std::max({state.hard_state.commit, meta_->applied, meta_->truncated_index});
   return state;
@@ -47,8 +46,8 @@ const raft::ConfState& NodeStore::config() const { return meta_->config; }
 
 namespace {
 
-// What the sum of the checksums in `meta` is compared with takes both tables, so each load computes
-// the sum of the other one from its checksum column alone.
+// The sum of checksums in `meta` covers both tables. So loading one table also sums the checksum
+// column of the other.
 constexpr const char* kKvSum = "SELECT coalesce(sum(checksum), 0) FROM kv";
 constexpr const char* kSessionsSum = "SELECT coalesce(sum(checksum), 0) FROM sessions";
 
@@ -143,7 +142,6 @@ std::vector<std::string> NodeStore::problems() const {
 }
 
 // --- Writing
-// ---------------------------------------------------------------------------------------
 
 Status NodeStore::flush() {
   if (!holding_) return ok();
@@ -168,7 +166,7 @@ void NodeStore::after_failure(const Error& error) {
     // After a failed write or sync nobody knows what the disk holds.
     failure_ = error.message;
   }
-  // A commit can fail at its very end and yet stand. What the database says now is what counts.
+  // A commit can fail at its very end and still take effect, so read the state back.
   if (Status read = read_state(*database_, ReadLog::kIfItEndsElsewhere);
       !read && failure_.empty()) {
     failure_ = read.error().message;
@@ -283,7 +281,7 @@ Status NodeStore::write_log(const kv::LogWrite& write) {
                       last_checksum_};
   std::uint32_t chain = last_checksum_;
   bool still_damaged = damage_.has_value();
-  // Rows of the log from here on are gone or written anew.
+  // The log rows from this index on are deleted or rewritten.
   raft::Index cut_from{UINT64_MAX};
 
   // Term, vote, entries and truncation in one transaction: with two, a crash between them could
@@ -308,7 +306,7 @@ Status NodeStore::write_log(const kv::LogWrite& write) {
     }
     end.last_checksum = chain;
     if (damage_ && raft::LogEnd{end.last_index, end.last_term} < damage_->end) {
-      // What was lost is still to come: the record of where the log ended stays.
+      // The lost entries are not all back yet, so keep the record of where the log ended.
       end.last_index = damage_->end.index;
       end.last_term = damage_->end.term;
       end.last_checksum = damage_->end_checksum;
@@ -353,7 +351,7 @@ raft::Term NodeStore::last_term() const {
   return log_.empty() ? meta_->truncated_term : log_.at(log_.last_index())->term;
 }
 
-// The checksum from which the chain goes on behind `index`.
+// Returns the checksum of row `index`, from which the next row's checksum continues.
 Result<std::uint32_t> NodeStore::chain_at(Database& database, raft::Index index) const {
   if (index == meta_->truncated_index) return meta_->truncated_checksum;
   RAFT_TRY_ASSIGN(const bool found, database.log_checksum.bind(1, index.value).step());

@@ -29,8 +29,8 @@ namespace storage {
 struct StoredHardState;
 struct StoredMeta;
 
-// Rot took rows from the middle or the end of a log. Nothing is cut for it: rows behind the first
-// damaged one stay where they are until a leader has sent their entries again.
+// Damaged rows in the middle or at the end of a log. The log is not cut: the rows after the first
+// damaged one stay until a leader has sent their entries again.
 struct LogDamage {
   raft::Index first;  // the first damaged row
   raft::LogEnd end;   // where the log ended
@@ -38,12 +38,12 @@ struct LogDamage {
   std::string text;  // which row, and what is wrong with it
 };
 
-// What a store remembers of its database. It copies as it stands: whatever a store is to remember
-// on a copy of its disk has its place here.
+// The store's state in memory. It is copied member by member, so each member that a clone needs
+// belongs here.
 class StoreState {
  protected:
   raft::EntryList log_;
-  std::uint32_t last_checksum_ = 0;  // of the last log row; the chain goes on from it
+  std::uint32_t last_checksum_ = 0;  // the next row's checksum continues from this one
   raft::HardState hard_state_;
   std::optional<LogDamage> damage_;
   raft::Index first_row_{1};  // lowest index in the table: compacted ones may be left
@@ -62,7 +62,7 @@ class NodeStore : public kv::Store, private StoreState {
   static constexpr std::uint64_t kKeyBytesMax = 1 << 10;
 
   enum class JournalMode : std::uint8_t {
-    kTruncate,  // the one that keeps what it acknowledged (docs/storage.md)
+    kTruncate,  // never loses a committed transaction (docs/storage.md)
     kPersist,
     kDelete,  // loses the last transaction in a crash: for the test that shows it
   };
@@ -72,8 +72,8 @@ class NodeStore : public kv::Store, private StoreState {
     bool rot_truncates = false;
   };
 
-  // Formats the disk for a new node that knows only who is in the cluster: index 0, term 0.
-  // Everything is durable when it returns. `disk` must stay where it is as long as the store lives.
+  // Formats the disk for a new node with this configuration, an empty log and term 0. Everything is
+  // durable when it returns. `disk` must outlive the store and must not move.
   // Errors: kInvalidArgument if there is a database already; kIo, kUnavailable as for writes.
   static Result<std::unique_ptr<NodeStore>> create(SimDisk& disk, const raft::ConfState& config,
                                                    const Options& options);
@@ -82,15 +82,15 @@ class NodeStore : public kv::Store, private StoreState {
   // they are durable makes the next open recover again). Errors: kNotFound if there is no database,
   // kVersion if it is a newer version's, kCorruption naming table and row, kIo.
   static Result<std::unique_ptr<NodeStore>> open(SimDisk& disk, const Options& options);
-  // Both on a plain file of this machine, through the operating system's VFS: what is committed
-  // there is synced for good. `path` names the database; its journal lies beside it.
+  // The same two for a plain file, whose commits are really synced. `path` names the database; its
+  // journal is in the same folder.
   static Result<std::unique_ptr<NodeStore>> create(const std::string& path,
                                                    const raft::ConfState& config,
                                                    const Options& options);
   static Result<std::unique_ptr<NodeStore>> open(const std::string& path, const Options& options);
 
-  // Group commit, for plain files: transactions are held together from here until flush() commits
-  // them with one wait for the disk. Nothing may be called durable before. Errors of flush(): kIo.
+  // Starts group commit for a plain file: writes share one transaction until flush() commits it
+  // with one sync. No write is durable before that. Errors of flush(): kIo.
   void hold_commits() { holds_commits_ = path_.empty() ? false : true; }
   Status flush();
 
@@ -100,18 +100,17 @@ class NodeStore : public kv::Store, private StoreState {
   // The database's name, for messages and files.
   static std::string file_name(raft::NodeId node) { return raft::node_name(node) + ".sqlite"; }
 
-  // Of plain files; removing takes the journal, too.
+  // These three work on plain files. remove() also deletes the journal.
   static Result<std::string> file_bytes(const std::string& path);
   static std::uint64_t file_size(const std::string& path);
   static void remove(const std::string& path);
 
-  // May come after the disk crashed; what is on it then stays untouched. The disk must still exist.
+  // May run after the disk has crashed, and then leaves it unchanged. The disk must still exist.
   ~NodeStore() override;
   NodeStore(const NodeStore&) = delete;
   NodeStore& operator=(const NodeStore&) = delete;
 
   // --- raft::Storage
-  // ---------------------------------------------------------------------------------
   Result<raft::InitialState> initial_state() const override;
   Result<std::vector<raft::EntryPtr>> entries(raft::Index first, raft::Index end,
                                               std::uint64_t max_bytes) const override;
@@ -121,7 +120,6 @@ class NodeStore : public kv::Store, private StoreState {
   Result<raft::SnapshotPtr> snapshot() const override;
 
   // --- kv::Store
-  // -------------------------------------------------------------------------------------
   raft::Index applied() const override;
   Result<kv::Rows> load_rows() const override;
   Result<kv::Sessions> load_sessions() const override;
@@ -147,7 +145,6 @@ class NodeStore : public kv::Store, private StoreState {
   Status discard_staged() override;
 
   // --- For views and checks
-  // --------------------------------------------------------------------------
   const raft::EntryList& log() const { return log_; }
   const raft::HardState& hard_state() const { return hard_state_; }  // as stored
   raft::Term applied_term() const;
@@ -156,7 +153,7 @@ class NodeStore : public kv::Store, private StoreState {
   raft::Term truncated_term() const;
   // Set while entries are lost. log() ends before the first of them.
   const std::optional<LogDamage>& damage() const { return damage_; }
-  // What the open found and could mend, a sentence each: a damaged copy whose twin is good.
+  // One sentence for each problem that open() could work around, such as one damaged copy of a row.
   const std::vector<std::string>& notes() const { return notes_; }
   // Reads the whole database: SQLite's own check, then every checksum. A sentence per problem.
   std::vector<std::string> problems() const;
@@ -169,7 +166,7 @@ class NodeStore : public kv::Store, private StoreState {
                                                     const raft::ConfState& config);
   static Result<std::unique_ptr<NodeStore>> opened(std::unique_ptr<NodeStore> store);
   bool lost_power() const { return disk_ != nullptr && disk_->generation() != generation_; }
-  // Random numbers and epochs start anew; the guard of the disk must be set.
+  // Starts a disk transaction, which resets its random numbers. REQUIRES: a DiskGuard is set.
   void begin_on_disk() const;
   // The connection with its statements, opened if it is not.
   Result<Database*> database() const;
@@ -183,7 +180,7 @@ class NodeStore : public kv::Store, private StoreState {
   Status read_log(Database& database, const StoredHardState& stored);
   Status read_staged_numbers(Database& database);
   Status cut_at_damage();
-  // Rows of the log behind one whose checksum is `chain`; returns that of the last.
+  // Inserts log rows after the row whose checksum is `chain`. Returns the last row's checksum.
   static Result<std::uint32_t> insert_entries(Database& database,
                                               std::span<const raft::EntryPtr> entries,
                                               std::uint32_t chain);
@@ -196,7 +193,7 @@ class NodeStore : public kv::Store, private StoreState {
   raft::Term last_term() const;
   Result<std::uint32_t> chain_at(Database& database, raft::Index index) const;
   Status check_log_write(const kv::LogWrite& write) const;
-  // Everything of the snapshot but the end of the log in hard_state.
+  // Passes the staged chunks to `take`, in order.
   static Status read_chunks(Database& database, const kv::SnapshotId& id, bool remove,
                             const TakeChunk& take);
   Status install(Database& database, const kv::SnapshotWrite& snapshot, StoredMeta& meta);
@@ -206,14 +203,14 @@ class NodeStore : public kv::Store, private StoreState {
   Status check_apply(const kv::ApplyWrite& write) const;
 
   SimDisk* disk_;                 // null: a plain file
-  std::string path_;              // of the plain file
-  std::uint64_t generation_ = 0;  // of the disk when the store was opened
+  std::string path_;              // the plain file; empty for a simulated disk
+  std::uint64_t generation_ = 0;  // the disk's generation when the store was opened
   Options options_;
-  // Null until the first use. Mutable, since reading the state machine may be that.
+  // Null until the first use. It is mutable, because that use may be a read.
   mutable std::unique_ptr<Database> database_;
   mutable bool promised_ = false;     // what SQLite was told of the disk: power-safe overwrite
   std::unique_ptr<StoredMeta> meta_;  // never null
-  // Of plain files, which no copy has.
+  // Only plain files use these two, so a clone does not need them.
   bool holds_commits_ = false;
   mutable bool holding_ = false;  // a transaction that several writes share is open
 };

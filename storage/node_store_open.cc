@@ -1,4 +1,4 @@
-// Opening and formatting a node's database: who it is, what it holds, whether that fits together.
+// Formats and opens a node's database, and checks that its content is consistent.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -15,7 +15,7 @@
 namespace storage {
 namespace {
 
-// One of the two rows that a table keeps of the same thing.
+// One of the two copies that a table keeps of a row.
 template <class Row>
 struct Copy {
   std::uint64_t number = 0;
@@ -23,7 +23,7 @@ struct Copy {
   bool intact = false;
 };
 
-// The row to believe. Both are written in one transaction, so two intact ones are equal.
+// Returns the intact copy. Both are written in one transaction, so two intact ones must be equal.
 template <class Row>
 Result<Row> choose_copy(const char* table, const std::vector<Copy<Row>>& copies,
                         std::vector<std::string>& notes) {
@@ -70,14 +70,14 @@ NodeStore::NodeStore(SimDisk* disk, std::string path, const Options& options)
 
 NodeStore::~NodeStore() {
   if (database_ == nullptr) return;
-  // A process that lost power or died of a disk error tidies nothing up. Closing may try to roll
-  // back and to delete a journal by its name, so SQLite meets an empty disk then. (On plain files
-  // what was not flushed is rolled back, as the next open would.)
+  // A process that lost power or hit a disk error must not clean up. Closing may roll back or
+  // delete the journal, so SQLite gets an empty disk then. On a plain file, it rolls back unflushed
+  // writes.
   const bool died = disk_ != nullptr && (lost_power() || !failure_.empty());
   SimDisk nowhere;
   DiskGuard guard(died ? &nowhere : disk_);
   database_.reset();
-  // An empty journal says nothing; in a folder it looks as if something were left to be done.
+  // Delete an empty journal. It has no effect, but looks like unfinished work.
   const std::string journal = path_ + "-journal";
   std::error_code error;
   if (!path_.empty() && std::filesystem::file_size(journal, error) == 0 && !error) {
@@ -135,9 +135,9 @@ Status NodeStore::connect(bool create) const {
         "PRAGMA cell_size_check=ON", "PRAGMA locking_mode=NORMAL", "PRAGMA synchronous=FULL"}) {
     RAFT_TRY(database->connection.execute(pragma));
   }
-  // A page cache that spills writes at moments that depend on what it has cached, and on a
-  // simulated disk a reopened store must make the same calls as one that ran through. On a plain
-  // file it keeps the install of a large snapshot from lying in memory.
+  // When the page cache spills depends on what it holds, and a reopened store must make the same
+  // disk calls as one that kept running. A plain file may spill, so that a large snapshot need not
+  // fit in memory.
   if (simulated) RAFT_TRY(database->connection.execute("PRAGMA cache_spill=OFF"));
   RAFT_TRY(database->connection.execute(journal_pragma(options_.journal_mode)));
   database_ = std::move(database);
@@ -164,7 +164,7 @@ Result<NodeStore::Database*> NodeStore::database() const {
 Result<std::unique_ptr<NodeStore>> NodeStore::create(SimDisk& disk, const raft::ConfState& config,
                                                      const Options& options) {
   if (disk.exists(kFileName)) {
-    // What a formatting left that was cut short is no database.
+    // An interrupted formatting leaves a file that is not a database. Replace it.
     auto before = open(disk, options);
     if (before) {
       return Error{Code::kInvalidArgument,
@@ -391,7 +391,7 @@ Status NodeStore::read_staged_numbers(Database& database) {
     const kv::SnapshotId id{{rows.number(1)}, {rows.number(2)}, rows.number(3)};
     if (!staged_) staged_ = kv::StagedSnapshot{id, {}};
     if (staged_->id != id || rows.number(0) == 0 || rows.number(0) > id.chunks) {
-      // Rot; the sender has it all. The next chunk to arrive, or an install, clears the table.
+      // The row is damaged, so the sender must resend. The next chunk or install clears the table.
       notes_.push_back("node database, table snapshot_chunks: row " +
                        std::to_string(rows.number(0)) +
                        " does not belong to the others; what was "
@@ -403,7 +403,7 @@ Status NodeStore::read_staged_numbers(Database& database) {
   }
 }
 
-// Mistake rot-truncates. Even it does not take back what is applied.
+// Mistake rot-truncates: cut the log at the damaged row, unless that would drop applied entries.
 Status NodeStore::cut_at_damage() {
   if (meta_->applied > log_.last_index()) return ok();
   const raft::Index first = damage_->first;
@@ -420,8 +420,8 @@ Status NodeStore::cut_at_damage() {
   return ok();
 }
 
-// Reads up to the end, or to the first row that rot has touched. That one is no torn tail (PAR,
-// FAST'18): nothing in TRUNCATE mode leaves one, and hard_state says where the log ended.
+// Reads the log up to its end or its first damaged row. A crash cannot cause such a row: TRUNCATE
+// mode leaves no torn tail, and hard_state records the log's end (compare PAR, FAST'18).
 Status NodeStore::read_log(Database& database, const StoredHardState& stored) {
   log_.reset(raft::next_index(meta_->truncated_index));
   damage_.reset();
@@ -466,8 +466,8 @@ Status NodeStore::read_log(Database& database, const StoredHardState& stored) {
   if (Status done = read(); !done) {
     return with_context("table log, behind row " + text(log_.last_index()), done.error());
   }
-  // Whoever stored these rows stored a hard state with them: the one that is read is an old one,
-  // and with it the vote (a write that went astray).
+  // Rows after the recorded end were stored with a newer hard state. So a write was misdirected,
+  // and the hard state that was read is outdated, including its vote.
   RAFT_TRY_ASSIGN(Statement behind, database.connection.prepare(
                                         "SELECT idx FROM log WHERE idx > ?1 ORDER BY idx LIMIT 1"));
   RAFT_TRY_ASSIGN(const bool any_behind, behind.bind(1, stored.last_index.value).step());

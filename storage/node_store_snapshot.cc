@@ -1,4 +1,4 @@
-// Compaction, and snapshots on their way in: rows of old entries, chunks that arrive, the install.
+// Deletes the rows of compacted entries, and stores and installs incoming snapshots.
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -20,7 +20,7 @@ Status NodeStore::delete_compacted(std::uint64_t rows_max) {
   raft::Index first = log_.first_index();
   const auto delete_rows = [&](Database& database) -> Status {
     RAFT_TRY(database.delete_rows.bind(1, end.value).run());
-    // Not `end`: behind an installed snapshot there is a gap between old rows and new ones.
+    // The first row may be later than `end`: an installed snapshot leaves a gap in the table.
     RAFT_TRY_ASSIGN(const bool any, database.first_row.step());
     if (any) first = {database.first_row.number(0)};
     database.first_row.reset();
@@ -68,8 +68,8 @@ Status NodeStore::read_staged(const TakeChunk& take) const {
   return read_chunks(*database, staged_->id, false, take);
 }
 
-// With `remove` each goes when it is taken, within the transaction: what is written next finds room
-// where it was, and the file does not grow by another state.
+// With `remove`, each chunk is deleted once it is read. The new rows then reuse its space, so the
+// file does not hold the state twice.
 Status NodeStore::read_chunks(Database& database, const kv::SnapshotId& id, bool remove,
                               const TakeChunk& take) {
   for (std::uint64_t number = 1; number <= id.chunks; ++number) {
@@ -101,8 +101,8 @@ Status NodeStore::discard_staged() {
 }
 
 Status NodeStore::install(Database& database, const kv::SnapshotWrite& snapshot, StoredMeta& meta) {
-  // Rows up to the snapshot's index are as those of any compacted entry: they wait for their
-  // deletion. Those behind it conflict, or the core would not have taken the snapshot.
+  // Rows up to the snapshot's index count as compacted, and are deleted later. Rows after it
+  // conflict with the snapshot; otherwise the core would not have taken it.
   RAFT_TRY(database.cut_log.bind(1, raft::next_index(snapshot.index).value).run());
   for (const char* clear : {"DELETE FROM kv", "DELETE FROM sessions"}) {
     RAFT_TRY(database.connection.execute(clear));

@@ -17,9 +17,8 @@
 namespace storage {
 namespace {
 
-// Where SQLite's locks lie in a file, and how many bytes readers share (its "File Locking And
-// Concurrency"). Who writes a transaction reserves the file first, is pending while readers leave,
-// and then has all of the shared bytes.
+// The bytes of a file that SQLite locks (see its "File Locking And Concurrency"). A writer locks
+// the reserved byte, then the pending byte while readers finish, and then all shared bytes.
 constexpr off_t kPendingByte = 0x40000000;
 constexpr off_t kReservedByte = kPendingByte + 1;
 constexpr off_t kSharedFirst = kPendingByte + 2;
@@ -37,7 +36,7 @@ struct flock range(short type, off_t first, off_t size) {
   return lock;
 }
 
-// False: another program has a part of it. A file system without locks has nobody who waits.
+// Returns false if another program locks part of the range. Without lock support it returns true.
 bool lock(int file, short type, off_t first, off_t size) {
   struct flock wanted = range(type, first, size);
   while (::fcntl(file, os::kSetLock, &wanted) != 0) {
@@ -53,7 +52,7 @@ Result<DatabaseLook> DatabaseLook::look(const std::string& file) {
   DatabaseLook looking(::open(file.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
   if (looking.file_ < 0) return looking;
   for (int tries = 0; tries < kTries; ++tries) {
-    // As SQLite does it: who is pending lets no new reader in.
+    // As in SQLite, a writer that holds the pending byte keeps new readers out.
     const bool open = lock(looking.file_, F_RDLCK, kPendingByte, 1);
     const bool shared = open && lock(looking.file_, F_RDLCK, kSharedFirst, kSharedSize);
     if (open) (void)lock(looking.file_, F_UNLCK, kPendingByte, 1);
@@ -85,7 +84,7 @@ Result<std::string> rolled_back(std::string_view database, std::string_view jour
   const DiskGuard guard(disk);
   RAFT_TRY_ASSIGN(Connection connection,
                   Connection::open(NodeStore::kFileName, kSimVfsName, false));
-  // Whoever reads first rolls back.
+  // The first read makes SQLite roll the journal back.
   RAFT_TRY(connection.query_number("SELECT count(*) FROM sqlite_schema"));
   return disk.contents(NodeStore::kFileName).value_or("");
 }

@@ -1,5 +1,5 @@
-// Nodes' databases as plain files, which other programs may read or write, too: with a tool of
-// SQLite's, say. Its locks tell how to get along with them.
+// Helpers for databases in plain files. Other programs, such as SQLite's shell, may use these files
+// at the same time, so the helpers follow SQLite's locking rules.
 #pragma once
 
 #include <optional>
@@ -12,24 +12,23 @@
 
 namespace storage {
 
-// Called when a run has stood still for a second, since another program has locked `file`. It goes
-// on once that lets go. Null: nobody is told.
+// Called when a run has waited a second for another program's lock on `file`. The run continues
+// once the lock is released. May be null.
 using TellWaiting = void (*)(const std::string& file);
 void tell_waiting(TellWaiting told);
 
-// Nobody changes the file as long as this lives. Not for a file that this process has open as a
-// database: closing it drops SQLite's own locks.
+// Holds a read lock on the file. Do not use it on a database that this process has open: closing
+// the file would release SQLite's own locks.
 class DatabaseLook {
  public:
-  // Waits for a transaction that is being written, but not longer than somebody would before a
-  // window. Errors: kUnavailable, another program has locked it. What else is wrong with the file
-  // tells whoever reads it.
+  // Waits up to half a second for a running transaction. Errors: kUnavailable if another program
+  // keeps the file locked. Other problems show when the caller reads the file.
   static Result<DatabaseLook> look(const std::string& file);
   ~DatabaseLook();
   DatabaseLook(DatabaseLook&& other) noexcept : file_(std::exchange(other.file_, -1)) {}
   DatabaseLook& operator=(DatabaseLook&&) = delete;
 
-  // Whether a journal beside the file belongs to a transaction that nobody will finish.
+  // True if no program is writing. A journal next to the file is then left from a crash.
   bool nobody_writes() const;
 
  private:
@@ -37,12 +36,11 @@ class DatabaseLook {
   int file_;  // -1: no lock
 };
 
-// What SQLite would read of a file with such a journal: the state before the transaction. Errors:
-// kCorruption.
+// Returns the database with the journal's transaction rolled back. Errors: kCorruption.
 Result<std::string> rolled_back(std::string_view database, std::string_view journal);
 
-// Who belongs to the cluster whose databases lie in a folder, by the newest of them that can be
-// read; in the middle of a change also who is to leave. nullopt: none can.
+// Returns the members in the newest readable database of the folder, or nullopt if none is
+// readable. In a joint configuration, outgoing voters count as voters.
 std::optional<raft::ConfState> members_in(const std::string& folder, std::uint64_t nodes_most);
 
 }  // namespace storage

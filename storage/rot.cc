@@ -21,7 +21,7 @@ struct Column {
 struct Row {
   std::uint64_t rowid = 0;  // of tables that have one
   std::vector<Column> columns;
-  std::uint64_t local_end = 0;  // offset behind the part that is not in overflow pages
+  std::uint64_t local_end = 0;  // the end of the part that is not in overflow pages
 };
 
 class Reader {
@@ -45,7 +45,7 @@ class Reader {
     return file_.substr(column.offset, column.bytes);
   }
 
-  // Calls `visit` for each row until it returns true. True: it has.
+  // Calls `visit` for each row until it returns true. Returns true if it did.
   bool walk(std::uint64_t page, int depth, const std::function<bool(const Row&)>& visit) const {
     if (page == 0 || page * page_bytes_ > file_.size() || depth > kDepthMax) return false;
     const std::uint64_t start = (page - 1) * page_bytes_;

@@ -1,6 +1,6 @@
-// Finds rows in the bytes of a node's database without asking SQLite: rot strikes below it. Knows
-// enough of the file format (sqlite.org/fileformat2.html) to walk a table's b-tree; files that
-// contradict it are "not found".
+// Finds a row in the bytes of a database, so that the simulated disk can damage it unnoticed by
+// SQLite. It walks the table's b-tree (sqlite.org/fileformat2.html), and finds nothing in a
+// malformed file.
 #pragma once
 
 #include <cstdint>
@@ -14,9 +14,8 @@ namespace storage {
 inline constexpr const char* kRotFile = "node.db";
 inline constexpr unsigned char kRotMask = 0x04;
 
-// Offset of a byte whose change damages the row and nothing else: of its payload if there is any,
-// else of its checksum. `copy` chooses among the rows that hold the same thing (a vote has two);
-// past the last it is the last.
+// Returns the offset of a byte that damages only this row: in its payload, or else in its checksum.
+// `copy` selects one of the vote's two rows; a higher number selects the last one.
 std::optional<std::uint64_t> find_row_byte(std::string_view file, const Rot& rot,
                                            std::uint64_t copy);
 

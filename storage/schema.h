@@ -36,12 +36,12 @@ struct StoredHardState {
 
 // Row of the table meta.
 struct StoredMeta {
-  raft::Index truncated_index;  // the log starts behind it
+  raft::Index truncated_index;  // the log starts after this entry
   raft::Term truncated_term;
-  std::uint32_t truncated_checksum = 0;  // of the row there: the chain goes on from it
+  std::uint32_t truncated_checksum = 0;  // that entry's checksum; the next one continues it
   raft::Index applied;
   raft::Term applied_term;
-  // Sum of the checksums of all rows of kv and sessions, so that a row lost by rot is missed.
+  // The sum of the checksums of all rows of kv and sessions. It reveals a lost row.
   std::uint64_t content_sum = 0;
   std::uint64_t conf_version = 1;
   raft::ConfState config;

@@ -74,7 +74,7 @@ void SimDisk::complete_epoch() {
   RAFT_ASSERT(!epochs_.empty());
   const bool lie = lies_.front();
   if (!lie) {
-    // An epoch is the whole state at its end: an honest sync stores what lies before it, too.
+    // An epoch is the whole state at its end, so an honest sync also stores all earlier writes.
     durable_ = std::move(epochs_.front());
     lied_.reset();
   } else if (!lied_) {
@@ -146,8 +146,8 @@ SimDisk SimDisk::read_image() const {
   return image;
 }
 
-// Names in their order and chunks in theirs; what did not change draws nothing, so the outcome
-// depends on contents alone.
+// Draws the files that survive a power loss. It visits files and chunks in order, and draws only
+// for changed ones, so the result depends only on the content.
 SimDisk::Image SimDisk::torn(const Image& before, const Image& after, bool garbage, raft::Rng& rng,
                              CrashedChunks& count) {
   std::set<std::string> names;
@@ -333,7 +333,6 @@ DiskStatus SimDisk::remove(const std::string& name, bool sync_directory) {
 void SimDisk::random_bytes(char* out, std::uint64_t length) { fill_random(out, length, random_); }
 
 // --- Whole files, counters, comparison
-// -------------------------------------------------------------
 
 std::uint64_t SimDisk::mutating_calls() const {
   std::uint64_t sum = 0;

@@ -46,7 +46,7 @@ enum class DiskStatus : std::uint8_t {
   kFull,   // no room; nothing was written
 };
 
-// Lets the next `skip` calls pass and fails those behind: `times` of them.
+// The next `skip` calls succeed, and the `times` calls after them fail.
 struct FailCalls {
   static constexpr std::uint64_t kForGood = UINT64_MAX;
   std::uint64_t skip = 0;
@@ -67,8 +67,8 @@ struct DiskFaults {
   // A write that is misdirected succeeds and lands in the next chunk of its file, in the first one
   // if it was meant for the last, and nowhere if the file has but one.
   std::optional<FailCalls> misdirects = {};
-  // Syncs succeed and store nothing: a cache that forgets it has to be flushed. What was not stored
-  // before is at the mercy of the next crash. The first sync behind the end of the lie stores all.
+  // Syncs report success but store nothing, so the next crash may lose their writes. The first sync
+  // after the fault ends stores everything.
   bool lie = false;
   // The power goes off right before the call with this number (SimDisk::mutating_calls() counts
   // from 1). From then on every call fails; the simulator sees powered_off() and crashes the node.
@@ -76,7 +76,7 @@ struct DiskFaults {
   bool operator==(const DiskFaults&) const = default;
 };
 
-// What rot can touch, as people name it.
+// The kinds of row that the `rot` fault can damage.
 enum class RotKind : std::uint8_t { kLog, kVote, kKv };
 struct Rot {
   RotKind kind = RotKind::kLog;
@@ -94,7 +94,7 @@ struct DiskIdentity {
   bool operator==(const DiskIdentity&) const = default;
 };
 
-// What became of the chunks that were on their way when the power went.
+// Counts the chunks that were being written at a power loss, by what became of them.
 struct CrashedChunks {
   std::uint32_t stored = 0, lost = 0;
   std::uint32_t torn = 0;  // half old and half new, or garbage
@@ -114,7 +114,6 @@ class SimDisk {
   explicit SimDisk(DiskIdentity identity);
 
   // --- For the simulator
-  // ---------------------------------------------------------------------------
 
   // A transaction of the node begins: epochs are counted from here, and the random numbers that
   // SQLite asks for depend on nothing but (seed, node, number of the transaction).
@@ -138,28 +137,27 @@ class SimDisk {
   // pending, all handles are void and the power is on again. Other faults stay.
   void crash(raft::Rng stream, Lose lose);
 
-  // Of the last crash; nothing if it found all stored, or took none or all.
+  // Describes the last crash. All counts are 0 if no write was pending, or if it lost none or all.
   const CrashedChunks& crashed() const { return crashed_; }
 
-  // An independent disk with just what is durable: what a look at the disk of a node that is down
-  // shows.
+  // Returns a copy of the disk with only its durable content.
   SimDisk read_image() const;
 
   void set_faults(const DiskFaults& faults) { faults_ = faults; }
   const DiskFaults& faults() const { return faults_; }
   bool powered_off() const { return powered_off_; }
 
-  // Flips a bit of a row of the node's database (storage/rot.h finds it) in every image that has
-  // it. False: no image has it. It is listed until the row is written anew, or is gone.
+  // Flips a bit in a row of the node's database, in every image that has the row. Returns false if
+  // none has it. rots() lists the damage until the row is rewritten or deleted.
   bool rot(const Rot& rot);
   const std::vector<Rot>& rots() const { return rots_; }
-  // NodeStore says of which rows this is so: entries of the log from `first` on and before `end`,
-  // term and vote, a row of the state machine, or all of them.
+  // NodeStore calls these when it has rewritten or deleted rows: the log entries [first, end), the
+  // term and vote, one row of the state machine, or all of its rows.
   void mended_log(std::uint64_t first, std::uint64_t end);
   void mended_vote();
   void mended_row(std::string_view key);
   void mended_rows();
-  // True if a page cache must not be trusted: what one process has cached another one reads anew.
+  // True if a page cache could hide a read fault or a damaged row.
   bool reads_differ() const { return faults_.reads.has_value() || !rots_.empty(); }
 
   // Calls that changed the disk or tried to, since it exists.
@@ -167,13 +165,12 @@ class SimDisk {
   std::uint64_t calls(DiskCall kind) const { return calls_[static_cast<std::size_t>(kind)]; }
 
   const DiskIdentity& identity() const { return identity_; }
-  // From now on; whoever has the disk open asks again before its next transaction.
+  // NodeStore notices the change before its next transaction.
   void set_power_safe_overwrite(bool promised) { identity_.power_safe_overwrite = promised; }
   // Raised by each crash; handles of an older generation are void.
   std::uint64_t generation() const { return generation_; }
 
-  // --- Whole files, for images and tests; not counted, never fail
-  // ------------------------------------
+  // --- Whole files, for images and tests. These calls are not counted and never fail.
 
   std::optional<std::string> contents(std::string_view name) const;  // as programs read it
   // Puts a file there, durable at once. REQUIRES: pending_epochs() == 0.
@@ -192,12 +189,11 @@ class SimDisk {
   bool operator==(const SimDisk& other) const;
 
   // --- For the VFS
-  // ---------------------------------------------------------------------------------
 
   bool exists(std::string_view name) const { return now_.find(name) != now_.end(); }
   // Opens, and creates if `create` and it is not there. kError: not there, or a fault.
   DiskStatus open(const std::string& name, bool create, Handle& handle);
-  // Zero-fills what lies past the end and says how much did not.
+  // Fills the part past the end of the file with zeros. `inside` gets the size of the other part.
   DiskStatus read(const Handle& handle, std::uint64_t offset, char* out, std::uint64_t length,
                   std::uint64_t& inside);
   DiskStatus file_size(const Handle& handle, std::uint64_t& size) const;
@@ -219,7 +215,7 @@ class SimDisk {
   DiskStatus admit_growth(std::uint64_t old_size, std::uint64_t new_size) const;
   const File* find(const Handle& handle) const;
   static CowFile& writable(Image& image, const Handle& handle);
-  // Does `change` to what programs read and, after a failed sync, to what the disk still learns of.
+  // Applies `change` to now_ and, after a failed sync, also to platter_.
   template <class Change>
   void change_images(const Change& change);
   void close_epoch();
@@ -241,10 +237,10 @@ class SimDisk {
   Image durable_;
   std::deque<Image> epochs_;  // the state at the end of each pending epoch, oldest first
   std::vector<bool> lies_;    // for each of them: closed by a sync that stored nothing
-  // Set by a failed sync: what the writes since then make of the last epoch, without what was
-  // forgotten.
+  // Set after a failed sync: the image that later syncs store. It lacks the writes that the failed
+  // sync has dropped.
   std::optional<Image> platter_;
-  // Set once a lie is complete: what the first epoch was that the disk claims and does not hold.
+  // The first epoch that the disk has reported as durable without storing it, if there is one.
   std::optional<Image> lied_;
   std::vector<Rot> rots_;
   bool open_changes_ = false;
@@ -255,9 +251,9 @@ class SimDisk {
   std::uint64_t transactions_ = 0;
   std::uint64_t transaction_epochs_ = 0;
   std::array<std::uint64_t, kDiskCallKinds> calls_{};
-  // Not part of the state: begin_transaction() sets it anew.
+  // operator== ignores these two. begin_transaction() resets random_.
   raft::Rng random_;
-  CrashedChunks crashed_;  // nor this, which is for people
+  CrashedChunks crashed_;  // only for display
 };
 
 }  // namespace storage

@@ -183,8 +183,8 @@ int randomness(sqlite3_vfs* /*vfs*/, int length, char* out) {
   if (current_disk != nullptr) {
     current_disk->random_bytes(out, static_cast<std::uint64_t>(length));
   } else {
-    // A connection on plain files, or one that came first. What it draws never reaches a simulated
-    // disk, and journals of plain files need real chance.
+    // Without a simulated disk, use the system's randomness, which the journals of plain files
+    // need. These numbers never reach a simulated disk.
     sqlite3_vfs* system = sqlite3_vfs_find("unix");
     if (system != nullptr) return system->xRandomness(system, length, out);
     std::memset(out, 0, static_cast<std::size_t>(length));
@@ -195,7 +195,7 @@ int randomness(sqlite3_vfs* /*vfs*/, int length, char* out) {
 // Nothing waits in the simulation: locks never collide.
 int sleep_microseconds(sqlite3_vfs* /*vfs*/, int microseconds) { return microseconds; }
 
-// No clock below the session: it is always noon, 1 January 2000. Our SQL never asks.
+// The simulation must not read a real clock, so it is always noon on 1 January 2000.
 int current_time(sqlite3_vfs* /*vfs*/, double* julian_day) {  // tidy: allow double (SQLite's type)
   *julian_day = 2451545.0;
   return SQLITE_OK;

@@ -15,8 +15,8 @@ inline constexpr const char* kSystemVfsName = "unix";
 // Registers the VFS; later calls do nothing. False: SQLite could not start.
 bool register_sim_vfs();
 
-// While it lives, the VFS serves this disk. Around each call of SQLite on a simulated disk; nests.
-// The disk behind it is the one global of the program: SQLite's interface leaves no other way.
+// While a guard lives, the VFS uses its disk. Put one around each SQLite call; guards may nest. The
+// current disk is a global variable, because SQLite's interface offers no other way.
 class DiskGuard {
  public:
   explicit DiskGuard(SimDisk& disk) : DiskGuard(&disk) {}
@@ -29,8 +29,8 @@ class DiskGuard {
   SimDisk* previous_;
 };
 
-// Makes SQLite's random numbers start anew from the guarded disk's, so that what other connections
-// drew leaves no trace on this one.
+// Reseeds SQLite's random numbers from the guarded disk, so that the draws of other connections do
+// not affect this one.
 void reset_sqlite_random();
 
 }  // namespace storage

@@ -11,7 +11,7 @@
 namespace storage {
 namespace {
 
-// SQLite's code for one of ours; the sentence names what SQLite says.
+// Converts SQLite's result code and message to an Error.
 Error failure(sqlite3* connection, int code) {
   Code ours = Code::kIo;
   switch (code & 0xFF) {
@@ -36,7 +36,7 @@ Error failure(sqlite3* connection, int code) {
 
 TellWaiting waiting_told = nullptr;
 
-// SQLite calls it for as long as a lock is in its way; `times`: it did so before.
+// SQLite calls this while a lock blocks it. `times` counts the earlier calls.
 int wait_a_moment(void* file, int times) {
   constexpr useconds_t kPause = 10'000;
   constexpr int kTellAfter = 100;

@@ -1,4 +1,4 @@
-// SQLite's C interface with owners and Results. Internal to storage: nothing outside includes it.
+// Wraps SQLite's C interface with RAII and Result. Only `storage` includes this header.
 #pragma once
 
 #include <cstdint>
@@ -68,8 +68,8 @@ class Connection {
   };
   static Result<Connection> open_with(const std::string& path, const char* vfs, int flags);
 
-  // Before the connection, which points to them: calls of the progress handler that are left, and
-  // the file that is waited for.
+  // The calls that the progress handler has left, and the file that the busy handler waits for.
+  // They are declared before the connection, which points to them.
   std::unique_ptr<std::uint64_t> calls_left_;
   std::unique_ptr<std::string> waits_for_;
   std::unique_ptr<sqlite3, Close> connection_;

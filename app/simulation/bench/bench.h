@@ -1,6 +1,6 @@
-// The benchmarks behind `raftarium bench`: each prints JSON lines
+// The benchmarks of `raftarium bench`. Each prints JSON lines:
 //   {"peer":"raftarium","case":…,"metric":…,"value":…}
-// `cpu_ns` is CPU time of this process per unit, the figure to compare on a shared machine; `ns` is
+// `cpu_ns` is the CPU time per unit, which is the figure to compare on a shared machine. `ns` is
 // wall time. docs/performance.md says what each case includes.
 #pragma once
 
@@ -20,22 +20,22 @@ using Emit = std::function<void(const std::string& line)>;
 struct Group {
   std::string_view name;  // "sim"
   std::string_view what;
-  Status (*run)(const Emit& emit);  // null: the window measures itself
+  Status (*run)(const Emit& emit);  // null for "ui", which the window runs itself
 };
 std::span<const Group> groups();
 
-// Under whose name a figure stands, unless a group compares several ways.
+// The value of "peer", unless a group compares several variants.
 inline constexpr const char* kPeer = "raftarium";
 
-// One figure as a line.
+// Returns one measurement as a JSON line.
 std::string figure(std::string_view name, std::string_view metric, double value,
                    std::string_view peer = kPeer);
 
-// Measures from its construction to `emit`, and tells both times per unit.
+// Measures CPU time and wall time from its construction.
 class Stopwatch {
  public:
   explicit Stopwatch(const char* peer = kPeer);
-  // `units`: what was done meanwhile. Returns cpu_ns.
+  // Emits both times, divided by the `units` of work done so far. Returns cpu_ns.
   double emit(const Emit& emit, std::string_view name, std::uint64_t units) const;
   // Nanoseconds so far.
   double cpu() const;

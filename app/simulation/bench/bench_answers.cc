@@ -1,5 +1,5 @@
-// What clients heard, checked answer by answer and all at once. A unit is a request: half of them
-// read, the others put, cas and append. Nobody goes wrong.
+// Measures the check of clients' answers, first answer by answer and then all at once. A unit is a
+// request. Half of the requests are reads, the others put, cas and append. All answers are correct.
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::uint64_t kRequests = 10'000;
 
-// What a request does to the value, and its answer.
+// Applies the request to the value, and fills in its answer.
 void apply(sim::RequestView& request, std::optional<std::string>& value) {
   const sim::Request& asked = request.request;
   request.has_output = true;
@@ -27,8 +27,8 @@ void apply(sim::RequestView& request, std::optional<std::string>& value) {
   if (matches) value = asked.value;
 }
 
-// Each client asks, its request takes effect, it hears of it, and asks again; who comes next is
-// drawn.
+// Builds a history. Each client repeats three stages: it sends a request, the request takes effect,
+// and the answer arrives. A random client takes the next step.
 sim::Requests made(std::uint64_t clients, std::uint64_t keys) {
   struct Client {
     std::size_t open = 0;

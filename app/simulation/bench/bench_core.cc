@@ -22,8 +22,8 @@ constexpr std::uint64_t kEntries = 60'000;
 constexpr std::uint64_t kStoredEntries = 15'000;
 constexpr std::uint64_t kTicks = 100'000;
 constexpr std::uint64_t kWindow = 64;
-// The log stays bounded as in a node that runs for long: once so many entries are applied that it
-// still has, all but the last kKept go.
+// The log is compacted as in a real node: once it holds kCompactAt applied entries, all but the
+// last kKept are dropped.
 constexpr std::uint64_t kCompactAt = 8192;
 constexpr std::uint64_t kKept = 1024;
 
@@ -33,15 +33,15 @@ std::string payload(std::uint64_t bytes, std::uint64_t number) {
   return data;
 }
 
-// How the cores send and store, and so under which name they are compared.
+// How the cores send and store. `peer` names the variant in the output.
 struct Variant {
   const char* peer;
   bool coalesce;          // one append per follower and Ready; else one per proposal
-  bool wire;              // every message goes through its bytes
-  bool database = false;  // what a Ready has to write is one transaction
+  bool wire;              // each message is encoded and decoded
+  bool database = false;  // each Ready is written in one SQLite transaction
 };
 
-// Cores n1, n2, … of which n1 leads.
+// A cluster of cores in which n1 is the leader.
 class Cores {
  public:
   static Result<Cores> make(std::uint64_t nodes, const Variant& variant);
@@ -51,7 +51,7 @@ class Cores {
   std::uint64_t sent() const { return sent_; }
   void tick();
   bool all_applied(std::uint64_t commands) const;
-  // One Ready of each core that has one, then what was sent is delivered. False: nobody had any.
+  // Handles one Ready of each core, then delivers the messages. Returns false if there was no work.
   Result<bool> round();
   Status quiesce();
 
@@ -59,11 +59,11 @@ class Cores {
   struct Node {
     raft::MemoryStorage memory;
     storage::SimDisk disk;
-    std::unique_ptr<storage::NodeStore> database;  // null: all is in `memory`
+    std::unique_ptr<storage::NodeStore> database;  // null if the node uses `memory`
     std::optional<raft::RawNode> core;
     std::vector<raft::Message> inbox;
-    std::uint64_t commands = 0;  // applied ones
-    std::uint64_t sum = 0;       // stands for what a state machine would do with them
+    std::uint64_t commands = 0;  // how many it has applied
+    std::uint64_t sum = 0;       // stands in for the work of a state machine
   };
   struct Host;
 

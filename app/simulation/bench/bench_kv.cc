@@ -1,5 +1,5 @@
-// Key-value servers on their databases, each transaction at once durable, messages handed over in
-// memory. A unit is a put of 16 bytes that is committed, applied by all and answered.
+// Measures key-value servers that pass messages in memory. Each transaction is durable at once. A
+// unit is a put of 16 bytes that all servers have applied and the leader has answered.
 #include <memory>
 #include <optional>
 #include <vector>
@@ -14,7 +14,7 @@ namespace {
 constexpr std::uint64_t kPuts = 20'000;
 constexpr std::uint64_t kSinglePuts = 2'000;
 
-// Servers n1, n2, … of which n1 leads.
+// A cluster of servers in which n1 is the leader.
 class Servers {
  public:
   static Result<std::unique_ptr<Servers>> make(std::uint64_t nodes) {
@@ -41,7 +41,7 @@ class Servers {
 
   kv::Server& leader() { return *nodes_.front()->server; }
 
-  // Until nobody has anything to do.
+  // Runs until no server has work left.
   Status run() {
     for (bool busy = true; busy;) {
       busy = false;
@@ -53,7 +53,7 @@ class Servers {
     return ok();
   }
 
-  // `count` puts, at most `window` of them without an answer.
+  // Sends `count` puts, with at most `window` of them unanswered.
   Status put(std::uint64_t count, std::uint64_t window) {
     std::uint64_t asked = 0;
     std::uint64_t answered = 0;
@@ -89,7 +89,7 @@ class Servers {
     std::optional<kv::Server> server;
   };
 
-  // One round of the node's Ready loop; false: it had nothing to do.
+  // Runs one round of the node's Ready loop. Returns false if it had no work.
   Result<bool> drain(Node& node) {
     kv::Server& server = *node.server;
     if (server.halted() != nullptr) return Error{Code::kUnavailable, server.halted()};

@@ -1,6 +1,6 @@
-// What it costs that a core is a program behind a pipe. `sed` stands for one that needs no time: it
-// answers each call with an empty object. A unit is a call: first of the bare process, then of a
-// node in a run, with checks, where a tick is one.
+// Measures the cost of a core that is a separate program. `sed` serves as a core that does no work:
+// it answers each call with an empty object. A unit is a call, first to the bare process, then to a
+// node in a run with checks.
 #include <string>
 
 #include "app/simulation/bench/bench.h"

@@ -1,5 +1,5 @@
-// A long run of five nodes, 64 keys and a write every ten ticks, as a session holds it: how long it
-// takes to stand elsewhere in it, and what it costs to be able to.
+// Measures how long a session takes to seek in a long run, and how much memory its checkpoints
+// need. The run has five nodes, 64 keys and a write every ten ticks.
 
 #include <algorithm>
 #include <string>
@@ -58,7 +58,7 @@ Status measure(const Emit& emit, std::uint64_t ticks, const std::string& name) {
   }
   emit_times(emit, name + "/seek", std::move(seeks));
 
-  // The first step back plays up to it and leaves checkpoints for those that follow.
+  // The first step back replays events, and leaves checkpoints that make the next steps fast.
   std::vector<double> steps;
   RAFT_TRY(session.seek(session::AtEvent{events / 2}));
   RAFT_TRY(session.back());
@@ -87,7 +87,7 @@ Status measure(const Emit& emit, std::uint64_t ticks, const std::string& name) {
 Status run_seek(const Emit& emit) {
   RAFT_TRY(measure(emit, 100'000, "seek/100k"));
   RAFT_TRY(measure(emit, 1'000'000, "seek/1M"));
-  // Time alone costs a recording only its digests.
+  // While no command runs, a recording grows only by its digests.
   RAFT_TRY_ASSIGN(session::Session idle, session::Session::start({}));
   idle.tick(sim::ticks(1'000));
   const std::size_t before = session::encode_recording(idle.recording()).size();

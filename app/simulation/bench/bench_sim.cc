@@ -12,7 +12,7 @@ namespace {
 constexpr std::uint64_t kSimTicks = 2000;
 constexpr std::uint64_t kWarmUpTicks = 100;
 
-// The checkers alone, as a session drives them.
+// Drives the checkers as a session does, but without the rest of a session.
 struct Checkers : sim::FactSink {
   void on_fact(const sim::Fact& fact) override { checkers.on_fact(fact); }
   void run_until(sim::Cluster& cluster, sim::Instant at) {
@@ -25,7 +25,7 @@ struct Checkers : sim::FactSink {
   check::CheckerSet checkers;
 };
 
-// Hears every fact and keeps none.
+// Counts the facts and discards them.
 struct Listener : sim::FactSink {
   void on_fact(const sim::Fact&) override { ++facts; }
   std::uint64_t facts = 0;
@@ -39,7 +39,7 @@ sim::Request put(std::uint64_t number) {
   return request;
 }
 
-// `act` carries a command out, `run` lets time pass. Returns CPU time per tick.
+// `act` runs a command and `run` lets time pass. Returns the CPU time per tick.
 template <class Act, class Run>
 Result<double> ticks(const Emit& emit, const std::string& name, bool with_puts, const Act& act,
                      const Run& run) {
@@ -100,7 +100,7 @@ Status run_sim(const Emit& emit) {
     RAFT_TRY_ASSIGN(const double facts, bare(emit, name + "-facts", with_puts, true));
     RAFT_TRY_ASSIGN(const double checks, checked(emit, name + "-checkers", with_puts));
     RAFT_TRY_ASSIGN(const double all, with_session(emit, name + "-session", with_puts));
-    // How much longer a tick takes with facts told, with checkers, and with all of a session.
+    // How much longer a tick takes with facts, with checkers, and with a whole session.
     emit(figure(name + "-facts", "ratio", facts / alone));
     emit(figure(name + "-checkers", "ratio", checks / alone));
     emit(figure(name + "-session", "ratio", all / alone));

@@ -1,4 +1,4 @@
-// Databases on the simulated disk, every epoch at once durable, and on a plain file.
+// Measures a node's database on a plain file, and on a simulated disk that syncs at once.
 #include <fcntl.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -96,7 +96,7 @@ Status creates(const Emit& emit) {
   return ok();
 }
 
-// A folder below the present one, gone at the end: a temporary one may lie in memory.
+// A temporary folder in the working directory. The system's temporary folder may be in memory.
 class Folder {
  public:
   Folder() {
@@ -115,7 +115,7 @@ class Folder {
   std::string path_;
 };
 
-// The limit: what the disk takes for one page. Returns nanoseconds.
+// Measures the lower bound: writing and syncing one page. Returns nanoseconds per sync.
 Result<double> raw_syncs(const Emit& emit, const std::string& folder) {
   const int file = ::open((folder + "/raw").c_str(), O_CREAT | O_RDWR, 0600);
   if (file < 0) return Error{Code::kIo, folder + "/raw cannot be written"};
@@ -132,8 +132,7 @@ Result<double> raw_syncs(const Emit& emit, const std::string& folder) {
   return each;
 }
 
-// A write of one entry each, `group` of them with one wait for the disk; per entry. Returns
-// nanoseconds.
+// Writes one entry at a time, and syncs after each `group` of them. Returns nanoseconds per entry.
 Result<double> file_appends(const Emit& emit, const std::string& folder, std::uint64_t group) {
   const std::string path = folder + "/n" + std::to_string(group) + ".sqlite";
   RAFT_TRY_ASSIGN(const auto store, storage::NodeStore::create(path, members(), {}));

@@ -174,7 +174,7 @@ bool Cluster::State::is_void(const QueueItem& item) const {
   return true;
 }
 
-// Keeps void items away from the head of the queue.
+// Drops cancelled items from the head of the queue.
 void Cluster::State::drop_void_items() {
   while (!queue.empty() && is_void(*queue.begin())) queue.erase(queue.begin());
 }
@@ -203,7 +203,7 @@ std::uint64_t Cluster::bytes_beyond(const Cluster& before) const {
   // the unshared tails of logs and histories.
   constexpr std::uint64_t kTables = 130'000;
   constexpr std::uint64_t kPerRow = 120;      // without its text
-  constexpr std::uint64_t kEntriesAByte = 6;  // for each node's lists of shared parts
+  constexpr std::uint64_t kEntriesAByte = 6;  // a log's pointers cost one byte per 6 entries
   std::uint64_t bytes = kTables;
   for (std::size_t i = 0; i < state_->nodes.size(); ++i) {
     const NodeSlot& slot = *state_->nodes[i];

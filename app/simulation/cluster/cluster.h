@@ -42,7 +42,7 @@ class FactSink {
   virtual void on_fact(const Fact& fact) = 0;
 };
 
-// A crash that is armed for a crash point. It expires at the deadline.
+// A crash that waits for its crash point. It does not happen after the deadline.
 struct ArmedTrap {
   Crash crash;
   Instant deadline;
@@ -98,7 +98,7 @@ class Cluster {
 
   Position position() const;
   const ClusterConfig& config() const;
-  std::vector<ArmedTrap> traps() const;  // those not yet sprung, including expired ones
+  std::vector<ArmedTrap> traps() const;  // including those whose deadline has passed
   ClusterView view() const;
   // Like view(), but without configuration, messages, links and requests, so its cost does not grow
   // with the run. It is cached, and only nodes that changed are updated. Valid until the next

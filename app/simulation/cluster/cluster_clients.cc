@@ -193,7 +193,7 @@ void Cluster::State::client_timer(Client& client) {
   ask(client);
 }
 
-// A request reached a node.
+// Passes a request that has arrived to the node's server.
 void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
   // Drop a late copy of an attempt that this node refused. The client may have seen the refusal,
   // and a refused request must never take effect.

@@ -449,7 +449,7 @@ class Executor {
                       raft::node_name(message.to.node) + ", which is paused");
   }
 
-  // Every directed link that the two ends name; `*` stands for any node.
+  // Returns all directed links between the two ends. `*` stands for any node.
   Result<Ends> all_ends(Endpoint from, Endpoint to) const {
     auto expand = [&](Endpoint end) -> std::vector<Endpoint> {
       if (end.client != 0 || end.node != raft::kNoNode) return {end};

@@ -186,7 +186,7 @@ void Cluster::State::start_ticking(NodeSlot& slot) {
   schedule_tick(slot);
 }
 
-// The next tick after `now` on the grid base + k / rate.
+// Schedules the node's first tick after `now`. It ticks at tick_base + k / clock.
 void Cluster::State::schedule_tick(NodeSlot& slot) {
   ++slot.tick_stamp;
   auto instant = [&](std::uint64_t k) {
@@ -479,7 +479,7 @@ void Cluster::State::begin_again(NodeSlot& slot, std::string why) {
   (void)start(slot, false);
 }
 
-// Ends the process: what is only in memory is gone.
+// Ends the node's process, which loses all state in memory.
 void Cluster::State::stop(NodeSlot& slot) {
   if (slot.server) {
     slot.told_votes = slot.server->raft().told_votes();

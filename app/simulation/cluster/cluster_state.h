@@ -27,7 +27,7 @@ namespace sim {
 // Returns the error's name in scenarios, such as "not-leader". Empty for kNone.
 std::string_view error_name(kv::ErrorKind kind);
 
-// Names of the random streams: each consumer has its own.
+// Each use of random numbers has its own stream, so that a new draw does not change the others.
 enum class Stream : std::uint64_t { kNetwork = 1, kCore, kTickPhase, kCrash, kWorkload };
 
 // Returns true if only the built-in core has the option. The user's program cannot be given it.
@@ -41,7 +41,7 @@ struct QueueItem {
   Phase phase = Phase::kSync;
   std::uint64_t order = 0;    // a running number, or the node's id for a tick
   std::uint64_t subject = 0;  // node, message or client
-  std::uint64_t stamp = 0;    // the item is void unless this equals the subject's stamp
+  std::uint64_t stamp = 0;    // the item is cancelled unless this equals the subject's stamp
   auto operator<=>(const QueueItem&) const = default;
 };
 
@@ -99,13 +99,13 @@ class NodeObserver : public raft::Observer {
   NodeId node_;
 };
 
-// A disk epoch that is closed but not yet durable.
+// A sync that the disk has not finished yet. The writes before one sync are called an epoch.
 struct PendingSync {
   std::uint64_t round = 0;  // the log write that ends with this epoch; 0: none
   raft::Index first;        // the first entry that the write replaced; 0: none
   raft::Index last;
   std::uint64_t cause = 0;
-  // The round that `cause` led to; later rounds may share the write.
+  // The round of the Ready loop that `cause` started. Later rounds may share this write.
   std::uint64_t caused_round = 0;
   std::vector<raft::EntryPtr> entries;  // the entries from `first` to `last`
   raft::HardState hard_state;           // as the disk holds it after this write

@@ -1,4 +1,4 @@
-// Workload clients c101, c102, …: each thinks, asks, waits for the outcome and thinks again.
+// Workload clients c101, c102, … Each pauses, sends a request, waits for the outcome, and repeats.
 #include <algorithm>
 #include <utility>
 
@@ -84,7 +84,7 @@ void Cluster::State::work(Client& client) {
   if (!call(request)) think(client);
 }
 
-// Remembers what the key holds as far as this client can know.
+// Records the key's value as this client last saw it. Its next cas expects that value.
 void Cluster::State::learn(Client& client, const RequestView& record) {
   const Operation operation = record.request.operation;
   if (operation == Operation::kScan || operation == Operation::kReadIndex) return;

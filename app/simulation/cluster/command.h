@@ -60,7 +60,7 @@ struct Request {
   ReadMode read = ReadMode::kDefault;  // for get and scan
   NodeId via;                // send once to this node, without retries; 0: the client chooses
   std::uint64_t client = 0;  // 0: the lowest client without an open request
-  // This and the next two form the header that the server checks.
+  // The server checks these three against its own state (kv::Header).
   std::optional<std::uint64_t> term;
   std::optional<std::uint64_t> conf_version;
   std::optional<NodeId> store;

@@ -86,7 +86,7 @@ using Detail = std::variant<std::monostate, Loss, Ending, DiskLost, DiskFault, k
 struct Fact {
   std::uint64_t id = 0;     // from 1
   std::uint64_t cause = 0;  // id of the fact that led to this one; 0: none
-  std::uint64_t event = 0;  // world event in which it happened
+  std::uint64_t event = 0;  // the number of the event in which it happened
   Instant at;
   NodeId node;               // where it happened; 0: at a client or in the network
   std::uint64_t client = 0;  // kRequest, and sends and receives of clients

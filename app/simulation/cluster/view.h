@@ -1,5 +1,5 @@
-// A read-only picture of the cluster for `--state`, the window, predicates and checkers. It is a
-// plain value, except that its pointers lead into the cluster. They are valid until the next event.
+// A read-only copy of the cluster's state for `--state`, the window, predicates and checkers. Its
+// pointers lead into the cluster, and are valid only until the next event.
 #pragma once
 
 #include <cstdint>
@@ -33,8 +33,8 @@ enum class RoleName : std::uint8_t {
 };
 std::string_view role_name(RoleName role);
 
-// The entries [first, last] of a node. An entry is null if a trace did not report it. For a node
-// that is down, these are the durable entries on its disk.
+// Gives access to a node's log, from NodeView::first to NodeView::last. An entry is null if a trace
+// did not report it. For a node that is down, these are the durable entries on its disk.
 class LogView {
  public:
   virtual ~LogView() = default;
@@ -60,7 +60,7 @@ class CommittedTerms {
   void forget_after(raft::Index index);
   void extend(raft::Index last, raft::Term term);
 
-  std::vector<Span> spans_;  // each begins after the one before it
+  std::vector<Span> spans_;  // runs of entries with the same term, in the order of the log
 };
 
 inline constexpr Duration kHealthyDelay = ticks(2);
@@ -72,8 +72,8 @@ struct ProgressView {
   bool operator==(const ProgressView&) const = default;
 };
 
-// True if a value must not be shown: a trace did not report it, or a lesson hides it for a
-// question.
+// A flag that is true if a value must not be shown. Either a trace did not report the value, or a
+// lesson hides it until the learner has answered; is_covered() is true in the second case.
 class Untold {
  public:
   constexpr Untold() = default;
@@ -91,11 +91,11 @@ class Untold {
   std::uint8_t why_ = 0;
 };
 
-// The values of a node that must not be shown. In our own runs, only lessons hide values. A trace
-// of another program may leave values out.
+// Says which values of a node must not be shown. In a simulated run only lessons hide values, while
+// a trace of another program may leave them out.
 struct Unknown {
   Untold term, role, vote, leader, commit, applied, durable, last, disk, store, match,
-      majority;  // how many votes or copies it needs
+      majority;  // the number of votes or copies that make a majority
   bool operator==(const Unknown&) const = default;
 };
 
@@ -105,7 +105,7 @@ struct NodeView {
   // Why the node is halted, why its disk is unreadable, or what trouble it has while it runs. Empty
   // if all is well. words::trouble() translates it.
   std::string reason;
-  struct LogDamage {  // the peers of a running node refill [first, end]
+  struct LogDamage {  // the lost entries [first, end], which a leader has to send again
     raft::Index first, end;
     std::string text;  // the disk's error message
     bool operator==(const LogDamage&) const = default;
@@ -128,21 +128,21 @@ struct NodeView {
   Ratio clock{1, 1};
   const LogView* log = nullptr;
   const CommittedTerms* committed = nullptr;  // for the whole cluster; null if not tracked
-  bool foretells = true;                      // the view may show the future fate of its entries
-  const kv::Rows* rows = nullptr;             // never null
+  bool foretells = true;           // false: do not mark entries that a leader will replace
+  const kv::Rows* rows = nullptr;  // never null
   std::uint64_t sessions = 0;
   std::vector<ProgressView> progress;         // leaders only: one for each peer, ascending
   std::vector<kv::TransferStatus> transfers;  // outgoing snapshots, ordered by receiver
   bool making_snapshot = false;
   std::uint64_t staged_chunks = 0;  // chunks of an incoming snapshot that are on the disk
-  std::uint64_t staged_of = 0;      // the chunks in that snapshot; 0: no incoming snapshot
+  std::uint64_t staged_of = 0;      // the number of chunks in that snapshot; 0: none arrives
   raft::ConfState config;
   Instant role_since;
   // Disk.
-  std::uint64_t disk_bytes = 0;      // used
-  std::uint64_t pending_epochs = 0;  // closed, not yet durable
-  Instant disk_busy_until;           // when the last of them will be durable
-  // What happened to the file chunks that were being written at the last power loss.
+  std::uint64_t disk_bytes = 0;      // the size of its files
+  std::uint64_t pending_epochs = 0;  // syncs that the disk has not finished yet
+  Instant disk_busy_until;           // when the last of these syncs will be finished
+  // Counts the 4 KiB blocks that were being written at the last power loss, by what became of them.
   struct Crashed {
     std::uint64_t stored = 0, lost = 0, torn = 0;
     bool operator==(const Crashed&) const = default;
@@ -150,12 +150,12 @@ struct NodeView {
   Crashed crashed;
   std::uint64_t transactions = 0;        // since the node started
   std::vector<std::string> disk_faults;  // as in the commands: "full", "write-error after=2"
-  DiskFaultKind disk_fault = DiskFaultKind::kOk;  // the first of them
+  DiskFaultKind disk_fault = DiskFaultKind::kOk;  // the kind of the first of these faults
   // The nodes that this node receives well; bit i - 1 stands for node i. Their link is not cut or
   // held, loses nothing, and has a delay of at most kHealthyDelay.
   std::uint16_t hears = 0;
   raft::MistakeSet mistakes;  // wrong rules that are switched on
-  bool trap = false;          // a crash is armed
+  bool trap = false;          // a crash waits for its crash point
   NodeOptions options;
   std::string printed;              // the last lines that the user's program printed
   std::uint64_t printed_event = 0;  // the event in which it printed them
@@ -165,17 +165,17 @@ struct NodeView {
 
 enum class Fate : std::uint8_t { kArrives, kLostOnWay };
 
-// A message in flight or held.
+// A message that is in flight, or that `hold` has stopped on its link.
 struct MessageView {
   std::uint64_t id = 0;
-  std::string_view type;  // scenario name
+  std::string_view type;  // as in scenarios: "append", "request"
   Endpoint from, to;
   raft::Term term;  // 0 for client traffic
   Instant sent;
   std::optional<Instant> due;  // nullopt: held, or `unwritten`
   bool unwritten = false;      // not sent yet: it waits for its sender's disk
   bool duplicate = false;      // a copy that the network made
-  Fate fate = Fate::kArrives;  // decided when it is sent, so a loss can be drawn
+  Fate fate = Fate::kArrives;  // decided at sending, so that pictures can show a loss
   std::uint64_t bytes = 0;
   std::uint64_t cause = 0;                 // the id of the fact that caused it
   const raft::Message* message = nullptr;  // between nodes only
@@ -222,12 +222,12 @@ struct ClusterView {
   std::vector<NodeView> nodes;                 // ascending
   std::vector<MessageView> messages;           // in flight and held, by id
   std::vector<LinkView> links;                 // between nodes, both directions, by (from, to)
-  std::vector<std::vector<NodeId>> partition;  // groups of the active `partition`, if any
+  std::vector<std::vector<NodeId>> partition;  // the groups of the current `partition`, if any
   struct SnapshotsBegun {
     NodeId from, to;
     std::uint64_t count = 0;
   };
-  std::vector<SnapshotsBegun> snapshots;  // transfers begun, for each pair that had any
+  std::vector<SnapshotsBegun> snapshots;  // how many transfers each pair of nodes has begun
   Requests requests;                      // r1, r2, …
   NodeId leader;                          // the up or paused leader with the highest term; 0: none
   raft::Term term;                        // highest among nodes

@@ -110,7 +110,7 @@ std::shared_ptr<const OwnReady> OwnCore::ask(const Call& what) {
     wrong = open_ == nullptr ? fault_in(*answer->ready) : "has a Ready, though one is open";
   }
   if (!wrong.empty()) {
-    // What is impossible often comes of a rule that was broken with the same answer.
+    // An invalid answer often results from a broken rule of Raft, so report that rule too.
     if (answer && answer->ready && what.message) {
       compare_with(expected_of(what.message.get()), standing(), what.message.get(), *answer->ready);
     }

@@ -39,7 +39,7 @@ class Process {
   void read_printed(std::vector<std::string>& printed);
   void end();
 
-  // Unused in the browser build (process_none.cc).
+  // The process id and our ends of its three pipes. The browser build does not use them.
   [[maybe_unused]] int process_ = -1;
   [[maybe_unused]] int in_ = -1;
   [[maybe_unused]] int out_ = -1;

@@ -239,8 +239,8 @@ bool OwnCore::take_over_log(const OwnReady& ready, const raft::Message* message)
   return from > last || from > applied_;
 }
 
-// The holders of the entry come from the leader's progress. If the leader has not yet written the
-// entry, it does not count itself, and no holders are named.
+// Reports a new commit index, and the nodes that have the entry according to the leader's progress.
+// It names none until the leader has written the entry, since it does not count itself before.
 void OwnCore::tell_commit(raft::Index before, const Answer& answer,
                           const raft::Message* message) const {
   raft::Event event{.kind = raft::EventKind::kCommitAdvanced};
