@@ -12,7 +12,7 @@ namespace storage {
 
 namespace {
 
-// Beside the database, so that there is room for it where there is room for that.
+// A copy is in the database's folder, so that it uses the same file system.
 constexpr std::string_view kFrozen = "-frozen-";
 
 }  // namespace
@@ -48,7 +48,7 @@ FrozenFile::~FrozenFile() {
   std::filesystem::remove(path_, error);
 }
 
-// The connection first: statements must go before it.
+// The connection is declared first, because the statements must be destroyed before it.
 struct FrozenState::Database {
   Connection connection;
   Statement first_row, next_row, first_session, next_session;
@@ -110,10 +110,8 @@ Result<bool> FrozenState::read_row(Database& database, std::string& out) {
   const kv::Row row{next.bytes(3), {next.number(1)}};
   const std::uint64_t stored = next.number(2);
   next.reset();
-  // What rotted here must not spread.
-  if (checked_ && stored != checksum(key, row)) {
-    return corrupt("kv", "row " + shown_key(key) + " does not match its checksum");
-  }
+  // A damaged row must not spread to other nodes.
+  if (checked_ && stored != checksum(key, row)) return bad_checksum("kv", shown_key(key));
   at_.sum += stored;
   kv::append_row(out, key, row);
   at_.key = std::move(key);
@@ -130,7 +128,7 @@ Result<bool> FrozenState::read_session(Database& database, std::string& out) {
   const std::uint64_t stored = next.number(3);
   next.reset();
   if (checked_ && stored != checksum(client, session)) {
-    return corrupt("sessions", "row " + std::to_string(client) + " does not match its checksum");
+    return bad_checksum("sessions", std::to_string(client));
   }
   at_.sum += stored;
   kv::append_session(out, client, session);
@@ -150,11 +148,7 @@ Result<bool> FrozenState::read(std::string& out, std::uint64_t max_bytes) {
     }
     RAFT_TRY_ASSIGN(const bool session, read_session(*database, out));
     if (session) continue;
-    if (checked_ && at_.sum != meta_.content_sum) {
-      return corrupt("kv",
-                     "rows of kv or sessions were lost: their checksums do not add up to "
-                     "what meta says");
-    }
+    if (checked_ && at_.sum != meta_.content_sum) return rows_lost("kv");
     return false;
   }
   return true;

@@ -1,4 +1,4 @@
-// Databases on the simulated disk, every epoch at once durable, and on a plain file.
+// Measures a node's database on a plain file, and on a simulated disk that syncs at once.
 #include <fcntl.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -8,8 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "app/simulation/bench/cores.h"
+#include "app/simulation/bench/bench.h"
 #include "os/files.h"
+#include "storage/node_store.h"
 
 namespace bench {
 namespace {
@@ -17,7 +18,6 @@ namespace {
 constexpr std::uint64_t kTransactions = 5'000;
 constexpr std::uint64_t kOpens = 200;
 constexpr std::uint64_t kSyncs = 400;
-constexpr std::uint64_t kStoredEntries = 15'000;
 
 raft::ConfState members() { return {{{1}, {2}, {3}, {4}, {5}}, {}, {}, {}, false}; }
 
@@ -53,14 +53,6 @@ Status appends(const Emit& emit, std::uint64_t entries) {
   for (std::uint64_t i = 0; i < transactions; ++i) RAFT_TRY(database.append(entries));
   watch.emit(emit, "storage-append-16B-" + std::to_string(entries), transactions);
   return ok();
-}
-
-// Whole cores whose every Ready with something to store is one transaction of its node, with 64
-// commands outstanding.
-Status windows(const Emit& emit) {
-  const Variant variant{"raftarium-sql", true, false, true};
-  RAFT_TRY(measure(emit, variant, "3n-16B-window", 3, 16, kStoredEntries, window));
-  return measure(emit, variant, "5n-16B-window", 5, 16, kStoredEntries, window);
 }
 
 Status applies(const Emit& emit) {
@@ -104,7 +96,7 @@ Status creates(const Emit& emit) {
   return ok();
 }
 
-// A folder below the present one, gone at the end: a temporary one may lie in memory.
+// A temporary folder in the working directory. The system's temporary folder may be in memory.
 class Folder {
  public:
   Folder() {
@@ -123,7 +115,7 @@ class Folder {
   std::string path_;
 };
 
-// The limit: what the disk takes for one page. Returns nanoseconds.
+// Measures the lower bound: writing and syncing one page. Returns nanoseconds per sync.
 Result<double> raw_syncs(const Emit& emit, const std::string& folder) {
   const int file = ::open((folder + "/raw").c_str(), O_CREAT | O_RDWR, 0600);
   if (file < 0) return Error{Code::kIo, folder + "/raw cannot be written"};
@@ -140,8 +132,7 @@ Result<double> raw_syncs(const Emit& emit, const std::string& folder) {
   return each;
 }
 
-// A write of one entry each, `group` of them with one wait for the disk; per entry. Returns
-// nanoseconds.
+// Writes one entry at a time, and syncs after each `group` of them. Returns nanoseconds per entry.
 Result<double> file_appends(const Emit& emit, const std::string& folder, std::uint64_t group) {
   const std::string path = folder + "/n" + std::to_string(group) + ".sqlite";
   RAFT_TRY_ASSIGN(const auto store, storage::NodeStore::create(path, members(), {}));
@@ -179,7 +170,7 @@ Status files(const Emit& emit) {
 Status run_storage(const Emit& emit) {
   RAFT_TRY(appends(emit, 1));
   RAFT_TRY(appends(emit, 64));
-  RAFT_TRY(windows(emit));
+  RAFT_TRY(run_stored_cores(emit));
   RAFT_TRY(applies(emit));
   RAFT_TRY(opens(emit));
   RAFT_TRY(creates(emit));

@@ -14,8 +14,6 @@ Cluster::Cluster(Cluster&&) noexcept = default;
 Cluster& Cluster::operator=(Cluster&&) noexcept = default;
 Cluster::~Cluster() = default;
 
-Result<Cluster> Cluster::boot(ClusterConfig config) { return boot(std::move(config), {}); }
-
 Result<Cluster> Cluster::boot(ClusterConfig config, const std::vector<std::string>& databases) {
   if (config.nodes < 1 || config.nodes > kMaxNodes) {
     return Error{Code::kInvalidArgument,
@@ -124,9 +122,7 @@ void Cluster::run_until(Instant at) {
 std::vector<ArmedTrap> Cluster::traps() const {
   std::vector<ArmedTrap> out;
   for (const auto& slot : state_->nodes) {
-    if (!slot->trap) continue;
-    const Trap& trap = *slot->trap;
-    out.push_back({Crash{slot->id, trap.lose, trap.at, trap.nth}, trap.deadline});
+    if (slot->trap) out.push_back(*slot->trap);
   }
   return out;
 }
@@ -178,7 +174,7 @@ bool Cluster::State::is_void(const QueueItem& item) const {
   return true;
 }
 
-// Keeps void items away from the head of the queue.
+// Drops cancelled items from the head of the queue.
 void Cluster::State::drop_void_items() {
   while (!queue.empty() && is_void(*queue.begin())) queue.erase(queue.begin());
 }
@@ -207,7 +203,7 @@ std::uint64_t Cluster::bytes_beyond(const Cluster& before) const {
   // the unshared tails of logs and histories.
   constexpr std::uint64_t kTables = 130'000;
   constexpr std::uint64_t kPerRow = 120;      // without its text
-  constexpr std::uint64_t kEntriesAByte = 6;  // for each node's lists of shared parts
+  constexpr std::uint64_t kEntriesAByte = 6;  // a log's pointers cost one byte per 6 entries
   std::uint64_t bytes = kTables;
   for (std::size_t i = 0; i < state_->nodes.size(); ++i) {
     const NodeSlot& slot = *state_->nodes[i];

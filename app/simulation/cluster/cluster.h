@@ -42,7 +42,7 @@ class FactSink {
   virtual void on_fact(const Fact& fact) = 0;
 };
 
-// A crash that is armed for a crash point. It expires at the deadline.
+// A crash that waits for its crash point. It does not happen after the deadline.
 struct ArmedTrap {
   Crash crash;
   Instant deadline;
@@ -50,12 +50,10 @@ struct ArmedTrap {
 
 class Cluster {
  public:
-  // Boots the nodes; their first writes are durable at tick 0. Errors: kInvalidArgument for a bad
-  // config.
-  static Result<Cluster> boot(ClusterConfig config);
-  // Boots node i from databases[i - 1], which holds bytes from database(), or is empty for a new
-  // node. Errors: kCorruption or kVersion if a database is damaged or is not a Raftarium database.
-  static Result<Cluster> boot(ClusterConfig config, const std::vector<std::string>& databases);
+  // Boots the nodes; their first writes are durable at tick 0. Node i starts from databases[i - 1],
+  // which holds bytes from database(), or is empty for a new node. Errors: kInvalidArgument for a
+  // bad config; kCorruption or kVersion if a database is damaged or is not a Raftarium database.
+  static Result<Cluster> boot(ClusterConfig config, const std::vector<std::string>& databases = {});
   Cluster(Cluster&&) noexcept;
   Cluster& operator=(Cluster&&) noexcept;
   ~Cluster();
@@ -100,7 +98,7 @@ class Cluster {
 
   Position position() const;
   const ClusterConfig& config() const;
-  std::vector<ArmedTrap> traps() const;  // those not yet sprung, including expired ones
+  std::vector<ArmedTrap> traps() const;  // including those whose deadline has passed
   ClusterView view() const;
   // Like view(), but without configuration, messages, links and requests, so its cost does not grow
   // with the run. It is cached, and only nodes that changed are updated. Valid until the next
