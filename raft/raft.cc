@@ -97,9 +97,27 @@ bool Raft::waits_for_sync(MessageType type) const {
       // The leader's lease depends on this reply, so the term must be durable first. A node that
       // restarts in an older term would not know about the lease.
       return owes_lease() && term_ != durable_term_;
-    default:
-      return false;
+    case MessageType::kHup:
+    case MessageType::kBeat:
+    case MessageType::kPropose:
+    case MessageType::kAppend:
+    case MessageType::kSnapshot:
+    case MessageType::kHeartbeat:
+    case MessageType::kUnreachable:
+    case MessageType::kSnapshotStatus:
+    case MessageType::kCheckQuorum:
+    case MessageType::kTransferLeader:
+    case MessageType::kTimeoutNow:
+    case MessageType::kReadIndex:
+    case MessageType::kReadIndexReply:
+    case MessageType::kStorageAppend:
+    case MessageType::kStorageAppendReply:
+    case MessageType::kStorageApply:
+    case MessageType::kStorageApplyReply:
+    case MessageType::kForgetLeader:
+      break;
   }
+  return false;
 }
 
 std::vector<Message>& Raft::outbox_of(MessageType type, NodeId to) {
@@ -365,7 +383,15 @@ Status Raft::step_in_role(const Message& message) {
       return ok();
     case MessageType::kForgetLeader:
       return forget_leader();
-    default:  // a local type, or an unknown number
+    case MessageType::kHup:
+    case MessageType::kBeat:
+    case MessageType::kUnreachable:
+    case MessageType::kSnapshotStatus:
+    case MessageType::kCheckQuorum:
+    case MessageType::kStorageAppend:
+    case MessageType::kStorageAppendReply:
+    case MessageType::kStorageApply:
+    case MessageType::kStorageApplyReply:
       break;
   }
   return Error{Code::kInvalidArgument, std::to_string(static_cast<unsigned>(message.type)) +

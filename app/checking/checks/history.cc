@@ -22,9 +22,12 @@ HistoryOp op_of(sim::Operation operation) {
       return HistoryOp::kCas;
     case sim::Operation::kAppend:
       return HistoryOp::kAppend;
-    default:
-      return HistoryOp::kGet;
+    case sim::Operation::kGet:
+    case sim::Operation::kScan:
+    case sim::Operation::kReadIndex:
+      break;
   }
+  return HistoryOp::kGet;
 }
 
 // Returns every key that a request names or that a scan has found.
@@ -77,9 +80,11 @@ Effect effect_of(const sim::RequestView& request) {
     case sim::Outcome::kRefused:
       // A stale command reached a log, so an earlier try of it may have taken effect.
       return request.reason == "stale-command" ? Effect::kUnknown : Effect::kNever;
-    default:
-      return Effect::kUnknown;
+    case sim::Outcome::kPending:
+    case sim::Outcome::kUnknown:
+      break;
   }
+  return Effect::kUnknown;
 }
 
 Operation operation_of(const sim::RequestView& request) {

@@ -81,7 +81,22 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
       if (fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader) return;
       std::erase_if(open_, [&](const auto& open) { return open.first.first == fact.node; });
       return;
-    default:
+    case FactKind::kStart:
+    case FactKind::kRestart:
+    case FactKind::kPause:
+    case FactKind::kResume:
+    case FactKind::kTerm:
+    case FactKind::kVote:
+    case FactKind::kAppend:
+    case FactKind::kApply:
+    case FactKind::kTruncate:
+    case FactKind::kCommit:
+    case FactKind::kDurable:
+    case FactKind::kSnapshot:
+    case FactKind::kDuplicate:
+    case FactKind::kConfig:
+    case FactKind::kCommand:
+    case FactKind::kNote:
       return;
   }
 }

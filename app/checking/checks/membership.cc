@@ -101,7 +101,19 @@ void MembershipChecks::on_fact(const sim::Fact& fact, const Model& model, Findin
     case FactKind::kNote:
       if (counts_vote(fact)) node.votes.insert(fact.core.peer);
       return;
-    default:
+    case FactKind::kCrash:
+    case FactKind::kPause:
+    case FactKind::kResume:
+    case FactKind::kHalt:
+    case FactKind::kTerm:
+    case FactKind::kVote:
+    case FactKind::kDurable:
+    case FactKind::kSend:
+    case FactKind::kReceive:
+    case FactKind::kDrop:
+    case FactKind::kDuplicate:
+    case FactKind::kCommand:
+    case FactKind::kRequest:
       return;
   }
 }

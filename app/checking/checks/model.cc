@@ -205,7 +205,24 @@ void Model::update(const sim::Fact& fact) {
       node.durable_applied = fact.durable_applied;
       node.durable_source = source;
       return;
-    default:
+    case sim::FactKind::kStart:
+    case sim::FactKind::kRestart:
+    case sim::FactKind::kPause:
+    case sim::FactKind::kResume:
+    case sim::FactKind::kHalt:
+    case sim::FactKind::kTerm:
+    case sim::FactKind::kRole:
+    case sim::FactKind::kVote:
+    case sim::FactKind::kApply:
+    case sim::FactKind::kCommit:
+    case sim::FactKind::kSend:
+    case sim::FactKind::kReceive:
+    case sim::FactKind::kDrop:
+    case sim::FactKind::kDuplicate:
+    case sim::FactKind::kConfig:
+    case sim::FactKind::kCommand:
+    case sim::FactKind::kRequest:
+    case sim::FactKind::kNote:
       return;
   }
 }

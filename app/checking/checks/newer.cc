@@ -61,9 +61,11 @@ std::optional<Value> value_told(const sim::RequestView& request, std::string_vie
     case sim::Operation::kGet:
     case sim::Operation::kAppend:
       return done && request.has_output ? std::optional(request.output) : std::nullopt;
-    default:
-      return std::nullopt;
+    case sim::Operation::kScan:
+    case sim::Operation::kReadIndex:
+      break;
   }
+  return std::nullopt;
 }
 
 std::uint64_t newer_than(const sim::Requests& requests, const sim::RequestView& read,

@@ -93,7 +93,10 @@ void Replay::carry_out(const kv::Command& command, Index index) {
       if (value.size() > kv::kMaxValueBytes) value.resize(kv::kMaxValueBytes);
       return write(command.key, index, text(std::move(value)));
     }
-    default:
+    case kv::Op::kRead:
+    case kv::Op::kScan:
+    case kv::Op::kBatch:
+    case kv::Op::kCompact:
       return;
   }
 }

@@ -163,9 +163,38 @@ Level log_level_of(StepKind kind) {
       return Level::kWarn;
     case StepKind::kForgetRefused:
       return Level::kError;
-    default:
-      return Level::kInfo;
+    case StepKind::kBecameFollower:
+    case StepKind::kBecamePreCandidate:
+    case StepKind::kBecameCandidate:
+    case StepKind::kBecameLeader:
+    case StepKind::kStartsElection:
+    case StepKind::kSentVoteRequest:
+    case StepKind::kReceivedVoteReply:
+    case StepKind::kCountedVotes:
+    case StepKind::kHigherTerm:
+    case StepKind::kLowerTermIgnored:
+    case StepKind::kLeaseHolds:
+    case StepKind::kCastVote:
+    case StepKind::kRejectedVote:
+    case StepKind::kConflictFound:
+    case StepKind::kUnstableReplaced:
+    case StepKind::kUnstableMissing:
+    case StepKind::kUnstableMismatch:
+    case StepKind::kWriteOfOlderTerm:
+    case StepKind::kRestoreStarts:
+    case StepKind::kRestored:
+    case StepKind::kSnapshotHandled:
+    case StepKind::kConfigSwitched:
+    case StepKind::kAutoLeave:
+    case StepKind::kConfChangeIgnored:
+    case StepKind::kNoLeaderForProposal:
+    case StepKind::kForgetsLeader:
+    case StepKind::kTransferStarts:
+    case StepKind::kTimeoutNowAtOnce:
+    case StepKind::kTimeoutNowReceived:
+      break;
   }
+  return Level::kInfo;
 }
 
 std::string log_text(const Step& step) {

@@ -207,7 +207,12 @@ std::string write_trace(const sim::Fact& fact) {
     case FactKind::kRequest:
       if (fact.client != 0) line.number("client", fact.client);
       break;
-    default:
+    case FactKind::kCrash:
+    case FactKind::kPause:
+    case FactKind::kResume:
+    case FactKind::kHalt:
+    case FactKind::kTerm:
+    case FactKind::kRole:
       break;
   }
   if (const std::string text = words::trace_text(fact); !text.empty()) line.text("text", text);

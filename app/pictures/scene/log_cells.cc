@@ -283,9 +283,16 @@ DiskLook disk_look(const sim::NodeView& node) {
     case sim::DiskFaultKind::kFull:
     case sim::DiskFaultKind::kFullAt:
       return DiskLook::kFull;
-    default:
-      return DiskLook::kError;
+    case sim::DiskFaultKind::kWriteError:
+    case sim::DiskFaultKind::kSyncError:
+    case sim::DiskFaultKind::kReadError:
+    case sim::DiskFaultKind::kMisdirect:
+    case sim::DiskFaultKind::kRotLog:
+    case sim::DiskFaultKind::kRotVote:
+    case sim::DiskFaultKind::kRotKv:
+      break;
   }
+  return DiskLook::kError;
 }
 
 void draw_cylinder(const Pen& pen, float x, float y, float w, float h, DiskLook look, float level) {

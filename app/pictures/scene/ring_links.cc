@@ -493,9 +493,13 @@ float lost_share(sim::Loss why) {
     case sim::Loss::kReceiverHalted:
     case sim::Loss::kReceiverCrashed:
       return 0.97f;
-    default:
-      return kLostShare;
+    case sim::Loss::kOnTheWay:
+    case sim::Loss::kCopyOfEnded:
+    case sim::Loss::kCopyOfOpen:
+    case sim::Loss::kByHand:
+      break;
   }
+  return kLostShare;
 }
 
 bool at_water(const RingContext& c, const LostMessage& lost) {

@@ -32,9 +32,24 @@ bool is_mark(const sim::Fact& fact) {
     case FactKind::kCommand:
     case FactKind::kRequest:
       return false;
-    default:
-      return fact.node.value != 0;
+    case FactKind::kStart:
+    case FactKind::kCrash:
+    case FactKind::kRestart:
+    case FactKind::kPause:
+    case FactKind::kResume:
+    case FactKind::kHalt:
+    case FactKind::kRole:
+    case FactKind::kVote:
+    case FactKind::kAppend:
+    case FactKind::kApply:
+    case FactKind::kTruncate:
+    case FactKind::kCommit:
+    case FactKind::kDurable:
+    case FactKind::kSnapshot:
+    case FactKind::kConfig:
+      break;
   }
+  return fact.node.value != 0;
 }
 
 }  // namespace

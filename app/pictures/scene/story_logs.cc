@@ -37,9 +37,12 @@ Safety safety_of(CellState state) {
       return Safety::kCommitted;
     case CellState::kHeld:
       return Safety::kHeld;
-    default:
-      return Safety::kStored;
+    case CellState::kMissing:
+    case CellState::kDurable:
+    case CellState::kConflict:
+      break;
   }
+  return Safety::kStored;
 }
 
 // Shortens the key rather than the value if both do not fit: "c…=green".

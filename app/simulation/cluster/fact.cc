@@ -29,9 +29,21 @@ FactKind kind_of(raft::EventKind kind) {
       return FactKind::kSnapshot;
     case raft::EventKind::kConfigChanged:
       return FactKind::kConfig;
-    default:
-      return FactKind::kNote;
+    case raft::EventKind::kVoteCounted:
+    case raft::EventKind::kAppendRefused:
+    case raft::EventKind::kCommitHeld:
+    case raft::EventKind::kProgressChanged:
+    case raft::EventKind::kProgressLowered:
+    case raft::EventKind::kSnapshotSent:
+    case raft::EventKind::kMessageIgnored:
+    case raft::EventKind::kProposalDropped:
+    case raft::EventKind::kTransferStarted:
+    case raft::EventKind::kTransferAborted:
+    case raft::EventKind::kReadConfirmed:
+    case raft::EventKind::kHalted:
+      break;
   }
+  return FactKind::kNote;
 }
 
 }  // namespace

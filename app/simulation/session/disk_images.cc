@@ -32,9 +32,13 @@ std::optional<check::HistoryOp> write_of(kv::Op op) {
       return check::HistoryOp::kCas;
     case kv::Op::kAppend:
       return check::HistoryOp::kAppend;
-    default:
-      return std::nullopt;
+    case kv::Op::kRead:
+    case kv::Op::kScan:
+    case kv::Op::kBatch:
+    case kv::Op::kCompact:
+      break;
   }
+  return std::nullopt;
 }
 
 // Locks the folder of `file` against writers. If the folder cannot be locked at all, no run writes

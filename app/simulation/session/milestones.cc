@@ -85,7 +85,19 @@ void MilestoneFinder::see(const sim::Fact& fact) {
       return;
     case sim::FactKind::kNote:
       return see_difference(fact);
-    default:
+    case sim::FactKind::kStart:
+    case sim::FactKind::kVote:
+    case sim::FactKind::kAppend:
+    case sim::FactKind::kApply:
+    case sim::FactKind::kDurable:
+    case sim::FactKind::kSnapshot:
+    case sim::FactKind::kSend:
+    case sim::FactKind::kReceive:
+    case sim::FactKind::kDrop:
+    case sim::FactKind::kDuplicate:
+    case sim::FactKind::kConfig:
+    case sim::FactKind::kCommand:
+    case sim::FactKind::kRequest:
       return;
   }
 }

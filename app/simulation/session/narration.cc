@@ -39,9 +39,19 @@ bool is_narrated(const sim::Fact& fact) {
       return fact.node.value != 0;  // a disk fault
     case sim::FactKind::kNote:
       return (words::is_refusal(fact) && !words::is_repeated(fact)) || is_program_fault(fact);
-    default:
-      return false;
+    case sim::FactKind::kStart:
+    case sim::FactKind::kTerm:
+    case sim::FactKind::kVote:
+    case sim::FactKind::kAppend:
+    case sim::FactKind::kApply:
+    case sim::FactKind::kDurable:
+    case sim::FactKind::kSend:
+    case sim::FactKind::kReceive:
+    case sim::FactKind::kDrop:
+    case sim::FactKind::kDuplicate:
+      break;
   }
+  return false;
 }
 
 std::string padded_time(sim::Instant at) {

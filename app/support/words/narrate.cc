@@ -153,9 +153,16 @@ Narration disk_words(const Fact& fact, const sim::DiskFault& fault) {
       return {phrase("{1}'s disk has let entry {2} rot", fact.node, fault.index), unread, "", {}};
     case sim::DiskFaultKind::kRotKv:
       return {phrase("{1}'s disk has let key {2} rot", fact.node, fault.key), unread, "", {}};
-    default:
-      return {phrase("{1}'s disk: {2}", fact.node, fact.text), {}, "", {}};
+    case sim::DiskFaultKind::kFull:
+    case sim::DiskFaultKind::kFullAt:
+    case sim::DiskFaultKind::kWriteError:
+    case sim::DiskFaultKind::kSyncError:
+    case sim::DiskFaultKind::kReadError:
+    case sim::DiskFaultKind::kMisdirect:
+    case sim::DiskFaultKind::kOk:
+      break;
   }
+  return {phrase("{1}'s disk: {2}", fact.node, fact.text), {}, "", {}};
 }
 
 // Describes what a node did, without its name. Empty for other facts.

@@ -90,9 +90,23 @@ Phrase without_reason(const Event& event) {
       return phrase("a majority still follows me, so entry {1} is recent enough", event.index);
     case EventKind::kConfigChanged:
       return phrase("the voters are now {1}", names(event.members));
-    default:
-      return {};
+    case EventKind::kTermChanged:
+    case EventKind::kRoleChanged:
+    case EventKind::kVoteGranted:
+    case EventKind::kVoteRefused:
+    case EventKind::kAppendRefused:
+    case EventKind::kTruncated:
+    case EventKind::kCommitAdvanced:
+    case EventKind::kCommitHeld:
+    case EventKind::kSnapshotSent:
+    case EventKind::kMessageIgnored:
+    case EventKind::kProposalDropped:
+    case EventKind::kTransferStarted:
+    case EventKind::kTransferAborted:
+    case EventKind::kHalted:
+      break;
   }
+  return {};
 }
 
 Phrase won_election(const Event& event) {
@@ -251,9 +265,20 @@ std::string_view rule(const Event& event) {
         case EventKind::kTransferStarted:
         case EventKind::kTransferAborted:
           return "thesis §3.10";
-        default:
-          return "";
+        case EventKind::kTermChanged:
+        case EventKind::kRoleChanged:
+        case EventKind::kVoteGranted:
+        case EventKind::kVoteRefused:
+        case EventKind::kAppendRefused:
+        case EventKind::kTruncated:
+        case EventKind::kCommitAdvanced:
+        case EventKind::kCommitHeld:
+        case EventKind::kMessageIgnored:
+        case EventKind::kProposalDropped:
+        case EventKind::kHalted:
+          break;
       }
+      return "";
     case Reason::kElectionTimeout:
     case Reason::kAskedToCampaign:
     case Reason::kWonElection:
