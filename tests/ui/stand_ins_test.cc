@@ -6,7 +6,6 @@
 #include <cmath>
 #include <filesystem>
 
-#include "app/front_ends/window/platform/complete_frame.h"
 #include "app/front_ends/window/platform/keyboard.h"
 #include "app/front_ends/window/widgets/face_for.h"
 #include "tests/ui/harness.h"
@@ -46,7 +45,7 @@ TEST(StandIns, AreDrawnAsTheirCode) {
   Harness h(with_leader());
   ASSERT_TRUE(h.click("console"));
   h.type("🎉🚀");
-  ASSERT_TRUE(complete_frame(h.app(), 1920, 1080, [] {}));
+  ASSERT_TRUE(h.app().complete_frame(1920, 1080, [] {}));
   const imgui::Texels atlas = imgui::texels_of(*ImGui::GetIO().Fonts);
   ImFontBaked* const font = h.app().gui().fonts->pick(scene::Face::kMono, 400, 15).glyphs;
   const auto picture = [&](std::uint32_t typed) {
@@ -138,7 +137,7 @@ TEST(CompleteFrame, HasChineseInEverySize) {
   if (!Fonts::find_han()) GTEST_SKIP() << Fonts::find_han().error().message;
   Harness h(with_leader());
   h.app().gui().fonts->note_drawn("龘");
-  ASSERT_TRUE(complete_frame(h.app(), 1920, 1080, [] {}));
+  ASSERT_TRUE(h.app().complete_frame(1920, 1080, [] {}));
   const Fonts& fonts = *h.app().gui().fonts;
   for (const scene::Face face : {scene::Face::kMono, scene::Face::kSans}) {
     for (float size = 11; size < 45; size += 0.5f) {
@@ -156,7 +155,7 @@ TEST(CompleteFrame, ShowsNoBoxForWhatItDrawsFirst) {
   h.frame();
   EXPECT_TRUE(h.app().look().waits());
   int loaded = 0;
-  ASSERT_TRUE(complete_frame(h.app(), 1920, 1080, [&] { ++loaded; }));
+  ASSERT_TRUE(h.app().complete_frame(1920, 1080, [&] { ++loaded; }));
   EXPECT_EQ(loaded, 1);
   EXPECT_FALSE(h.app().look().waits());
   ImFontBaked* const font = h.app().gui().fonts->pick(scene::Face::kMono, 400, 15).glyphs;

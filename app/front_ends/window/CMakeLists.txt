@@ -1,4 +1,4 @@
-# What draws without a display, and what other programs do.
+# A browser does not need these: they draw without a display, or start other programs.
 set(on_desktops platform/bench_frames.cc platform/outside.cc platform/rasteriser.cc platform/shot.cc)
 if(EMSCRIPTEN)
   set(on_desktops)
@@ -8,6 +8,7 @@ raftarium_library(ui
   PRECOMPILED app/front_ends/window/panels/panels.h
   app.cc
   app_actions.cc
+  app_keys.cc
   app_layout.cc
   app_requests.cc
   actions/actions.cc
@@ -15,13 +16,10 @@ raftarium_library(ui
   actions/commands.cc
   actions/completion.cc
   actions/exporting.cc
-  actions/keys.cc
   actions/message_actions.cc
   actions/node_actions.cc
   actions/own_cores.cc
-  actions/quick_actions.cc
   actions/searching.cc
-  actions/window_actions.cc
   learning/guide.cc
   learning/learning.cc
   learning/lecture.cc
@@ -49,7 +47,6 @@ raftarium_library(ui
   panels/waiting.cc
   panels/window.cc
   platform/clipboard.cc
-  platform/complete_frame.cc
   platform/composing.cc
   platform/imgui_versions.cc
   platform/input.cc
@@ -89,28 +86,28 @@ raftarium_library(ui
 add_subdirectory(panels/dialogs)
 add_subdirectory(panels/lessons)
 add_subdirectory(panels/pages)
-# Two halves, for two cores.
+# Compile in two halves, so that two cores can share the work.
 get_target_property(sources ui SOURCES)
 set_target_properties(ui PROPERTIES UNITY_BUILD_MODE GROUP)
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP app)
 list(FILTER sources INCLUDE REGEX "(^|/)panels/")
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP panels)
-# The loops that write corners by the ten thousand.
+# These files write tens of thousands of vertices in each frame.
 set_source_files_properties(widgets/imgui_back_end.cc widgets/kept_drawings.cc PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 target_link_libraries(ui
   PUBLIC explore exporter explain lesson progress puzzle scene session scenario check sim raftarium::imgui
   PRIVATE os raftarium::stb)
 
 if(RAFTARIUM_UI AND NOT EMSCRIPTEN)
-  # GLFW 3.3 keeps to itself what X tells of keys.
+  # GLFW 3.3 does not pass on all that X reports about keys.
   set(x_keyboard platform/x_keyboard_none.cc)
   if(TARGET X11::X11 AND glfw3_VERSION VERSION_LESS 3.4)
     set(x_keyboard platform/x_keyboard.cc)
     set(xlib X11::X11)
   endif()
   raftarium_library(ui_window COLD
-    platform/bench_window.cc platform/gl_frame.cc platform/glfw_keys.cc platform/glfw_platform.cc platform/glfw_window.cc platform/second_window.cc ${x_keyboard})
-  # Xlib's macros are names elsewhere.
+    platform/bench_window.cc platform/gl_frame.cc platform/glfw_platform.cc platform/glfw_window.cc platform/second_window.cc ${x_keyboard})
+  # Xlib's macros would clash with names in other files.
   set_source_files_properties(platform/x_keyboard.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   target_link_libraries(ui_window PUBLIC ui PRIVATE os glfw ${xlib} ${CMAKE_DL_LIBS})
   target_compile_definitions(ui_window PRIVATE GLFW_INCLUDE_NONE)

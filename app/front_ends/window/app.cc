@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "app/front_ends/window/actions/keys.h"
 #include "app/front_ends/window/app_layout.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
@@ -126,12 +125,6 @@ void App::show_console(double seconds) {
   }
 }
 
-bool App::leave_focus() {
-  const bool had = !gui_.focus.empty();
-  gui_.focus.clear();
-  return had;
-}
-
 // Frames cannot nest, so a wait that starts inside a frame shows no waiting screen.
 bool App::wait(const Waiting& waiting) {
   state_.stale = true;
@@ -173,8 +166,8 @@ void App::frame(double seconds) {
   gui_.close_menus = false;
   std::swap(gui_.order, gui_.order_before);
   gui_.order.clear();
-  handle_focus(*this, gui_);
-  handle_keys(*this, gui_);
+  handle_focus();
+  handle_keys();
   gui_.menu_open = false;
   playback_.readings().changes.follow_ticks(view());
   draw_panels();
@@ -184,6 +177,17 @@ void App::frame(double seconds) {
   io.DisplaySize = gui_.display;
   carry_out();
   files_.pulse();  // a command may have advanced time
+}
+
+Status App::complete_frame(float width, float height, const std::function<void()>& loaded) {
+  // Letters are narrower than boxes, so a redraw may fit more text and need more characters.
+  constexpr int kTries = 3;
+  for (int i = 0; i < kTries && look_.waits(); ++i) {
+    RAFT_TRY(prepare(width, height));
+    loaded();
+    frame(0);
+  }
+  return ok();
 }
 
 void App::draw_panels() {

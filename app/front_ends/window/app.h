@@ -41,6 +41,9 @@ class App {
   // Advances time and draws one frame into ImGui. `seconds` is the time since the last frame.
   // REQUIRES: prepare().
   void frame(double seconds);
+  // Call after frame(). Draws it again while it uses characters that are not loaded, such as pasted
+  // Chinese, which would appear as boxes. Calls `loaded` after each rebuild of the font atlas.
+  Status complete_frame(float width, float height, const std::function<void()>& loaded);
   // Sets the callback that shows the screen of draw_waiting() and returns whether to keep waiting.
   // Without this callback the user cannot cancel a wait.
   void set_display(Wait shows) { shows_ = std::move(shows); }
@@ -71,8 +74,7 @@ class App {
   const sim::ClusterView& view() { return playback_.run().view(); }
   UiState& state() { return state_; }
   const Gui& gui() const { return gui_; }
-  // Clears the keyboard focus. Returns false if no widget had it.
-  bool leave_focus();
+  void clear_focus() { gui_.focus.clear(); }
 
   Look& look() { return look_; }
   Playback& playback() { return playback_; }
@@ -92,6 +94,8 @@ class App {
   std::string why_no_move(Action action);
   bool wait(const Waiting& waiting);
   void show_console(double seconds);
+  void handle_focus();
+  void handle_keys();
   void draw_panels();
   // Draws the second window, which uses the layout of demo mode.
   void draw_wall(const std::function<PanelContext(const Layout&)>& context, LayoutWishes wishes);

@@ -8,10 +8,10 @@ namespace ui {
 namespace {
 
 // Returns the selected node, or the first node if the action works with any node.
-const sim::NodeView* acted_on(const OnNode& row, const scene::Target& chosen,
+const sim::NodeView* acted_on(const OnNode& row, const UiState& state,
                               const sim::ClusterView& view) {
-  if (row.any_node && !view.nodes.empty()) return &view.nodes.front();
-  return chosen.kind == scene::Target::Kind::kNode ? view.node(chosen.node) : nullptr;
+  return row.any_node && !view.nodes.empty() ? &view.nodes.front()
+                                             : view.node(state.selected_node());
 }
 
 }  // namespace
@@ -24,7 +24,7 @@ std::optional<sim::Command> App::command_of(Action action) {
     return message == nullptr ? std::nullopt : std::optional(row->command(*message, view()));
   }
   if (const auto* row = std::get_if<OnNode>(&does)) {
-    const sim::NodeView* node = acted_on(*row, state_.selected, view());
+    const sim::NodeView* node = acted_on(*row, state_, view());
     return node == nullptr ? std::nullopt : row->command(*node, view());
   }
   return std::nullopt;
@@ -61,7 +61,7 @@ std::string App::why_off(Action action) {
                : tr("Choose a message first: click it, or walk through the inbox [I]");
   }
   const auto& row = std::get<OnNode>(does);
-  if (const sim::NodeView* node = acted_on(row, state_.selected, view()))
+  if (const sim::NodeView* node = acted_on(row, state_, view()))
     return row.why_off == nullptr ? "" : row.why_off(*node, view());
   return state_.selected.kind == scene::Target::Kind::kNode
              ? tr("That node does not exist")

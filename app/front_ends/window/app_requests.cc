@@ -24,11 +24,11 @@ struct Handler {
     app.playback().open_branch(ask.number);
   }
   void operator()(const NameBranch& ask) {
-    tell(app.session().rename_branch(ask.number, ask.name));
+    report(app.session().rename_branch(ask.number, ask.name));
   }
   void operator()(const DeleteBranch& ask) {
     app.playback().end_comparison();  // deleting renumbers the branches
-    tell(app.session().delete_branch(ask.number));
+    report(app.session().delete_branch(ask.number));
   }
   void operator()(const CompareWith& ask) { app.playback().compare_with(ask.number); }
   void operator()(const EndComparison&) { app.playback().end_comparison(); }
@@ -93,11 +93,11 @@ struct Handler {
     ask_where_to_write(state, ask.what, with_ending(named ? typed : typed + "run", ending));
   }
   void operator()(const LeaveRun& ask) { app.files().answer_unsaved(ask.save); }
-  void operator()(const StartExport&) { tell(app.exporting().begin()); }
-  void operator()(const OpenExported&) { tell(open_outside(app.state().exporting.written)); }
-  void operator()(const StartSearch&) { tell(app.searching().begin()); }
+  void operator()(const StartExport&) { report(app.exporting().begin()); }
+  void operator()(const OpenExported&) { report(open_outside(app.state().exporting.written)); }
+  void operator()(const StartSearch&) { report(app.searching().begin()); }
   void operator()(const StartCore& ask) {
-    if (const Status begun = app.cores().begin(ask.command, ask.go_on); !begun) tell(begun);
+    if (const Status begun = app.cores().begin(ask.command, ask.go_on); !begun) report(begun);
     // If the dialog is still open, focus its field again so that the user can fix a typo.
     DialogState& dialog = app.state().dialog;
     dialog.fresh = dialog.fresh || dialog.open == Dialog::kOwnCore;
@@ -123,14 +123,11 @@ struct Handler {
     app.state().notice =
         forgotten ? tr("What you have learnt is forgotten") : forgotten.error().message;
   }
-  void operator()(const GoToScene& ask) {
-    if (const Status shown = app.lecture().go_to(ask.scene); !shown)
-      app.state().notice = shown.error().message;
-  }
+  void operator()(const GoToScene& ask) { show_error(app.state(), app.lecture().go_to(ask.scene)); }
 
  private:
   // Shows the error, if any, in the dialog. The dialog stays open.
-  void tell(const Status& done) { app.state().dialog.error = done ? "" : done.error().message; }
+  void report(const Status& done) { app.state().dialog.error = done ? "" : done.error().message; }
 };
 
 }  // namespace

@@ -1,19 +1,389 @@
 #include "app/front_ends/window/actions/actions.h"
 
+#include <algorithm>
 #include <array>
 #include <map>
 #include <utility>
 
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
-#include "app/front_ends/window/actions/window_actions.h"
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/outside.h"
+#include "app/pictures/explain/causes.h"
+#include "app/pictures/scene/fact_sign.h"
+#include "app/simulation/own_core/program.h"
+#include "app/simulation/session/link.h"
+#include "app/simulation/session/own_program.h"
+#include "app/support/files/text_file.h"
 
 namespace ui {
 namespace {
 
-constexpr bool kBehindLine = true;  // the menu has a separator above this item
+// --- The longer effects of actions on the window.
+
+void open_dialog(App& app, Dialog dialog) {
+  app.files().stay();
+  show_dialog(app.state(), dialog);
+}
+
+void open_dialog(App& app, Dialog dialog, std::string path) {
+  app.state().dialog.path = std::move(path);
+  open_dialog(app, dialog);
+}
+
+void ask_for_run(App& app) {
+  DialogState& dialog = app.state().dialog;
+  dialog.seed = std::to_string(app.session().view().config.seed);
+  dialog.nodes = std::to_string(app.session().view().nodes.size());
+  app.state().core.go_on = app.cores().runs();
+  open_dialog(app, Dialog::kNew);
+}
+
+void ask_for_file(App& app) {
+  if (pick_file()) return;
+  app.files().stay();
+  const std::string& left = app.files().offered();
+  ask_which_file(app.state(), left);
+  // The user would not find the journal folder, so show the recovered session in our own dialog.
+  if (!left.empty()) app.state().dialog.on_desktop = false;
+}
+
+void ask_where_to_save(App& app) {
+  const std::string& file = app.state().file;
+  app.files().stay();
+  const bool recording = files::ending_of(file) == ".raftrec";
+  ask_where_to_write(app.state(), Writing::kRun, recording ? absolute_path(file) : "run.raftrec");
+}
+
+void ask_what_to_export(App& app) {
+  app.exporting().open_dialog();
+  open_dialog(app, Dialog::kExport);
+}
+
+void copy_link(App& app) {
+  if (const Status may = session::check_for_link(app.session().recording()); !may) {
+    app.state().notice = may.error().message;
+    return ask_where_to_save(app);
+  }
+  const std::string page = page_address(app.look().settings().page);
+  const std::string link =
+      session::link_to(page, app.session().recording(), app.session().position());
+  if (link.size() > session::kLongestLink) {
+    app.state().notice =
+        tr("This run is too long for a link ({1} characters): save it as a file", link.size());
+    return ask_where_to_save(app);
+  }
+  ImGui::SetClipboardText(link.c_str());
+  app.state().notice = page.empty() ? tr("Copied. Append it to the address of a Raftarium page, or "
+                                         "name that page in the settings file")
+                                    : tr("The link to this moment is copied");
+}
+
+void copy_moves(App& app) {
+  const std::string moves = app.puzzling().puzzle()->game().solution();
+  ImGui::SetClipboardText(moves.c_str());
+  app.state().notice = tr("Copied. Paste the moves into the console to repeat them");
+}
+
+void ask_for_lesson_file(App& app) {
+  app.files().stay();
+  ask_where_to_write(app.state(), Writing::kRun, "lesson.md");
+}
+
+void ask_when_to_stop(App& app) { open_dialog(app, Dialog::kStops, ""); }
+
+void ask_what_to_search(App& app) {
+  app.state().search.told.clear();
+  open_dialog(app, Dialog::kSearch);
+}
+
+void ask_for_core(App& app) {
+  CoreState& core = app.state().core;
+  const auto& program = session::program_of(app.session());
+  if (program != nullptr) core.command = program->command();
+  if (core.command.empty()) core.command = core.started;
+  core.go_on = app.cores().there() && !app.cores().runs();
+  open_dialog(app, Dialog::kOwnCore);
+}
+
+// Never start a command from a recording unseen. Show it to the user in the dialog first.
+void build_again(App& app) {
+  if (!app.cores().runs()) return ask_for_core(app);
+  app.cores().build_again();
+}
+
+void ask_for_branch(App& app) { open_dialog(app, Dialog::kBranches); }
+
+void quit(App& app) {
+  app.files().leave([&app]() -> Status {
+    app.files().forgive();  // the user has saved or discarded the run
+    app.state().quit = true;
+    return ok();
+  });
+}
+
+// Returns the landmarks that Page Up and Page Down visit. In demo mode these are the bookmarks, if
+// there are any.
+session::Landmark page_landmark(App& app) {
+  const auto& milestones = app.playback().run().milestones();
+  const bool own = std::any_of(milestones.begin(), milestones.end(), [](const auto& milestone) {
+    return milestone.kind == session::MilestoneKind::kBookmark;
+  });
+  return app.state().demo.on && own ? session::Landmark::kBookmark : session::Landmark::kMoment;
+}
+
+// Returns true if Page Down should open the next scene, because this one has no file or is at its
+// end.
+bool scene_is_over(App& app) {
+  const Lecture& lecture = app.lecture();
+  if (lecture.at_last_scene()) return false;
+  if (lecture.playlist()->scenes[lecture.scene()].file.empty()) return true;
+  if (const LessonRun* lesson = app.guide().lesson()) return lesson->walk().finished();
+  return !app.playback().has_next(page_landmark(app));
+}
+
+// A puzzle move consists of several commands, so a puzzle has its own undo.
+void undo(App& app) {
+  if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
+  app.playback().undo();
+}
+
+void previous_bookmark(App& app) {
+  if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
+  const LessonRun* lesson = app.guide().lesson();
+  const bool first = lesson == nullptr || lesson->walk().step() == 0;
+  if (app.lecture().playlist() != nullptr && app.lecture().scene() > 0 && first)
+    return show_error(app.state(), app.lecture().go_to(app.lecture().scene() - 1));
+  if (lesson != nullptr) return app.guide().back();
+  app.playback().go_to_previous(page_landmark(app), tr_later("No earlier moment"));
+}
+
+void next_bookmark(App& app) {
+  if (app.puzzling().puzzle() != nullptr) return app.puzzling().next();
+  if (scene_is_over(app))
+    return show_error(app.state(), app.lecture().go_to(app.lecture().scene() + 1));
+  if (app.guide().lesson() != nullptr) return app.guide().next();
+  // A presentation clicker has only two keys, so after the last moment its forward key plays and
+  // pauses.
+  if (app.state().demo.on && !app.playback().has_next(page_landmark(app))) {
+    app.state().playing = !app.state().playing;
+    return;
+  }
+  app.playback().walk_to_next(page_landmark(app),
+                              tr_later("Nothing later yet. Press Space to run"));
+}
+
+void write_a_key(App& app) {
+  UiState& state = app.state();
+  state.console.text.clear();
+  state.console.focus = true;
+  state.welcome_open = false;
+}
+
+// Selects the message `by` places after the selected one.
+template <int by>
+void step_message(App& app) {
+  app.state().selected = message_after(app.view(), app.state().selected, by);
+}
+
+void toggle_inbox(App& app) {
+  UiState& state = app.state();
+  state.inbox = !state.inbox;
+  if (!state.inbox) return;
+  state.playing = false;
+  if (state.stage_view == StageView::kSequence) state.stage_view = StageView::kRing;
+  if (chosen_message(state.selected, app.view()) == nullptr) step_message<1>(app);
+}
+
+void choose_cause(App& app) {
+  const auto& facts = app.playback().run().facts();
+  const sim::Fact* fact = scene::find_fact(facts, app.state().selected.fact);
+  const sim::Fact* cause = fact == nullptr ? nullptr : scene::find_fact(facts, fact->cause);
+  if (cause == nullptr) {
+    app.state().notice = tr("none of the kept facts caused it");
+    return;
+  }
+  app.state().selected = explain::target_of(*cause);
+}
+
+void go_on_with_lesson(App& app) {
+  app.files().leave([&app] { return app.learning().go_on(); });
+}
+
+void ask_again(App& app) {
+  app.files().leave([&app] { return app.learning().ask_again(); });
+}
+
+void ask_what_to_hand_in(App& app) {
+  app.state().dialog.overwrite.clear();
+  open_dialog(app, Dialog::kHandIn, in_last_folder(app.state(), "answers.json"));
+}
+
+void toggle_demo(App& app) {
+  UiState& state = app.state();
+  state.demo.on = !state.demo.on;
+  state.welcome_open = false;
+  app.playback().end_comparison();
+  if (state.demo.on && state.stage_view == StageView::kBoth) state.stage_view = StageView::kRing;
+}
+
+void toggle_notes(App& app) {
+  UiState& state = app.state();
+  state.presenter.notes = !state.presenter.notes;
+  state.demo.on = false;
+  state.welcome_open = false;
+  if (state.presenter.notes) state.pane_open = true;
+}
+
+void toggle_second_window(App& app) {
+  UiState& state = app.state();
+  state.presenter.wall = !state.presenter.wall;
+  state.presenter.frozen = state.presenter.black = false;
+  if (!state.presenter.wall) return;
+  state.presenter.notes = true;
+  state.demo.on = false;
+  state.welcome_open = false;
+}
+
+void toggle_faults(App& app) {
+  UiState& state = app.state();
+  state.page = state.faults_open ? Page::kInspector : Page::kFaults;
+  state.faults_open = !state.faults_open;
+  if (state.tabbed && state.faults_open) state.pane_open = true;
+}
+
+void toggle_welcome(App& app) {
+  app.state().welcome_open = !app.state().welcome_open;
+  if (app.state().welcome_open) app.guide().find_lessons();
+}
+
+void open_palette(App& app) {
+  app.guide().find_lessons();
+  app.state().dialog.chosen = 0;
+  open_dialog(app, Dialog::kPalette, "");
+}
+
+void open_settings(App& app) {
+  app.state().dialog.sure = false;
+  open_dialog(app, Dialog::kSettings);
+}
+
+void open_keys(App& app) { open_dialog(app, Dialog::kKeys); }
+
+void begin_tour(App& app) {
+  UiState& state = app.state();
+  state.tour = 0;
+  state.welcome_open = false;
+  state.pane_open = true;
+  state.inspector_folded = false;
+}
+
+// Closes the innermost thing that is open. If nothing is open, clears the selection.
+void escape(App& app) {
+  UiState& state = app.state();
+  if (state.tour) {
+    state.tour.reset();
+  } else if (state.cut_from) {
+    state.cut_from.reset();
+  } else if (state.dialog.open == Dialog::kOverwrite) {
+    state.dialog.open = Dialog::kSave;
+  } else if (state.dialog.open != Dialog::kNone) {
+    give_up_choosing(state);
+    app.files().stay();
+  } else if (app.playback().cancel_seek()) {
+    return;
+  } else if (state.console.active) {
+    state.console.text.clear();
+    state.console.error.clear();
+  } else if (state.welcome_open) {
+    state.welcome_open = false;
+  } else if (state.core.asked) {
+    state.core.asked = false;
+  } else if (!app.gui().focus.empty()) {
+    app.clear_focus();
+  } else if (app.playback().comparison() != nullptr) {
+    app.playback().end_comparison();
+  } else if (state.demo.on && state.selected.kind == scene::Target::Kind::kNone) {
+    state.demo.on = false;
+  } else {
+    state.selected = {};
+    state.console.error.clear();
+    state.notice.clear();
+  }
+}
+
+// --- Reasons why an action on the window is disabled.
+
+std::string why_no_search(App& app) {
+  if (std::string why = why_not_here(); !why.empty()) return why;
+  return app.cores().there() ? tr("The search only works with the built-in core") : "";
+}
+
+std::string why_not_in_browser(App& /*app*/) { return why_not_here(); }
+
+std::string why_not_again(App& app) {
+  if (std::string why = why_not_here(); !why.empty()) return why;
+  return app.cores().there() ? "" : tr("The nodes run the built-in core");
+}
+
+std::string why_no_quit(App& /*app*/) {
+  return kInBrowser ? tr("Close the tab to quit. Reloading it restores the run") : "";
+}
+
+std::string why_no_undo(App& app) { return app.session().can_undo() ? "" : tr("Nothing to undo"); }
+
+std::string why_no_redo(App& app) { return app.session().can_redo() ? "" : tr("Nothing to redo"); }
+
+std::string why_one_branch(App& app) {
+  return app.session().branches() > 1
+             ? ""
+             : tr("There is only one branch. Go back in time and act to make another");
+}
+
+std::string why_not_compared(App& app) {
+  return app.playback().comparison() != nullptr ? "" : tr("No two branches are compared");
+}
+
+std::string why_not_slower(App& app) {
+  return app.state().speed == 0 ? tr("This is the slowest") : "";
+}
+
+std::string why_not_faster(App& app) {
+  return app.state().speed + 1 == static_cast<int>(kSpeeds.size()) ? tr("This is the fastest") : "";
+}
+
+std::string why_no_cause(App& app) {
+  return app.state().selected.kind == scene::Target::Kind::kFact
+             ? ""
+             : tr("Choose a fact first: in the sequence, the events or the checks");
+}
+
+std::string why_nothing_begun(App& app) {
+  return app.learning().begun() ? "" : tr("There is no unfinished lesson");
+}
+
+std::string why_nothing_to_ask(App& app) {
+  // The action also ends a round, so it stays enabled at the last question.
+  const bool some = app.learning().round() != nullptr || !app.learning().to_ask_again().empty();
+  return some ? "" : tr("No questions are due today");
+}
+
+std::string why_nothing_learnt(App& app) {
+  return app.learning().memory().learnt().lessons.empty() ? tr("You have not started a lesson yet")
+                                                          : "";
+}
+
+std::string why_no_lesson(App& app) {
+  return app.guide().lesson() != nullptr ? "" : tr("No lesson is open");
+}
+
+std::string why_no_puzzle(App& app) {
+  return app.puzzling().puzzle() != nullptr ? "" : tr("No puzzle is open");
+}
+
+// --- The table.
+
+constexpr bool kAfterLine = true;  // the menu has a separator above this item
 
 // Each row has two lines: first the key and the texts, then the effect and `why_off`.
 // clang-format off
@@ -21,7 +391,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kNewRun, Menu::kFile, "file.new", "New run…", "Ctrl+N", 'N', true, "Start again at tick 0", "Same seed and same actions: the same run.",
      OnWindow{.act = ask_for_run}},
     {Action::kOpen, Menu::kFile, "file.open", "Open…", "Ctrl+O", 'O', true, "Open a recording or a scenario", "The run is replayed to its end.",
-     OnWindow{.act = ask_for_file}, kBehindLine},
+     OnWindow{.act = ask_for_file}, kAfterLine},
     {Action::kSave, Menu::kFile, "file.save", "Save recording", "Ctrl+S", 'S', true, "Save this run as a recording", "Seed, settings and every action with its time.",
      OnWindow{.act = [](App& app) { if (!app.files().save_again()) ask_where_to_save(app); }, .needs = Needs::kSaving}},
     {Action::kSaveAs, Menu::kFile, "file.save_as", "Save recording as…", "", 0, false, "Save this run under another name", "",
@@ -33,7 +403,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kSaveLesson, Menu::kFile, "file.save_lesson", "Save as lesson…", "", 0, false, "Save this run as the beginning of a lesson", "Each command becomes a step, and bookmarks and notes become text. Finish it in an editor.",
      OnWindow{.act = ask_for_lesson_file, .needs = Needs::kSaving}},
     {Action::kQuit, Menu::kFile, "file.quit", "Quit", "Ctrl+Q", 'Q', true, "Close the window", "",
-     OnWindow{.act = quit, .why_off = why_no_quit}, kBehindLine},
+     OnWindow{.act = quit, .why_off = why_no_quit}, kAfterLine},
     {Action::kPlayPause, Menu::kSession, "session.play", "Play or pause", "Space", key::kSpace, false, "Start or stop time", "Nothing moves while time is stopped.",
      OnWindow{.act = [](App& app) { app.state().playing = !app.state().playing; app.state().notice.clear(); }}},
     {Action::kOneEvent, Menu::kSession, "session.event", "One event", "Right", key::kRight, false, "One event: the next delivery, tick or disk sync", "Stops time if it is running.",
@@ -71,11 +441,11 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kSearch, Menu::kSession, "session.search", "Search…", "", 0, false, "Try everything that can happen to a small cluster", "The result opens as a run.",
      OnWindow{.act = ask_what_to_search, .why_off = why_no_search, .needs = Needs::kActing}},
     {Action::kOwnCore, Menu::kSession, "session.own_core", "Own core…", "", 0, false, "Let the nodes run your own program as their Raft", "It starts only when you say so.",
-     OnWindow{.act = ask_for_core, .why_off = why_no_own_core}, kBehindLine},
+     OnWindow{.act = ask_for_core, .why_off = why_not_in_browser}, kAfterLine},
     {Action::kBuildAgain, Menu::kSession, "session.build_again", "Play it into your program again", "", 0, false, "Replay this run with the current version of your program", "Up to the first difference, or up to here.",
      OnWindow{.act = build_again, .why_off = why_not_again}},
     {Action::kCompare, Menu::kSession, "session.compare", "Compare with another branch", "V", 'V', false, "This branch and another side by side, at the same tick", "Again: the next branch; Esc ends it.",
-     OnWindow{.act = [](App& app) { app.playback().compare_with_next(); }, .why_off = why_one_branch, .needs = Needs::kActing}, kBehindLine},
+     OnWindow{.act = [](App& app) { app.playback().compare_with_next(); }, .why_off = why_one_branch, .needs = Needs::kActing}, kAfterLine},
     {Action::kFirstDifference, Menu::kNone, "compare.first", "Go to the first difference", "N", 'N', false, "While comparing two branches: go to where they first differ", "",
      OnWindow{.act = [](App& app) { app.playback().go_to_first_difference(); }, .why_off = why_not_compared}, false, KeyScope::kCompare},
     {Action::kSlower, Menu::kSession, "session.slower", "Slower", "−", key::kMinus, false, "Half the speed", "",
@@ -83,11 +453,11 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kFaster, Menu::kSession, "session.faster", "Faster", "+", key::kEqual, false, "Twice the speed", "",
      OnWindow{.act = [](App& app) { ++app.state().speed; }, .why_off = why_not_faster}},
     {Action::kPropose, Menu::kSession, "session.propose", "Write a key…", "/", key::kSlash, false, "To the console: put x 1 writes a key", "A client sends it to the leader.",
-     OnWindow{.act = write_a_key, .needs = Needs::kActing}, kBehindLine},
+     OnWindow{.act = write_a_key, .needs = Needs::kActing}, kAfterLine},
     {Action::kHeal, Menu::kSession, "session.heal", "Heal all links", "H", 'H', false, "Restore all links and release held messages", "",
      OnCluster{heal, why_no_heal}},
     {Action::kCrashOrRestart, Menu::kSession, "session.crash", "Crash or restart the chosen node", "C", 'C', false, "Crash the chosen node, or restart it from its disk", "A crash loses what the disk has not synced.",
-     OnNode{.page = NodePage::kFirst, .words = {tr_later("Crash it"), tr_later("Crash {1}")}, .command = crash_or_restart, .back = {tr_later("Restart it"), tr_later("Restart {1}")}, .goes_back = is_stopped}, kBehindLine},
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Crash it"), tr_later("Crash {1}")}, .command = crash_or_restart, .back = {tr_later("Restart it"), tr_later("Restart {1}")}, .goes_back = is_stopped}, kAfterLine},
     {Action::kPauseOrResume, Menu::kSession, "session.pause", "Pause or resume the chosen node", "P", 'P', false, "Pause the chosen node, or resume it. It keeps its memory", "",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Pause it"), tr_later("Pause {1}")}, .command = pause_or_resume, .why_off = why_not_running, .back = {tr_later("Resume it"), tr_later("Resume {1}")}, .goes_back = is_paused}},
     {Action::kCampaign, Menu::kSession, "session.campaign", "Start an election at the chosen node", "E", 'E', false, "The chosen node starts an election now", "As if its election timer had fired.",
@@ -103,7 +473,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kForgetLeader, Menu::kNone, "node.forget_leader", "Make the chosen node forget its leader", "", 0, false, "The chosen node no longer knows its leader", "With check-quorum it may vote sooner then.",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Make it forget its leader"), tr_later("Make {1} forget its leader")}, .command = to_node<sim::ForgetLeader>, .why_off = why_follows_nobody}},
     {Action::kReadIndex, Menu::kNone, "node.read_index", "Ask the chosen node for a read index", "", 0, false, "Ask which index a read has to wait for", "A follower asks its leader.",
-     OnNode{.page = NodePage::kFirst, .words = {tr_later("Ask it for a read index"), tr_later("Ask {1} for a read index")}, .command = read_index, .why_off = why_no_read_index}, kBehindLine},
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Ask it for a read index"), tr_later("Ask {1} for a read index")}, .command = read_index, .why_off = why_no_direct_call}, kAfterLine},
     {Action::kCrashBeforeSync, Menu::kNone, "node.crash_before_sync", "Crash the chosen node before its next sync", "", 0, false, "It crashes when its next write is not yet durable", "What it wrote is lost.",
      OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it before its next sync"), tr_later("Crash {1} before its next sync")}, .command = crash<sim::CrashPoint::kBeforeSync>, .why_off = why_not_running}},
     {Action::kCrashAfterSync, Menu::kNone, "node.crash_after_sync", "Crash the chosen node after its next sync", "", 0, false, "It crashes when its next write is durable, before it acknowledges it", "",
@@ -111,7 +481,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kCrashMidApply, Menu::kNone, "node.crash_mid_apply", "Crash the chosen node while it applies", "", 0, false, "It crashes when its next apply is written and not durable", "",
      OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it while it applies"), tr_later("Crash {1} while it applies")}, .command = crash<sim::CrashPoint::kMidApply>, .why_off = why_not_running}},
     {Action::kCrashLoseDisk, Menu::kNone, "node.crash_lose_disk", "Crash the chosen node and lose its disk", "", 0, false, "It crashes and comes back with an empty disk", "Raft does not allow such a node to keep its name.",
-     OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it and lose its disk"), tr_later("Crash {1} and lose its disk")}, .command = crash<sim::CrashPoint::kNow, sim::Lose::kDisk>, .why_off = why_not_running}, kBehindLine},
+     OnNode{.page = NodePage::kCrash, .words = {tr_later("Crash it and lose its disk"), tr_later("Crash {1} and lose its disk")}, .command = crash<sim::CrashPoint::kNow, sim::Lose::kDisk>, .why_off = why_not_running}, kAfterLine},
     {Action::kDiskFull, Menu::kNone, "node.disk_full", "Fill the disk of the chosen node", "", 0, false, "Nothing more can be written", "",
      OnNode{.page = NodePage::kDisk, .words = {tr_later("Fill its disk"), tr_later("Fill {1}'s disk")}, .command = disk<sim::DiskFaultKind::kFull>}},
     {Action::kDiskWriteError, Menu::kNone, "node.disk_write_error", "Let the disk of the chosen node fail a write", "", 0, false, "The next write fails", "",
@@ -125,13 +495,13 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kDiskLie, Menu::kNone, "node.disk_lie", "Let the disk of the chosen node lie about syncs", "", 0, false, "It says that data is durable before it is", "A crash shows it.",
      OnNode{.page = NodePage::kDisk, .words = {tr_later("Let its disk lie about syncs"), tr_later("Let {1}'s disk lie about syncs")}, .command = disk<sim::DiskFaultKind::kLie>}},
     {Action::kDiskRotEntry, Menu::kNone, "node.rot_entry", "Rot the newest entry on the disk of the chosen node", "", 0, false, "The newest durable entry rots", "Nobody sees it until it is read.",
-     OnNode{.page = NodePage::kDisk, .words = {tr_later("Rot its newest entry"), tr_later("Rot {1}'s newest entry")}, .command = rot_entry, .why_off = why_no_entry}, kBehindLine},
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Rot its newest entry"), tr_later("Rot {1}'s newest entry")}, .command = rot_entry, .why_off = why_no_entry}, kAfterLine},
     {Action::kDiskRotVote, Menu::kNone, "node.rot_vote", "Rot term and vote on the disk of the chosen node", "", 0, false, "Term and vote rot", "Nobody sees it until they are read.",
      OnNode{.page = NodePage::kDisk, .words = {tr_later("Rot its term and vote"), tr_later("Rot {1}'s term and vote")}, .command = disk<sim::DiskFaultKind::kRotVote>}},
     {Action::kDiskRotKey, Menu::kNone, "node.rot_key", "Rot a key on the disk of the chosen node", "", 0, false, "The first key of its store rots", "Nobody sees it until it is read.",
      OnNode{.page = NodePage::kDisk, .words = {tr_later("Rot a key of its store"), tr_later("Rot a key of {1}'s store")}, .command = rot_key, .why_off = why_no_key}},
     {Action::kDiskOk, Menu::kNone, "node.disk_ok", "Mend the disk of the chosen node", "", 0, false, "Its disk works again", "Rotten data stays rotten.",
-     OnNode{.page = NodePage::kDisk, .words = {tr_later("Mend its disk"), tr_later("Mend {1}'s disk")}, .command = disk<sim::DiskFaultKind::kOk>}, kBehindLine},
+     OnNode{.page = NodePage::kDisk, .words = {tr_later("Mend its disk"), tr_later("Mend {1}'s disk")}, .command = disk<sim::DiskFaultKind::kOk>}, kAfterLine},
     {Action::kMakeVoter, Menu::kNone, "node.make_voter", "Make the chosen node a voter", "", 0, false, "The leader proposes that the chosen node votes", "",
      OnNode{.page = NodePage::kMembers, .words = {tr_later("Make it a voter"), tr_later("Make {1} a voter")}, .command = change<raft::ConfChangeType::kAddNode>, .why_off = why_no_new_voter}},
     {Action::kMakeLearner, Menu::kNone, "node.make_learner", "Make the chosen node a learner", "", 0, false, "The leader proposes that the chosen node gets entries but no vote", "",
@@ -139,7 +509,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kRemoveMember, Menu::kNone, "node.remove_member", "Remove the chosen node from the cluster", "", 0, false, "The leader proposes to remove the chosen node", "",
      OnNode{.page = NodePage::kMembers, .words = {tr_later("Remove it from the cluster"), tr_later("Remove {1} from the cluster")}, .command = change<raft::ConfChangeType::kRemoveNode>, .why_off = why_no_removal}},
     {Action::kAddNode, Menu::kNone, "node.add_node", "Add a node to the cluster", "", 0, false, "A new node with an empty log; the leader proposes it as a voter", "",
-     OnNode{.page = NodePage::kMembers, .words = {tr_later("Add another node"), tr_later("Add another node")}, .command = add_node, .why_off = why_no_room, .any_node = true}, kBehindLine},
+     OnNode{.page = NodePage::kMembers, .words = {tr_later("Add another node"), tr_later("Add another node")}, .command = add_node, .why_off = why_no_room, .any_node = true}, kAfterLine},
     {Action::kRing, Menu::kView, "view.ring", "Ring", "R", 'R', false, "The nodes in a ring, messages flying between them", "",
      OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kRing; }, .on = [](const UiState& state) { return state.stage_view == StageView::kRing; }}},
     {Action::kSequence, Menu::kView, "view.sequence", "Sequence", "S", 'S', false, "A line per node, time to the right, an arrow per message", "The wheel zooms, dragging moves.",
@@ -149,11 +519,11 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kHistory, Menu::kView, "view.history", "History and charts", "Y", 'Y', false, "What clients asked, as bars; latency, messages, lag and log length", "",
      OnWindow{.act = [](App& app) { app.state().stage_view = StageView::kHistory; }, .on = [](const UiState& state) { return state.stage_view == StageView::kHistory; }}},
     {Action::kInbox, Menu::kView, "view.inbox", "Inbox", "I", 'I', false, "While time is stopped, messages wait beside their receivers", "Enter delivers the chosen one, Del drops it, Up and Down choose.",
-     OnWindow{.act = toggle_inbox, .on = [](const UiState& state) { return state.inbox; }}, kBehindLine},
+     OnWindow{.act = toggle_inbox, .on = [](const UiState& state) { return state.inbox; }}, kAfterLine},
     {Action::kNextMessage, Menu::kNone, "message.next", "Choose the next message", "Down", key::kDown, false, "In the inbox: the message that is due next", "",
-     OnWindow{.act = next_message}, false, KeyScope::kInbox},
+     OnWindow{.act = step_message<1>}, false, KeyScope::kInbox},
     {Action::kPreviousMessage, Menu::kNone, "message.previous", "Choose the message before", "Up", key::kUp, false, "In the inbox: the message that is due before", "",
-     OnWindow{.act = previous_message}, false, KeyScope::kInbox},
+     OnWindow{.act = step_message<-1>}, false, KeyScope::kInbox},
     {Action::kDeliver, Menu::kNone, "message.deliver", "Deliver the chosen message", "Enter", key::kEnter, false, "The chosen message arrives now", "",
      OnMessage{to_message<sim::Deliver>}, false, KeyScope::kMessage},
     {Action::kDrop, Menu::kNone, "message.drop", "Drop the chosen message", "Del", key::kDelete, false, "The chosen message is lost", "",
@@ -167,13 +537,13 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kFold, Menu::kView, "view.fold", "Fold quiet spans", "", 0, false, "Fold the sequence where there are only heartbeats", "",
      OnWindow{.act = [](App& app) { app.state().sequence.fold = !app.state().sequence.fold; app.state().sequence.shown = 0; }, .on = [](const UiState& state) { return state.sequence.fold; }}},
     {Action::kCause, Menu::kView, "view.cause", "Choose the cause", "W", 'W', false, "Go from the chosen fact to its cause", "",
-     OnWindow{.act = choose_cause, .why_off = why_no_cause}, kBehindLine},
+     OnWindow{.act = choose_cause, .why_off = why_no_cause}, kAfterLine},
     {Action::kDemo, Menu::kView, "view.demo", "Demo mode", "F11", key::kF11, false, "The ring alone in large type, with captions", "Page Up goes back to the last bookmark, Page Down on; Esc ends it.",
      OnWindow{.act = toggle_demo, .on = [](const UiState& state) { return state.demo.on; }}},
     {Action::kNotes, Menu::kView, "view.notes", "Lecturer's notes", "F9", key::kF9, false, "What to say, the time, what comes next", "They come from the lesson.",
      OnWindow{.act = toggle_notes, .on = [](const UiState& state) { return state.presenter.notes; }}},
     {Action::kSecondWindow, Menu::kView, "view.second_window", "Window for the class", "", 0, false, "A second window with the picture alone; the notes stay here", "On the second screen, if there is one.",
-     OnWindow{.act = toggle_second_window, .why_off = why_no_second_window, .on = [](const UiState& state) { return state.presenter.wall; }}},
+     OnWindow{.act = toggle_second_window, .why_off = why_not_in_browser, .on = [](const UiState& state) { return state.presenter.wall; }}},
     {Action::kSceneStart, Menu::kNone, "lecture.scene_start", "This scene, from its start", "Home", key::kHome, false, "With notes: back to the start of this step or scene", "What you did is kept as a branch.",
      OnWindow{.act = [](App& app) { app.lecture().scene_from_start(); }}, false, KeyScope::kLecture},
     {Action::kLessonStart, Menu::kNone, "lecture.lesson_start", "All of it, from the start", "Ctrl+Home", key::kHome, true, "With notes: back to the first step of the lesson", "What you did is kept as a branch.",
@@ -181,7 +551,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kHealthy, Menu::kNone, "lecture.healthy", "A healthy cluster with its first leader", "", 0, false, "Back to the first leader of this run", "",
      OnWindow{.act = [](App& app) { app.lecture().healthy_cluster(); }}},
     {Action::kFaults, Menu::kView, "view.faults", "Faults", "F3", key::kF3, false, "Faults: links, network, nodes", "",
-     OnWindow{.act = toggle_faults, .on = [](const UiState& state) { return state.faults_open; }, .needs = Needs::kActing}, kBehindLine},
+     OnWindow{.act = toggle_faults, .on = [](const UiState& state) { return state.faults_open; }, .needs = Needs::kActing}, kAfterLine},
     {Action::kInspector, Menu::kView, "view.inspector", "Inspector", "F4", key::kF4, false, "The pane at the right", "",
      OnWindow{.act = [](App& app) { app.state().pane_open = !app.state().pane_open; }, .on = [](const UiState& state) { return state.pane_open; }}},
     {Action::kHeartbeatReplies, Menu::kView, "view.heartbeat_replies", "Heartbeat answers", "", 0, false, "Show the answers to heartbeats", "",
@@ -191,23 +561,23 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kLegend, Menu::kView, "view.legend", "Legend", "K", 'K', false, "What the marks of the logs are", "",
      OnWindow{.act = [](App& app) { app.state().legend = !app.state().legend; }, .on = [](const UiState& state) { return state.legend; }}},
     {Action::kDark, Menu::kView, "view.dark", "Dark", "", 0, false, "Dark theme", "",
-     OnWindow{.act = [](App& app) { app.state().theme = &scene::dark_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::dark_theme(); }}, kBehindLine},
+     OnWindow{.act = [](App& app) { app.state().theme = &scene::dark_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::dark_theme(); }}, kAfterLine},
     {Action::kLight, Menu::kView, "view.light", "Light", "", 0, false, "Light theme", "",
      OnWindow{.act = [](App& app) { app.state().theme = &scene::light_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::light_theme(); }}},
     {Action::kProjector, Menu::kView, "view.projector", "Projector", "", 0, false, "Projector theme: larger, stronger lines", "",
      OnWindow{.act = [](App& app) { app.state().theme = &scene::projector_theme(); }, .on = [](const UiState& state) { return state.theme == &scene::projector_theme(); }}},
     {Action::kEnglish, Menu::kView, "view.english", "English", "", 0, false, "English words", "",
-     OnWindow{.act = [](App& app) { app.state().language = words::Language::kEnglish; }, .on = [](const UiState& state) { return state.language == words::Language::kEnglish; }}, kBehindLine},
+     OnWindow{.act = [](App& app) { app.state().language = words::Language::kEnglish; }, .on = [](const UiState& state) { return state.language == words::Language::kEnglish; }}, kAfterLine},
     {Action::kChinese, Menu::kView, "view.chinese", "中文", "", 0, false, "Chinese words", "",
      OnWindow{.act = [](App& app) { app.state().language = words::Language::kChinese; }, .why_off = [](App& app) { return app.look().why_no_chinese(); }, .on = [](const UiState& state) { return state.language == words::Language::kChinese; }}},
     {Action::kLarger, Menu::kView, "view.larger", "Larger", "Ctrl++", key::kEqual, true, "Larger text and shapes, up to 300 %", "",
-     OnWindow{.act = [](App& app) { app.look().larger(); }}, kBehindLine},
+     OnWindow{.act = [](App& app) { app.look().larger(); }}, kAfterLine},
     {Action::kSmaller, Menu::kView, "view.smaller", "Smaller", "Ctrl+−", key::kMinus, true, "Smaller text and shapes, down to 75 %", "",
      OnWindow{.act = [](App& app) { app.look().smaller(); }}},
     {Action::kNaturalSize, Menu::kView, "view.natural", "Natural size", "Ctrl+0", key::k0, true, "Back to 100 %", "",
      OnWindow{.act = [](App& app) { app.state().scale = 1; }}},
     {Action::kSettings, Menu::kView, "view.settings", "Settings…", "Ctrl+,", ',', true, "Theme, size, language, motion", "They are kept for the next start.",
-     OnWindow{.act = open_settings}, kBehindLine},
+     OnWindow{.act = open_settings}, kAfterLine},
     {Action::kLessons, Menu::kLesson, "lesson.list", "Lessons…", "F2", key::kF2, false, "The lessons that come with the program", "",
      OnWindow{.act = [](App& app) { app.guide().toggle_list(); }}},
     {Action::kLessonGoOn, Menu::kLesson, "lesson.go_on", "Go on where you were", "", 0, false, "Open the lesson that you have begun, at its step", "",
@@ -215,7 +585,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kAskAgain, Menu::kLesson, "lesson.ask_again", "Ask again", "", 0, false, "Questions that you have answered wrong, after some days", "Each comes back after 1 day, then after 3, 7 and 21.",
      OnWindow{.act = ask_again, .why_off = why_nothing_to_ask}},
     {Action::kLessonNext, Menu::kLesson, "lesson.menu_next", "Next step", "Page Down", 0, false, "Continue the lesson", "A prediction is skipped, an open task is shown.",
-     OnWindow{.act = [](App& app) { app.guide().next(); }, .why_off = why_no_lesson}, kBehindLine},
+     OnWindow{.act = [](App& app) { app.guide().next(); }, .why_off = why_no_lesson}, kAfterLine},
     {Action::kLessonFollowing, Menu::kLesson, "lesson.menu_following", "Next lesson", "", 0, false, "Open the lesson that follows", "",
      OnWindow{.act = [](App& app) { app.guide().next_lesson(); }, .why_off = why_no_lesson}},
     {Action::kLessonBack, Menu::kLesson, "lesson.menu_back", "Step before", "Page Up", 0, false, "Go to the previous step and its moment", "",
@@ -227,11 +597,11 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kLessonOwnRun, Menu::kLesson, "lesson.menu_own_run", "The lesson's own run", "", 0, false, "Play the lesson up to here with its own answers", "Your run is kept as a branch.",
      OnWindow{.act = [](App& app) { app.guide().own_run(); }, .why_off = why_no_lesson}},
     {Action::kLessonClose, Menu::kLesson, "lesson.menu_close", "Close the lesson", "", 0, false, "Close the lesson; the run stays", "",
-     OnWindow{.act = [](App& app) { app.guide().close(); }, .why_off = why_no_lesson}, kBehindLine},
+     OnWindow{.act = [](App& app) { app.guide().close(); }, .why_off = why_no_lesson}, kAfterLine},
     {Action::kHandIn, Menu::kLesson, "lesson.hand_in", "Hand in…", "", 0, false, "Write your answers to a file for your lecturer", "Nothing is sent anywhere.",
-     OnWindow{.act = ask_what_to_hand_in, .why_off = why_nothing_learnt}, kBehindLine},
+     OnWindow{.act = ask_what_to_hand_in, .why_off = why_nothing_learnt}, kAfterLine},
     {Action::kPuzzles, Menu::kLesson, "puzzle.list", "Puzzles…", "F7", key::kF7, false, "Small clusters in which you are the fault", "",
-     OnWindow{.act = [](App& app) { app.puzzling().toggle_list(); }}, kBehindLine},
+     OnWindow{.act = [](App& app) { app.puzzling().toggle_list(); }}, kAfterLine},
     {Action::kPuzzleNext, Menu::kLesson, "puzzle.menu_next", "Next puzzle", "", 0, false, "Open the puzzle that follows", "",
      OnWindow{.act = [](App& app) { app.puzzling().next(); }, .why_off = why_no_puzzle}},
     {Action::kPuzzleBack, Menu::kLesson, "puzzle.menu_back", "One move back", "", 0, false, "Take the last move back", "",
@@ -277,24 +647,23 @@ std::string key_of(const ActionInfo& row) {
   // Browsers reserve Ctrl+N, so app/front_ends/web/input.cc uses F8 instead.
   if (kInBrowser && row.action == Action::kNewRun) return "F8";
   const auto named = row.keys.empty() ? key_names().end() : key_names().find(row.code);
-  if (named == key_names().end()) return std::string(row.keys);
+  if (named == key_names().end() || named->second.empty()) return std::string(row.keys);
   return (row.control ? "Ctrl+" : "") + named->second;
 }
 
-void name_key(int code, std::string keys) {
-  if (keys.empty()) {
-    key_names().erase(code);
-  } else {
-    key_names()[code] = std::move(keys);
-  }
-}
+void name_key(int code, std::string keys) { key_names()[code] = std::move(keys); }
 
 std::optional<Action> action_of_key(int code, bool control, const KeyScopes& scopes) {
+  const auto active = [&](KeyScope scope) {
+    return scope == KeyScope::kAlways || (scope == KeyScope::kMessage && scopes.message) ||
+           (scope == KeyScope::kInbox && scopes.inbox) ||
+           (scope == KeyScope::kCompare && scopes.compare) ||
+           (scope == KeyScope::kLecture && scopes.lecture);
+  };
   std::optional<Action> found;
   KeyScope best = KeyScope::kAlways;
   for (const ActionInfo& row : kTable) {
-    if (row.code == 0 || row.code != code || row.control != control || !scopes.has(row.scope))
-      continue;
+    if (row.code == 0 || row.code != code || row.control != control || !active(row.scope)) continue;
     if (found && row.scope <= best) continue;
     found = row.action;
     best = row.scope;

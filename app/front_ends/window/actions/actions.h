@@ -227,23 +227,8 @@ void name_key(int code, std::string keys);
 // The scopes that are active when a key is pressed.
 struct KeyScopes {
   bool message = false, inbox = false, compare = false, lecture = false;
-  bool has(KeyScope scope) const {
-    switch (scope) {
-      case KeyScope::kAlways:
-        return true;
-      case KeyScope::kMessage:
-        return message;
-      case KeyScope::kInbox:
-        return inbox;
-      case KeyScope::kCompare:
-        return compare;
-      case KeyScope::kLecture:
-        return lecture;
-    }
-    return false;
-  }
 };
-// Returns the action that the key triggers, if any.
+// Returns the action that the key triggers, if any. A later scope wins over an earlier one.
 std::optional<Action> action_of_key(int code, bool control, const KeyScopes& scopes = {});
 
 }  // namespace ui

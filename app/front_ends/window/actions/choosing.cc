@@ -13,14 +13,12 @@ using words::tr;
 namespace {
 
 void begin_choosing(UiState& state, Dialog which, const std::string& proposed) {
+  show_dialog(state, which);
   DialogState& dialog = state.dialog;
-  dialog.open = which;
   dialog.path = in_last_folder(state, proposed);
   dialog.on_desktop = state.desktop_chooses;
-  dialog.fresh = dialog.select_name = true;
+  dialog.select_name = true;
   dialog.listed = false;
-  dialog.error.clear();
-  state.stale = true;
 }
 
 os::FileQuestion question_of(const DialogState& dialog) {

@@ -127,7 +127,7 @@ void Commands::run_line(const std::string& line) {
     console.error = done.error().message;
     // The prefix "console:1:1: " is useless in the console.
     const std::string place = parsed.statement->place.text() + ": ";
-    if (console.error.rfind(place, 0) == 0) console.error.erase(0, place.size());
+    if (console.error.starts_with(place)) console.error.erase(0, place.size());
     state_.core.asked = lacks_program(run.session());
     return;
   }
@@ -146,7 +146,7 @@ bool Commands::go_back(const std::string& line) {
   std::string count = line.substr(word + 4);
   if (!count.empty() && count[0] != ' ' && count[0] != '\t') return false;
   count.erase(0, count.find_first_not_of(" \t"));
-  while (!count.empty() && (count.back() == ' ' || count.back() == '\t')) count.pop_back();
+  count.erase(count.find_last_not_of(" \t") + 1);
   const auto events = count.empty() ? std::optional<std::uint64_t>(1) : scenario::to_number(count);
   if (!events) {
     state_.console.error =

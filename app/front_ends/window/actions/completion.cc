@@ -10,46 +10,33 @@
 namespace ui {
 namespace {
 
-bool begins(std::string_view text, std::string_view head) {
-  return text.substr(0, head.size()) == head;
-}
-
-// Collects the literal words of a usage line. "crash nX [lose=unsynced|nothing]" gives n1, n2, …,
-// lose=unsynced, lose=nothing.
-void add_words(std::string_view usage, std::size_t nodes, std::vector<std::string>& out) {
-  std::string token;
-  const auto take = [&] {
-    const std::size_t equal = token.find('=');
-    const std::string head = equal == std::string::npos ? "" : token.substr(0, equal + 1);
-    std::string rest = equal == std::string::npos ? token : token.substr(equal + 1);
-    token.clear();
-    for (std::size_t start = 0; start <= rest.size();) {
-      const std::size_t end = std::min(rest.find('|', start), rest.size());
-      const std::string word = rest.substr(start, end - start);
-      start = end + 1;
-      if (word == "nX" || word == "nY") {
-        for (std::size_t n = 1; n <= nodes; ++n) out.push_back(head + raft::node_name({n}));
-        continue;
-      }
-      const bool plain = !word.empty() && std::all_of(word.begin(), word.end(), [](char c) {
-        return (c >= 'a' && c <= 'z') || c == '-';
-      });
-      if (plain) {
-        out.push_back(head + word);
-      } else if (!head.empty() && std::find(out.begin(), out.end(), head) == out.end()) {
-        out.push_back(head);
-      }
-    }
-  };
-  for (const char c : usage) {
-    const bool ends = c == ' ' || c == '[' || c == ']' || c == '(' || c == ')' || c == ',';
-    if (!ends) {
-      token += c;
-    } else if (!token.empty()) {
-      take();
+// Collects the words that one token of a usage line stands for. "nX" gives n1, n2, …, and
+// "lose=unsynced|nothing" gives lose=unsynced and lose=nothing.
+void add_token(std::string_view token, std::size_t nodes, std::vector<std::string>& out) {
+  const std::size_t equal = token.find('=');
+  const std::string head(token.substr(0, equal == std::string_view::npos ? 0 : equal + 1));
+  for (std::size_t start = head.size(); start <= token.size();) {
+    const std::size_t end = std::min(token.find('|', start), token.size());
+    const std::string word(token.substr(start, end - start));
+    start = end + 1;
+    if (word == "nX" || word == "nY") {
+      for (std::size_t n = 1; n <= nodes; ++n) out.push_back(head + raft::node_name({n}));
+    } else if (!word.empty() &&
+               word.find_first_not_of("abcdefghijklmnopqrstuvwxyz-") == std::string::npos) {
+      out.push_back(head + word);
+    } else if (!head.empty()) {
+      out.push_back(head);
     }
   }
-  if (!token.empty()) take();
+}
+
+// Collects the words of a usage line, such as "nX [lose=unsynced|nothing]". Some may repeat.
+void add_words(std::string_view usage, std::size_t nodes, std::vector<std::string>& out) {
+  for (std::size_t start = 0; start < usage.size();) {
+    const std::size_t end = std::min(usage.find_first_of(" [](),", start), usage.size());
+    add_token(usage.substr(start, end - start), nodes, out);
+    start = end + 1;
+  }
 }
 
 // Returns the values for a NAME or KEY placeholder at this position, or nothing if the command has
@@ -82,9 +69,7 @@ Completion complete(std::string_view text, std::size_t nodes) {
   const std::string_view typed = text.substr(out.start);
   std::vector<std::string> words;
   if (out.start <= first) {
-    for (const scenario::CommandHelp& row : scenario::command_help()) {
-      words.emplace_back(row.word);
-    }
+    for (const scenario::CommandHelp& row : scenario::command_help()) words.emplace_back(row.word);
   } else {
     const std::string_view word =
         text.substr(first, std::min(text.find_first_of(" \t", first), text.size()) - first);
@@ -105,7 +90,8 @@ Completion complete(std::string_view text, std::size_t nodes) {
   for (std::string& word : words) {
     const bool there =
         std::find(out.candidates.begin(), out.candidates.end(), word) != out.candidates.end();
-    if (!there && begins(word, typed) && word != typed) out.candidates.push_back(std::move(word));
+    if (!there && word.starts_with(typed) && word != typed)
+      out.candidates.push_back(std::move(word));
   }
   // Show a command's usage as soon as only one command matches.
   if (out.usage.empty() && !typed.empty()) {
@@ -123,9 +109,7 @@ std::string common_prefix(const std::vector<std::string>& candidates) {
   if (candidates.empty()) return "";
   std::string prefix = candidates.front();
   for (const std::string& word : candidates) {
-    std::size_t same = 0;
-    while (same < prefix.size() && same < word.size() && prefix[same] == word[same]) ++same;
-    prefix.resize(same);
+    while (!word.starts_with(prefix)) prefix.pop_back();
   }
   return prefix;
 }

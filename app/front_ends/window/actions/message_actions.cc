@@ -24,20 +24,22 @@ sim::Command hold_or_release(const sim::MessageView& message, const sim::Cluster
   return sim::Hold{message.from, message.to};
 }
 
+const sim::MessageView* find_message(const sim::ClusterView& view, std::uint64_t id) {
+  for (const sim::MessageView& message : view.messages) {
+    if (message.id == id) return &message;
+  }
+  return nullptr;
+}
+
 const sim::MessageView* chosen_message(const scene::Target& chosen, const sim::ClusterView& view) {
-  if (chosen.kind != scene::Target::Kind::kMessage) return nullptr;
-  const auto found =
-      std::find_if(view.messages.begin(), view.messages.end(),
-                   [&](const sim::MessageView& message) { return message.id == chosen.message; });
-  return found == view.messages.end() ? nullptr : &*found;
+  return chosen.kind == scene::Target::Kind::kMessage ? find_message(view, chosen.message)
+                                                      : nullptr;
 }
 
 scene::Target message_after(const sim::ClusterView& view, const scene::Target& chosen, int by) {
   const auto order = scene::in_order_of_arrival(view);
   if (order.empty()) return {};
-  const auto found = std::find_if(order.begin(), order.end(), [&](const auto* message) {
-    return chosen.kind == scene::Target::Kind::kMessage && message->id == chosen.message;
-  });
+  const auto found = std::find(order.begin(), order.end(), chosen_message(chosen, view));
   const int last = static_cast<int>(order.size()) - 1;
   const int at = found == order.end()
                      ? (by < 0 ? last : 0)

@@ -1,9 +1,8 @@
 // Builds commands for the selected message, and moves the selection through the messages in flight.
 #pragma once
 
-#include <string>
+#include <cstdint>
 
-#include "app/front_ends/window/actions/actions.h"
 #include "app/pictures/scene/target.h"
 #include "app/simulation/cluster/command.h"
 #include "app/simulation/cluster/view.h"
@@ -19,6 +18,8 @@ sim::Command to_message(const sim::MessageView& message, const sim::ClusterView&
 sim::Command delay(const sim::MessageView& message, const sim::ClusterView& view);
 sim::Command hold_or_release(const sim::MessageView& message, const sim::ClusterView& view);
 
+// Returns null if the message is no longer in flight.
+const sim::MessageView* find_message(const sim::ClusterView& view, std::uint64_t id);
 // Returns null if no message is selected, or if it is no longer in flight.
 const sim::MessageView* chosen_message(const scene::Target& chosen, const sim::ClusterView& view);
 // Returns the message `by` places after the selected one, in order of arrival. Without a selection,

@@ -132,22 +132,20 @@ std::string why_idle(const sim::NodeView& node, const sim::ClusterView& view) {
   return is_paused(node) ? tr("{1} is paused", node_label(node.id)) : why_not_running(node, view);
 }
 
-std::string why_no_read_index(const sim::NodeView& node, const sim::ClusterView& view) {
+std::string why_no_direct_call(const sim::NodeView& node, const sim::ClusterView& view) {
   const std::string call = why_no_call(view);
   return call.empty() ? why_idle(node, view) : call;
 }
 
 std::string why_no_timer(const sim::NodeView& node, const sim::ClusterView& view) {
-  if (std::string call = why_no_call(view); !call.empty()) return call;
-  if (const std::string idle = why_idle(node, view); !idle.empty()) return idle;
+  if (std::string why = why_no_direct_call(node, view); !why.empty()) return why;
   return node.role == sim::RoleName::kLeader
              ? tr("{1} leads: it has no election timer", node_label(node.id))
              : "";
 }
 
 std::string why_follows_nobody(const sim::NodeView& node, const sim::ClusterView& view) {
-  if (std::string call = why_no_call(view); !call.empty()) return call;
-  if (const std::string idle = why_idle(node, view); !idle.empty()) return idle;
+  if (std::string why = why_no_direct_call(node, view); !why.empty()) return why;
   return node.leader == raft::kNoNode || node.leader == node.id
              ? tr("{1} follows nobody", node_label(node.id))
              : "";

@@ -56,7 +56,8 @@ bool is_paused(const sim::NodeView& node);
 // --- Reasons why a command is disabled. An empty string means that it is enabled.
 std::string why_not_running(const sim::NodeView& node, const sim::ClusterView& view);
 std::string why_idle(const sim::NodeView& node, const sim::ClusterView& view);
-std::string why_no_read_index(const sim::NodeView& node, const sim::ClusterView& view);
+// For actions that need a node that is up and runs the built-in core.
+std::string why_no_direct_call(const sim::NodeView& node, const sim::ClusterView& view);
 std::string why_no_timer(const sim::NodeView& node, const sim::ClusterView& view);
 std::string why_follows_nobody(const sim::NodeView& node, const sim::ClusterView& view);
 std::string why_no_transfer(const sim::NodeView& node, const sim::ClusterView& view);

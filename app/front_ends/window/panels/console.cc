@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <cstring>
 #include <utility>
 
 #include "app/front_ends/window/actions/completion.h"
@@ -13,13 +12,13 @@ namespace {
 // Up and Down recall earlier lines, Tab completes.
 int edit(ImGuiInputTextCallbackData* data) {
   ConsoleState& console = *static_cast<ConsoleState*>(data->UserData);
-  if (console.caret_to && data->EventFlag == ImGuiInputTextFlags_CallbackAlways) {
-    const std::string before = for_field(console.text.substr(0, *console.caret_to)).text;
-    data->CursorPos = std::min(static_cast<int>(before.size()), data->BufTextLen);
-    data->SelectionStart = data->SelectionEnd = data->CursorPos;
-    console.caret_to.reset();
-  }
   if (data->EventFlag == ImGuiInputTextFlags_CallbackAlways) {
+    if (console.caret_to) {
+      const std::string before = for_field(console.text.substr(0, *console.caret_to)).text;
+      data->CursorPos = std::min(static_cast<int>(before.size()), data->BufTextLen);
+      data->SelectionStart = data->SelectionEnd = data->CursorPos;
+      console.caret_to.reset();
+    }
     if (console.put) {
       replace_text(*data, *console.put);
       console.put.reset();
@@ -117,7 +116,7 @@ std::string console_hint(Surface& s, bool active, float room) {
   return active ? tr("put KEY VALUE") : "put x 1";
 }
 
-// For an error that has no room beside the line.
+// Shows an error above the line, when it has no room beside it.
 void draw_above(PanelContext& c, Surface& s, const scene::Box& box, const std::string& words,
                 const scene::Style& style) {
   constexpr float kLead = 18;
@@ -160,14 +159,10 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
   options.user = &console;
   options.flags = ImGuiInputTextFlags_CallbackHistory | ImGuiInputTextFlags_CallbackAlways |
                   ImGuiInputTextFlags_CallbackCompletion;
-  if (input(s, "console", field, console.text, options)) {
-    c.out.emplace_back(RunLines{{console.text}});
-    // Keep the keyboard for the next line, except in demo mode, where the console would hide the
-    // result.
-    console.focus = !c.state.demo.on;
-  } else {
-    console.focus = false;
-  }
+  const bool entered = input(s, "console", field, console.text, options);
+  if (entered) c.out.emplace_back(RunLines{{console.text}});
+  // Keep the keyboard for the next line, except in demo mode, where the console hides the result.
+  console.focus = entered && !c.state.demo.on;
   if (options.focus) console.awaited = true;
   if (active) console.awaited = false;
   console.active = active;

@@ -1,6 +1,6 @@
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/scenario/print.h"
@@ -72,10 +72,9 @@ void node_entries(Builder& b, NodePage page, const sim::NodeView& node,
   put.via = node.id;
   const std::string name = scene::node_label(node.id), why_off = why_not_running(node, view);
   b.add("node.write", tr("Write {1} through it", "x=" + put.value), "", put, why_off);
-  Entry typed{{"node.put", tr("Put through it…"), "", why_off.empty(), false, why_off,
-               "put KEY VALUE via " + name},
-              Typed{"put  via " + name, std::string_view("put ").size()}};
-  b.entries.push_back(std::move(typed));
+  b.entries.push_back({{"node.put", tr("Put through it…"), "", why_off.empty(), false, why_off,
+                        "put KEY VALUE via " + name},
+                       Typed{"put  via " + name, std::string_view("put ").size()}});
   for (const auto& [to, label] : kNodePages)
     b.turn(to, "node.page." + std::to_string(static_cast<int>(to)), tr(label));
 }
@@ -152,11 +151,8 @@ void draw_context_menu(PanelContext& c) {
       break;
     case scene::Target::Kind::kLink:
       title = tr("link {1} to {2}", scene::node_label(target.from), scene::node_label(target.to));
-      for (const sim::LinkView& link : c.view.links) {
-        if (link.from.node == target.from && link.to.node == target.to && link.from.client == 0 &&
-            link.to.client == 0)
-          link_entries(b, link);
-      }
+      if (const sim::LinkView* link = link_between(c.view, target.from, target.to))
+        link_entries(b, *link);
       break;
     case scene::Target::Kind::kFact:
     case scene::Target::Kind::kNone:

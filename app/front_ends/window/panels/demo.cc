@@ -14,7 +14,7 @@
 namespace ui {
 namespace {
 
-// The headline, up to the highest term that ends it.
+// The headline without its last word, which is the highest term.
 std::string words_before_term(const sim::ClusterView& view) {
   const std::string leader = scene::node_label(view.leader);
   switch (scene::leadership_of(view)) {
@@ -44,8 +44,8 @@ void draw_head(PanelContext& c) {
     demo.place = walk.step() + 1;
     demo.of = walk.lesson().steps.size();
   }
+  const float wide = std::max(80.0f, c.layout.w / 2 - 150);
   if (!demo.title.empty()) {
-    const float wide = std::max(80.0f, c.layout.w / 2 - 150);
     Pane s(c.gui, "###demo_title", {0, 0, wide, c.layout.header.h}, {});
     s.list().text_within(24, 28, demo.title, wide - 24,
                          {.size = 16, .color = t.ink, .weight = 600});
@@ -63,7 +63,6 @@ void draw_head(PanelContext& c) {
       s.list().text(x, 47, tr("{1} of {2}", demo.place, demo.of), {.size = 13, .color = t.ink2});
     }
   }
-  const float wide = std::max(80.0f, c.layout.w / 2 - 150);
   Pane s(c.gui, "###demo_state", {c.layout.w - wide, 0, wide, c.layout.header.h}, {});
   float x = wide - 24;
   const raft::Term highest = c.view.term;

@@ -3,7 +3,6 @@
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
-#include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/term_mark.h"
 
 namespace ui {
@@ -13,11 +12,15 @@ using scene::Anchor;
 using scene::Face;
 using scene::Style;
 
-constexpr std::pair<Menu, const char*> kMenus[] = {{Menu::kFile, tr_later("File")},
-                                                   {Menu::kSession, tr_later("Session")},
-                                                   {Menu::kView, tr_later("View")},
-                                                   {Menu::kLesson, tr_later("Lesson")},
-                                                   {Menu::kHelp, tr_later("Help")}};
+struct MenuTitle {
+  Menu which;
+  const char *label, *id;
+};
+constexpr MenuTitle kMenus[] = {{Menu::kFile, tr_later("File"), "menu.file"},
+                                {Menu::kSession, tr_later("Session"), "menu.session"},
+                                {Menu::kView, tr_later("View"), "menu.view"},
+                                {Menu::kLesson, tr_later("Lesson"), "menu.lesson"},
+                                {Menu::kHelp, tr_later("Help"), "menu.help"}};
 
 // One figure in the middle of the header: term, leader or commit.
 struct Headline {
@@ -72,28 +75,12 @@ void draw_menu(PanelContext& c, Menu which, const char* id, ImVec2 at) {
 
 // The menu bar. Once a menu is open, hovering opens the others.
 float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
-  std::optional<std::pair<Menu, float>> wanted;
-  const auto id_of = [](Menu which) -> const char* {
-    switch (which) {
-      case Menu::kFile:
-        return "menu.file";
-      case Menu::kSession:
-        return "menu.session";
-      case Menu::kView:
-        return "menu.view";
-      case Menu::kLesson:
-        return "menu.lesson";
-      case Menu::kHelp:
-      case Menu::kNone:
-        break;
-    }
-    return "menu.help";
-  };
+  std::optional<std::pair<const char*, float>> wanted;  // the menu to open, and its left edge
   Menu open = Menu::kNone;
-  for (const auto& [which, label] : kMenus) {
-    if (ImGui::IsPopupOpen(id_of(which))) open = which;
+  for (const auto& [which, label, id] : kMenus) {
+    if (ImGui::IsPopupOpen(id)) open = which;
   }
-  for (const auto& [which, label] : kMenus) {
+  for (const auto& [which, label, id] : kMenus) {
     const std::string word = tr(label);
     const float w = s.list().width(word, {.size = 14});
     const scene::Box box{x - gap / 2, 8, w + gap, 28};
@@ -102,15 +89,15 @@ float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
     if (touch.hovered || open == which)
       s.list().rect({box.x + 2, box.y, box.w - 4, box.h}, 6, {.fill = s.t().select});
     s.list().text(x, 27, word, {.size = 14, .color = open == which ? s.t().ink : s.t().ink2});
-    if (touch.clicked || (open != Menu::kNone && open != which && over)) wanted = {which, box.x};
+    if (touch.clicked || (open != Menu::kNone && open != which && over)) wanted = {id, box.x};
     if (open == which) c.state.menu_at = s.at(box.x, 42);
     x += w + gap;
   }
   if (wanted) {
     c.state.menu_at = s.at(wanted->second, 42);
-    ImGui::OpenPopup(id_of(wanted->first));
+    ImGui::OpenPopup(wanted->first);
   }
-  for (const auto& [which, label] : kMenus) draw_menu(c, which, id_of(which), c.state.menu_at);
+  for (const auto& [which, label, id] : kMenus) draw_menu(c, which, id, c.state.menu_at);
   return x;
 }
 
@@ -134,13 +121,10 @@ void draw_header(PanelContext& c) {
   const std::string seed = std::to_string(c.view.config.seed);
   const Style seed_style{.size = 14, .color = t.ink, .face = Face::kMono, .anchor = Anchor::kEnd};
   if (!c.layout.narrow && !c.run.file().empty()) {
-    const std::string path = c.run.file();
-    const std::size_t slash = path.rfind('/');
-    const Style name{.size = 14, .color = t.ink2, .anchor = Anchor::kEnd};
-    const std::string shown = scene::shortened(
-        s.list().measure(), slash == std::string::npos ? path : path.substr(slash + 1), 200, name);
-    s.list().text(right, 28, shown, name);
-    right -= s.list().width(shown, name) + (dense ? 18.0f : 30.0f);
+    const std::string shown =
+        scene::shortened(s.list().measure(), split_path(c.run.file()).rest, 200, word);
+    s.list().text(right, 28, shown, word);
+    right -= s.list().width(shown, word) + (dense ? 18.0f : 30.0f);
   } else if (!c.layout.narrow) {
     const std::string shown = scene::shortened(s.list().measure(), seed, 90, seed_style);
     s.list().text(right, 28, shown, seed_style);
@@ -202,7 +186,7 @@ void draw_rail(PanelContext& c) {
   s.tip("rail.faults", touch, {tr(row.what), tr("Cut links, split the cluster, crash nodes."), ""});
   if (touch.hovered) s.list().rect(box, 6, {.fill = t.select});
   scene::draw_icon(s.pen(), scene::Icon::kFault, 26, 32, t.ink2);
-  s.list().text(26, 57, key_of(info(Action::kFaults)),
+  s.list().text(26, 57, key_of(row),
                 {.size = 13, .color = t.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle});
   if (touch.clicked) c.out.emplace_back(Action::kFaults);
 }

@@ -75,7 +75,7 @@ scene::BarLook look_of(const PanelContext& c, const sim::RequestView& request) {
 }
 
 // The key's value after an operation, if its answer shows that.
-std::optional<std::optional<std::string>> value_behind(const sim::RequestView& request) {
+std::optional<std::optional<std::string>> value_after(const sim::RequestView& request) {
   using Value = std::optional<std::string>;
   switch (request.request.operation) {
     case sim::Operation::kPut:
@@ -114,7 +114,7 @@ void fill_lanes(PanelContext& c, scene::HistoryInput& input) {
     if (const auto effect = c.figures.effect_of(request)) {
       bar.effect = effect->at;
       bar.term = effect->term;
-      if (const auto value = value_behind(request); value && !bar.read)
+      if (const auto value = value_after(request); value && !bar.read)
         values.insert_or_assign(effect->index, scene::HistoryValue{effect->at, *value});
     }
     if (const auto& check = c.state.history_check)
@@ -306,17 +306,17 @@ scene::ChartInput traffic_chart(const PanelContext& c, const Box& box) {
   return input;
 }
 
-// One node's row of a chart: its lag behind the leader, or the length of its log.
-template <class Value>
-scene::ChartRow node_row(const PanelContext& c, const sim::NodeView& node, Value value) {
-  scene::ChartRow row;
-  row.label = scene::node_label(node.id);
-  row.leads = node.id == c.view.leader;
-  const auto found = c.figures.held().find(node.id);
-  if (found == c.figures.held().end()) return row;
-  for (const explain::RunFigures::Held& step : found->second)
-    row.points.push_back({ticks_of(step.at), value(step), step.term});
-  return row;
+using HeldSteps = std::vector<explain::RunFigures::Held>;
+
+// Each change of the node's log, in the order of time.
+const HeldSteps& steps_of(const PanelContext& c, raft::NodeId node) {
+  static const HeldSteps kNoSteps;
+  const auto found = c.figures.held().find(node);
+  return found == c.figures.held().end() ? kNoSteps : found->second;
+}
+
+scene::ChartRow node_row(const PanelContext& c, raft::NodeId node) {
+  return {scene::node_label(node), "", node == c.view.leader, {}};
 }
 
 scene::ChartInput length_chart(const PanelContext& c, const Box& box) {
@@ -324,14 +324,14 @@ scene::ChartInput length_chart(const PanelContext& c, const Box& box) {
   input.kind = scene::ChartKind::kSteps;
   input.title = tr("Log length");
   input.unit = tr("entries; now");
+  const auto length = [](const auto& log) {
+    return log.last >= log.first ? log.last.value - log.first.value + 1 : 0;
+  };
   for (const sim::NodeView& node : c.view.nodes) {
-    scene::ChartRow row = node_row(c, node, [](const explain::RunFigures::Held& step) {
-      return step.last >= step.first ? static_cast<double>(step.last.value - step.first.value + 1)
-                                     : 0.0;
-    });
-    row.now = std::to_string(node.last >= node.first && node.last.value > 0
-                                 ? node.last.value - node.first.value + 1
-                                 : 0);
+    scene::ChartRow row = node_row(c, node.id);
+    for (const explain::RunFigures::Held& step : steps_of(c, node.id))
+      row.points.push_back({ticks_of(step.at), static_cast<double>(length(step)), step.term});
+    row.now = std::to_string(node.last.value > 0 ? length(node) : 0);
     input.rows.push_back(std::move(row));
   }
   return input;
@@ -362,35 +362,30 @@ scene::ChartInput lag_chart(const PanelContext& c, const Box& box) {
     tips.push_back({at, last});
   }
   const auto last_at = [&](sim::Instant at) {
-    const auto behind =
+    const auto after =
         std::upper_bound(tips.begin(), tips.end(), at,
                          [](sim::Instant when, const Led& tip) { return when < tip.at; });
-    return behind == tips.begin() ? std::uint64_t{0} : std::prev(behind)->last;
+    return after == tips.begin() ? std::uint64_t{0} : std::prev(after)->last;
   };
   for (const sim::NodeView& node : c.view.nodes) {
-    scene::ChartRow row;
-    row.label = scene::node_label(node.id);
-    row.leads = node.id == c.view.leader;
-    const auto found = c.figures.held().find(node.id);
+    scene::ChartRow row = node_row(c, node.id);
     std::uint64_t lag = 0;
-    if (found != c.figures.held().end()) {
-      // Merge the steps of the node and of the leader by time.
-      std::size_t tip = 0;
-      const std::vector<explain::RunFigures::Held>& steps = found->second;
-      for (std::size_t i = 0; i < steps.size(); ++i) {
-        const sim::Instant until =
-            i + 1 < steps.size() ? steps[i + 1].at : sim::Instant{c.view.position.at.millis + 1};
-        const auto add = [&](sim::Instant at) {
-          const std::uint64_t ahead = last_at(at);
-          lag = ahead > steps[i].last.value ? ahead - steps[i].last.value : 0;
-          if (row.points.empty() || row.points.back().value != static_cast<double>(lag) ||
-              row.points.back().term != steps[i].term)
-            row.points.push_back({ticks_of(at), static_cast<double>(lag), steps[i].term});
-        };
-        add(steps[i].at);
-        while (tip < tips.size() && tips[tip].at <= steps[i].at) ++tip;
-        for (; tip < tips.size() && tips[tip].at < until; ++tip) add(tips[tip].at);
-      }
+    // Merge the steps of the node and of the leader by time.
+    std::size_t tip = 0;
+    const HeldSteps& steps = steps_of(c, node.id);
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+      const sim::Instant until =
+          i + 1 < steps.size() ? steps[i + 1].at : sim::Instant{c.view.position.at.millis + 1};
+      const auto add = [&](sim::Instant at) {
+        const std::uint64_t ahead = last_at(at);
+        lag = ahead > steps[i].last.value ? ahead - steps[i].last.value : 0;
+        if (row.points.empty() || row.points.back().value != static_cast<double>(lag) ||
+            row.points.back().term != steps[i].term)
+          row.points.push_back({ticks_of(at), static_cast<double>(lag), steps[i].term});
+      };
+      add(steps[i].at);
+      while (tip < tips.size() && tips[tip].at <= steps[i].at) ++tip;
+      for (; tip < tips.size() && tips[tip].at < until; ++tip) add(tips[tip].at);
     }
     row.now = std::to_string(lag);
     input.rows.push_back(std::move(row));
@@ -475,7 +470,7 @@ void draw_charts(PanelContext& c, Surface& s, const Box& box, const ChartGrid& g
   }
 }
 
-// Draws one page of the charts, without that of the terms. A button at (`x`, `y`) turns the page.
+// Draws one page of the charts, without the terms chart. A button at (`x`, `y`) turns the page.
 void draw_chart_page(PanelContext& c, Surface& s, float x, float y, const Box& box) {
   constexpr std::size_t kCharts = 4;
   HistoryState& state = c.state.history;

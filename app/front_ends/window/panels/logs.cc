@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 #include "app/front_ends/window/panels/lessons/lessons.h"
@@ -68,9 +67,16 @@ std::string safety_of(const scene::CellView& cell) {
 
 }  // namespace
 
-void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId where_it_is,
+void choose_in_logs(PanelContext& c, raft::NodeId node) {
+  c.state.selected = target_of_node(node);
+  c.state.keyboard_focus = false;
+  c.state.pane_open = true;
+  if (c.layout.has_logs) c.state.page = Page::kInspector;
+}
+
+void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId holder,
                    std::uint64_t index) {
-  const sim::NodeView* node = c.view.node(where_it_is);
+  const sim::NodeView* node = c.view.node(holder);
   if (!touch.hovered || node == nullptr) return;
   if (node->unknown.last.is_covered())
     return s.tip("logs:covered", touch, {tr("Hidden until you answer"), "", ""});
@@ -80,10 +86,10 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
       tr("Entry {1} · term {2} on {3}", index, cell.term.value, scene::node_label(node->id));
   Tip tip{where, "", "§5.3"};
   if (cell.state == scene::CellState::kMissing) return;
-  const bool foretells = cell.state == scene::CellState::kConflict &&
-                         c.run.covers().hides(lesson::Coverable::kForecast);
-  tip.more = foretells || node->unknown.commit.is_covered() ? tr("Hidden until you answer")
-                                                            : safety_of(cell);
+  const bool gives_away = cell.state == scene::CellState::kConflict &&
+                          c.run.covers().hides(lesson::Coverable::kForecast);
+  tip.more = gives_away || node->unknown.commit.is_covered() ? tr("Hidden until you answer")
+                                                             : safety_of(cell);
   if (cell.state == scene::CellState::kCompacted) {
     tip = {tr("Up to {1} the log of {2} is a snapshot", node->snapshot_index.value,
               scene::node_label(node->id)),
@@ -105,8 +111,7 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
   scene::LogsInput input;
   input.panel = {0, 0, s.w(), s.h()};
   input.small = c.layout.small;
-  input.selected =
-      c.state.selected.kind == scene::Target::Kind::kNode ? c.state.selected.node : raft::NodeId{};
+  input.selected = c.state.selected_node();
   input.changed = c.changes.changed();
   const scene::LogsLayout g = scene::layout_logs(c.view, input.panel, input.small);
   const auto tail = static_cast<double>(scene::log_scroll_end(c.view, g));
@@ -137,18 +142,11 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
     input.first = static_cast<std::uint64_t>(state.first);
   }
   input.hovered_index = touch.hovered ? hit.index : std::nullopt;
-  state.hovered = input.hovered_index;
   scene::build_logs(c.view, input, s.t(), s.list());
   s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = s.t().divider, .width = 1});
 
-  if (touch.clicked && hit.node && !hit.in_bar && ImGui::GetMouseDragDelta().x == 0) {
-    c.state.selected = {};
-    c.state.selected.kind = scene::Target::Kind::kNode;
-    c.state.selected.node = *hit.node;
-    c.state.keyboard_focus = false;
-    c.state.pane_open = true;
-    if (c.layout.has_logs) c.state.page = Page::kInspector;
-  }
+  if (touch.clicked && hit.node && !hit.in_bar && ImGui::GetMouseDragDelta().x == 0)
+    choose_in_logs(c, *hit.node);
   if (hit.node && hit.index) explain_entry(c, s, touch, *hit.node, *hit.index);
 }
 

@@ -95,7 +95,7 @@ std::optional<scene::Box> free_box(const Surface& s, const Taken& taken,
     boxes.push_back({p.x + (ring.centre.x - p.x) * share - w / 2,
                      p.y + (ring.centre.y - p.y) * share - h / 2, w, h});
   }
-  // The stage's controls are drawn later.
+  // The stage's controls are not in the list, so avoid their corner.
   constexpr scene::Box kControls{0, 0, 290, 88};
   for (const scene::Box& box : boxes) {
     const bool inside =

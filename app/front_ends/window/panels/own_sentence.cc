@@ -1,10 +1,8 @@
 // A sentence above the stage about the user's own core: where it first differs from Raft's rules,
 // or that it must be started.
-#include <algorithm>
 
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/explain/moments.h"
-#include "app/pictures/scene/ring.h"
 #include "app/simulation/session/session.h"
 #include "app/support/words/difference.h"
 
@@ -64,7 +62,7 @@ float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
   scene::Box box{x, y, s.w() - 2 * x, 0};
   const float button_w = sentence.button.empty() ? 0 : button_width(s, sentence.button, "") + 10;
   const float room = box.w - kSign - button_w - kClose - 8;
-  // In large letters if one line has room for it.
+  // Use large letters if the sentence fits on one line.
   scene::Style title{.size = small ? 15.0f : 20.0f, .color = t.ink, .weight = 600};
   if (s.list().width(sentence.what, title) > room) title.size = small ? 14.0f : 16.0f;
   std::vector<std::string> lines = wrapped(s.list().measure(), sentence.what, room, title);

@@ -2,6 +2,7 @@
 // commands through the outbox.
 #pragma once
 
+#include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/app_layout.h"
 #include "app/front_ends/window/panels/panel_context.h"
 #include "app/front_ends/window/platform/input.h"
@@ -9,13 +10,12 @@
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/front_ends/window/widgets/column.h"
 
-namespace session {
-struct Milestone;
+namespace explain {
+struct Differences;
 }
 namespace scene {
 struct HitRegion;
 struct RingLayout;
-struct Told;
 }  // namespace scene
 
 namespace ui {
@@ -29,8 +29,10 @@ void draw_header(PanelContext& c);
 // The logs as cards that show what was written.
 void draw_story_logs(PanelContext& c, const scene::Box& box);
 // The tip of an entry of a node's log.
-void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId where_it_is,
+void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId holder,
                    std::uint64_t index);
+// Selects a node whose log was clicked, and opens its inspector.
+void choose_in_logs(PanelContext& c, raft::NodeId node);
 void draw_rail(PanelContext& c);
 void draw_stage(PanelContext& c);
 // The line above the picture, from `x` on: checks, wrong rules and the inbox.
@@ -41,6 +43,7 @@ float draw_own_sentence(PanelContext& c, Surface& s, float x, float y);
 const session::Milestone* told_difference(const PanelContext& c);
 // Stage, logs and pane while two branches are compared.
 void draw_comparison(PanelContext& c);
+void draw_differences(PanelContext& c, Column& page, const explain::Differences& all);
 // The whole window in demo mode.
 void draw_demo(PanelContext& c);
 // What happened last and why, in large letters.
@@ -76,8 +79,8 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box);
 // Left and right margin of panes.
 inline float pane_margin(const Layout& layout) { return layout.tabbed ? 16.0f : 24.0f; }
 std::string bytes_text(std::uint64_t bytes);
-// The chosen node, else the leader, else the first; null: there is none.
+// Returns the chosen node, else the leader, else the first node, or null if there is no node.
+const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chosen);
 const sim::NodeView* shown_node(const PanelContext& c);
-const sim::MessageView* find_message(const sim::ClusterView& view, std::uint64_t id);
 
 }  // namespace ui

@@ -5,7 +5,6 @@
 #include <cmath>
 
 #include "app/front_ends/window/panels/panels.h"
-#include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
@@ -96,11 +95,7 @@ void choose(PanelContext& c, const Touch& touch, const scene::Target& over) {
       if (!c.layout.narrow) c.state.page = Page::kInspector;
     }
   }
-  if (touch.right_clicked && over.kind == scene::Target::Kind::kNode) {
-    c.state.selected = c.state.menu_target = over;
-    c.state.menu_at = ImGui::GetIO().MousePos;
-    c.state.context_asked = true;
-  }
+  if (touch.right_clicked && over.kind == scene::Target::Kind::kNode) open_menu_on(c.state, over);
 }
 
 }  // namespace
@@ -137,14 +132,13 @@ void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
   state.left = bounded(state.left);
 
   // The button takes the mouse before the picture does, but is drawn on top of it.
-  scene::DisplayList over_it(*c.gui.fonts);
-  std::swap(over_it, s.list());
+  Surface controls(c.gui);
   const float button_w = button_width(s, tr("Now"), "");
   if (!state.follow &&
-      button(s, "sequence.now", {box.right() - button_w - 16, box.bottom() - 40, button_w, 28},
+      button(controls, "sequence.now",
+             {box.right() - button_w - 16, box.bottom() - 40, button_w, 28},
              {.label = tr("Now"), .tip = {tr("Go to the present and follow it"), "", ""}}))
     state.follow = true;
-  std::swap(over_it, s.list());
 
   const Touch touch = s.touch("sequence", box, true, false);
   input.left = state.left;
@@ -163,7 +157,7 @@ void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
   explain(c, s, touch, over);
   choose(c, touch, over);
   s.flush();
-  draw(over_it, *ImGui::GetWindowDrawList(), s.at(0, 0), *c.gui.fonts);
+  controls.flush();
 }
 
 }  // namespace ui

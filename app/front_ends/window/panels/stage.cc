@@ -1,17 +1,13 @@
 #include <algorithm>
 #include <cmath>
-#include <set>
 #include <utility>
 
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/front_ends/window/state/drift.h"
-#include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/pictures/explain/run_words.h"
-#include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 
@@ -19,20 +15,16 @@ namespace ui {
 namespace {
 
 std::string link_words(const sim::ClusterView& view, raft::NodeId from, raft::NodeId to) {
-  for (const sim::LinkView& link : view.links) {
-    if (link.from.node != from || link.to.node != to || link.from.client != 0 ||
-        link.to.client != 0)
-      continue;
-    if (link.cut) return tr("Cut: every message on this link is lost");
-    const std::string low = sim::short_text(link.quality.delay.low),
-                      high = sim::short_text(link.quality.delay.high);
-    const sim::Ratio& loss = link.quality.loss;
-    const std::string words = loss.numerator > 0 ? tr("Delay {1} to {2} ticks, loses {3} in {4}",
-                                                      low, high, loss.numerator, loss.denominator)
-                                                 : tr("Delay {1} to {2} ticks", low, high);
-    return link.held ? tr("Held: messages wait. {1}", words) : words;
-  }
-  return "";
+  const sim::LinkView* link = link_between(view, from, to);
+  if (link == nullptr) return "";
+  if (link->cut) return tr("Cut: every message on this link is lost");
+  const std::string low = sim::short_text(link->quality.delay.low),
+                    high = sim::short_text(link->quality.delay.high);
+  const sim::Ratio& loss = link->quality.loss;
+  const std::string words = loss.numerator > 0 ? tr("Delay {1} to {2} ticks, loses {3} in {4}", low,
+                                                    high, loss.numerator, loss.denominator)
+                                               : tr("Delay {1} to {2} ticks", low, high);
+  return link->held ? tr("Held: messages wait. {1}", words) : words;
 }
 
 Tip tip_of(const sim::ClusterView& view, const scene::Target& target) {
@@ -73,17 +65,6 @@ std::string tip_name(const scene::Target& target) {
          std::to_string(target.node.value) + ":" + std::to_string(target.message) + ":" +
          std::to_string(target.from.value) + ":" + std::to_string(target.to.value);
 }
-
-}  // namespace
-
-const sim::MessageView* find_message(const sim::ClusterView& view, std::uint64_t id) {
-  for (const sim::MessageView& message : view.messages) {
-    if (message.id == id) return &message;
-  }
-  return nullptr;
-}
-
-namespace {
 
 // Ring, sequence, or both side by side; above each other where the stage is not wide.
 struct StageBoxes {
@@ -174,12 +155,7 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
       state.page = Page::kInspector;
     }
   }
-  if (touch.right_clicked && over.kind != scene::Target::Kind::kNone) {
-    state.selected = over;
-    state.menu_target = over;
-    state.menu_at = ImGui::GetIO().MousePos;
-    state.context_asked = true;
-  }
+  if (touch.right_clicked && over.kind != scene::Target::Kind::kNone) open_menu_on(state, over);
 }
 
 std::string place_name(const scene::Target& target) {
@@ -242,7 +218,8 @@ void draw_stage(PanelContext& c) {
     return;
   }
 
-  // Controls on the stage take the mouse before the stage does.
+  // The controls take the mouse before the pictures do, but are drawn on top of them.
+  Surface controls(c.gui);
   const float x = small ? 12.0f : 24.0f, y = small ? 8.0f : 18.0f, h = small ? 26.0f : 28.0f;
   std::vector<std::string> views = {tr_later("Ring"), tr_later("Sequence")};
   std::vector<StageView> which = {StageView::kRing, StageView::kSequence};
@@ -253,28 +230,20 @@ void draw_stage(PanelContext& c) {
   views.emplace_back(tr_later("History"));
   which.push_back(StageView::kHistory);
   const int at = static_cast<int>(std::find(which.begin(), which.end(), shown) - which.begin());
-  const int view = segmented(s, "view", x, y, views, at, h);
+  const int view = segmented(controls, "view", x, y, views, at, h);
   if (view != at) state.stage_view = which[static_cast<std::size_t>(view)];
-  scene::DisplayList over(*c.gui.fonts);
-  // Reuse the memory of a spare list.
-  if (!c.gui.spare_lists.empty() && &c.gui.spare_lists.back().measure() == c.gui.fonts) {
-    over = std::move(c.gui.spare_lists.back());
-    c.gui.spare_lists.pop_back();
-  }
   // Avoid the label of the top node and a candidate's votes.
   const std::string hidden =
       tr(state.heartbeat_replies ? "heartbeat answers shown" : "heartbeat answers hidden");
   const scene::Style hidden_style{.size = 13, .color = s.t().ink3};
-  const float hidden_x = x + segmented_width(s, views) + 24;
-  const float hidden_end = hidden_x + s.list().width(hidden, hidden_style);
+  const float after_views = x + segmented_width(s, views) + 24;
+  const float hidden_end = after_views + s.list().width(hidden, hidden_style);
   if (!small && (shown == StageView::kSequence ||
                  (shown == StageView::kRing && state.details && hidden_end < s.w() / 2 - 190))) {
-    s.list().text(hidden_x, y + 19, hidden, hidden_style);
+    controls.list().text(after_views, y + 19, hidden, hidden_style);
   }
-  draw_stage_head(c, s, x + segmented_width(s, views) + 24, y);
-  const float top = draw_own_sentence(c, s, x, y + h + 8);
-  // Set the controls aside, to draw them after the pictures.
-  std::swap(over, s.list());
+  draw_stage_head(c, controls, after_views, y);
+  const float top = draw_own_sentence(c, controls, x, y + h + 8);
 
   std::vector<scene::HitRegion> hits, ring_hits;
   hits.reserve(2048);
@@ -295,9 +264,7 @@ void draw_stage(PanelContext& c) {
   hits.insert(hits.end(), ring_hits.begin(), ring_hits.end());
   name_places(c, s, std::move(hits));
   s.flush();
-  draw(over, *ImGui::GetWindowDrawList(), s.at(0, 0), *c.gui.fonts);
-  over.clear();
-  if (c.gui.spare_lists.empty()) c.gui.spare_lists.push_back(std::move(over));
+  controls.flush();
 }
 
 }  // namespace ui

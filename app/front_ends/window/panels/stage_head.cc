@@ -8,12 +8,17 @@
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/explain/checks.h"
 #include "app/pictures/scene/fact_sign.h"
-#include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/own_core/program.h"
 
 namespace ui {
 namespace {
+
+void frame_stage(Surface& s, scene::Color color) {
+  const float edge = 3 * std::min(s.t().line, 1.3f);
+  s.list().rect({edge / 2, edge / 2, s.w() - edge, s.h() - edge}, 0,
+                {.stroke = color, .width = edge});
+}
 
 // Says that all properties hold, or names the broken one and frames the stage. Returns its left
 // edge.
@@ -22,8 +27,8 @@ float draw_verdict(PanelContext& c, Surface& s) {
   const explain::ChecksView& checks = c.checks;
   const bool small = c.layout.small;
   const float right = s.w() - (small ? 12.0f : 22.0f), y = small ? 8.0f : 18.0f;
-  const auto open = [&](const std::string& name, const Touch& touch, const std::string& more) {
-    s.tip(name, touch,
+  const auto open = [&](const Touch& touch, const std::string& more) {
+    s.tip("verdict", touch,
           checks.covered ? Tip{tr("Hidden until you answer"), "", ""}
                          : Tip{tr("{1} properties hold up to now", checks.held), more, ""});
     if (!touch.clicked || checks.covered) return;
@@ -46,17 +51,13 @@ float draw_verdict(PanelContext& c, Surface& s) {
     if (checks.broken > 0)
       scene::draw_warning(s.pen(), right - w - 14, y + 15, 0.85f, t.danger, false);
     s.list().text(right, y + 18.5f, words, style);
-    open("verdict", touch,
-         tr(checks.broken > 0 ? "These violations were expected. Click for the list"
-                              : "Click for the list"));
+    open(touch, tr(checks.broken > 0 ? "These violations were expected. Click for the list"
+                                     : "Click for the list"));
     return box.x;
   }
-  // Two pulses when it is new.
+  // The frame pulses twice when the violation is new.
   const auto share = static_cast<float>(std::abs(std::cos(c.state.alarm / 0.8 * 3.14159265)));
-  const scene::Color frame = t.danger.faded(c.state.alarm > 0 ? 0.25f + 0.75f * share : 1);
-  const float edge = 3 * std::min(t.line, 1.3f);
-  s.list().rect({edge / 2, edge / 2, s.w() - edge, s.h() - edge}, 0,
-                {.stroke = frame, .width = edge});
+  frame_stage(s, t.danger.faded(c.state.alarm > 0 ? 0.25f + 0.75f * share : 1));
   // In a small window the label of the top node leaves little room.
   const std::string words =
       small ? tr("{1} broken", checks.unexpected)
@@ -71,7 +72,7 @@ float draw_verdict(PanelContext& c, Surface& s) {
   scene::draw_warning(s.pen(), box.x + 20, y + 15, 0.8f, t.on_status, false);
   s.list().text(box.x + 34, y + 18.5f, words, style);
   if (touch.clicked) c.state.check_chosen = broken->property;
-  open("verdict", touch, tr("Click to see the two facts that contradict"));
+  open(touch, tr("Click to see the two facts that contradict"));
   return box.x;
 }
 
@@ -89,11 +90,7 @@ float draw_mistakes(PanelContext& c, Surface& s, float right, float y) {
     if (!list.empty()) where += (where.empty() ? "" : " ") + scene::node_label(node.id);
   }
   if (on.empty()) return right;
-  if (c.checks.first_unexpected() == nullptr) {
-    const float edge = 3 * std::min(t.line, 1.3f);
-    s.list().rect({edge / 2, edge / 2, s.w() - edge, s.h() - edge}, 0,
-                  {.stroke = t.danger, .width = edge});
-  }
+  if (c.checks.first_unexpected() == nullptr) frame_stage(s, t.danger);
   std::string words = tr("mistake: {1}", raft::mistake_name(*on.begin()));
   if (on.size() > 1) words = tr("{1} mistakes are on", on.size());
   const scene::Style style{.size = 13, .color = t.danger, .weight = 500};
@@ -102,8 +99,8 @@ float draw_mistakes(PanelContext& c, Surface& s, float right, float y) {
   if (c.layout.small || kLeft + s.list().width(words, style) + 46 > s.w() / 2 - kNodeOnTop + 20)
     words = on.size() > 1 ? tr("{1} mistakes", on.size()) : tr("mistake");
   const float w = s.list().width(words, style);
-  // In a small window there is no room beside the verdict; in a large one it may lie over the
-  // node on top.
+  // In a small window the label goes below the verdict. In a large one it moves to the left side if
+  // it would cover the top node.
   float top = c.layout.small ? y + 32 : y;
   const float end = c.layout.small ? s.w() - 12 : right;
   scene::Box box{end - w - 46, top, w + 46, 28};
@@ -196,7 +193,7 @@ void draw_runs(PanelContext& c, Surface& s, float x, float right, float y) {
   const std::string words = tr("{1} nodes run", c.view.nodes.size()) + " ";
   const scene::Style word{.size = 13, .color = t.ink2},
       mono{.size = 13, .color = t.ink, .face = scene::Face::kMono};
-  // Left of the node on top, and of its crown.
+  // The text ends before the top node and its crown.
   const float end = std::min(right - 14, s.w() / 2 - 60);
   const float room = end - x - s.list().width(words, word);
   if (room < 60) return;

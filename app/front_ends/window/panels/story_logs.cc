@@ -8,24 +8,6 @@
 #include "app/pictures/scene/story_columns.h"
 
 namespace ui {
-namespace {
-
-// Shows a folded range of entries in the detailed view.
-void unfold(PanelContext& c, const scene::StoryColumn& column) {
-  c.state.details = true;
-  c.state.logs.show = column.last;
-}
-
-void choose(PanelContext& c, raft::NodeId node) {
-  c.state.selected = {};
-  c.state.selected.kind = scene::Target::Kind::kNode;
-  c.state.selected.node = node;
-  c.state.keyboard_focus = false;
-  c.state.pane_open = true;
-  if (c.layout.has_logs) c.state.page = Page::kInspector;
-}
-
-}  // namespace
 
 void draw_story_logs(PanelContext& c, const scene::Box& box) {
   Pane s(c.gui, "###logs", box, c.gui.theme->panel);
@@ -34,14 +16,13 @@ void draw_story_logs(PanelContext& c, const scene::Box& box) {
   input.small = c.layout.small;
   input.foretells = !c.run.covers().hides(lesson::Coverable::kForecast);
   input.legend = c.state.legend && !c.state.demo.on && s.h() > (input.small ? 190 : 250);
-  if (c.state.selected.kind == scene::Target::Kind::kNode) input.selected = c.state.selected.node;
+  input.selected = c.state.selected_node();
   input.gone = c.gone;
   input.pointed = focused_entries(c);
   input.islands = scene::islands_of(c.view);
   // These notes give away what will happen to entries.
-  const bool foretold = !c.run.covers().hides(lesson::Coverable::kForecast);
   for (const sim::NodeView& node : c.view.nodes) {
-    if (!foretold) break;
+    if (!input.foretells) break;
     if (std::string note = explain::row_note(c.view, node, c.gone); !note.empty())
       input.notes.emplace_back(node.id, std::move(note));
   }
@@ -50,26 +31,23 @@ void draw_story_logs(PanelContext& c, const scene::Box& box) {
   const scene::StoryHit hit =
       touch.hovered ? scene::hit_story_logs(layout, s.mouse()) : scene::StoryHit{};
   if (hit.column != nullptr) input.hovered_index = hit.column->first;
-  c.state.logs.hovered = input.hovered_index;
   scene::build_story_logs(c.view, input, layout, s.t(), s.list());
   s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = s.t().divider, .width = 1});
   if (!hit.node) return;
-  if (hit.column == nullptr) {
-    if (touch.clicked) choose(c, *hit.node);
-    return;
-  }
-  if (hit.column->folded) {
+  if (hit.column != nullptr && hit.column->folded) {
     const std::uint64_t first = hit.column->first, last = hit.column->last;
     s.tip("logs.folded", touch,
           {scene::agree_on(c.view, *hit.column)
                ? tr("Entries {1} to {2}, on which all agree", first, last)
                : tr("Entries {1} to {2}, for which there is no room", first, last),
            tr("Click to see each of them"), ""});
-    if (touch.clicked) unfold(c, *hit.column);
+    if (!touch.clicked) return;
+    c.state.details = true;
+    c.state.logs.show = last;
     return;
   }
-  if (touch.clicked) choose(c, *hit.node);
-  explain_entry(c, s, touch, *hit.node, hit.column->first);
+  if (touch.clicked) choose_in_logs(c, *hit.node);
+  if (hit.column != nullptr) explain_entry(c, s, touch, *hit.node, hit.column->first);
 }
 
 }  // namespace ui

@@ -1,9 +1,7 @@
 // Draws every panel of the window.
-#include "app/front_ends/window/app_layout.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/panels/panels.h"
-#include "app/front_ends/window/state/ui_state.h"
 
 namespace ui {
 

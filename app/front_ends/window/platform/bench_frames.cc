@@ -12,8 +12,8 @@
 #include <memory>
 #include <vector>
 
-#include "app/checking/readers/trace_file.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/window.h"
 #include "app/simulation/scenario/parser.h"
 
@@ -28,9 +28,8 @@ double cpu_nanoseconds() {
   return static_cast<double>(now.tv_sec) * 1e9 + static_cast<double>(now.tv_nsec);
 }
 
-struct Context {
-  Context() : context(ImGui::CreateContext()) {
-    use();
+struct BenchContext : imgui::Context {
+  BenchContext() {
     ImGuiIO& io = ImGui::GetIO();
     io.DisplaySize = {1920, 1080};
     io.DeltaTime = 1.0f / 60;
@@ -38,14 +37,6 @@ struct Context {
     io.BackendFlags |= ImGuiBackendFlags_RendererHasVtxOffset;
     io.MousePos = {-1, -1};
   }
-  ~Context() {
-    use();
-    ImGui::DestroyContext(context);
-  }
-  Context(const Context&) = delete;
-  Context& operator=(const Context&) = delete;
-  void use() const { ImGui::SetCurrentContext(context); }
-  ImGuiContext* context;
 };
 
 // The labels to open in ImGui 1.86's demo: its sections, their tree nodes, and the table nodes.
@@ -151,7 +142,7 @@ class Demo {
   }
 
  private:
-  Context context_;
+  BenchContext context_;
 };
 
 class Ours {
@@ -193,7 +184,7 @@ class Ours {
   }
 
  private:
-  Context context_;
+  BenchContext context_;
   session::Session session_;
   App app_;
   double in_flight_ = 0, frames_ = 0;

@@ -3,7 +3,6 @@
 #include <imgui_impl_opengl3.h>
 
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/platform/complete_frame.h"
 #include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/platform/opengl.h"
 #include "app/front_ends/window/widgets/pictures.h"
@@ -68,7 +67,7 @@ Status GlFrame::draw(Keyboard& keyboard, Pointer& pointer, ImVec2 size, double s
   pointer.give();
   keyboard.feed(app_.state(), ImGui::GetIO().WantTextInput, give);
   app_.frame(seconds);
-  RAFT_TRY(complete_frame(app_, size.x, size.y, [this] { follow_atlas(); }));
+  RAFT_TRY(app_.complete_frame(size.x, size.y, [this] { follow_atlas(); }));
   dump_.write(app_);
   name_textures(*ImGui::GetDrawData());
   render({0, 0}, size);

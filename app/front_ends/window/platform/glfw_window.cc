@@ -12,7 +12,6 @@
 #include "app/front_ends/window/platform/clipboard.h"
 #include "app/front_ends/window/platform/composing.h"
 #include "app/front_ends/window/platform/gl_frame.h"
-#include "app/front_ends/window/platform/glfw_keys.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
 #include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/platform/input.h"
@@ -41,11 +40,6 @@ struct Glfw {
   ~Glfw() {
     if (running) glfwTerminate();
   }
-};
-
-struct Interface {
-  ImGuiContext* context = ImGui::CreateContext();
-  ~Interface() { ImGui::DestroyContext(context); }
 };
 
 struct Listener {
@@ -343,7 +337,7 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   auto started = session::Session::start({});
   if (!started) return fail(started.error().message);
   session::Session session = *std::move(started);
-  const Interface interface;
+  const imgui::Context context;
   App app(session);
   const LoadedSettings kept = load_settings();
   app.look().adopt(kept.settings);

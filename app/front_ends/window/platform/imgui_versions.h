@@ -14,6 +14,24 @@ using ImFontBaked = ImFont;  // before 1.92, a font has only one size
 
 namespace ui::imgui {
 
+// Creates an ImGui context and makes it current. When it ends, the earlier one is current again.
+class Context {
+ public:
+  Context() { use(); }
+  ~Context() {
+    use();
+    ImGui::DestroyContext(context_);
+    ImGui::SetCurrentContext(before_);
+  }
+  Context(const Context&) = delete;
+  Context& operator=(const Context&) = delete;
+  void use() const { ImGui::SetCurrentContext(context_); }
+
+ private:
+  ImGuiContext* before_ = ImGui::GetCurrentContext();
+  ImGuiContext* context_ = ImGui::CreateContext();
+};
+
 // Configures the current context. ImGui then applies all input at the next frame, without spreading
 // it over several frames.
 void configure();

@@ -6,7 +6,7 @@
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
-#include "app/front_ends/window/platform/complete_frame.h"
+#include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/front_ends/window/window.h"
@@ -14,26 +14,11 @@
 namespace ui {
 namespace {
 
-struct ShotContext {
-  ShotContext() : before(ImGui::GetCurrentContext()), context(ImGui::CreateContext()) {
-    ImGui::SetCurrentContext(context);
-  }
-  ~ShotContext() {
-    ImGui::DestroyContext(context);
-    ImGui::SetCurrentContext(before);
-  }
-  ShotContext(const ShotContext&) = delete;
-  ShotContext& operator=(const ShotContext&) = delete;
-  ImGuiContext* before;  // the context to restore, if a window is open
-  ImGuiContext* context;
-};
-
 Status check_options(const ShotOptions& options) {
   if (scene::find_theme(options.theme) == nullptr)
     return Error{Code::kInvalidArgument,
                  "theme '" + options.theme + "' is none of dark, light, projector"};
-  if (options.view != "ring" && options.view != "sequence" && options.view != "both" &&
-      options.view != "history" && options.view != "demo" && options.view != "notes")
+  if (!stage_named(options.view) && options.view != "demo" && options.view != "notes")
     return Error{
         Code::kInvalidArgument,
         "view '" + options.view + "' is none of ring, sequence, both, history, demo, notes"};
@@ -55,7 +40,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
               const std::function<Status(App&)>& open) {
   RAFT_TRY(check_options(options));
   const scene::Theme* theme = scene::find_theme(options.theme);
-  const ShotContext context;
+  const imgui::Context context;
   const words::LanguageScope words(words::language());  // restores the language afterwards
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = {static_cast<float>(options.width), static_cast<float>(options.height)};
@@ -65,44 +50,23 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   app.state().theme = theme;
   app.state().scale = options.scale;
   app.state().language = *words::find_language(options.language);
-  app.state().stage_view = options.view == "sequence"  ? StageView::kSequence
-                           : options.view == "both"    ? StageView::kBoth
-                           : options.view == "history" ? StageView::kHistory
-                                                       : StageView::kRing;
+  app.state().stage_view = stage_named(options.view).value_or(StageView::kRing);
   app.state().demo.on = options.view == "demo";
   // Lay out the notes as if the second window were open.
   app.state().presenter.notes = app.state().presenter.wall = options.view == "notes";
   // Nobody can click in a screenshot, so select the leader, whose inspector shows the most.
-  const bool told = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
-  if (app.view().leader.value != 0 && !told) {
-    app.state().selected.kind = scene::Target::Kind::kNode;
-    app.state().selected.node = app.view().leader;
-  }
+  const bool guided = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
+  if (app.view().leader.value != 0 && !guided)
+    app.state().selected = target_of_node(app.view().leader);
   // Draw several frames, because scrolling areas learn their sizes in the first one.
   for (int i = 0; i < 3; ++i) {
     RAFT_TRY(app.prepare(io.DisplaySize.x, io.DisplaySize.y));
     app.frame(0);
     finish_sliders(app.guide().lesson());
   }
-  RAFT_TRY(complete_frame(app, io.DisplaySize.x, io.DisplaySize.y, [] {}));
+  RAFT_TRY(app.complete_frame(io.DisplaySize.x, io.DisplaySize.y, [] {}));
   return write_png(rasterise(*ImGui::GetDrawData(), *io.Fonts, im_color(theme->canvas)), path);
 }
-
-}  // namespace
-
-Status render_window_png(session::Session& session, const ShotOptions& options,
-                         const std::string& path) {
-  return render(session, options, path, [](App&) { return ok(); });
-}
-
-Status render_trace_png(const std::string& trace, const session::Target& target,
-                        const ShotOptions& options, const std::string& path) {
-  auto beside = session::Session::start({});  // the window always has a session
-  if (!beside) return beside.error();
-  return render(*beside, options, path, [&](App& app) { return app.open_file(trace, target); });
-}
-
-namespace {
 
 // Opens a puzzle and plays the first `moves` moves of its solution.
 Status open_puzzle(App& app, const std::string& path, std::uint64_t moves) {
@@ -122,11 +86,22 @@ Status open_puzzle(App& app, const std::string& path, std::uint64_t moves) {
 
 }  // namespace
 
+Status render_window_png(session::Session& session, const ShotOptions& options,
+                         const std::string& path) {
+  return render(session, options, path, [](App&) { return ok(); });
+}
+
+Status render_trace_png(const std::string& trace, const session::Target& target,
+                        const ShotOptions& options, const std::string& path) {
+  // The window always has a session, even while it shows a trace.
+  RAFT_TRY_ASSIGN(session::Session beside, session::Session::start({}));
+  return render(beside, options, path, [&](App& app) { return app.open_file(trace, target); });
+}
+
 Status render_lesson_png(const std::string& lesson, std::uint64_t step, const ShotOptions& options,
                          const std::string& path) {
-  auto beside = session::Session::start({});
-  if (!beside) return beside.error();
-  return render(*beside, options, path, [&](App& app) -> Status {
+  RAFT_TRY_ASSIGN(session::Session beside, session::Session::start({}));
+  return render(beside, options, path, [&](App& app) -> Status {
     if (Puzzling::takes(lesson)) return open_puzzle(app, lesson, step == 0 ? 0 : step - 1);
     RAFT_TRY(app.guide().open(lesson));
     const std::size_t steps = app.guide().lesson()->walk().lesson().steps.size();

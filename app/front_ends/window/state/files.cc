@@ -13,7 +13,6 @@
 #include "app/front_ends/window/platform/outside.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/pictures/explain/trace_run.h"
 #include "app/simulation/session/journal.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/run_scenario.h"
@@ -186,10 +185,7 @@ void Files::leave(std::function<Status()> next) {
   leaving_ = std::move(next);
   state_.playing = false;
   state_.tour.reset();
-  state_.dialog.open = Dialog::kUnsaved;
-  state_.dialog.fresh = true;
-  state_.dialog.error.clear();
-  state_.stale = true;
+  show_dialog(state_, Dialog::kUnsaved);
 }
 
 void Files::answer_unsaved(bool save_first) {

@@ -61,6 +61,7 @@ class Files {
   // whether to save them. Errors appear in the dialog or below the stage.
   void leave(std::function<Status()> next);
   void answer_unsaved(bool save_first);
+  // Cancels leave(): the current run stays.
   void stay() { leaving_ = nullptr; }
   // Saves, and closes the dialog on success.
   void save_from_dialog(const std::string& path);

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <optional>
 
+#include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
 
 namespace ui {
@@ -22,8 +23,6 @@ std::string head_of(const fs::path& path) {
   const auto text = files::plain_text(std::move(head));
   return text ? *text : "";
 }
-
-bool begins_like_a_lesson(const fs::path& path) { return head_of(path).starts_with("---"); }
 
 // An interaction file has a line of dashes after its first command, close to the start.
 bool drives_cores(const fs::path& path) {
@@ -42,16 +41,9 @@ std::optional<FileKind> kind_of(const fs::directory_entry& entry, const std::str
   if (ending == ".txt" && drives_cores(entry.path())) return FileKind::kInteraction;
   if (ending == ".playlist") return FileKind::kPlaylist;
   if (ending == ".raftlesson") return FileKind::kLesson;
-  if (ending == ".md" && begins_like_a_lesson(entry.path())) return FileKind::kLesson;
+  if (ending == ".md" && head_of(entry.path()).starts_with("---")) return FileKind::kLesson;
   if (!ending.empty() && ending == also_ending) return FileKind::kOther;
   return std::nullopt;
-}
-
-bool begins_with(const std::string& name, const std::string& head) {
-  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c; };
-  return name.size() >= head.size() &&
-         std::equal(head.begin(), head.end(), name.begin(),
-                    [&](char a, char b) { return lower(a) == lower(b); });
 }
 
 }  // namespace
@@ -97,9 +89,11 @@ std::vector<FolderEntry> that_go_on(const std::vector<FolderEntry>& all, const s
   const bool whole = std::any_of(all.begin(), all.end(),
                                  [&](const FolderEntry& entry) { return entry.name == rest; });
   if (whole) return all;
+  const std::string head = characters::in_small_letters(rest);
   std::vector<FolderEntry> out;
-  std::copy_if(all.begin(), all.end(), std::back_inserter(out),
-               [&](const FolderEntry& entry) { return begins_with(entry.name, rest); });
+  std::copy_if(all.begin(), all.end(), std::back_inserter(out), [&](const FolderEntry& entry) {
+    return characters::in_small_letters(entry.name).starts_with(head);
+  });
   return out;
 }
 

@@ -13,7 +13,6 @@ namespace ui {
 namespace {
 
 using words::tr;
-using words::tr_later;
 
 // Returns a function that is true until this frame's time budget is used up.
 std::function<bool()> frame_share() {
@@ -28,14 +27,12 @@ std::function<bool()> frame_share() {
 Playback::Playback(session::Session& session, UiState& state)
     : session_(session), state_(state), own_run_(session) {}
 
-Run& Playback::run() { return trace_ ? static_cast<Run&>(*trace_) : own_run_; }
-
 void Playback::begin() {
   trace_.reset();
   compare_.reset();
   readings_ = {};
   stand();
-  owed_ = 0;
+  backlog_ = 0;
 }
 
 void Playback::stand() {
@@ -43,10 +40,16 @@ void Playback::stand() {
   pace_.reset();
 }
 
+void Playback::halt() {
+  stand();
+  state_.playing = false;
+  state_.notice.clear();
+}
+
 void Playback::begin(explain::TraceRun trace) {
   session_.cancel_seek();
   begin();
-  trace_ = std::make_unique<TracedRun>(std::move(trace));
+  trace_ = traced_run(std::move(trace));
 }
 
 void Playback::walk(double seconds) {
@@ -118,27 +121,27 @@ void Playback::pass(double seconds) {
   if (pace_) return move_on(seconds);
   if (walk_ && !session_.seeking()) return walk(seconds);
   if (!state_.playing) {
-    owed_ = 0;
+    backlog_ = 0;
     state_.slowed = false;
     return;
   }
-  owed_ += std::min(seconds, 0.25) * kTicksPerSecond * 1000 *
-           kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
-  const auto due = static_cast<std::uint64_t>(owed_);
+  backlog_ += std::min(seconds, 0.25) * kTicksPerSecond * 1000 *
+              kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
+  const auto due = static_cast<std::uint64_t>(backlog_);
   if (due == 0) return;
-  owed_ -= static_cast<double>(due);
+  backlog_ -= static_cast<double>(due);
   readings_.changes.unmark();
   const Run::Passed passed = run().pass(due);
   state_.slowed = passed.slowed;
   if (!passed.stopped) return;
   state_.playing = false;
-  owed_ = 0;
+  backlog_ = 0;
   if (!passed.why.empty()) state_.notice = passed.why;
-  tell_end();
+  ask_for_program();
 }
 
 // At the end of a recording, only the user's program could continue. Asks the user to start it.
-void Playback::tell_end() {
+void Playback::ask_for_program() {
   if (ends_here(run().session())) state_.core.asked = true;
 }
 
@@ -201,25 +204,21 @@ void Playback::tell_demo() {
 }
 
 void Playback::one_event() {
-  stand();
-  state_.playing = false;
-  state_.notice.clear();
+  halt();
   readings_.changes.remember(run().view());
   if (const Status done = run().step(); !done) {
     state_.notice = done.error().message;
-    return tell_end();
+    return ask_for_program();
   }
   readings_.changes.note(run().view());
 }
 
 void Playback::one_tick() {
-  stand();
-  state_.playing = false;
-  state_.notice.clear();
+  halt();
   readings_.changes.remember(run().view());
   run().tick();
   readings_.changes.note(run().view());
-  tell_end();
+  ask_for_program();
 }
 
 void Playback::event_back() {
@@ -236,13 +235,8 @@ void Playback::tick_back() {
 }
 
 void Playback::go_to(const session::Target& target) {
-  stand();
-  state_.playing = false;
-  state_.notice.clear();
-  if (const Status begun = run().go_to(target); !begun) {
-    state_.notice = begun.error().message;
-    return;
-  }
+  halt();
+  if (const Status begun = run().go_to(target); !begun) return show_error(state_, begun);
   state_.stale = true;
   go_on_seeking();
 }
@@ -305,7 +299,7 @@ void Playback::arrive() {
   readings_.gone = {};
   readings_.printed = {};
   readings_.drift = {};
-  owed_ = 0;
+  backlog_ = 0;
   state_.sequence.lit.clear();
   state_.sequence.shown = 0;
   state_.told = {};
@@ -330,8 +324,7 @@ Status Playback::stop_when(const std::string& predicate) {
 }
 
 void Playback::undo() {
-  stand();
-  state_.playing = false;
+  halt();
   const auto commands = session_.commands();
   const std::string last = commands.empty() ? "" : commands.back().line;
   const Status done = session_.undo();
@@ -341,21 +334,15 @@ void Playback::undo() {
 }
 
 void Playback::redo() {
-  stand();
-  state_.playing = false;
-  const Status done = session_.redo();
-  state_.notice = done ? "" : done.error().message;
+  halt();
+  show_error(state_, session_.redo());
   arrive();
 }
 
 void Playback::open_branch(std::size_t number) {
-  stand();
-  state_.playing = false;
-  state_.notice.clear();
-  if (const Status begun = session_.begin_open_branch(number); !begun) {
-    state_.notice = begun.error().message;
-    return;
-  }
+  halt();
+  if (const Status begun = session_.begin_open_branch(number); !begun)
+    return show_error(state_, begun);
   go_on_seeking();
 }
 
@@ -364,9 +351,7 @@ void Playback::open_next_branch() {
 }
 
 void Playback::compare_with(std::size_t number) {
-  stand();
-  state_.playing = false;
-  state_.notice.clear();
+  halt();
   auto begun = explain::Comparison::begin(session_, number);
   if (!begun) {
     compare_.reset();

@@ -39,7 +39,7 @@ class Playback {
   // The arguments must outlive this object.
   Playback(session::Session& session, UiState& state);
 
-  Run& run();
+  Run& run() { return trace_ ? *trace_ : own_run_; }
   // Returns the session's run, even while a trace is shown.
   SessionRun& own_run() { return own_run_; }
   Readings& readings() { return readings_; }
@@ -80,7 +80,7 @@ class Playback {
   // Ends the movement before the user acts. If recorded commands lie ahead, jumps to the end of the
   // movement so that the action comes after them.
   void make_way();
-  // Cancels any movement at the current position.
+  // Cancels any movement, and stays at the current position.
   void stand();
   bool cancel_seek();
   // Drops the data cached from earlier frames. Call it after a jump in time.
@@ -102,7 +102,9 @@ class Playback {
   void go_to_first_difference();
 
  private:
-  void tell_end();
+  // Stops time and clears the notice, before a step or a jump.
+  void halt();
+  void ask_for_program();
   void go_on_seeking();
   void walk(double seconds);
   void move_on(double seconds);
@@ -112,8 +114,9 @@ class Playback {
   session::Session& session_;
   UiState& state_;
   SessionRun own_run_;
-  std::unique_ptr<TracedRun> trace_;
+  std::unique_ptr<Run> trace_;
   Readings readings_;
+  // The last ticks before a landmark, which walk_to_next() plays.
   struct Walk {
     sim::Position to;
     double speed = 0;  // thousandths of a tick per second
@@ -121,8 +124,8 @@ class Playback {
   std::optional<Walk> walk_;
   std::optional<explain::Pace> pace_;  // the movement in progress, if any
   double moved_ = 0;                   // seconds since it started; negative before its start
-  bool by_itself_ = false;
-  double owed_ = 0;  // thousandths of a tick still to simulate
+  bool by_itself_ = false;             // the movement starts without Space
+  double backlog_ = 0;                 // thousandths of a tick still to simulate
   std::unique_ptr<explain::Comparison> compare_;
   bool compare_there_ = false;  // the comparison has caught up
 };

@@ -68,7 +68,7 @@ class SessionRun final : public Run {
   const std::vector<session::Milestone>& milestones() const override;
   words::Narration words(const sim::Fact& fact) const override;
   const explain::Forecast& forecast(const sim::MessageView& message) const override;
-  const RunWords& speech() const override;
+  RunWords speech() const override;
   std::string why_not(Needs) const override { return ""; }
   std::string why_untold(Part) const override { return ""; }
   session::Session* session() const override { return &session_; }
@@ -108,35 +108,7 @@ class SessionRun final : public Run {
   mutable std::uint64_t telling_ = 0;
 };
 
-// A run read from a trace file. The user can look at it but cannot act on it.
-class TracedRun final : public Run {
- public:
-  explicit TracedRun(explain::TraceRun trace);
-  ~TracedRun() override;
-
-  const std::deque<sim::Fact>& facts() const override;
-  const std::vector<session::Milestone>& milestones() const override;
-  words::Narration words(const sim::Fact& fact) const override;
-  const explain::Forecast& forecast(const sim::MessageView& message) const override;
-  const RunWords& speech() const override;
-  std::string why_not(Needs needs) const override;
-  std::string why_untold(Part part) const override;
-  std::string file() const override;
-  std::optional<Lines> lines() const override;
-  std::optional<std::uint64_t> line_of(const check::Violation& violation) const override;
-  const sim::ClusterView& view() override;
-  explain::ChecksView checks(const std::optional<explain::HistoryCheck>& asked) const override;
-  Futures futures() override;
-  Status act(const sim::Command& command) override;
-  Status execute(const scenario::Statement& statement) override;
-  Status step() override;
-  void tick() override;
-  Passed pass(std::uint64_t millis) override;
-  Status go_to(const session::Target& target) override;
-  std::optional<session::Target> landmark(session::Landmark kind, bool ahead) override;
-
- private:
-  std::unique_ptr<explain::TraceRun> trace_;
-};
+// Returns a run that shows the trace. The user can look at it but cannot act on it.
+std::unique_ptr<Run> traced_run(explain::TraceRun trace);
 
 }  // namespace ui

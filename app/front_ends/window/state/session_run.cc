@@ -37,12 +37,6 @@ scene::Told ShownRun::told(const sim::Position& now) const {
   return *network;
 }
 
-std::optional<std::uint64_t> ShownRun::line_of(const check::Violation&) const {
-  return std::nullopt;
-}
-
-bool ShownRun::hides(std::uint64_t) const { return false; }
-
 SessionRun::SessionRun(session::Session& session) : session_(session) {}
 SessionRun::~SessionRun() = default;
 
@@ -102,11 +96,9 @@ const explain::Forecast& SessionRun::forecast(const sim::MessageView& message) c
   return forecasts_.of(session_.cluster(), message);
 }
 
-const RunWords& SessionRun::speech() const {
-  static constexpr RunWords kWords{tr_later("event {1}"),
-                                   tr_later("{1} properties hold since event 1."),
-                                   tr_later("{1} is broken; the run goes on")};
-  return kWords;
+RunWords SessionRun::speech() const {
+  return {tr_later("event {1}"), tr_later("{1} properties hold since event 1."),
+          tr_later("{1} is broken; the run goes on")};
 }
 
 // Also continues the linearizability check, within a time budget per frame.

@@ -30,55 +30,39 @@ bool read_number(std::string_view text, int low, int high, int& out) {
   return true;
 }
 
-bool read_switch(std::string_view text, bool& out) {
-  const std::string word = characters::as_meant(text);
+bool read_switch(std::string_view word, bool& out) {
   if (word != "on" && word != "off") return false;
   out = word == "on";
   return true;
 }
 
-// Returns false if the value is invalid for the key. Sets `known` to false if there is no such key.
+bool read_text(std::string_view text, std::string& out) {
+  out = text;
+  return true;
+}
+
+// Returns false if the value is invalid for the key.
 bool read_value(std::string_view section, std::string_view key, std::string_view value,
-                Settings& out, bool& known) {
+                Settings& out) {
   const auto is = [&](std::string_view in, std::string_view name) {
     return section == in && key == name;
   };
-  known = true;
-  if (is("looks", "theme")) {
-    const std::string theme = characters::as_meant(value);
-    if (scene::find_theme(theme) == nullptr) return false;
-    out.theme = theme;
-    return true;
-  }
-  if (is("looks", "language")) {
-    const std::string language = characters::as_meant(value);
-    if (!words::find_language(language)) return false;
-    out.language = language;
-    return true;
-  }
+  const std::string word = characters::as_meant(value);
+  if (is("looks", "theme")) return scene::find_theme(word) != nullptr && read_text(word, out.theme);
+  if (is("looks", "language")) return words::find_language(word) && read_text(word, out.language);
   if (is("looks", "scale")) return read_number(value, 75, 300, out.scale);
-  if (is("looks", "reduced-motion")) return read_switch(value, out.reduced_motion);
-  if (is("looks", "details")) return read_switch(value, out.details);
-  if (is("looks", "legend")) return read_switch(value, out.legend);
+  if (is("looks", "reduced-motion")) return read_switch(word, out.reduced_motion);
+  if (is("looks", "details")) return read_switch(word, out.details);
+  if (is("looks", "legend")) return read_switch(word, out.legend);
   if (is("window", "width")) return read_number(value, 320, 16384, out.width);
   if (is("window", "height")) return read_number(value, 240, 16384, out.height);
-  if (is("window", "welcomed")) return read_switch(value, out.welcomed);
+  if (is("window", "welcomed")) return read_switch(word, out.welcomed);
   if (is("panes", "right")) return read_number(value, 280, 1200, out.pane_width);
   if (is("panes", "logs")) return read_number(value, 120, 1200, out.logs_height);
-  if (is("files", "folder")) {
-    out.folder = value;
-    return true;
-  }
-  if (is("links", "page")) {
-    out.page = value;
-    return true;
-  }
-  if (is("core", "command")) {
-    out.core = value;
-    return true;
-  }
-  known = false;
-  return false;
+  if (is("files", "folder")) return read_text(value, out.folder);
+  if (is("links", "page")) return read_text(value, out.page);
+  if (is("core", "command")) return read_text(value, out.core);
+  return true;  // an unknown key may come from a newer version
 }
 
 // A folder name may contain any bytes. Text after a line break would be read back as settings.
@@ -141,10 +125,7 @@ Settings parse_settings(std::string_view text, const Settings& before,
     std::string_view value = characters::shown_part(line.substr(equals + 1));
     // Keep the quotes in a command, because they group its arguments.
     if (section != "core") value = characters::unquoted(value);
-    bool known = false;
-    if (read_value(section, key, value, settings, known)) continue;
-    // Ignore unknown keys, which may come from a newer version.
-    if (!known) continue;
+    if (read_value(section, key, value, settings)) continue;
     remark(characters::explained(key + " cannot be '" +
                                  std::string(characters::beginning(value, 40)) +
                                  "'; it stays as it was"));

@@ -53,7 +53,7 @@ class ShownRun {
   virtual const explain::Forecast& forecast(const sim::MessageView& message) const = 0;
   // Returns the sentence shown below the stage.
   scene::Told told(const sim::Position& now) const;
-  virtual const RunWords& speech() const = 0;
+  virtual RunWords speech() const = 0;
   // Returns the parts that a lesson hides until its question is answered. View, checks and words
   // already omit them. Panels need this only for data from other sources.
   virtual lesson::Covers covers() const { return {}; }
@@ -76,11 +76,11 @@ class ShownRun {
   };
   virtual std::optional<Lines> lines() const { return std::nullopt; }
   // Returns the trace line that shows the violation, if there is one.
-  virtual std::optional<std::uint64_t> line_of(const check::Violation& violation) const;
+  virtual std::optional<std::uint64_t> line_of(const check::Violation&) const { return {}; }
 
  protected:
   // Returns true if a lesson hides this event until its end.
-  virtual bool hides(std::uint64_t event) const;
+  virtual bool hides(std::uint64_t /*event*/) const { return false; }
 };
 
 }  // namespace ui

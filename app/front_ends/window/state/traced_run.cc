@@ -1,3 +1,4 @@
+// Shows a trace file as a run.
 #include <algorithm>
 
 #include "app/front_ends/window/actions/actions.h"
@@ -6,116 +7,103 @@
 #include "app/support/words/tr.h"
 
 namespace ui {
+namespace {
 
 using words::tr;
 using words::tr_later;
 
-TracedRun::TracedRun(explain::TraceRun trace)
-    : trace_(std::make_unique<explain::TraceRun>(std::move(trace))) {}
-TracedRun::~TracedRun() = default;
+class TracedRun final : public Run {
+ public:
+  explicit TracedRun(explain::TraceRun trace) : trace_(std::move(trace)) {}
 
-const std::deque<sim::Fact>& TracedRun::facts() const { return trace_->facts(); }
+  const sim::ClusterView& view() override { return trace_.view(); }
+  const std::deque<sim::Fact>& facts() const override { return trace_.facts(); }
+  const std::vector<session::Milestone>& milestones() const override { return trace_.milestones(); }
+  words::Narration words(const sim::Fact& fact) const override { return trace_.words(fact); }
+  std::string file() const override { return trace_.name(); }
+  std::optional<Lines> lines() const override { return Lines{trace_.position(), trace_.lines()}; }
+  Futures futures() override { return {trace_.view().position.at, std::nullopt, "", {}}; }
 
-const std::vector<session::Milestone>& TracedRun::milestones() const {
-  return trace_->milestones();
-}
-
-words::Narration TracedRun::words(const sim::Fact& fact) const { return trace_->words(fact); }
-
-const explain::Forecast& TracedRun::forecast(const sim::MessageView& message) const {
-  return trace_->forecast(message);
-}
-
-const RunWords& TracedRun::speech() const {
-  static constexpr RunWords kWords{tr_later("line {1}"),
-                                   tr_later("{1} properties hold in the whole trace."),
-                                   tr_later("{1} is broken")};
-  return kWords;
-}
-
-std::string TracedRun::why_not(Needs needs) const {
-  switch (needs) {
-    case Needs::kActing:
-      return tr("A trace is read-only");
-    case Needs::kSaving:
-      return tr("A trace is already a file");
-    case Needs::kNothing:
-      break;
+  const explain::Forecast& forecast(const sim::MessageView& message) const override {
+    return trace_.forecast(message);
   }
-  return "";
-}
 
-std::string TracedRun::why_untold(Part part) const {
-  switch (part) {
-    case Part::kRequests:
-      return tr("Requests of clients are not in a trace.");
-    case Part::kDisks:
-      return tr("The disks are not in a trace.");
-    case Part::kStores:
-      return tr("The state machines are not in a trace; what was applied is in the events.");
+  explain::ChecksView checks(const std::optional<explain::HistoryCheck>&) const override {
+    return explain::checks_of(trace_.report());
   }
-  return "";
-}
 
-std::string TracedRun::file() const { return trace_->name(); }
-
-std::optional<ShownRun::Lines> TracedRun::lines() const {
-  return Lines{trace_->position(), trace_->lines()};
-}
-
-std::optional<std::uint64_t> TracedRun::line_of(const check::Violation& violation) const {
-  if (violation.later.id == 0) return std::nullopt;
-  return violation.later.id;
-}
-
-const sim::ClusterView& TracedRun::view() { return trace_->view(); }
-
-explain::ChecksView TracedRun::checks(const std::optional<explain::HistoryCheck>&) const {
-  return explain::checks_of(trace_->report());
-}
-
-Run::Futures TracedRun::futures() { return {trace_->view().position.at, std::nullopt, "", {}}; }
-
-Status TracedRun::act(const sim::Command&) {
-  return Error{Code::kInvalidArgument, why_not(Needs::kActing)};
-}
-
-Status TracedRun::execute(const scenario::Statement&) {
-  return Error{Code::kInvalidArgument, why_not(Needs::kActing)};
-}
-
-Status TracedRun::step() {
-  if (trace_->at_end()) return Error{Code::kUnavailable, tr("the trace ends here")};
-  trace_->seek(trace_->position() + 1);
-  return ok();
-}
-
-void TracedRun::tick() { trace_->run_until({trace_->now().millis + 1000}); }
-
-Run::Passed TracedRun::pass(std::uint64_t millis) {
-  trace_->run_until({trace_->now().millis + millis});
-  return {trace_->at_end(), false, ""};
-}
-
-Status TracedRun::go_to(const session::Target& target) { return trace_->go_to(target); }
-
-// A trace knows its milestones only up to its current position, so seek to the end to search them
-// all. The target is just after the milestone.
-std::optional<session::Target> TracedRun::landmark(session::Landmark kind, bool ahead) {
-  if (kind != session::Landmark::kElection && kind != session::Landmark::kMoment)
-    return std::nullopt;
-  const std::size_t line = trace_->position();
-  const sim::Instant here = trace_->now();
-  trace_->seek(trace_->lines());
-  std::optional<session::Target> found;
-  for (const session::Milestone& milestone : trace_->milestones()) {
-    if (milestone.kind != session::MilestoneKind::kElection) continue;
-    const sim::Instant behind = std::min(trace_->end(), {milestone.at.at.millis + 1});
-    if (ahead ? behind > here && !found : behind < here) found = session::AtTick{behind};
+  std::optional<std::uint64_t> line_of(const check::Violation& violation) const override {
+    if (violation.later.id == 0) return std::nullopt;
+    return violation.later.id;
   }
-  trace_->seek(line);
-  trace_->run_until(here);  // the time may be between two lines
-  return found;
+
+  RunWords speech() const override {
+    return {tr_later("line {1}"), tr_later("{1} properties hold in the whole trace."),
+            tr_later("{1} is broken")};
+  }
+
+  std::string why_not(Needs needs) const override {
+    if (needs == Needs::kActing) return tr("A trace is read-only");
+    return needs == Needs::kSaving ? tr("A trace is already a file") : "";
+  }
+
+  std::string why_untold(Part part) const override {
+    switch (part) {
+      case Part::kRequests:
+        return tr("Requests of clients are not in a trace.");
+      case Part::kDisks:
+        return tr("The disks are not in a trace.");
+      case Part::kStores:
+        return tr("The state machines are not in a trace; what was applied is in the events.");
+    }
+    return "";
+  }
+
+  Status act(const sim::Command&) override { return refusal(); }
+  Status execute(const scenario::Statement&) override { return refusal(); }
+  Status go_to(const session::Target& target) override { return trace_.go_to(target); }
+  void tick() override { pass(sim::ticks(1).millis); }
+
+  Status step() override {
+    if (trace_.at_end()) return Error{Code::kUnavailable, tr("the trace ends here")};
+    trace_.seek(trace_.position() + 1);
+    return ok();
+  }
+
+  Passed pass(std::uint64_t millis) override {
+    trace_.run_until({trace_.now().millis + millis});
+    return {trace_.at_end(), false, ""};
+  }
+
+  // A trace knows its milestones only up to its current position, so seek to the end to search them
+  // all. The target is just after the milestone.
+  std::optional<session::Target> landmark(session::Landmark kind, bool ahead) override {
+    if (kind != session::Landmark::kElection && kind != session::Landmark::kMoment)
+      return std::nullopt;
+    const std::size_t line = trace_.position();
+    const sim::Instant here = trace_.now();
+    trace_.seek(trace_.lines());
+    std::optional<session::Target> found;
+    for (const session::Milestone& milestone : trace_.milestones()) {
+      if (milestone.kind != session::MilestoneKind::kElection) continue;
+      const sim::Instant after = std::min(trace_.end(), {milestone.at.at.millis + 1});
+      if (ahead ? after > here && !found : after < here) found = session::AtTick{after};
+    }
+    trace_.seek(line);
+    trace_.run_until(here);  // the time may be between two lines
+    return found;
+  }
+
+ private:
+  Error refusal() const { return {Code::kInvalidArgument, why_not(Needs::kActing)}; }
+
+  explain::TraceRun trace_;
+};
+
+}  // namespace
+
+std::unique_ptr<Run> traced_run(explain::TraceRun trace) {
+  return std::make_unique<TracedRun>(std::move(trace));
 }
 
 }  // namespace ui

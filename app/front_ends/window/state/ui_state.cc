@@ -1,7 +1,6 @@
 #include "app/front_ends/window/state/ui_state.h"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 namespace ui {
@@ -17,21 +16,47 @@ std::optional<Page> page_named(std::string_view name) {
   return std::nullopt;
 }
 
+scene::Target target_of_node(raft::NodeId node) {
+  scene::Target target;
+  target.kind = scene::Target::Kind::kNode;
+  target.node = node;
+  return target;
+}
+
+void open_menu_on(UiState& state, const scene::Target& target) {
+  state.selected = state.menu_target = target;
+  state.menu_at = ImGui::GetIO().MousePos;
+  state.context_asked = true;
+}
+
+void show_dialog(UiState& state, Dialog dialog) {
+  state.dialog.open = dialog;
+  state.dialog.fresh = true;
+  state.dialog.error.clear();
+  state.stale = true;
+}
+
+void show_error(UiState& state, const Status& done) {
+  if (!done) state.notice = done.error().message;
+}
+
+std::optional<StageView> stage_named(std::string_view name) {
+  if (name == "ring") return StageView::kRing;
+  if (name == "sequence") return StageView::kSequence;
+  if (name == "both") return StageView::kBoth;
+  if (name == "history") return StageView::kHistory;
+  return std::nullopt;
+}
+
 Status show_panels(UiState& state, std::string_view list) {
-  constexpr std::pair<std::string_view, StageView> kStages[] = {{"ring", StageView::kRing},
-                                                                {"sequence", StageView::kSequence},
-                                                                {"both", StageView::kBoth},
-                                                                {"history", StageView::kHistory}};
   UiState shown = state;
   shown.pane_open = shown.logs_open = shown.faults_open = false;
   while (!list.empty()) {
     const std::size_t end = std::min(list.find(','), list.size());
     const std::string_view name = list.substr(0, end);
     list.remove_prefix(std::min(end + 1, list.size()));
-    const auto* stage = std::find_if(std::begin(kStages), std::end(kStages),
-                                     [&](const auto& row) { return row.first == name; });
-    if (stage != std::end(kStages)) {
-      shown.stage_view = stage->second;
+    if (const auto stage = stage_named(name)) {
+      shown.stage_view = *stage;
     } else if (name == "logs") {
       shown.logs_open = shown.logs.wanted = true;
     } else if (name == "faults") {

@@ -1,4 +1,4 @@
-// What the window itself remembers: choices, open panes, typed text. Nothing of the cluster.
+// The window's own state: the selection, open panes and typed text. The cluster is in the session.
 #pragma once
 
 #include <imgui.h>
@@ -7,17 +7,16 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "app/front_ends/window/actions/actions.h"
 #include "app/front_ends/window/panels/pages/pages.h"
-#include "app/front_ends/window/state/core_state.h"
-#include "app/front_ends/window/state/export_state.h"
 #include "app/front_ends/window/state/folder.h"
-#include "app/front_ends/window/state/search_state.h"
 #include "app/pictures/explain/checks.h"
 #include "app/pictures/explain/event_filter.h"
+#include "app/pictures/export/format.h"
 #include "app/pictures/scene/target.h"
 #include "app/pictures/scene/theme.h"
 #include "app/support/words/tr.h"
@@ -89,7 +88,6 @@ struct LogsState {
   double first = 1;                   // leftmost index while not following
   std::optional<std::uint64_t> show;  // scroll to this index in the next frame
   bool wanted = false;                // if the logs are a page of the pane, show it
-  std::optional<std::uint64_t> hovered;
   bool dragging_bar = false;
 };
 
@@ -101,7 +99,7 @@ struct SequenceState {
   bool follow = true;  // the present stays in sight
   bool fold = true;    // quiet spans are folded
   bool dragged = false;
-  std::uint64_t shown = 0;         // the chosen fact, once it was brought into sight
+  std::uint64_t shown = 0;         // the selected fact, once the view has scrolled to it
   std::vector<std::uint64_t> lit;  // that fact and its causes, ascending
 };
 
@@ -115,6 +113,40 @@ struct HistoryState {
   bool dragged = false;
   std::string key;
   std::uint64_t selected = 0, hovered = 0;  // ids of requests
+};
+
+struct ExportState {
+  exporter::Format format = exporter::Format::kHtml;
+  exporter::View view = exporter::View::kRing;
+  std::string from, to;  // positions as on the command line; empty: start and end of the run
+  std::string path;
+  std::string overwrite;  // an existing file that the user was warned about
+  bool running = false;
+  std::uint64_t permille = 0;
+  std::string written;  // path of the finished export; empty until then
+};
+
+struct SearchState {
+  bool from_here = false;  // start at the shown moment instead of with a new cluster
+  std::string terms = "2", entries = "2", crashes = "1";
+  std::string goal;  // a predicate; empty: look for any violation
+  bool running = false;
+  std::uint64_t states = 0, depth = 0;
+  std::string told;  // the message of the last search that found nothing
+};
+
+// The state for nodes that run the user's own program.
+struct CoreState {
+  // The text in the dialog's field, initially the last started command. It never runs unless the
+  // user starts it.
+  std::string command;
+  std::string started;               // last started command; saved in the settings
+  bool go_on = true;                 // dialog option: continue the current run
+  bool asked = false;                // the last request needs the program, which is not running
+  bool closed = false;               // the user closed the note about the first difference
+  std::string find;                  // search text for the program's output
+  std::uint64_t shown = 0;           // the event at which the list was last shown
+  std::set<std::uint64_t> unfolded;  // events whose lines are all shown
 };
 
 // What the Save dialog is about to write.
@@ -170,7 +202,7 @@ struct UiState {
   bool logs_open = true;  // show the logs below the stage
   bool welcome_open = false;
   bool lessons_open = false;  // the list of lessons replaces the lesson
-  bool puzzles_open = false;  // the list of puzzles does
+  bool puzzles_open = false;  // the list of puzzles replaces the lesson
   bool heartbeat_replies = false;
   struct Demo {
     bool on = false;
@@ -180,15 +212,15 @@ struct UiState {
     double console = 0;             // seconds until the console hides again
   };
   Demo demo;
-  // A lecturer has notes here, and the class a window of its own.
+  // The lecturer sees notes in this window, and the class sees a second window.
   struct Presenter {
     bool notes = false;
     bool wall = false;    // the second window is requested or open
-    bool frozen = false;  // it keeps its picture
-    bool black = false;   // it shows nothing
+    bool frozen = false;  // the second window keeps its picture
+    bool black = false;   // the second window shows nothing
     ImVec2 size{0, 0};    // its size in pixels; 0: it is not open
-    std::string hands;    // counted hands, as typed
-    bool bars = false;    // the class sees the hands as bars
+    std::string hands;    // how many raised their hands for each answer, as typed
+    bool bars = false;    // the class sees those counts as bars
   };
   Presenter presenter;
   bool inbox = false;              // while time is stopped, messages wait beside their receivers
@@ -214,7 +246,6 @@ struct UiState {
   bool inspector_folded = false;    // in a wide window, show only its title
   std::optional<explain::HistoryCheck> history_check;
   explain::EventFilter event_filter;
-  bool events_follow = true;
   std::string folder;            // where a file was last opened or written; empty: the current one
   bool desktop_chooses = false;  // the desktop has its own file dialog
   std::string file;              // where the run was saved or opened from; empty: nowhere
@@ -223,7 +254,24 @@ struct UiState {
   bool quit = false;
   bool stale = true;    // something has changed that needs another frame
   bool tabbed = false;  // the last frame had the narrow layout
+
+  // Returns kNoNode unless a node is selected.
+  raft::NodeId selected_node() const {
+    return selected.kind == scene::Target::Kind::kNode ? selected.node : raft::kNoNode;
+  }
 };
+
+scene::Target target_of_node(raft::NodeId node);
+// Selects the target, and opens its context menu at the mouse.
+void open_menu_on(UiState& state, const scene::Target& target);
+
+// Opens the dialog without an old error.
+void show_dialog(UiState& state, Dialog dialog);
+// Shows the error, if there is one, in the console's line.
+void show_error(UiState& state, const Status& done);
+
+// Finds "ring", "sequence", "both" or "history".
+std::optional<StageView> stage_named(std::string_view name);
 // Shows only the panels in the comma-separated `list`: ring, sequence, both or history for the
 // stage, logs, faults, and a page of the right pane. The error names an unknown panel.
 Status show_panels(UiState& state, std::string_view list);

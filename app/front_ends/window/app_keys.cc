@@ -1,5 +1,5 @@
-#include "app/front_ends/window/actions/keys.h"
-
+// Handles the keyboard in each frame: shortcuts from the action table, other special keys, and
+// moving the focus with Tab.
 #include <algorithm>
 
 #include "app/front_ends/window/app.h"
@@ -38,9 +38,7 @@ void choose_by_digit(App& app) {
     if (!key_pressed(digit, false)) continue;
     const raft::NodeId node{static_cast<std::uint64_t>(digit - key::k0)};
     if (app.view().node(node) == nullptr) continue;
-    state.selected = {};
-    state.selected.kind = scene::Target::Kind::kNode;
-    state.selected.node = node;
+    state.selected = target_of_node(node);
     state.keyboard_focus = true;
     if (app.puzzling().puzzle() != nullptr) continue;  // the pane would hide the puzzle
     state.pane_open = true;
@@ -51,21 +49,20 @@ void choose_by_digit(App& app) {
 }  // namespace
 
 // Tab moves the focus, and Enter presses the focused widget. In the console, Tab completes instead.
-void handle_focus(App& app, Gui& gui) {
-  UiState& state = app.state();
+void App::handle_focus() {
   const ImGuiIO& io = ImGui::GetIO();
-  gui.press = gui.focus_moved = false;
-  if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) gui.focus.clear();
+  gui_.press = gui_.focus_moved = false;
+  if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) gui_.focus.clear();
   const bool typing = io.WantTextInput;
   const bool enter = key_pressed(key::kEnter, false);
-  if (enter && !typing && !gui.focus.empty()) {
-    gui.press = true;
-    state.stale = true;
+  if (enter && !typing && !gui_.focus.empty()) {
+    gui_.press = true;
+    state_.stale = true;
   }
-  const auto& order = gui.order_before;
-  const bool completes = state.console.active && !state.console.text.empty();
+  const auto& order = gui_.order_before;
+  const bool completes = state_.console.active && !state_.console.text.empty();
   if (!key_pressed(key::kTab) || completes || order.empty()) return;
-  const auto found = std::find(order.begin(), order.end(), gui.focus);
+  const auto found = std::find(order.begin(), order.end(), gui_.focus);
   const std::size_t count = order.size();
   std::size_t place = static_cast<std::size_t>(found - order.begin());
   if (found == order.end()) {
@@ -74,20 +71,19 @@ void handle_focus(App& app, Gui& gui) {
     place = (place + (io.KeyShift ? count - 1 : 1)) % count;
   }
   if (typing) ImGui::SetWindowFocus(nullptr);  // leave the text field
-  gui.focus = order[place];
-  gui.focus_moved = true;
-  state.stale = true;
+  gui_.focus = order[place];
+  gui_.focus_moved = true;
+  state_.stale = true;
 }
 
-void handle_keys(App& app, Gui& gui) {
-  UiState& state = app.state();
+void App::handle_keys() {
   const ImGuiIO& io = ImGui::GetIO();
   const bool typing = io.WantTextInput;
-  if (state.tour) return tour_keys(state, gui);
+  if (state_.tour) return tour_keys(state_, gui_);
   const bool enter = key_pressed(key::kEnter, false);
-  if (enter && state.welcome_open && !typing && gui.focus.empty() &&
-      state.dialog.open == Dialog::kNone && !gui.menu_open)
-    return app.perform(Action::kTour);
+  if (enter && state_.welcome_open && !typing && gui_.focus.empty() &&
+      state_.dialog.open == Dialog::kNone && !gui_.menu_open)
+    return perform(Action::kTour);
   for (const ActionInfo& row : action_table()) {
     if (row.code == 0 || row.control != io.KeyCtrl || row.action == Action::kEscape) continue;
     // Page Up and Page Down work even while typing. A text field does not need them, and a
@@ -96,35 +92,33 @@ void handle_keys(App& app, Gui& gui) {
     if (typing && !row.control && row.code < key::kF1 && !turns_page) continue;
     // While the user types, Ctrl+Z and Ctrl+Y belong to the text field.
     if (typing && (row.action == Action::kUndo || row.action == Action::kRedo)) continue;
-    if (state.dialog.open != Dialog::kNone) continue;
-    if (slider_takes(gui.focus, row.code)) continue;
+    if (state_.dialog.open != Dialog::kNone) continue;
+    if (slider_takes(gui_.focus, row.code)) continue;
     // While a menu is open, arrow keys must not move through time.
-    if (gui.menu_open && row.code >= key::kRight && row.code <= key::kEnd) continue;
+    if (gui_.menu_open && row.code >= key::kRight && row.code <= key::kEnd) continue;
     const bool repeats = row.action == Action::kOneEvent || row.action == Action::kOneTick ||
                          row.action == Action::kEventBack || row.action == Action::kTickBack ||
                          row.scope == KeyScope::kInbox;
     if (!key_pressed(row.code, repeats)) continue;
-    const KeyScopes scopes{state.selected.kind == scene::Target::Kind::kMessage,
-                           state.inbox && !state.playing, app.playback().comparison() != nullptr,
-                           state.presenter.notes};
+    const KeyScopes scopes{state_.selected.kind == scene::Target::Kind::kMessage,
+                           state_.inbox && !state_.playing, playback_.comparison() != nullptr,
+                           state_.presenter.notes};
     if (action_of_key(row.code, row.control, scopes) != row.action) continue;
     // Enter presses what has the focus.
-    if (row.code == key::kEnter && (typing || gui.menu_open || !gui.focus.empty())) continue;
-    if (row.code == key::kDelete && typing) continue;
-    if (gui.menu_open && (row.code == key::kUp || row.code == key::kDown)) continue;
-    gui.close_menus = true;
+    if (row.code == key::kEnter && (typing || gui_.menu_open || !gui_.focus.empty())) continue;
+    gui_.close_menus = true;
     // Ctrl+Shift+Z also means redo.
-    app.perform(row.action == Action::kUndo && io.KeyShift ? Action::kRedo : row.action);
+    perform(row.action == Action::kUndo && io.KeyShift ? Action::kRedo : row.action);
   }
   if (key_pressed(key::kEscape, false)) {
     // Esc closes an open menu before anything else.
-    if (gui.menu_open) {
-      gui.close_menus = true;
+    if (gui_.menu_open) {
+      gui_.close_menus = true;
     } else {
-      app.perform(Action::kEscape);
+      perform(Action::kEscape);
     }
   }
-  if (!typing && !io.KeyCtrl && state.dialog.open == Dialog::kNone) choose_by_digit(app);
+  if (!typing && !io.KeyCtrl && state_.dialog.open == Dialog::kNone) choose_by_digit(*this);
 }
 
 }  // namespace ui
