@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/simulation/scenario/parser.h"
-#include "tests/ui/harness.h"
+#include "tests/ui/every_size.h"
 
 namespace ui {
 namespace {
@@ -102,6 +102,23 @@ TEST(Compare, FitsASmallWindow) {
   EXPECT_TRUE(h.has("compare.close"));
   EXPECT_TRUE(h.has("compare.stage.A"));
   EXPECT_TRUE(h.has("compare.stage.B"));
+}
+
+TEST(Compare, PaneFitsEveryScreen) {
+  expect_fits_everywhere(two_futures, [](Harness& h) {
+    h.key('V');
+    EXPECT_TRUE(found(h));
+    return "###compare_words";
+  });
+}
+
+TEST(Compare, ClosesByMouseOnAPhone) {
+  Harness h(two_futures(), 390, 664);
+  h.key('V');
+  ASSERT_TRUE(found(h));
+  h.frame(2);
+  ASSERT_TRUE(h.click("compare.close"));
+  EXPECT_EQ(h.app().playback().comparison(), nullptr);
 }
 
 TEST(Compare, BFollowsForwardAndBack) {

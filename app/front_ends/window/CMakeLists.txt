@@ -32,6 +32,7 @@ raftarium_library(ui
   panels/context_menu.cc
   panels/cutting.cc
   panels/demo.cc
+  panels/differences.cc
   panels/header.cc
   panels/history.cc
   panels/logs.cc

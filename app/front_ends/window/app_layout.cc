@@ -32,6 +32,19 @@ Layout demo_layout(Layout l, const LayoutWishes& wishes) {
   return l;
 }
 
+// The layout of the lecturer's notes, which fill `body`. Ring and logs are at its upper left.
+Layout notes_layout(Layout l, const scene::Box& body) {
+  l.notes = body;
+  const float wide = std::clamp(0.32f * l.w, 400.0f, 620.0f);
+  // A small window hides the logs and gives their space to the ring.
+  l.has_logs = body.h > 560 && l.w >= 1200;
+  l.stage = {0, body.y, wide,
+             std::round(std::min((l.has_logs ? 0.6f : 0.8f) * wide, 0.5f * body.h))};
+  if (l.has_logs) l.logs = {0, l.stage.bottom(), wide, 180};
+  l.small = true;
+  return l;
+}
+
 }  // namespace
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes) {
@@ -60,17 +73,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   l.time = {0, time_y, w, std::max(1.0f, h - time_y)};
   float left = 0, right = w;
   const float body_h = std::max(1.0f, time_y - kHead);
-  if (wishes.notes) {
-    l.notes = {0, kHead, w, body_h};
-    const float wide = std::clamp(0.32f * w, 400.0f, 620.0f);
-    // A small window hides the logs and gives their space to the ring.
-    l.has_logs = body_h > 560 && w >= 1200;
-    l.stage = {0, kHead, wide,
-               std::round(std::min((l.has_logs ? 0.6f : 0.8f) * wide, 0.5f * body_h))};
-    if (l.has_logs) l.logs = {0, l.stage.bottom(), wide, 180};
-    l.small = true;
-    return l;
-  }
+  if (wishes.notes) return notes_layout(l, {0, kHead, w, body_h});
   if (!l.tabbed) {
     l.has_faults = wishes.faults;
     l.has_lesson = wishes.lesson && !wishes.faults && w >= kLessonBesideFrom;
@@ -99,11 +102,12 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   l.logs_aside = !l.narrow && !wishes.compare &&
                  (body_h - logs_h < kLeastStage || (wishes.both && !l.beside && l.stacked));
   if (l.narrow) logs_h = std::min(logs_h, body_h * 0.44f);
+  if (wishes.compare) logs_h = std::min(logs_h, body_h);
   const float logs_y = l.logs_aside ? time_y : time_y - logs_h;
   l.stage = {left, kHead, stage_w, std::max(1.0f, logs_y - kHead)};
   // On a short phone the caption would leave the pane only its tabs.
   constexpr float kShortPhone = 560;
-  const bool pane_first = instead || (wishes.page && body_h < kShortPhone);
+  const bool pane_first = instead || wishes.compare || (wishes.page && body_h < kShortPhone);
   if (l.narrow && is_upright(w, h) && !pane_first) {
     // The caption and the pages get the height that the ring does not need.
     constexpr float kCaption = 100, kBelow = 176, kTabs = 36;
