@@ -32,7 +32,6 @@ raftarium_library(ui
   panels/context_menu.cc
   panels/cutting.cc
   panels/demo.cc
-  panels/differences.cc
   panels/header.cc
   panels/history.cc
   panels/logs.cc

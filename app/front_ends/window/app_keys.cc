@@ -38,7 +38,7 @@ void choose_by_digit(App& app) {
     if (!key_pressed(digit, false)) continue;
     const raft::NodeId node{static_cast<std::uint64_t>(digit - key::k0)};
     if (app.view().node(node) == nullptr) continue;
-    state.selected = target_of_node(node);
+    state.selected = scene::Target::of_node(node);
     state.keyboard_focus = true;
     if (app.puzzling().puzzle() != nullptr) continue;  // the pane would hide the puzzle
     state.pane_open = true;

@@ -195,11 +195,8 @@ void Guide::turn_to_focus() {
   if (std::exchange(lesson()->focus_line, line) == line) return;
   if (focus == nullptr) return;
   for (const lesson::FocusItem& item : focus->items) {
-    if (item.kind == lesson::FocusKind::kNode && session_.view().node(item.node) != nullptr) {
-      state_.selected = {};
-      state_.selected.kind = scene::Target::Kind::kNode;
-      state_.selected.node = item.node;
-    }
+    if (item.kind == lesson::FocusKind::kNode && session_.view().node(item.node) != nullptr)
+      state_.selected = scene::Target::of_node(item.node);
     if (item.kind == lesson::FocusKind::kLog) state_.logs.show = item.index;
     if (item.kind == lesson::FocusKind::kLog || item.panel == "logs") state_.logs.wanted = true;
     if (item.kind != lesson::FocusKind::kPanel) continue;

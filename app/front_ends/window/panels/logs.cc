@@ -68,7 +68,7 @@ std::string safety_of(const scene::CellView& cell) {
 }  // namespace
 
 void choose_in_logs(PanelContext& c, raft::NodeId node) {
-  c.state.selected = target_of_node(node);
+  c.state.selected = scene::Target::of_node(node);
   c.state.keyboard_focus = false;
   c.state.pane_open = true;
   if (c.layout.has_logs) c.state.page = Page::kInspector;

@@ -81,6 +81,5 @@ inline float pane_margin(const Layout& layout) { return layout.tabbed ? 16.0f : 
 std::string bytes_text(std::uint64_t bytes);
 // Returns the chosen node, else the leader, else the first node, or null if there is no node.
 const sim::NodeView* usual_node(const sim::ClusterView& view, raft::NodeId chosen);
-const sim::NodeView* shown_node(const PanelContext& c);
 
 }  // namespace ui

@@ -172,9 +172,7 @@ class Ours {
   void choose_message() {
     const sim::ClusterView& view = session_.view();
     if (view.messages.empty()) return;
-    app_.state().selected = {};
-    app_.state().selected.kind = scene::Target::Kind::kMessage;
-    app_.state().selected.message = view.messages.back().id;
+    app_.state().selected = scene::Target::of_message(view.messages.back().id);
   }
   // Returns the mean number of messages in flight per frame.
   double in_flight() const { return in_flight_ / std::max(1.0, frames_); }

@@ -57,7 +57,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   // Nobody can click in a screenshot, so select the leader, whose inspector shows the most.
   const bool guided = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
   if (app.view().leader.value != 0 && !guided)
-    app.state().selected = target_of_node(app.view().leader);
+    app.state().selected = scene::Target::of_node(app.view().leader);
   // Draw several frames, because scrolling areas learn their sizes in the first one.
   for (int i = 0; i < 3; ++i) {
     RAFT_TRY(app.prepare(io.DisplaySize.x, io.DisplaySize.y));

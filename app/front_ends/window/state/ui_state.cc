@@ -16,13 +16,6 @@ std::optional<Page> page_named(std::string_view name) {
   return std::nullopt;
 }
 
-scene::Target target_of_node(raft::NodeId node) {
-  scene::Target target;
-  target.kind = scene::Target::Kind::kNode;
-  target.node = node;
-  return target;
-}
-
 void open_menu_on(UiState& state, const scene::Target& target) {
   state.selected = state.menu_target = target;
   state.menu_at = ImGui::GetIO().MousePos;

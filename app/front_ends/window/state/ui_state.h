@@ -261,7 +261,6 @@ struct UiState {
   }
 };
 
-scene::Target target_of_node(raft::NodeId node);
 // Selects the target, and opens its context menu at the mouse.
 void open_menu_on(UiState& state, const scene::Target& target);
 

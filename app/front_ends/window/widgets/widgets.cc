@@ -267,15 +267,6 @@ std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_
   return lines;
 }
 
-float paragraph(Surface& s, float x, float y, std::string_view text, float room, const Style& style,
-                float lead) {
-  for (const std::string& line : wrapped(s.list().measure(), text, room, style)) {
-    s.list().text(x, y, line, style);
-    y += lead;
-  }
-  return y;
-}
-
 int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
          const std::vector<MenuItem>& items) {
   if (!ImGui::IsPopupOpen(id)) return -1;

@@ -68,10 +68,6 @@ void draw_floating(const scene::Pen& pen, scene::Box box, float radius);
 // Breaks the text into lines that are at most `room` wide.
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
                                  float room, const scene::Style& style);
-// Draws wrapped text from the baseline `y` on, and returns the next free baseline. This is for
-// pictures: panels use Column::paragraph().
-float paragraph(Surface& s, float x, float y, std::string_view text, float room,
-                const scene::Style& style, float lead);
 
 struct MenuItem {
   std::string name{};  // of the widget; empty: a separator

@@ -1,6 +1,7 @@
 target_sources(ui PRIVATE
   checks.cc
   clients.cc
+  differences.cc
   disk.cc
   drawings/byte_dump.cc
   drawings/disk_pictures.cc

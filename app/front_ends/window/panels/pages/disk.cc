@@ -259,7 +259,7 @@ void draw_keys_table(Column& page, const sim::NodeView& node) {
 void draw_disk(PanelContext& c, Column& page) {
   const Type& type = page.type();
   if (draw_why_missing(c, page, Part::kDisks)) return;
-  const sim::NodeView* node = shown_node(c);
+  const sim::NodeView* node = usual_node(c.view, c.state.selected.node);
   if (node == nullptr) return;
   draw_disk_title(c, page, *node);
   // The disk would give away the term, vote, log or keys that a lesson covers.

@@ -53,13 +53,6 @@ scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<F
   return all;
 }
 
-const sim::NodeView* shown_node(const PanelContext& c) {
-  const raft::NodeId chosen = c.state.selected.node;
-  const sim::NodeView* node = c.view.node(chosen != raft::kNoNode ? chosen : c.view.leader);
-  if (node != nullptr || c.view.nodes.empty()) return node;
-  return &c.view.nodes.front();
-}
-
 const sim::LinkView* link_between(const sim::ClusterView& view, raft::NodeId from,
                                   raft::NodeId to) {
   const auto found = std::find_if(view.links.begin(), view.links.end(), [&](const auto& link) {

@@ -21,7 +21,7 @@ void draw_keys(Column& page, const sim::NodeView& node, const std::string& from)
 
 void draw_store(PanelContext& c, Column& page) {
   if (draw_why_missing(c, page, Part::kStores)) return;
-  const sim::NodeView* node = shown_node(c);
+  const sim::NodeView* node = usual_node(c.view, c.state.selected.node);
   if (node == nullptr || node->rows == nullptr) return;
   if (node->unknown.store) return draw_covered_note(page);
   const bool down = node->state == sim::NodeState::kDown;

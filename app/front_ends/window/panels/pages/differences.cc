@@ -6,9 +6,9 @@
 namespace ui {
 namespace {
 
-Piece not_equal_sign(Surface& s) {
+Piece not_equal_sign() {
   constexpr float kRadius = 11;
-  return piece::picture({2 * kRadius, 2 * kRadius}, [&s](const scene::Box& box) {
+  return piece::picture({2 * kRadius, 2 * kRadius}, [](Surface& s, const scene::Box& box) {
     scene::draw_not_equal(s.pen(), box.x + kRadius, box.y + kRadius, kRadius, true);
   });
 }
@@ -65,7 +65,7 @@ void draw_differences(PanelContext& c, Column& page, const explain::Differences&
   explain::Comparison& compare = *c.compare;
   // In a low pane the buttons come before the text.
   if (c.layout.tabbed) draw_compare_buttons(c, page);
-  page.line({not_equal_sign(page.surface()),
+  page.line({not_equal_sign(),
              piece::label(tr("Two runs"), c.layout.tabbed ? type.subtitle : type.title),
              piece::fill(), piece::text(tr("read only"), type.faint)});
   page.paragraph(tr("The same for {1} events, up to tick {2}",
