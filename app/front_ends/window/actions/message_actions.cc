@@ -44,10 +44,7 @@ scene::Target message_after(const sim::ClusterView& view, const scene::Target& c
   const int at = found == order.end()
                      ? (by < 0 ? last : 0)
                      : std::clamp(static_cast<int>(found - order.begin()) + by, 0, last);
-  scene::Target target;
-  target.kind = scene::Target::Kind::kMessage;
-  target.message = order[static_cast<std::size_t>(at)]->id;
-  return target;
+  return scene::Target::of_message(order[static_cast<std::size_t>(at)]->id);
 }
 
 }  // namespace ui
