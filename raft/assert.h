@@ -1,4 +1,4 @@
-// Aborts if a condition is false, which can only be a bug in the code. It is active in every build.
+// RAFT_ASSERT aborts if its condition is false. Use it only for bugs. It is active in every build.
 #pragma once
 
 #include <cstdio>

@@ -160,7 +160,7 @@ class ConductWriter {
     name(core_.transferee_);
     number(core_.pending_change_.value);
     out_.push_back(core_.lease_given_up_ ? 1 : 0);
-    // recently_active matters only for sending snapshots and for check-quorum.
+    // Leave recently_active out unless it matters: for check-quorum, or for sending snapshots.
     const bool counts = core_.config_.check_quorum || core_.log_.first_index().value > 1;
     for (const auto* member : in_order(core_.progress_, names_)) {
       const Progress& peer = member->second;

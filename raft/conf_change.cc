@@ -38,7 +38,7 @@ std::string encode_single(const ConfChangeSingle& single) {
 struct Field {
   std::uint64_t number = 0;
   bool is_number = false;   // a varint
-  std::uint64_t value = 0;  // if is_number
+  std::uint64_t value = 0;  // set if is_number
   std::string_view bytes;   // if the field is length-delimited
 };
 
@@ -106,7 +106,7 @@ Result<ConfChangeSingle> decode_single(std::string_view in, std::string* context
   // No protobuf field starts with '{', so this must be JSON.
   if (!in.empty() && in.front() == '{') return decode_json(in);
   std::array<std::uint64_t, 4> numbers{};
-  // In etcd's form, field 1 is an id and the other fields start at 2.
+  // The change's type is field 1, or field 2 in etcd's encoding, which puts an id first.
   std::size_t first = 1;
   Field field;
   while (!in.empty()) {

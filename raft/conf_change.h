@@ -17,7 +17,7 @@ enum class ConfChangeType : std::uint8_t { kAddNode, kRemoveNode, kUpdateNode, k
 
 struct ConfChangeSingle {
   ConfChangeType type = ConfChangeType::kAddNode;
-  NodeId node;  // 0: nothing to do
+  NodeId node;  // 0: the change has no effect
   bool operator==(const ConfChangeSingle&) const = default;
 };
 
@@ -39,9 +39,9 @@ struct ConfChange {
   bool operator==(const ConfChange&) const = default;
 };
 
-// Data of an EntryConfChange: one change, no transition. REQUIRES: changes.size() == 1.
+// Returns the data of an EntryConfChange, which holds one change. REQUIRES: changes.size() == 1.
 std::string encode_conf_change_v1(const ConfChange& change);
-// Data of an EntryConfChangeV2. Empty for the change that leaves a joint configuration.
+// Returns the data of an EntryConfChangeV2. It is empty for leaving a joint configuration.
 std::string encode_conf_change_v2(const ConfChange& change);
 // Decodes either form, depending on the entry's type. Errors: kCorruption.
 Result<ConfChange> decode_conf_change(EntryType type, std::string_view data);

@@ -11,9 +11,9 @@ namespace raft {
 
 inline constexpr std::uint64_t kNoLimit = UINT64_MAX;
 
-// Versions of the behaviour of cores, servers and the simulation. A recorded run keeps the version
-// that it started with. So when a rule changes, the code keeps the old form under a test `rules <
-// N`. Versions below kOldestRules behave like kOldestRules.
+// `rules` is the version of the behaviour of cores, servers and the simulation. A recorded run
+// keeps the version that it started with. So when a rule changes, the code keeps the old form under
+// a test `rules < N`. Versions below kOldestRules behave like kOldestRules.
 inline constexpr std::uint64_t kOldestRules = 5;
 inline constexpr std::uint64_t kNewestRules = 7;
 
@@ -69,9 +69,9 @@ struct Config {
   // The leader sends one append per follower and Ready, with all new entries. Off: it sends one per
   // proposal, as etcd does.
   bool coalesce_appends = true;
-  // When a follower refuses a pipelined append, its window shrinks to one append. The window grows
-  // by one with each acknowledgement. Off: the full window is open again at once, as in etcd. If
-  // the network reorders messages, refusals and resent windows can then multiply without end.
+  // When a follower refuses a pipelined append, the leader allows only one append in flight to it,
+  // and one more for each acknowledgement. Off: the full limit applies at once, as in etcd. If the
+  // network reorders messages, refusals and resent appends can then multiply without end.
   bool narrow_on_refusal = true;
   // The core hands out committed entries before they are durable on this node. This is safe only if
   // the caller writes each Ready before it applies it, as etcd's synchronous mode does.

@@ -31,7 +31,7 @@ class Driver {
  public:
   struct Pending {
     Write write;
-    ReadyId id;                    // the last Ready that waits for this write; number 0: none
+    ReadyId id;  // the last Ready that waits for this write; its number is 0 if none does
     std::vector<Message> waiting;  // may be sent once this write is durable
   };
 
@@ -45,7 +45,7 @@ class Driver {
       if (!ready.messages_after_sync.empty()) RAFT_TRY(host.send(ready.messages_after_sync));
       core.persisted(ready.id);
     } else {
-      // A Ready that writes nothing waits too: its answers may confirm entries of an earlier write.
+      // Even a Ready that writes nothing must wait, since it may acknowledge an earlier write.
       Pending& last = pending_.back();
       last.id = ready.id;
       for (Message& message : ready.messages_after_sync) last.waiting.push_back(std::move(message));
@@ -81,7 +81,7 @@ class Driver {
 
   // Loses all writes that are not durable, with the messages that wait for them.
   void crash() { pending_.clear(); }
-  // Oldest first.
+  // Returns the writes that are not durable yet, oldest first.
   const std::deque<Pending>& pending() const { return pending_; }
 
  private:

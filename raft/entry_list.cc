@@ -22,7 +22,6 @@ void EntryList::copy_range(Index first, Index end, std::uint64_t max_bytes,
   RAFT_ASSERT(first >= first_ && first <= end && end <= end_);
   if (max_bytes != UINT64_MAX) end = cut(first, end, max_bytes);
   out.reserve(out.size() + static_cast<std::size_t>(end.value - first.value));
-  // Copy chunk by chunk.
   while (first < end) {
     const std::uint64_t place = first.value % kChunkEntries;
     const std::uint64_t count = std::min(kChunkEntries - place, end.value - first.value);
@@ -103,7 +102,7 @@ void EntryList::compact_through(Index index) {
   }
   groups_.erase(groups_.begin(), groups_.begin() + static_cast<std::ptrdiff_t>(group_of(first)));
   first_ = first;
-  // Free the chunks before the first entry. Old entries in its own chunk stay until that is freed.
+  // Free the chunks before the one that holds the first entry. That chunk keeps its old entries.
   if (place_of(first_) > 0 && (*groups_[0])[place_of(first_) - 1] != nullptr) {
     Group& group = own_group(0, groups_[0]->size());
     for (std::size_t chunk = place_of(first_); chunk > 0 && group[chunk - 1] != nullptr; --chunk) {

@@ -49,7 +49,6 @@ class EntryList {
   // Removes all entries. The next entry will have the index `first`.
   void reset(Index first);
 
-  // Lists are equal if they have equal entries at the same indexes.
   bool operator==(const EntryList& other) const;
 
  private:

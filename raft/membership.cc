@@ -73,7 +73,7 @@ class Changer {
     std::erase(now_.config.voters, id);
     std::erase(now_.config.learners_next, id);
     if (in_sorted(now_.config.outgoing, id)) {
-      // It is still an outgoing voter, and becomes a learner when the joint configuration ends.
+      // The node is still an outgoing voter. It becomes a learner when the joint phase ends.
       insert(now_.config.learners_next, id);
     } else {
       peer->is_learner = true;

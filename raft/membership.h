@@ -18,7 +18,7 @@ struct Membership {
 // Errors: kInvalidArgument if the change is impossible, such as removing the last voter.
 Result<Membership> apply_change(const Membership& before, const ConfChange& change, Index last);
 
-// The same for a caller that tracks no Progress.
+// Like apply_change(), for a caller that tracks no Progress.
 Result<ConfState> changed_config(const ConfState& before, const ConfChange& change, Index last);
 
 }  // namespace raft

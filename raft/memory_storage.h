@@ -28,7 +28,7 @@ class MemoryStorage : public Storage {
   // Replaces what is stored from the first entry's index on. Entries that are compacted already are
   // skipped. Errors: kInvalidArgument if it would leave a gap.
   Status append(const std::vector<EntryPtr>& entries);
-  // The snapshot replaces the whole log. Errors: kInvalidArgument if it is older than the one here.
+  // Replaces the whole log. Errors: kInvalidArgument if the snapshot is older than the stored one.
   Status apply_snapshot(SnapshotPtr snapshot);
   // Records a snapshot of the state machine at `index`, and keeps the log. Errors: kNotFound if it
   // is not newer than the last snapshot, kUnavailable if `index` is past the end of the log.

@@ -43,7 +43,7 @@ constexpr std::array<TypeRow, 24> kTypeRows = {{
     {MessageType::kForgetLeader, "MsgForgetLeader", ""},
 }};
 
-// A number that is not a MessageType gets a row without names, so it counts as local.
+// For an invalid MessageType, returns a row with empty names, so is_local() is true for it.
 constexpr TypeRow row_of(MessageType type) {
   const auto number = static_cast<std::size_t>(type);
   return number < kTypeRows.size() ? kTypeRows[number] : TypeRow{type, "", ""};
@@ -53,13 +53,13 @@ static_assert(std::all_of(kTypeRows.begin(), kTypeRows.end(),
                           [](const TypeRow& row) { return row_of(row.type).type == row.type; }),
               "the rows must have the order of MessageType");
 
-// Protobuf's base-128 integers: seven bits a byte, at least one.
+// Returns the size of a protobuf varint, which holds seven bits in each byte.
 std::uint64_t varint_size(std::uint64_t value) {
   return (static_cast<std::uint64_t>(std::bit_width(value | 1)) + 6) / 7;
 }
 
-// All field numbers of eraft.proto are below 16, so that a tag is one byte. Proto3 leaves out
-// zeros.
+// Returns the encoded size of a number. Proto3 omits zeros, and each tag in eraft.proto is one
+// byte.
 std::uint64_t number_field(std::uint64_t value) { return value == 0 ? 0 : 1 + varint_size(value); }
 
 std::uint64_t nested_field(std::uint64_t bytes) { return 1 + varint_size(bytes) + bytes; }

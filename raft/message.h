@@ -17,7 +17,7 @@ struct Entry {
   Term term;
   Index index;
   EntryType type = EntryType::kNormal;
-  std::string data;  // empty for the entry with which a new leader opens its term
+  std::string data;  // empty in the no-op entry that a new leader appends
   bool operator==(const Entry&) const = default;
 };
 using EntryPtr = std::shared_ptr<const Entry>;  // never null
@@ -51,8 +51,8 @@ struct HardState {
   bool operator==(const HardState&) const = default;
 };
 
-// A short, immutable text that copies share. Most messages have none, and a null pointer is cheaper
-// to move and destroy than an empty std::string.
+// The context of a message: a short, immutable text that copies share. Most messages have none, and
+// a null pointer is cheaper to move and destroy than an empty std::string.
 class Context {
  public:
   Context() = default;
@@ -101,7 +101,7 @@ struct Message {
   MessageType type = MessageType::kHup;
   NodeId to{};
   NodeId from{};
-  Term term{};  // 0 for messages that a member sends to itself (local ones)
+  Term term{};  // 0 in proposals and read requests
   Term log_term{};
   // kAppend: index of the entry before `entries`. kAppendReply: last index that is acknowledged, or
   // the rejected one. kVote: the candidate's last index.
@@ -127,9 +127,9 @@ inline constexpr std::string_view kLostEntries = "LostEntries";
 bool is_reply(MessageType type);
 // True for messages that a node sends only to itself or its storage. step() refuses them.
 bool is_local(MessageType type);
-// "MsgApp", as in etcd and in the interaction language.
+// Returns etcd's name for the type, such as "MsgApp". Interaction files use it too.
 std::string_view core_name(MessageType type);
-// "append-reply", as in scenarios and JSON; empty for local types.
+// Returns the name in scenarios and JSON, such as "append-reply". It is empty for local types.
 std::string_view scenario_name(MessageType type);
 
 // Returns an upper bound for the size of the wire form, without encoding anything.

@@ -53,7 +53,7 @@ enum class Mistake : std::uint8_t {
 };
 inline constexpr std::uint64_t kMistakes = 37;
 
-// "vote-twice", as in scenarios and JSON.
+// Returns the name in scenarios and JSON, such as "vote-twice".
 std::string_view mistake_name(Mistake mistake);
 std::optional<Mistake> mistake_of(std::string_view name);
 // Returns one sentence that states the rule which the mistake breaks.

@@ -14,14 +14,14 @@ enum class Role : std::uint8_t { kFollower, kPreCandidate, kCandidate, kLeader }
 
 enum class EventKind : std::uint8_t {
   kTermChanged,       // term: the new one
-  kRoleChanged,       // role, leader: its current leader, peer: sender of the cause (0: none)
+  kRoleChanged,       // role, leader: its current leader, peer: whose message caused it (or 0)
   kVoteGranted,       // this node voted; peer: candidate
   kVoteRefused,       // this node refused; peer: candidate
   kVoteCounted,       // a reply reached the candidate; peer: voter, granted, votes: so far
   kAppended,          // index: first new entry, other_index: last new entry
   kAppendRefused,     // peer: leader, index and term: previous entry of the message
   kTruncated,         // index: first entry removed, term: its term, other_term: the leader's
-  kCommitAdvanced,    // index: new commit index, other_index: the old one, members: holders
+  kCommitAdvanced,    // index: new commit index, other_index: old one, members: who has it
   kCommitHeld,        // a majority holds `index`, but the leader may not commit it yet
   kDurable,           // entries up to `index` are on disk
   kProgressChanged,   // leader only; peer, index: match, other_index: next
@@ -30,7 +30,7 @@ enum class EventKind : std::uint8_t {
   kSnapshotRestored,  // index, term
   kMessageIgnored,    // peer: sender
   kProposalDropped,
-  kTransferStarted,  // peer: transferee
+  kTransferStarted,  // peer: the node that is to become leader
   kTransferAborted,
   kReadConfirmed,  // index
   kConfigChanged,  // members: incoming voters
@@ -41,20 +41,20 @@ enum class EventKind : std::uint8_t {
 enum class Reason : std::uint8_t {
   kNone,
   kElectionTimeout,  // its timer fired
-  kAskedToCampaign,  // campaign command, or MsgTimeoutNow
+  kAskedToCampaign,  // the `campaign` command, or MsgTimeoutNow
   kHigherTermSeen,   // peer, term
   kWonElection,      // votes
   kLostElection,
-  // It heard from the current leader, or it refused a vote because it knows `leader`.
+  // The node heard from the current leader, or refused a vote because it knows `leader`.
   kLeaderHeard,
-  kQuorumLost,  // check-quorum
+  kQuorumLost,  // the leader has not heard from a majority (check-quorum)
   kRemovedFromConfig,
   kLogUpToDate,      // granted: term, index: candidate's; other_term, other_index: own
   kLogOlder,         // refused: term, index: candidate's; other_term, other_index: own
   kAlreadyVoted,     // refused: voted_for
   kTermOlder,        // term: the message's, other_term: own
   kLeaseNotExpired,  // refused: heard from the leader within the election timeout
-  kNotPromotable,    // learner, removed, or a pending snapshot
+  kNotPromotable,    // it may not lead: it is no voter, or a snapshot is pending
   kPendingConfChange,
   kPreviousMissing,    // append: own log ends at other_index
   kPreviousDiffers,    // append: own term at index is other_term
@@ -62,7 +62,7 @@ enum class Reason : std::uint8_t {
   kHeldByMajority,     // commit: `members` hold the entry
   kLeaderSaid,         // commit or append: the leader, `peer`, sent it
   kOldTermNotCounted,  // commit held: the entry is of an older term (paper 5.4.2, figure 8)
-  kConflict,           // truncation
+  kConflict,           // truncation: an entry conflicts with the leader's
   kNoLeader,
   kTransferring,
   kForwardingDisabled,
@@ -107,8 +107,8 @@ struct Event {
   bool request = false;   // kTermOlder: the message is a request, not a reply
 };
 
-// The places where etcd's core writes a log line. They are finer than events. Interaction files
-// print etcd's log lines from them.
+// The places where etcd's core prints a log line. `raftarium interact` prints the same lines from
+// these steps. The comments name the fields of Step that are set.
 enum class StepKind : std::uint8_t {
   kBecameFollower,
   kBecamePreCandidate,
@@ -133,16 +133,16 @@ enum class StepKind : std::uint8_t {
   kSnapshotRecovered,  // peer, progress
   kUnreachable,        // peer, progress
   kConflictFound,      // number: index, term: own, other_term: the leader's
-  kUnstableReplaced,   // number: from this index
+  kUnstableReplaced,   // number: the first index replaced
   kUnstableMissing,    // number: index
   kUnstableMismatch,   // number: index, term: reported, other_term: own
   kWriteOfOlderTerm,   // term: reported
-  kRestoreStarts,      // message: the snapshot's
+  kRestoreStarts,      // message: the one that carries the snapshot
   kRestored,           // message; reported once the snapshot is in the log
   kSnapshotHandled,    // message, flag: it was restored
   kConfigSwitched,
   kAutoLeave,
-  kConfChangeIgnored,  // change, flag: it is a V1 change, text: why, number, other_number
+  kConfChangeIgnored,  // change, flag: is V1, text: why, number: pending, other_number: applied
   kNoLeaderForProposal,
   kForgetsLeader,
   kForgetRefused,
@@ -155,7 +155,7 @@ class Raft;
 struct ConfChange;
 struct Progress;
 
-// The pointers are valid only during the call.
+// One step with its details. The pointers are valid only during the call to the observer.
 struct Step {
   StepKind kind;
   const Raft* core = nullptr;  // lets the observer read the state at this step

@@ -45,20 +45,19 @@ struct Inflights {
 };
 
 struct Progress {
-  // Highest entry known to be on the follower. Never decreases within a term.
+  // The highest index that the follower is known to have. It falls only if its disk loses entries.
   Index match;
   // Next entry to send. Invariant: match < next. Entries in (match, next) are in flight.
   Index next{1};
   ProgressState state = ProgressState::kProbe;
   Index pending_snapshot;        // 0: none
   bool recently_active = false;  // heard from since the last quorum check
-  // The leader must wait: in Probe an append is unanswered, in Replicate the window is full. A
-  // reply ends the pause. So does a heartbeat reply, so that a lost append cannot block the
-  // follower forever.
+  // True while the leader must wait: in kProbe for a reply, in kReplicate for room in `inflights`.
+  // Any reply ends the pause, even a heartbeat reply, so a lost append cannot block it forever.
   bool paused = false;
   bool is_learner = false;
-  // `owed`: the next Ready sends this follower an append if it has entries for it. `owed_empty`: it
-  // sends one even without entries, to probe or to pass on a new commit index.
+  // With `owed`, the next Ready sends this follower an append if there are new entries. With
+  // `owed_empty`, it sends one even without entries, to probe or to pass on a new commit index.
   bool owed = false;
   bool owed_empty = false;
   // The highest commit index that the leader has sent to the follower.

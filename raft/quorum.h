@@ -37,7 +37,7 @@ constexpr std::uint64_t majority_of(std::uint64_t voters) { return voters / 2 + 
 Index majority_index(std::span<const NodeId> voters, const ProgressMap& progress);
 Index committed_index(const ConfState& config, const ProgressMap& progress);
 
-// With no voters the vote is won, for the same reason.
+// With no voters the vote is won, so that an empty `outgoing` list blocks nothing.
 VoteResult majority_vote(std::span<const NodeId> voters, const Votes& votes);
 VoteResult vote_result(const ConfState& config, const Votes& votes);
 
@@ -46,7 +46,7 @@ bool quorum_active(const ConfState& config, const ProgressMap& progress, NodeId 
 
 // Returns the incoming and outgoing voters, ascending.
 std::vector<NodeId> voter_ids(const ConfState& config);
-// Voters and learners, ascending.
+// Returns the voters and learners, ascending.
 std::vector<NodeId> member_ids(const ConfState& config);
 bool is_voter(const ConfState& config, NodeId id);
 bool is_learner(const ConfState& config, NodeId id);

@@ -5,8 +5,8 @@
 namespace raft {
 namespace {
 
-// post() copies this message. To zero a new one, g++ uses an instruction that is slow to start;
-// that would take a tenth of an idle tick.
+// post() copies this empty message, which is faster than zeroing a new one. The instruction that
+// g++ uses for zeroing would take a tenth of an idle tick.
 const Message kBlank{};
 
 }  // namespace
@@ -123,7 +123,7 @@ bool Raft::waits_for_sync(MessageType type) const {
 std::vector<Message>& Raft::outbox_of(MessageType type, NodeId to) {
   if (to == config_.id && !config_.hand_out_own_messages) return to_self_;
   if (waits_for_sync(type)) return messages_after_sync_;
-  // A Ready usually holds one message for each member.
+  // Reserve room for one message to each member, which is what a Ready usually holds.
   if (messages_.empty()) messages_.reserve(progress_.size());
   return messages_;
 }
@@ -278,8 +278,8 @@ void Raft::handle_older_term(const Message& message) {
         .request = request});
 }
 
-// The reply carries only this member's term. Its receiver may be the leader of that term when the
-// reply arrives, and must not conclude anything about this log from it.
+// Refuses a request of an older term. The reply carries only this member's term. Its receiver may
+// lead that term by then, and must not conclude anything about this log from the reply.
 void Raft::reject_older_term(const Message& request) {
   const bool pre_vote = request.type == MessageType::kPreVote;
   const bool vote = pre_vote || request.type == MessageType::kVote;
@@ -294,7 +294,7 @@ void Raft::reject_older_term(const Message& request) {
   const MessageType reply = pre_vote ? MessageType::kPreVoteReply
                             : vote   ? MessageType::kVoteReply
                                      : MessageType::kAppendReply;
-  // etcd does not mark its answer to a leader as a rejection.
+  // When etcd answers an old leader, it does not set `reject`.
   send({.type = reply, .to = request.from, .reject = vote || config_.answer_old_terms});
 }
 
@@ -317,7 +317,7 @@ Status Raft::step_in_role(const Message& message) {
     case MessageType::kHeartbeat:
     case MessageType::kSnapshot:
       if (role_ == Role::kLeader && message.type == MessageType::kSnapshot && config_.rules >= 6) {
-        // A follower has passed on its snapshot. A leader never needs one.
+        // A follower has sent its snapshot to this leader, which never needs one.
         tell({.kind = EventKind::kMessageIgnored,
               .reason = Reason::kAlreadyCommitted,
               .peer = message.from,
@@ -371,7 +371,7 @@ Status Raft::step_in_role(const Message& message) {
       handle_transfer(message.from);
       return ok();
     case MessageType::kTimeoutNow:
-      // Only a follower obeys. A candidate has already started an election.
+      // Only a follower acts on TimeoutNow. A candidate has already started an election.
       if (role_ != Role::kFollower) return ok();
       note({.kind = StepKind::kTimeoutNowReceived, .message = &message});
       // Skip the pre-vote, since the leader itself wants to be replaced.

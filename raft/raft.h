@@ -97,7 +97,7 @@ class Raft {
     bool stores_vote = false;
   };
 
-  // True if the mistake is switched on.
+  // True if this deliberate mistake is switched on (mistakes.h).
   bool wrong(Mistake mistake) const { return config_.mistakes.has(mistake); }
 
   // --- raft.cc
@@ -115,8 +115,8 @@ class Raft {
   bool waits_for_sync(MessageType type) const;
   void reset_timer();
   bool promotable() const;
-  // Compares the message's term with its own (paper section 5.1). Returns true if the message
-  // should still be handled.
+  // Compares the message's term with this node's term (paper section 5.1). Returns true if the
+  // message should still be handled.
   bool check_term(const Message& message);
   void handle_older_term(const Message& message);
   void reject_older_term(const Message& request);
@@ -169,11 +169,11 @@ class Raft {
   }
   void broadcast_append();
   void owe_append(NodeId to, Progress& peer, bool even_if_empty);
-  // True if send_append() has something to send. A snapshot counts even if it is not ready.
+  // True if send_append() has something to send, including a snapshot that is not ready yet.
   bool append_sendable(const Progress& peer, bool even_if_empty) const;
   bool send_append(NodeId to, Progress& peer, bool even_if_empty);
   bool send_snapshot(NodeId to, Progress& peer);
-  // Sends appends until the follower's window is full or no entry is left.
+  // Sends appends until the limit for appends in flight is reached or no entry is left.
   void send_all(NodeId to, Progress& peer);
   void flush_appends();
 
@@ -197,7 +197,7 @@ class Raft {
   void answer_read(const Message& request, Index index);
   // Any single read may ask for kLease, so the leader tracks its lease whatever read_mode says.
   bool lease_from_answers() const { return config_.check_quorum && config_.lease_from_answers; }
-  // True if this node's heartbeat replies promise the leader not to help elect another one.
+  // True if each heartbeat reply of this node is a promise not to help elect another leader.
   bool owes_lease() const {
     return config_.check_quorum && config_.lease_from_answers && config_.rules >= 6;
   }
@@ -220,9 +220,9 @@ class Raft {
   std::uint64_t heartbeat_elapsed_ = 0;
   Votes votes_;
   ProgressMap progress_;
-  Index held_;                           // the last index reported as kCommitHeld this term
-  NodeId transferee_;                    // the target of a leadership transfer; 0: none
-  Index pending_change_;                 // no other membership change before this entry is applied
+  Index held_;            // the last index reported as kCommitHeld this term
+  NodeId transferee_;     // the target of a leadership transfer; 0: none
+  Index pending_change_;  // a new membership change must wait until this entry is applied
   std::uint64_t uncommitted_bytes_ = 0;  // the size of the commands that are not applied yet
   ReadQueue reads_;
   Lease lease_;

@@ -7,7 +7,7 @@
 namespace raft {
 namespace {
 
-// True if a number is so large that counting on from it could overflow.
+// True if a number in the message is so large that adding to it could overflow.
 bool beyond_any_log(const Message& message) {
   std::uint64_t all = message.term.value | message.log_term.value | message.index.value |
                       message.commit.value | message.reject_hint.value;
@@ -44,7 +44,7 @@ const char* Raft::fault_of(const Message& message) const {
     return nothing ? "proposes nothing" : nullptr;
   }
   if (message.type == MessageType::kReadIndex || message.type == MessageType::kReadIndexReply) {
-    // The entry carries the reader's own context.
+    // A read message has exactly one entry, which carries the caller's context.
     const bool has_one = message.entries.size() == 1 && message.entries.front() != nullptr;
     return has_one ? nullptr : "carries no context of a read";
   }

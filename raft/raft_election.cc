@@ -105,7 +105,7 @@ void Raft::become_leader() {
   leader_ = config_.id;
   find_progress(progress_, config_.id)->become_replicate();
   find_progress(progress_, config_.id)->recently_active = true;
-  votes_ = votes;  // only so that the event can report the votes
+  votes_ = votes;  // restored only so that the event can report them
   set_role(Role::kLeader, Reason::kWonElection, kNoNode);
   votes_.clear();
   // The log may hold a membership change that is not applied yet. So allow no new change until the
@@ -172,9 +172,9 @@ void Raft::start_campaign(Campaign kind, Reason reason) {
   }
 }
 
-// Returns for how many more ticks the old leader's lease may rely on this member's last heartbeat
-// reply (thesis section 6.4.1). A member can be made to campaign or vote earlier than that. It then
-// sends this number with its vote, and the new leader commits nothing until that time is over.
+// Returns the ticks that are left of the old leader's lease, as far as it relies on this member's
+// last heartbeat reply (thesis section 6.4.1). If the member is made to campaign or vote sooner, it
+// sends this number with its vote. The new leader commits nothing until that time is over.
 // Otherwise the old leader could answer a lease read that misses new writes.
 std::uint64_t Raft::lease_owed() const {
   if (!owes_lease()) return 0;
@@ -250,7 +250,7 @@ void Raft::handle_vote_reply(const Message& message) {
     votes_.emplace_back(message.from, !message.reject);
     std::sort(votes_.begin(), votes_.end());
   }
-  // Wait until the old leader's lease has expired. Add one tick, since nodes do not tick in step.
+  // Commit nothing until the old leader's lease ends. Add one, as nodes tick at different times.
   if (const std::uint64_t owed = read_number(message.context); owed > 0 && !pre) {
     may_commit_at_ = std::max(may_commit_at_, ticks_ + std::min(owed, config_.election_tick) + 1);
   }

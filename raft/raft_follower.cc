@@ -46,7 +46,7 @@ void Raft::handle_append(const Message& message) {
   if (!log_.matches(message.index, message.log_term)) return refuse_append(message);
 
   // Find the first entry that this log does not have. A late or duplicated append must not remove
-  // the entries after its own (paper section 5.3; figure 2, step 3: "if an existing entry
+  // entries after its last one (paper section 5.3; figure 2, step 3: "if an existing entry
   // conflicts").
   auto next = message.entries.begin();
   while (next != message.entries.end() && log_.matches((*next)->index, (*next)->term)) ++next;
@@ -163,7 +163,7 @@ void Raft::handle_heartbeat(const Message& message) {
 
 void Raft::commit_from_leader(Index commit, NodeId leader) {
   const Index before = log_.committed();
-  // Mistake: let the commit index fall. A new leader's can be lower than this follower's.
+  // Mistake: let the commit index fall when a new leader sends a lower one.
   if (wrong(Mistake::kCommitWithoutFloor) && commit < before) return log_.lower_commit(commit);
   if (commit <= before) return;
   log_.commit_to(commit);
@@ -176,7 +176,7 @@ void Raft::commit_from_leader(Index commit, NodeId leader) {
         .other_index = before});
 }
 
-// Paper section 7. The reply carries this node's position, whether it took the snapshot or not.
+// Handles InstallSnapshot (paper section 7). The node replies even if it does not install it.
 void Raft::handle_snapshot(const Message& message) {
   const bool restored = restore(message);
   note({.kind = StepKind::kSnapshotHandled, .message = &message, .flag = restored});

@@ -155,7 +155,7 @@ void Raft::handle_append_reply(const Message& message, Progress& peer) {
   // Mistake: let a late reply lower the match index.
   if (wrong(Mistake::kMatchMayFall)) peer.match = std::min(peer.match, acked);
   const bool news = peer.maybe_update(acked);
-  // A reply to a probe ends the probing, even if it does not raise the match index.
+  // Ignore a reply that does not raise the match index, unless it answers a probe.
   if (!news && !(peer.state == ProgressState::kProbe && peer.match == message.index)) {
     if (observed() && message.from != config_.id) {
       tell({.kind = EventKind::kMessageIgnored,

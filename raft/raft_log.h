@@ -33,8 +33,8 @@ class RaftLog {
   void rebind(const Storage& storage) { storage_ = &storage; }
   const Storage& storage() const { return *storage_; }
 
-  // Returns the higher of two starts: storage may compact at any time, and a snapshot that is not
-  // durable yet has already moved the start of the log in memory.
+  // Returns the later of two first indexes. Storage may have compacted more than the log in memory,
+  // and the log in memory may start at a snapshot that is not durable yet.
   Index first_index() const { return std::max(entries_.first_index(), storage_->first_index()); }
   Index last_index() const { return entries_.last_index(); }
   Term last_term() const { return term_or_zero(last_index()); }
@@ -102,12 +102,12 @@ class RaftLog {
   Stable stable_to(Index index, Term term);
   void snapshot_stable(Index index);
 
-  // The next batch for the caller to apply: entries that are committed, durable and not handed out
-  // yet. It is empty while a snapshot is being written. `max_bytes` limits the entries that are
-  // handed out and not yet applied.
+  // These check for and take the next entries to apply: committed, durable and not yet in a Ready.
+  // There are none while a snapshot is being written. `max_bytes` limits the entries that the
+  // caller has received but not yet applied.
   bool has_next_committed(std::uint64_t max_bytes) const;
   void take_next_committed(std::uint64_t max_bytes, std::vector<EntryPtr>& out);
-  // Mistake page-limit-skips: marks all committed entries as handed out.
+  // Skips the committed entries that no Ready has carried yet. Only a mistake calls this.
   void skip_committed();
   Index handed_out() const { return handed_out_; }
   // REQUIRES: index <= committed().
@@ -134,7 +134,7 @@ class RaftLog {
   Index applying_;  // the last entry that a Ready has handed out for applying
   Index applied_;
   std::uint64_t applying_bytes_ = 0;  // the encoded size of the entries (applied_, applying_]
-  // The size limit cut the last batch short. The next batch waits until the caller applies entries.
+  // True if the size limit cut the last batch short. The next one waits until the caller applies.
   bool applying_paused_ = false;
   SnapshotPtr pending_snapshot_;  // not yet durable
   bool snapshot_handed_out_ = false;

@@ -31,7 +31,7 @@ Status Raft::propose_conf_change(const ConfChange& change, bool first_version) {
 
 bool Raft::refuse_change(const ConfChange& change, EntryType type) const {
   const bool joint = !members_.outgoing.empty();
-  const char* why = nullptr;  // etcd's words, for its log line
+  const char* why = nullptr;  // the reason, worded as in etcd's log line
   Reason reason = Reason::kPendingConfChange;
   // Mistake: do not wait for the previous change.
   if (pending_change_ > log_.applied() && !wrong(Mistake::kSeveralChangesPending)) {
@@ -79,18 +79,18 @@ ConfState Raft::switch_to(Membership membership) {
   if (role_ != Role::kLeader) return members_;
   const Progress* own = find_progress(progress_, config_.id);
   if (own == nullptr || own->is_learner) {
-    // Thesis section 4.2.2. With the switch off, it stays leader but does not count itself.
+    // The change has removed or demoted this leader, so it may step down (thesis section 4.2.2).
     if (config_.step_down_on_removal) {
       become_follower(term_, kNoNode, Reason::kRemovedFromConfig, kNoNode);
     }
     return members_;
   }
   if (maybe_commit()) {
-    // The new majority may already hold more entries than the old one.
+    // A majority of the new voters may hold entries that a majority of the old ones did not.
     release_held_reads();
     broadcast_append();
   } else {
-    // New members need not wait for a heartbeat.
+    // Send entries to new members at once, without waiting for a heartbeat.
     for (auto& [id, peer] : progress_) {
       if (id != config_.id) owe_append(id, peer, false);
     }

@@ -44,17 +44,16 @@ void Raft::handle_read_index(const Message& message, ReadMode mode) {
 void Raft::start_read(Message request, ReadMode mode) {
   // Without check-quorum there is no lease, so a lease read is handled as a safe read.
   if (mode == ReadMode::kLease && config_.check_quorum) {
-    // In a transfer, voters ignore the lease. So it is invalid once TimeoutNow may be in flight.
+    // In a transfer, voters ignore the lease. So do not use it once a transfer has started.
     const bool given_up = transferee_ != kNoNode || (lease_given_up_ && config_.rules >= 6);
-    // Nodes do not tick in step, so a follower's timeout may end up to one tick earlier.
+    // Nodes tick at different times, so a follower's timeout may end up to one tick earlier.
     const std::uint64_t now = config_.rules >= 6 ? ticks_ + 1 : ticks_;
     const bool trusted =
         !config_.lease_from_answers ||
         (!given_up && lease_.holds(members_, config_.id, now, config_.election_tick));
     if (trusted) return answer_read(request, log_.committed());
   }
-  // Take the commit index now. The heartbeat replies prove only that this node was leader at this
-  // moment.
+  // Record the commit index now, since the replies prove leadership only up to this moment.
   broadcast_heartbeat(reads_.add(std::move(request), log_.committed(), config_.id));
 }
 

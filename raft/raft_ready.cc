@@ -118,8 +118,8 @@ void Raft::persisted(const ReadyId& id) {
     outstanding_.erase(outstanding_.begin());
     durable_term_ = std::max(durable_term_, done.id.term);
     stable(done.id);
-    // The vote, or a candidate's requests, are sent only now. Reset the timer, so that a slow disk
-    // does not shorten the election.
+    // The vote, or a candidate's requests, can be sent only after this write. Reset the timer, so
+    // that a slow disk does not shorten the election.
     if (done.stores_vote && done.id.term == term_ && role_ != Role::kLeader && config_.rules >= 7) {
       timer_.elapsed = 0;
     }

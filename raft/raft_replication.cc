@@ -42,7 +42,7 @@ bool Raft::append_sendable(const Progress& peer, bool even_if_empty) const {
   if (peer.is_paused()) return false;
   // The follower needs a snapshot. Send one only if it has answered recently.
   if (!log_.knows_term(previous_index(peer.next))) return peer.recently_active;
-  // With a full window, send only empty appends. They reveal whether earlier ones were lost.
+  // At the in-flight limit, send only empty appends. They reveal whether earlier ones were lost.
   const bool full =
       peer.state == ProgressState::kReplicate && peer.inflights.full(inflight_limits(peer));
   return even_if_empty || (!full && peer.next <= log_.last_index());
@@ -111,7 +111,7 @@ void Raft::report_snapshot(NodeId peer, bool delivered) {
   if (progress->state != ProgressState::kSnapshot) return;
   if (!delivered) progress->pending_snapshot = {};
   progress->become_probe();
-  // If it was delivered, wait for the acknowledgement. If not, wait for the next heartbeat.
+  // Pause until the follower acknowledges the snapshot or, if it was lost, answers a heartbeat.
   progress->paused = true;
 }
 

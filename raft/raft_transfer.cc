@@ -26,7 +26,7 @@ void Raft::handle_transfer(NodeId to) {
     return;
   }
   if (ticks_ < may_commit_at_) {
-    // Refuse while the previous leader's lease may run: the target would not wait for that lease.
+    // Refuse while the previous leader's lease may be valid. The target would not wait for it.
     tell({.kind = EventKind::kMessageIgnored,
           .reason = Reason::kFormerLease,
           .peer = to,
@@ -69,7 +69,7 @@ Status Raft::forget_leader() {
   if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
   if (role_ != Role::kFollower) return ok();
   if (config_.read_mode == ReadMode::kLease) {
-    // Refuse, since the leader may be answering reads from that lease.
+    // Refuse, since the leader may be answering reads from a lease that relies on this node.
     note({.kind = StepKind::kForgetRefused});
     return Error{Code::kUnavailable, "a leader is not forgotten while it may answer lease reads"};
   }

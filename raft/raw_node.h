@@ -37,7 +37,7 @@ struct SoftState {
 // Identifies one write. A later leader may replace the entries while they are being written; these
 // fields let the core notice that.
 struct ReadyId {
-  std::uint64_t number = 0;  // from 1, in order
+  std::uint64_t number = 0;  // counts the Readies, from 1
   Term term;                 // the node's term when the Ready was taken
   // The last entry of the log, or 0 if the whole log was durable. It is set even if this Ready has
   // no entries, and then covers those of earlier writes.
@@ -60,7 +60,7 @@ struct Ready {
   std::vector<ReadState> read_states;
   std::vector<EntryPtr> entries;  // to store; they replace stored entries from their index on
   SnapshotPtr snapshot;           // to install before the entries; null: none
-  std::vector<EntryPtr> committed_entries;   // to apply; all of them are durable here
+  std::vector<EntryPtr> committed_entries;   // to apply; already durable on this node
   std::vector<Message> messages;             // may be sent at once
   std::vector<Message> messages_after_sync;  // must wait for the write of this Ready
   bool must_sync = false;  // entries, term or vote changed (a snapshot is written in any case)
@@ -156,12 +156,12 @@ class RawNode {
   // Reports that the state machine has applied all entries up to `index`.
   void applied(Index index);
 
-  // Makes the election timer fire `ticks` ticks from now, unless it is reset first (`timer n3 4`).
+  // Makes the election timer fire `ticks` ticks from now, unless it is reset first.
   void set_timer(std::uint64_t ticks);
   // Makes the election timer fire `ticks` ticks after its last reset, unless it is reset again.
   void set_timer_limit(std::uint64_t ticks);
-  // With false, this member becomes a follower and starts no election until it is called with true.
-  // Use it while the caller cannot store entries. Observers see `reason`.
+  // While `may_lead` is false, this member stays a follower and starts no election. Use it while
+  // the caller cannot store entries. Observers see `reason`.
   void set_may_lead(bool may_lead, Reason reason);
   // Changes the settings of a running core. A new election_tick applies from the next timer reset.
   // The fields id, applied and rng are ignored.
@@ -180,10 +180,10 @@ class RawNode {
   EntryPtr entry(Index index) const;
   Result<Term> term_at(Index index) const;
   NodeStatus status() const;
-  const char* halted() const;          // as in NodeStatus
+  const char* halted() const;          // why the core has halted; null if it runs
   const MistakeSet& mistakes() const;  // wrong rules that are switched on
-  std::uint64_t rules() const;         // Config::rules
-  std::uint64_t rng_state() const;     // for digests
+  std::uint64_t rules() const;
+  std::uint64_t rng_state() const;                                      // for digests
   void append_conduct(const NodeNames& names, std::string& out) const;  // conduct.h
 
  private:

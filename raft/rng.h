@@ -1,6 +1,6 @@
-// A stream of random numbers (splitmix64, Steele et al. 2014). Copies draw the same numbers, and so
-// does every compiler. Each user has its own stream, so that a new draw in one place does not
-// change the others.
+// A stream of random numbers (splitmix64, Steele et al. 2014) that is the same with every compiler.
+// A copy draws the same numbers. Each part of the program has its own stream, so that a new draw in
+// one part does not change the others.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@ namespace raft {
 class Rng {
  public:
   Rng() = default;
-  // A stream named by up to three numbers, such as (seed, purpose, node).
+  // Up to three numbers select the stream, such as (seed, purpose, node).
   explicit Rng(std::uint64_t seed, std::uint64_t stream = 0, std::uint64_t part = 0)
       : state_(mix(mix(mix(seed) ^ stream) ^ part)) {}
 

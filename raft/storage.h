@@ -15,7 +15,7 @@ namespace raft {
 struct LogEnd {
   Index index;
   Term term;
-  // The order of paper section 5.4.1: the more up-to-date log is the greater one.
+  // The more up-to-date log compares as greater (paper section 5.4.1).
   friend auto operator<=>(const LogEnd& a, const LogEnd& b) {
     return a.term != b.term ? a.term <=> b.term : a.index <=> b.index;
   }
@@ -41,7 +41,7 @@ class Storage {
   // Errors: kNotFound if `first` was compacted, kUnavailable if end > last_index + 1.
   virtual Result<std::vector<EntryPtr>> entries(Index first, Index end,
                                                 std::uint64_t max_bytes) const = 0;
-  // Errors as above.
+  // Errors: the same as for entries().
   virtual Result<Term> term(Index index) const = 0;
   virtual Index first_index() const = 0;
   virtual Index last_index() const = 0;  // first_index() - 1 if there is no entry

@@ -1,4 +1,4 @@
-// The numbers of Raft, each its own type so that they cannot be mixed.
+// Node ids, terms and indexes. Each has its own type, so that they cannot be mixed up.
 #pragma once
 
 #include <array>

@@ -22,7 +22,7 @@ Status parse(std::string_view bytes, const char* what, Proto& out) {
 
 template <class Proto>
 std::string bytes_of(const Proto& proto) {
-  // No maps and no unknown fields: the order of fields is fixed, equal values give equal bytes.
+  // Equal values give equal bytes, because these messages have no maps and no unknown fields.
   std::string bytes;
   RAFT_ASSERT(proto.SerializeToString(&bytes));
   return bytes;

@@ -14,7 +14,7 @@ std::uint64_t cpu_now() {
          static_cast<std::uint64_t>(now.tv_nsec);
 }
 
-// In the order of the layers.
+// The groups are ordered from the lowest layer to the highest.
 constexpr std::array kGroups = {
     Group{"core", "the consensus core alone, in memory", run_core},
     Group{"kv", "key-value servers with their databases, without a network", run_kv},

@@ -18,13 +18,13 @@ namespace bench {
 using Emit = std::function<void(const std::string& line)>;
 
 struct Group {
-  std::string_view name;  // "sim"
+  std::string_view name;  // for example "sim"
   std::string_view what;
   Status (*run)(const Emit& emit);  // null for "ui", which the window runs itself
 };
 std::span<const Group> groups();
 
-// The value of "peer", unless a group compares several variants.
+// The value of the field "peer" in the output, unless a group compares several variants.
 inline constexpr const char* kPeer = "raftarium";
 
 // Returns one measurement as a JSON line.
@@ -37,7 +37,7 @@ class Stopwatch {
   explicit Stopwatch(const char* peer = kPeer);
   // Emits both times, divided by the `units` of work done so far. Returns cpu_ns.
   double emit(const Emit& emit, std::string_view name, std::uint64_t units) const;
-  // Nanoseconds so far.
+  // These return the nanoseconds since construction.
   double cpu() const;
   double wall() const;
 

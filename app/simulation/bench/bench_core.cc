@@ -36,7 +36,7 @@ std::string payload(std::uint64_t bytes, std::uint64_t number) {
 // How the cores send and store. `peer` names the variant in the output.
 struct Variant {
   const char* peer;
-  bool coalesce;          // one append per follower and Ready; else one per proposal
+  bool coalesce;          // true: one append per follower and Ready; false: one per proposal
   bool wire;              // each message is encoded and decoded
   bool database = false;  // each Ready is written in one SQLite transaction
 };
@@ -62,7 +62,7 @@ class Cores {
     std::unique_ptr<storage::NodeStore> database;  // null if the node uses `memory`
     std::optional<raft::RawNode> core;
     std::vector<raft::Message> inbox;
-    std::uint64_t commands = 0;  // how many it has applied
+    std::uint64_t commands = 0;  // the number of commands that it has applied
     std::uint64_t sum = 0;       // stands in for the work of a state machine
   };
   struct Host;
@@ -146,7 +146,7 @@ Status Cores::quiesce() {
   return ok();
 }
 
-// Does the driver's work for one node.
+// Writes, sends and applies one node's Ready when raft::Driver asks for it.
 struct Cores::Host {
   Status write(raft::Ready& ready) {
     if (node.database == nullptr) {
@@ -154,7 +154,7 @@ struct Cores::Host {
       if (ready.hard_state) node.memory.set_hard_state(*ready.hard_state);
       return ok();
     }
-    // A commit index alone costs no transaction, as in the server.
+    // Like the server, write nothing if only the commit index has changed.
     if (!ready.must_sync) return ok();
     kv::LogWrite write;
     write.hard_state = ready.hard_state;
@@ -227,7 +227,7 @@ Status window(Cores& cores, std::uint64_t bytes, std::uint64_t count) {
   return ok();
 }
 
-// The same, but one call proposes as many commands as fit.
+// Like window(), but one call proposes as many commands as fit.
 Status batch(Cores& cores, std::uint64_t bytes, std::uint64_t count) {
   std::uint64_t proposed = 0;
   while (!cores.all_applied(count)) {
@@ -260,7 +260,7 @@ Status ticks(Cores& cores, std::uint64_t bytes, std::uint64_t count) {
   return ok();
 }
 
-// Does something `count` times, with commands of `bytes` bytes.
+// A workload: it runs `count` proposals or ticks, with commands of `bytes` bytes.
 using Work = Status (*)(Cores& cores, std::uint64_t bytes, std::uint64_t count);
 
 Status measure(const Emit& emit, const Variant& variant, const std::string& name,
@@ -285,7 +285,7 @@ constexpr Variant kVariants[] = {
 };
 
 Status measure_variant(const Emit& emit, const Variant& variant) {
-  // Protobuf takes ten times as long.
+  // The protobuf variant is ten times slower, so it does only a quarter of the work.
   const std::uint64_t share = variant.wire ? 4 : 1;
   for (const std::uint64_t nodes : {3U, 5U}) {
     for (const std::uint64_t bytes : {16U, 1024U}) {

@@ -1,6 +1,5 @@
-// Measures the cost of a core that is a separate program. `sed` serves as a core that does no work:
-// it answers each call with an empty object. A unit is a call, first to the bare process, then to a
-// node in a run with checks.
+// Measures the cost of a core that is a separate program. `sed` serves as a core that answers each
+// call with an empty object. A unit is a call. It measures the process alone, then as a node.
 #include <string>
 
 #include "app/simulation/bench/bench.h"

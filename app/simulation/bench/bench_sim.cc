@@ -1,4 +1,4 @@
-// Five nodes in the simulation. A unit is a tick; each includes the event queue, the network with
+// Measures five simulated nodes. A unit is a tick, which includes the event queue, the network with
 // its default delays, and the nodes' databases on simulated disks.
 #include <memory>
 

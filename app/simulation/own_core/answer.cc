@@ -37,7 +37,7 @@ std::optional<MessageType> type_by_number(std::uint64_t number, Numbers numbers)
   return raft::is_local(type) ? std::nullopt : std::optional(type);
 }
 
-// The same for a name of TinyKV or etcd.
+// Looks up TinyKV's or etcd's name. Returns nullopt in the same cases as type_by_number().
 std::optional<MessageType> type_by_name(std::string_view name) {
   for (const auto& [known, type] : kTinyKvNames) {
     if (known == name) return type;
@@ -59,7 +59,7 @@ const json& part(const json& object, const char* name) {
   return found == object.end() ? nothing() : *found;
 }
 
-// Continues after an error, and remembers the first one.
+// Reads the fields of an answer. It continues after an error, and remembers the first one.
 class Reader {
  public:
   explicit Reader(Numbers numbers) : numbers_(numbers) {}
@@ -272,7 +272,7 @@ json written(const raft::Snapshot& snapshot) {
             {"term", snapshot.term.value}}}};
 }
 
-// Puts the field `call` first, where readers find it easily.
+// Returns a call as JSON. The field `call` comes first, so that people find it easily.
 std::string call(std::string_view name, const json& fields) {
   const std::string rest = fields.dump();
   return "{\"call\":\"" + std::string(name) + (fields.empty() ? "\"" : "\",") + rest.substr(1);

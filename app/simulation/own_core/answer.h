@@ -71,11 +71,11 @@ struct Start {
 
 std::string call_start(const Start& start);
 std::string call_plain(std::string_view name);  // tick, campaign, advance
-// Replaces the snapshot that the sender wrote with `message.snapshot`.
+// If the message has a snapshot, the call carries `message.snapshot` instead of the sender's JSON.
 std::string call_step(const raft::Message& message);
 std::string call_propose(std::string_view data);
 std::string call_transfer(raft::NodeId to);
-// `name`: change or apply_change.
+// `name` is "change" or "apply_change".
 std::string call_change(std::string_view name, const raft::ConfChangeSingle& change);
 std::string call_compact(const raft::Snapshot& snapshot);
 

@@ -26,7 +26,7 @@ Standing OwnCore::standing() const {
 std::optional<Expected> OwnCore::expected_of(const raft::Message* message) const {
   if (message == nullptr) return std::nullopt;
   Standing before = standing();
-  // A vote that was sent binds the node, even if its program has forgotten the term.
+  // Once a node has sent a vote, that vote counts even if its program has forgotten the term.
   const auto told = told_votes_.find(message->term);
   if (told != told_votes_.end() && message->term > before.term) {
     before.term = message->term;

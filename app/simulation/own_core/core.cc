@@ -75,7 +75,7 @@ void OwnCore::halt(std::string why) {
 }
 
 void OwnCore::note_refusal(const std::string& error) {
-  // Errors that quote a counter never repeat, and each checkpoint copies the set.
+  // Limit the set, since each checkpoint copies it and errors that contain a number may all differ.
   constexpr std::size_t kMostRemembered = 64;
   const bool repeated = refusals_.contains(error);
   if (refusals_.size() < kMostRemembered) refusals_.insert(error);
@@ -141,7 +141,7 @@ void OwnCore::call(Call what) {
   }
 }
 
-// Called when all work of the open Ready is done.
+// Called when the server has done all the work of the program's current Ready.
 void OwnCore::advance() {
   open_.reset();
   stage_ = Stage::kNone;
@@ -212,7 +212,7 @@ void OwnCore::report_snapshot(raft::NodeId peer, bool /*delivered*/) {
   snapshots_sent_.erase(peer);
 }
 
-// The program decides for itself whether it leads. On a full disk its Ready simply stays open.
+// The program decides for itself whether it leads. On a full disk, its Ready just waits.
 void OwnCore::set_may_lead(bool /*may_lead*/, raft::Reason /*reason*/) {}
 
 // The program gets its options only at its start.

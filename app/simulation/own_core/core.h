@@ -45,7 +45,7 @@ class OwnState {
   bool tells_role_ = false;
   bool tells_leader_ = false;
   raft::VoteTally votes_;
-  std::map<raft::NodeId, raft::Index> acknowledged_;  // acknowledgements to this leader in its term
+  std::map<raft::NodeId, raft::Index> acknowledged_;  // each follower's match index in this term
   kv::Core::Votes told_votes_;
   std::shared_ptr<const OwnReady> open_;
   Stage stage_ = Stage::kNone;
@@ -62,7 +62,7 @@ class OwnState {
   std::set<raft::NodeId> snapshots_sent_;
   raft::SnapshotPtr offered_;  // the snapshot that came with the last message
   std::vector<kv::Note> notes_;
-  std::set<std::string> refusals_;  // errors that this process has returned, up to a limit
+  std::set<std::string> refusals_;  // errors that the program has returned so far
   std::string halted_;
   std::string restart_due_;
   raft::MistakeSet mistakes_;
@@ -138,7 +138,7 @@ class OwnCore final : public kv::Core, private OwnState {
   void halt(std::string why);
   void note_refusal(const std::string& error);
   void advance();
-  std::vector<raft::EntryPtr> to_apply() const;  // the open Ready's entries to apply
+  std::vector<raft::EntryPtr> to_apply() const;  // returns the open Ready's entries to apply
 
   // --- take_over.cc
   // Describes what is wrong with an answer, to follow "its answer to … ". Empty if nothing is.

@@ -18,10 +18,10 @@ namespace own {
 namespace {
 
 constexpr std::chrono::seconds kAnswerWithin{10};
-// How often the Patience function is called.
+// The interval at which ask() calls `patience` while it waits.
 constexpr int kAskEveryMillis = 50;
 constexpr std::size_t kLineBytesMax = 64 << 20;
-constexpr std::size_t kPrintedBytesMax = 1 << 20;  // in one call
+constexpr std::size_t kPrintedBytesMax = 1 << 20;  // limits standard error in one call
 
 void close_end(int& end) {
   if (end >= 0) ::close(end);
@@ -35,7 +35,7 @@ struct ChildsEnds : os::Streams {
   }
 };
 
-// Describes how the process ended, as one clause. Empty if it still runs.
+// Turns a status from waitpid() into a clause, such as "it ended with exit status 1".
 std::string ending_of(int status) {
   if (WIFEXITED(status)) return "it ended with exit status " + std::to_string(WEXITSTATUS(status));
   if (WIFSIGNALED(status)) {
@@ -61,7 +61,7 @@ void Process::end() {
   close_end(errors_);
   if (process_ > 0) {
     const bool gone = ::waitpid(process_, nullptr, WNOHANG) == process_;
-    // Kill the whole group, which includes the processes that it started.
+    // Kill the whole process group, so that the program's children end too.
     ::kill(-process_, SIGKILL);
     if (!gone) os::wait_for(process_);
   }

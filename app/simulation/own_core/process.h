@@ -13,14 +13,14 @@ namespace own {
 // Errors: kInvalidArgument for an open quote or an empty command.
 Result<std::vector<std::string>> split_command(std::string_view command);
 
-// Called regularly while an answer is pending. It returns false to give up.
+// ask() calls this regularly while it waits for an answer. It returns false to stop waiting.
 using Patience = std::function<bool()>;
 
 class Process {
  public:
   struct Reply {
     std::string line;
-    std::vector<std::string> printed;  // on standard error, since the last call
+    std::vector<std::string> printed;  // lines of standard error since the last call
     std::string failure;               // why there is no answer; empty on success
   };
 
@@ -45,7 +45,7 @@ class Process {
   [[maybe_unused]] int out_ = -1;
   [[maybe_unused]] int errors_ = -1;
   std::string printing_;           // the unfinished line of standard error
-  std::size_t printed_bytes_ = 0;  // in this call
+  std::size_t printed_bytes_ = 0;  // bytes of standard error in the current ask()
 };
 
 }  // namespace own

@@ -1,4 +1,4 @@
-// The browser build, which cannot start processes.
+// Replaces process.cc in the browser build, which cannot start processes.
 #include "app/simulation/own_core/process.h"
 
 namespace own {

@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::size_t kShownBytes = 200;
 
-// Uses FNV-1a, which is the same on every platform and takes small texts piece by piece.
+// Adds the text to the digest with FNV-1a, which gives the same result on every platform.
 std::uint64_t digest_with(std::uint64_t digest, std::string_view text) {
   for (const char c : text) {
     digest ^= static_cast<unsigned char>(c);
@@ -49,13 +49,13 @@ Step no_program() {
 std::string shortened(const std::string& text) {
   if (text.size() <= kShownBytes) return text;
   std::size_t end = kShownBytes;
-  // Do not cut within a character.
+  // Do not cut in the middle of a UTF-8 character.
   while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
   return text.substr(0, end) + "…";
 }
 
 std::string call_name(const Step& step) {
-  // {"call":"step",…
+  // The line starts with {"call":"NAME", so take NAME from there.
   const std::size_t from = std::string_view("{\"call\":\"").size();
   const std::size_t to = step.call.find('"', from);
   const std::string name = to == std::string::npos ? "" : step.call.substr(from, to - from);
@@ -101,7 +101,7 @@ const Step* Program::add(Step step) {
   if (added->before == nullptr) {
     first_.emplace(added->call, added);
   } else {
-    // The parent is one of steps_, too.
+    // The cast is safe, since `before` points into steps_, which is not const.
     const_cast<Step*>(added->before)->next.push_back(added);
   }
   return added;

@@ -24,7 +24,7 @@ namespace own {
 struct Step {
   const Step* before = nullptr;  // null for the first call of a process
   std::size_t place = 0;         // its index in Program::steps()
-  std::uint64_t number = 1;      // counts the calls of its process
+  std::uint64_t number = 1;      // the position among its process's calls, from 1
   std::uint64_t digest = 0;      // covers all calls and answers up to this one
   raft::NodeId node;
   std::string call;                  // a line of JSON
@@ -38,14 +38,14 @@ struct Step {
   std::vector<const Step*> next;
 };
 
-// "call 14 (step)".
+// Returns a name such as "call 14 (step)".
 std::string call_name(const Step& step);
 // Cuts the text to 200 bytes.
 std::string shortened(const std::string& text);
 
 class Program {
  public:
-  // `command` as it was typed. Errors: those of split_command().
+  // `command` is the command line that the user typed. Errors: those of split_command().
   static Result<std::shared_ptr<Program>> of_command(std::string command);
   // Creates a program from a recording. It can only repeat recorded answers.
   static std::shared_ptr<Program> of_recording(std::string command);
@@ -57,12 +57,12 @@ class Program {
   Status allow(std::string command);
 
   // Makes the call that follows `before`, or the first call of a new process if `before` is null.
-  // Never returns null. If the program may not run, the failed step is not stored.
+  // Never returns null. If the program may not run, it returns a failed step without storing it.
   const Step* ask(raft::NodeId node, const Step* before, std::string call);
-  // The node stopped after this call. Ends its process, if one is running.
+  // Ends the process whose last call was `at`, if there is one. Call it when the node stops.
   void end(const Step* at);
 
-  // In the order in which they were asked.
+  // Returns all calls, oldest first.
   const std::deque<Step>& steps() const { return steps_; }
   // Adds the next step of a recording. REQUIRES: step.before is null or one of steps().
   void add_known(Step step) { add(std::move(step)); }
@@ -77,7 +77,7 @@ class Program {
   };
   const Step* find(raft::NodeId node, const Step* before, std::string_view call) const;
   const Step* add(Step step);
-  // Returns a process of the node whose last call was `before`, and starts one if necessary.
+  // Returns the node's process after the call `before`. Starts one and replays calls if necessary.
   Result<Live*> live_at(raft::NodeId node, const Step* before, Step& asked);
 
   std::string command_;

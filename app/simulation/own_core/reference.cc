@@ -19,8 +19,8 @@ raft::Term term_at(const Standing& node, raft::Index index) {
   return term ? *term : raft::Term{};
 }
 
-// Presents the program's log as the reference core's storage. Committed entries count as compacted,
-// because a core reads its whole log at the start and they do not matter here.
+// Presents the program's log as the reference core's storage. Committed entries count as compacted:
+// they do not matter here, and the core would read them all at its start.
 class TakenOver : public raft::Storage {
  public:
   explicit TakenOver(const Standing& node)
@@ -71,12 +71,11 @@ DifferencePtr difference(Difference found) {
 
 DifferencePtr compare_vote(const Expected& expected, const raft::Message& message,
                            const Standing& after, const raft::Message& reply) {
-  // The reference core may stay silent because of a leader's lease. Replies of another term do not
-  // count.
+  // Compare only if the reference core replied (a lease may prevent that) and the terms match.
   if (!expected.reply || reply.term != message.term || reply.reject == expected.reply->reject) {
     return nullptr;
   }
-  // The program may have voted without sending a reply yet, or may know the winner.
+  // The program may refuse if it has voted without sending that vote yet, or knows the leader.
   const bool has_reason = (after.own_vote != raft::kNoNode && after.own_vote != message.from) ||
                           after.leader != raft::kNoNode;
   if (reply.reject && has_reason) return nullptr;
@@ -127,8 +126,8 @@ DifferencePtr compare_append_reply(const Expected& expected, const raft::Message
     found.kind = reply.reject ? DifferenceKind::kRefusesAppend : DifferenceKind::kAcceptsAppend;
     return difference(std::move(found));
   }
-  // An entry of the leader's own term came from that leader, even if it lies after this message's
-  // entries.
+  // The program may acknowledge entries beyond this message if they have the leader's term, since
+  // only that leader can have sent them.
   const bool compared = reply.reject || reply.index <= expected.reply->index ||
                         reply.index <= after.commit || term_at(after, reply.index) == message.term;
   if (compared) return nullptr;
@@ -143,7 +142,7 @@ DifferencePtr compare_append_reply(const Expected& expected, const raft::Message
 std::optional<Expected> expect(const Standing& before, const raft::Message& message) {
   const bool of_leader =
       message.type == MessageType::kAppend || message.type == MessageType::kHeartbeat;
-  // If a leader gets a message of its own term from another leader, the safety checks report that.
+  // Skip a leader that hears from another leader of its term. The safety checks report that case.
   const bool leads = before.role == raft::Role::kLeader && message.term <= before.term;
   if (leads || (!of_leader && message.type != MessageType::kVote)) return std::nullopt;
   if (message.from == before.id || before.commit > before.log->last_index()) return std::nullopt;
@@ -214,7 +213,7 @@ DifferencePtr compare(const Expected& expected, const raft::Message& message, co
       }
     }
   }
-  // A program may commit later than the reference core.
+  // A lower commit index is fine, since a program may commit later than the reference core.
   if (after.commit <= expected.commit) return nullptr;
   Difference found;
   found.kind = DifferenceKind::kCommits;

@@ -1,6 +1,6 @@
-// Works out how Raft's rules answer a call to the user's program. The built-in core takes the
-// program's term, log, commit index and announced vote, and handles the same message. Only results
-// that the rules determine are compared, never timing.
+// Works out how Raft's rules answer a call to the user's program. The built-in core serves as the
+// "reference core": it takes the program's term, log, commit index and vote, and handles the same
+// message. Only results that the rules determine are compared, never timing.
 #pragma once
 
 #include <map>
@@ -33,8 +33,8 @@ struct Standing {
 struct Expected {
   raft::Index last;  // the last index before the call
   raft::Index commit;
-  // The append starts before the commit index. etcd answers with its commit index, while the paper
-  // accepts the new entries. Both are correct.
+  // True if the append starts before the commit index. A core may then ignore its entries, as etcd
+  // does, or accept them, as the paper does.
   bool may_ignore = false;
   std::vector<raft::EntryPtr> entries;  // the entries that it writes
   std::optional<raft::Message> reply;

@@ -39,7 +39,7 @@ Result<std::vector<std::string>> split_command(std::string_view command) {
     const bool escapes = c == '\\' && quote != '\'' && i + 1 < command.size();
     if (escapes) {
       const char next = command[i + 1];
-      // Between double quotes a backslash stands for itself before most characters.
+      // As in a shell, a backslash in double quotes escapes only a quote or a backslash.
       if (quote == '"' && next != '"' && next != '\\') words.back() += c;
       words.back() += next;
       ++i;
