@@ -110,8 +110,7 @@ class Chunked {
   void clear() { truncate(0); }
 
  private:
-  // The first write after a copy duplicates one chunk and one group. Small sizes keep checkpoints
-  // small.
+  // The first write after a copy duplicates one chunk and one group, so both are kept small.
   static constexpr std::uint64_t kChunk = 16;
   static constexpr std::uint64_t kGroup = kChunk * 64;
   using Chunk = std::vector<T>;
@@ -149,7 +148,7 @@ class SparseTable {
  private:
   static constexpr std::uint64_t kChunk = 16;
   static constexpr std::uint64_t kGroup = kChunk * 128;
-  using Chunk = std::vector<std::pair<std::uint64_t, T>>;  // ascending
+  using Chunk = std::vector<std::pair<std::uint64_t, T>>;  // ordered by key
   using Group = std::vector<std::shared_ptr<Chunk>>;  // grows on demand; null is an empty chunk
 
   template <class AnyChunk>

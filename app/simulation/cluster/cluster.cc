@@ -54,7 +54,7 @@ Result<std::string> Cluster::database(NodeId node) const {
   if (!file.empty()) return storage::NodeStore::file_bytes(file);
   storage::SimDisk copy = state_->node(node).disk;
   copy.set_faults({});
-  // Opening rolls back what a crash left half done.
+  // Opening the store rolls back a transaction that a crash interrupted.
   const auto store = storage::NodeStore::open(copy, {});
   if (!store) return store.error();
   return copy.contents(storage::NodeStore::kFileName).value_or("");
@@ -199,10 +199,10 @@ void Cluster::State::handle(const QueueItem& item) {
 // ---------------------------------------------------------------- copies
 
 std::uint64_t Cluster::bytes_beyond(const Cluster& before) const {
-  // A measured size (docs/performance.md). It covers the tables of nodes, links and messages, and
-  // the unshared tails of logs and histories.
+  // Measured bytes (docs/performance.md) for the tables of nodes, links and messages, and for the
+  // unshared ends of logs and histories.
   constexpr std::uint64_t kTables = 130'000;
-  constexpr std::uint64_t kPerRow = 120;      // without its text
+  constexpr std::uint64_t kPerRow = 120;      // without its key and value
   constexpr std::uint64_t kEntriesAByte = 6;  // a log's pointers cost one byte per 6 entries
   std::uint64_t bytes = kTables;
   for (std::size_t i = 0; i < state_->nodes.size(); ++i) {

@@ -25,8 +25,8 @@ struct Digest {
   std::string text() const;  // 32 hex digits
 };
 
-// A digest, plus two bytes of the digest of each part of the state. These bytes show in which part
-// two states differ.
+// A digest of the whole state, plus two bytes for each part of it. These bytes show which part
+// differs between two states.
 struct Fingerprint {
   Digest digest;
   std::string parts;
@@ -42,7 +42,7 @@ class FactSink {
   virtual void on_fact(const Fact& fact) = 0;
 };
 
-// A crash that waits for its crash point. It does not happen after the deadline.
+// A `crash at=…` that waits until the node reaches that point. It expires at the deadline.
 struct ArmedTrap {
   Crash crash;
   Instant deadline;
@@ -63,17 +63,16 @@ class Cluster {
   // Sets the receiver of facts, or null for none. The cluster does not own it. Copies have no sink.
   void set_fact_sink(FactSink* sink);
 
-  // Runs one command at the current instant, as one world event. Errors: kInvalidArgument or
-  // kNotFound if that is impossible (no such node, node already down, message not in flight). After
-  // an error the state and the event count are unchanged.
+  // Runs one command at the current instant, as one event. Errors: kInvalidArgument or kNotFound if
+  // that is impossible (no such node, node already down, message not in flight). After an error the
+  // state and the event count are unchanged.
   Status execute(const Command& command);
 
-  // Makes the message due now, as one world event. The network still decides whether it is lost,
-  // waits at a paused node or is handled. A message that waits for its sender's disk is sent first.
-  // Errors: the same as for Deliver.
+  // Makes the message due now, as one event. It may still be lost, or wait at a paused node. A
+  // message that waits for its sender's disk is sent first. Errors: the same as for Deliver.
   Status arrive(std::uint64_t message);
 
-  // Handles the next item of the queue: one world event.
+  // Handles the next item of the queue, as one event.
   void step();
   // Whether the queue has an item. It always has one while a node is up or a client waits.
   bool has_next() const;
@@ -98,7 +97,7 @@ class Cluster {
 
   Position position() const;
   const ClusterConfig& config() const;
-  std::vector<ArmedTrap> traps() const;  // including those whose deadline has passed
+  std::vector<ArmedTrap> traps() const;  // pending crashes, including expired ones
   ClusterView view() const;
   // Like view(), but without configuration, messages, links and requests, so its cost does not grow
   // with the run. It is cached, and only nodes that changed are updated. Valid until the next
@@ -106,7 +105,7 @@ class Cluster {
   const ClusterView& nodes_view() const;
   // The request with this id; null if there is none. Valid until the cluster's next event.
   const RequestView* request(std::uint64_t id) const;
-  std::uint64_t request_count() const;  // ids are 1 to this
+  std::uint64_t request_count() const;  // also the highest id
   Digest digest() const;
   Fingerprint fingerprint() const;
   // Estimates the cost of a digest: the number of rows, sessions, messages, clients and links.

@@ -165,7 +165,7 @@ void Cluster::State::start_client_timer(Client& client, Duration wait) {
   push(now + wait, Phase::kClient, client.id, client.timer_stamp);
 }
 
-// Moves on to the next node, and skips the node that timed out.
+// Chooses the next node to ask, and skips the node that timed out.
 void Cluster::State::advance_turn(Client& client) {
   if (client.silent_until <= now) client.silent = raft::kNoNode;
   do {
@@ -202,8 +202,8 @@ void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
   if (slot.over.count(attempt) != 0) {
     return lose(message, Loss::kCopyOfEnded);
   }
-  // Drop a copy of an open attempt, too: its entry could take effect after the first was refused.
-  // Model 5 proposes the copy.
+  // Also drop a copy of an attempt that is still open. The copy could take effect after the
+  // original was refused. Model version 5 proposes the copy.
   if (!slot.open_tries.insert(attempt).second && config.rules >= 6) {
     return lose(message, Loss::kCopyOfOpen);
   }
@@ -251,7 +251,7 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
   RequestView& record = edit_request(open.request);
   if (answer.error == kv::ErrorKind::kNone) {
     record.answered = message.from.node;
-    // A node that answers from its own rows need not be the leader.
+    // A node that answers these reads need not be the leader.
     const bool by_leader = record.request.read != ReadMode::kLocal &&
                            record.request.operation != Operation::kReadIndex;
     if (by_leader) client.known_leader = message.from.node;
@@ -266,8 +266,8 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
                             (answer.error == kv::ErrorKind::kStaleCommand && record.request.term);
   if (record.request.via != raft::kNoNode || header_wrong) {
     record.answered = message.from.node;
-    // An earlier attempt that timed out may have taken effect. Model 5 reports the request as
-    // refused.
+    // An earlier attempt that timed out may have taken effect, so the outcome is unknown. Model
+    // version 5 reports a refusal.
     if (header_wrong && open.timeouts > 0 && config.rules >= 6) {
       return finish(client, Outcome::kUnknown);
     }

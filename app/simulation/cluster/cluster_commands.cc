@@ -1,4 +1,4 @@
-// What each command does. Everything is checked before anything changes.
+// Runs the commands. Each handler checks everything before it changes anything.
 #include <algorithm>
 #include <utility>
 
@@ -10,7 +10,6 @@ namespace {
 
 Error impossible(std::string message) { return {Code::kNotFound, std::move(message)}; }
 
-// Has one handler for each type of command.
 class Executor {
  public:
   explicit Executor(Cluster::State& state) : state_(state) {}
@@ -24,8 +23,8 @@ class Executor {
   Status operator()(const Campaign& command) {
     RAFT_TRY(check_runs(command.node));
     NodeSlot& slot = acting(command.node);
-    // If Raft refuses to campaign, the core reports that as a fact. Only model 5 treats it as an
-    // error, which ends the run and cannot be recorded.
+    // If the core refuses to campaign, it reports that as a fact. Only model version 5 treats the
+    // refusal as an error, which ends the run.
     const Status done = slot.server->raft().campaign();
     if (!done && state_.config.rules < 6) return done;
     state_.drain(slot);
@@ -283,7 +282,7 @@ class Executor {
     RAFT_TRY(check_under_way(chosen));
     chosen.fate = Fate::kArrives;
     if (chosen.to.node != raft::kNoNode && state_.node(chosen.to.node).paused) {
-      // It arrives now, and is handled when the node runs again.
+      // The message arrives now, and is handled when the node runs again.
       chosen.held = false;
       chosen.due = state_.now;
       chosen.waiting = true;
@@ -366,7 +365,7 @@ class Executor {
   }
 
  private:
-  // Returns the node whose core the command calls. Its earlier facts are not causes of this call.
+  // Returns the node, and resets last_fact so that older facts do not cause what the command does.
   NodeSlot& acting(NodeId id) {
     NodeSlot& slot = state_.node(id);
     slot.last_fact = 0;
@@ -386,8 +385,8 @@ class Executor {
             command.read == ReadMode::kLease);
   }
 
-  // Reports that the protocol for the user's program has no call for this command. Nothing changes.
-  // If the command names no node, the first node reports it.
+  // Reports that the user's own core does not support this command. Nothing changes. If the command
+  // names no node, the first node reports it.
   Status has_no_call(NodeId id) {
     const NodeSlot& slot = id == raft::kNoNode ? *state_.nodes.front() : state_.node(id);
     note(slot, {.kind = kv::NoteKind::kHasNoCall});
@@ -398,7 +397,7 @@ class Executor {
     state_.tell_node(FactKind::kNote, slot, {}, std::move(told));
   }
 
-  // A server's refusal becomes a fact. The command still succeeds.
+  // Reports a refusal by the server as a fact. The command still succeeds.
   Status done_or_refused(NodeSlot& slot, kv::ErrorKind refused, kv::NoteKind does_not) {
     if (refused != kv::ErrorKind::kNone)
       note(slot, {.kind = does_not, .why = std::string(error_name(refused))});

@@ -93,7 +93,7 @@ Digest digest_of(const raft::Entry& entry) {
   out.number(entry.term.value);
   out.number(entry.index.value);
   out.number(static_cast<std::uint64_t>(entry.type));
-  // The digests in recordings count the size of longer data twice.
+  // Long data adds its size twice, here and in text(). Recorded digests depend on that.
   if (entry.data.size() > kShortData) out.number(entry.data.size());
   out.text(entry.data);
   return out.finish();
@@ -227,7 +227,7 @@ void network_part(DigestBuilder& out, const Cluster::State& state) {
   out.number(state.network_rng.state());
   add(out, state.base_quality);
   for (const auto& [ends, link] : state.links) {
-    // Skip links with default settings: it must not matter whether they have carried a message.
+    // Skip links with default settings, so that merely using a link does not change the digest.
     if (!link.cut && !link.held && link.quality == state.base_quality) continue;
     add(out, ends.first);
     add(out, ends.second);
@@ -287,7 +287,6 @@ void requests_part(DigestBuilder& out, const Cluster::State& state) {
   out.number(state.finished.low);
 }
 
-// One part of the state of a cluster or a node.
 template <class Of>
 struct StatePart {
   std::string_view name;

@@ -7,8 +7,8 @@
 
 namespace sim {
 
-// Opens the node's database, or creates a new one. A node that lost its disk returns empty, with
-// the same id.
+// Opens the node's database, or creates a new one. A node that lost its disk gets an empty database
+// and keeps its id.
 Result<std::unique_ptr<storage::NodeStore>> Cluster::State::open_store(NodeSlot& slot) {
   using storage::NodeStore;
   const bool on_file = !slot.file.empty();
@@ -49,7 +49,7 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
   if (!slot.file.empty()) return on_plain_file(slot);
   storage::DiskFaults faults = slot.disk.faults();
   const storage::FailCalls calls{command.after, command.always ? storage::FailCalls::kForGood : 1};
-  std::string told;  // set for faults that break Raft's assumptions
+  std::string told;  // the text to report, if the fault breaks Raft's assumptions
   const auto rot = [&](storage::Rot what, const std::string& row) -> Status {
     if (!slot.disk.rot(what)) {
       return Error{Code::kNotFound, "the disk of " + raft::node_name(slot.id) + " holds no " + row};
@@ -93,7 +93,7 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
       break;
     case DiskFaultKind::kOk:
       faults = {};
-      faults.power_off_at_call = slot.disk.faults().power_off_at_call;  // keep an armed crash
+      faults.power_off_at_call = slot.disk.faults().power_off_at_call;  // keep `crash at=io`
       break;
   }
   slot.disk.set_faults(faults);

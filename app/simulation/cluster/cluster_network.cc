@@ -1,4 +1,4 @@
-// Links and what travels on them.
+// Sends and delivers messages over the simulated links.
 #include <algorithm>
 #include <utility>
 
@@ -29,7 +29,7 @@ Link Cluster::State::link_or_default(Endpoint from, Endpoint to) const {
   return found == links.end() ? Link{base_quality} : found->second;
 }
 
-// Puts a message on its link. It gets an id even if it is lost.
+// Puts a message on its link. The message gets an id even if it is lost.
 void Cluster::State::send(InFlight message) {
   const Link& on = link(message.from, message.to);
   if (message.id == 0) message.id = ++sent_messages;
@@ -57,7 +57,7 @@ void Cluster::State::send(InFlight message) {
   std::optional<InFlight> twin;
   if (doubled) twin = message;
   if (lost) message.fate = Fate::kLostOnWay;
-  // A lost message disappears halfway.
+  // A lost message disappears after half its delay.
   put(std::move(message), lost ? Duration{delay.millis / 2} : delay);
   if (!twin) return;
   twin->id = ++sent_messages;
@@ -90,8 +90,8 @@ void Cluster::State::put_on_wire(InFlight& message) const {
     message.message = std::make_shared<const raft::Message>(*std::move(read));
 }
 
-// Makes a candidate's vote requests visible and selectable as soon as it campaigns. They are sent
-// only when the write is durable. Requests on a cut link are not shown.
+// Lists a candidate's vote requests among the messages, so that the user can select them. They are
+// sent only when its vote is durable. Requests on a cut link are not listed.
 void Cluster::State::show_asks(const NodeSlot& from, std::uint64_t round) {
   for (raft::Message& ask : from.server->asks_behind(round)) {
     if (!has_node(ask.to) || link_or_default({from.id, 0}, {ask.to, 0}).cut) continue;
@@ -115,7 +115,7 @@ bool Cluster::State::leave_now(std::uint64_t id) {
   const InFlight& message = messages.at(id);
   if (message.unwritten_round == 0) return true;
   NodeSlot& slot = node(message.from.node);
-  // Cancel the queue items of these writes. Later writes get new items.
+  // Cancel the queue items of the pending writes, because the loop finishes them now.
   ++slot.sync_stamp;
   for (std::size_t writes = slot.syncs.size(); writes > 0 && runs(slot); --writes) sync_done(slot);
   return messages.count(id) != 0;
@@ -125,7 +125,7 @@ bool Cluster::State::leave_now(std::uint64_t id) {
 // only waited for an older write, its cause is the message that it answers.
 void Cluster::State::send_synced(NodeSlot& slot) {
   for (kv::SyncedMessage& synced : slot.server->take_synced_messages()) {
-    // A write that a full disk delayed is part of a later round.
+    // If a full disk delayed the write, its cause is stored under a later round.
     const auto write = slot.round_causes.lower_bound(synced.round);
     RAFT_ASSERT(write != slot.round_causes.end());
     if (!has_node(synced.message.to)) {
@@ -245,8 +245,7 @@ void Cluster::State::hand_over_late(NodeSlot& slot) {
 void Cluster::State::receive(NodeSlot& slot, const InFlight& message) {
   if (raft::is_reply(message.message->type)) slot.last_answers[message.from.node] = now;
   count_vote(*message.message, slot.votes_arrived);
-  // Ignore the result: the core reports a refusal as a fact, and a contradiction halts it (see
-  // drain).
+  // Ignore the result. The core reports a refusal as a fact, and drain() checks whether it halted.
   if (!message.wire) return (void)slot.server->raft().step(*message.message);
   const Result<raft::Message> read = raft::decode_message(*message.wire);
   if (read) return (void)slot.server->raft().step(*read);
@@ -258,7 +257,7 @@ void Cluster::State::lose(const InFlight& message, Loss why) {
   tell_message(FactKind::kDrop, message, why);
 }
 
-// Updates NodeData::hears. It is cached, because only commands change links.
+// Updates NodeData::hears, the cache of which incoming links are healthy.
 void Cluster::State::measure_links() {
   for (auto& slot : nodes) {
     slot->hears = 0;

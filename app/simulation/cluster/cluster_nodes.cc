@@ -1,4 +1,4 @@
-// Nodes: start, ticks, the Ready loop over their disks, crashes.
+// Starts, ticks and crashes nodes, and runs their Ready loops.
 #include <algorithm>
 #include <utility>
 
@@ -30,7 +30,7 @@ raft::ConfState Cluster::State::boot_configuration() const {
   return configuration;
 }
 
-// Node i is usually at position i - 1. It comes earlier if the ids have gaps.
+// Returns the node's position in `nodes`. That is id - 1, or less if the ids have gaps.
 std::size_t Cluster::State::place(NodeId id) const {
   std::size_t at = std::min<std::size_t>(static_cast<std::size_t>(id.value), nodes.size());
   while (at > 0 && nodes[at - 1]->id >= id) --at;
@@ -53,7 +53,7 @@ NodeSlot& Cluster::State::add_node(NodeId id) {
 
 Status Cluster::State::boot(NodeSlot& slot) {
   RAFT_TRY(start(slot, true));
-  // A user's program may already have written something, and must be notified when that is durable.
+  // Do not skip the syncs of a user's program. It must be notified when its writes are durable.
   if (config.program) return ok();
   slot.disk.complete_all();
   slot.syncs.clear();
@@ -67,7 +67,7 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   raft::Config core;
   core.id = slot.id;
   core.rules = config.rules;
-  // Model 5 follows etcd in these three rules. The same schedules do harm in etcd.
+  // Model version 5 follows etcd in these three rules, including etcd's weaknesses.
   core.requests_after_sync = config.rules >= 6;
   core.any_term_resets_timer = config.rules < 6;
   core.narrow_on_refusal = config.rules >= 6;
@@ -146,8 +146,7 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   for (const raft::Event& event : std::exchange(slot.events_of_start, {})) {
     tell_core(slot.id, event);
   }
-  // Formatting is durable at once, so boot writes finish before tick 0. The writes of a recovery
-  // become durable with their epochs, like any other write.
+  // Opening the database may have written to the disk, for instance to recover from a crash.
   schedule_syncs(slot, epochs_before, {});
   start_ticking(slot);
   drain(slot);
@@ -180,13 +179,13 @@ Status Cluster::State::check_members(const NodeSlot& slot) const {
 void Cluster::State::start_ticking(NodeSlot& slot) {
   const std::uint64_t draw = rng_of(Stream::kTickPhase, slot.id.value, slot.boots).below(1000);
   const bool aligned = options_of(slot.id).aligned_ticks;
-  // Each node gets a random tick phase. Aligned nodes tick on whole ticks.
+  // Each node ticks at a random offset, unless `tick-phase aligned` is set.
   slot.tick_base = aligned ? Instant{now.millis / 1000 * 1000} : now + Duration{draw};
   slot.tick_count = 0;
   schedule_tick(slot);
 }
 
-// Schedules the node's first tick after `now`. It ticks at tick_base + k / clock.
+// Schedules the node's first tick after `now`.
 void Cluster::State::schedule_tick(NodeSlot& slot) {
   ++slot.tick_stamp;
   auto instant = [&](std::uint64_t k) {
@@ -204,7 +203,7 @@ void Cluster::State::tick(NodeSlot& slot) {
   if (slot.server && slot.halted.empty()) schedule_tick(slot);
 }
 
-// Does a little housekeeping on each tick, so that requests never wait for all of it.
+// Does a little of the server's cleanup on each tick, so that requests never wait for all of it.
 void Cluster::State::maintain(NodeSlot& slot) {
   const std::uint64_t epochs = slot.disk.pending_epochs();
   const Result<bool> wrote = slot.server->maintain();
@@ -246,8 +245,7 @@ void Cluster::State::drain(NodeSlot& slot) {
   if (config.program) hand_over_late(slot);
 }
 
-// Group commit for a plain file: syncs all writes of the Ready loop before any is reported as
-// durable.
+// Syncs a real database file once for all writes of the Ready loop (group commit).
 void Cluster::State::flush(NodeSlot& slot) {
   if (slot.file.empty() || !slot.server) return;
   auto& store = static_cast<storage::NodeStore&>(slot.server->store());
@@ -257,7 +255,7 @@ void Cluster::State::flush(NodeSlot& slot) {
 }
 
 void Cluster::State::work_off(NodeSlot& slot) {
-  // Retry once the writes that failed because the disk was full.
+  // If the disk was full, retry the failed writes once.
   bool again = slot.server && slot.server->disk_is_full();
   while (slot.server && slot.halted.empty()) {
     kv::Server& server = *slot.server;
@@ -272,7 +270,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
     send_answers(slot);
     send_synced(slot);
     if (!slot.halted.empty()) return;
-    // No round has unsent messages, so the causes are not needed.
+    // No messages wait for the disk, so their causes are not needed.
     if (server.rounds_finished()) slot.round_causes.clear();
     send_snapshots(slot);
     if (server.has_chunk()) {
@@ -311,7 +309,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
       }
       schedule_syncs(slot, epochs, write);
     } else if (server.disk_is_full()) {
-      // A write that failed on a full disk has also synced its rollback.
+      // The write failed on a full disk, but its rollback still needs syncs.
       schedule_syncs(slot, epochs, {});
     }
     for (raft::Message& message : round->messages) {
@@ -343,12 +341,11 @@ void Cluster::State::work_off(NodeSlot& slot) {
   }
 }
 
-// Schedules the k epochs that a transaction has just closed. They become durable in order, the last
-// one after the disk's latency, and never before an older epoch.
+// Schedules the syncs that a transaction has just requested. They finish in order, the last one
+// after the disk's latency, and never before an older sync.
 void Cluster::State::schedule_syncs(NodeSlot& slot, std::uint64_t epochs_before,
                                     PendingSync write) {
-  // A plain file is really synced when drain() ends, but the node still waits for the simulated
-  // latency.
+  // A real file is synced when drain() ends, but the node still waits for the simulated latency.
   const bool on_file = !slot.file.empty() && write.round != 0;
   const std::uint64_t k = on_file ? 1 : slot.disk.pending_epochs() - epochs_before;
   const Duration latency = options_of(slot.id).sync_latency;
@@ -495,7 +492,7 @@ void Cluster::State::stop(NodeSlot& slot) {
   slot.round_causes.clear();
   slot.last_sync_due = {};
   // The outcome of these attempts is unknown, so late copies must be dropped instead of refused.
-  // Model 5 serves copies that arrive after a crash.
+  // Model version 5 serves copies that arrive after a crash.
   if (config.rules >= 6) {
     for (const auto& [ticket, open] : slot.tickets) {
       slot.over.emplace(open.request, open.attempt);

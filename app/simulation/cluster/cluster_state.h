@@ -27,7 +27,7 @@ namespace sim {
 // Returns the error's name in scenarios, such as "not-leader". Empty for kNone.
 std::string_view error_name(kv::ErrorKind kind);
 
-// Each use of random numbers has its own stream, so that a new draw does not change the others.
+// Each use of random numbers has its own generator, so that an extra draw affects no other use.
 enum class Stream : std::uint64_t { kNetwork = 1, kCore, kTickPhase, kCrash, kWorkload };
 
 // Returns true if only the built-in core has the option. The user's program cannot be given it.
@@ -40,7 +40,7 @@ struct QueueItem {
   Instant at;
   Phase phase = Phase::kSync;
   std::uint64_t order = 0;    // a running number, or the node's id for a tick
-  std::uint64_t subject = 0;  // node, message or client
+  std::uint64_t subject = 0;  // the id of a node, message or client
   std::uint64_t stamp = 0;    // the item is cancelled unless this equals the subject's stamp
   auto operator<=>(const QueueItem&) const = default;
 };
@@ -49,11 +49,11 @@ struct QueueItem {
 struct ClientTraffic {
   std::uint64_t request = 0;
   std::uint64_t attempt = 0;
-  // Requests.
+  // Only in requests.
   std::optional<kv::Command> command;
   kv::ReadWay way = kv::ReadWay::kUsual;
   kv::Header header;
-  // Replies.
+  // Only in replies.
   kv::Answer answer;
 };
 
@@ -72,9 +72,9 @@ struct InFlight {
   Instant due;         // unused while the message is held
   Duration remaining;  // the remaining delay of a held message
   bool held = false;
-  bool waiting = false;  // it has arrived at a paused node, or at a core that accepts no calls yet
+  bool waiting = false;  // it has arrived, but the node is paused or its core is not ready
   bool arrived = false;  // it has arrived, and the network can no longer lose it
-  // If not 0, this is a vote request that waits until this round of its sender's writes is durable.
+  // Not 0 for a vote request that waits for its sender's disk: the Ready round of that write.
   std::uint64_t unwritten_round = 0;
   bool duplicate = false;
   Fate fate = Fate::kArrives;
@@ -101,17 +101,17 @@ class NodeObserver : public raft::Observer {
 
 // A sync that the disk has not finished yet. The writes before one sync are called an epoch.
 struct PendingSync {
-  std::uint64_t round = 0;  // the log write that ends with this epoch; 0: none
+  std::uint64_t round = 0;  // the Ready round whose write this sync completes; 0: none
   raft::Index first;        // the first entry that the write replaced; 0: none
   raft::Index last;
   std::uint64_t cause = 0;
-  // The round of the Ready loop that `cause` started. Later rounds may share this write.
+  // The Ready round that resulted from `cause`. Later rounds may share this write.
   std::uint64_t caused_round = 0;
   std::vector<raft::EntryPtr> entries;  // the entries from `first` to `last`
   raft::HardState hard_state;           // as the disk holds it after this write
   raft::Index applied;                  // the applied index after this write
   raft::SnapshotPtr installed;          // the snapshot that replaced log and state, or null
-  std::uint64_t chunk = 0;              // the snapshot chunk that the write staged; 0: none
+  std::uint64_t chunk = 0;              // the snapshot chunk that the write stored; 0: none
   std::uint64_t chunks = 0;             // the number of chunks in that snapshot
 };
 
@@ -133,8 +133,8 @@ struct DiskContent {
   std::string problem;  // why the disk cannot be read; empty if it can
 };
 
-// Sums the digests of a log's entries. The cost depends only on the entries that changed since the
-// last call, since a digest can be subtracted again.
+// Sums the digests of a log's entries. It caches partial sums, so the cost depends only on the
+// entries that changed since the last call.
 class LogDigest {
  public:
   // Forgets the entries from `first` on, because they were replaced.
@@ -152,15 +152,15 @@ class LogDigest {
 // The part of a node that can be copied member by member.
 struct NodeData {
   NodeId id;
-  storage::SimDisk disk;  // survives crashes of the node
-  std::string file;       // the path of a plain database file; if set, `disk` is unused
+  storage::SimDisk disk;               // survives crashes of the node
+  std::string file;                    // the path of a real database file; if set, `disk` is unused
   std::optional<DiskContent> content;  // set while the node is down
   bool paused = false;
   std::string halted;       // why the node is halted; empty if it is not
   std::uint64_t boots = 0;  // how often the node has started
   std::uint64_t crashes = 0;
   Ratio clock{1, 1};
-  // The node ticks at tick_base + k / clock, for k = 1, 2, …
+  // The node ticks at tick_base + k / clock, for whole numbers k.
   Instant tick_base;
   std::uint64_t tick_count = 0;
   std::uint64_t tick_stamp = 0;
@@ -179,7 +179,7 @@ struct NodeData {
     std::uint64_t attempt = 0;
   };
   std::map<kv::Ticket, ReplyTo> tickets;
-  // (request, attempt) of each ticket.
+  // The (request, attempt) pairs in `tickets`.
   std::set<std::pair<std::uint64_t, std::uint64_t>> open_tries;
   kv::Ticket next_ticket = 1;
   // The (request, attempt) pairs that this node refused, or that were open when it stopped. This
@@ -189,36 +189,36 @@ struct NodeData {
   raft::Role last_role = raft::Role::kFollower;
   struct Votes {
     raft::Term term;
-    std::uint16_t voters = 0;  // bit i - 1 for n(i)
+    std::uint16_t voters = 0;  // bit i - 1 stands for node i
   };
   Votes votes_arrived;  // votes from other nodes, in the latest term that had any
   std::map<NodeId, Instant> last_answers;  // when the leader last got a reply from each peer
-  std::uint64_t last_fact = 0;             // newest fact of the core in this event
-  kv::Core::Votes told_votes;  // votes reported by the user's program before it last stopped
+  std::uint64_t last_fact = 0;             // the core's newest fact in this event
+  kv::Core::Votes told_votes;  // the votes that the user's program sent before it last stopped
   std::shared_ptr<const kv::PastState> past;  // kv::Server::past(), kept across restarts
-  std::string printed;                        // NodeView::printed
+  std::string printed;                        // see NodeView::printed
   std::uint64_t printed_event = 0;
   // A mistake that the user's program made during boot, before a fact sink could be set.
   std::optional<kv::Note> difference_at_boot;
-  // For each round whose messages wait for the disk, the fact that caused it.
+  // For each Ready round whose messages wait for the disk, the fact that caused the round.
   std::map<std::uint64_t, std::uint64_t> round_causes;
   std::optional<ArmedTrap> trap;
   raft::MistakeSet mistakes;
-  std::uint16_t hears = 0;  // NodeView::hears; only commands change it
+  std::uint16_t hears = 0;  // see NodeView::hears
   mutable LogDigest log_digest;
 };
 
 struct NodeSlot : NodeData, LogView {
   std::optional<kv::Server> server;  // set while the node is up or paused; uses `disk`
   std::unique_ptr<NodeObserver> observer;
-  // Events from the answer of the user's program to `start`. They become facts once the node has a
-  // server, because each fact carries the node's state.
+  // The events that the user's program reported while it started. They become facts once the node
+  // has a server, because each fact carries the node's state.
   std::vector<raft::Event> events_of_start;
 
   raft::EntryPtr entry(raft::Index index) const override;
 };
 
-// Returns the faults that are armed on the disk, and the data that has rotted.
+// Returns the disk's active faults, including data that `disk rot` has corrupted.
 std::vector<DiskFault> disk_faults(const storage::SimDisk& disk);
 // Prints a fault as the `disk` command does: "full-at 4096", "write-error after=2".
 std::string fault_text(const DiskFault& fault);
@@ -229,7 +229,7 @@ struct OpenRequest {
   std::uint64_t attempt = 0;
   std::uint64_t timeouts = 0;
   NodeId target;
-  bool backing_off = false;  // the timer ends a one-tick back-off, not a timeout
+  bool backing_off = false;  // the timer is a one-tick pause before a retry, not a timeout
 };
 
 struct Client {
@@ -237,8 +237,8 @@ struct Client {
   std::uint64_t last_sequence = 0;
   NodeId turn{1};
   NodeId known_leader;
-  // The node at which an attempt timed out. Until `silent_until`, the client avoids it and ignores
-  // hints to it. The limit is needed because that node may become the leader.
+  // The node at which an attempt timed out. The client avoids it and ignores hints to it, but only
+  // until `silent_until`, because that node may become the leader.
   NodeId silent;
   Instant silent_until;
   std::optional<OpenRequest> open;
@@ -266,7 +266,7 @@ struct ClusterData {
   raft::Rng network_rng;
   std::map<std::pair<NodeId, NodeId>, std::uint64_t> snapshots_begun;  // counts by (from, to)
   std::map<std::uint64_t, Client> clients;
-  std::uint64_t free_client = 1;  // all clients below this one have an open request
+  std::uint64_t free_client = 1;  // all clients with a lower id have an open request
   // Each client's highest sequence number in the databases at boot. A new client with the same id
   // continues after it. Otherwise servers would treat its requests as duplicates.
   std::map<std::uint64_t, std::uint64_t> stored_sequences;
@@ -275,30 +275,29 @@ struct ClusterData {
   CommittedTerms committed;
   Requests requests;
   Digest finished;  // the sum of the digests of the requests that have an outcome
-  // The members stored in plain databases that existed at boot. Nodes without a database start with
-  // them.
+  // The members found in real database files at boot. Nodes without a database start with them.
   std::optional<raft::ConfState> stored_members;
   std::uint64_t next_fact = 1;
   std::uint64_t cause = 0;  // the fact that caused the current work
 };
 
 struct Cluster::State : ClusterData {
-  // Locks the folder of plain databases. A copy uses simulated disks and has no lock. It is
-  // declared before `nodes`, so their databases are closed before the lock is released.
+  // Locks the folder of real database files. Copies of the cluster have no lock. It is declared
+  // before `nodes`, so that their databases are closed before the lock is released.
   std::optional<storage::FolderLock> folder;
-  std::vector<std::unique_ptr<NodeSlot>> nodes;  // ascending; a change of members may leave gaps
+  std::vector<std::unique_ptr<NodeSlot>> nodes;  // ordered by id; the ids may have gaps
   FactSink* sink = nullptr;                      // not owned
   // The cache of nodes_view(). The non-const node() sets the node's bit in `touched`, and
   // `outdated` marks the nodes whose view needs an update. Bit i - 1 stands for node i.
   static constexpr std::uint16_t kAllNodes = UINT16_MAX;
-  std::uint16_t touched = 0;  // in this event
+  std::uint16_t touched = 0;  // the nodes that the current event may have changed
   mutable std::uint16_t outdated = kAllNodes;
   mutable ClusterView nodes_view;
   mutable Moment moment_asked;  // null until moment() is called after an event
 
   std::unique_ptr<State> clone() const;
 
-  // Called before and after each world event.
+  // Called before and after each event.
   void begin_event();
   void end_event();
 
@@ -337,7 +336,7 @@ struct Cluster::State : ClusterData {
   }
   std::size_t place(NodeId id) const;
   const NodeOptions& options_of(NodeId id) const { return config.options[id.value - 1]; }
-  // Returns the stream of a node or client. `round` gives it new numbers, such as after a restart.
+  // Returns a random generator for a node or client. Each `round` gives different numbers.
   raft::Rng rng_of(Stream stream, std::uint64_t owner, std::uint64_t round) const {
     return raft::Rng(config.seed, static_cast<std::uint64_t>(stream) << 32 | owner, round);
   }
@@ -376,7 +375,7 @@ struct Cluster::State : ClusterData {
   void begin_again(NodeSlot& node, std::string why);
   void look_at_disk(NodeSlot& node);
   Status arm_trap(NodeSlot& node, const Crash& command);
-  // Crashes the node if its trap is armed for this crash point. Returns true if the node crashed.
+  // Crashes the node if a `crash at=…` waits for this point. Returns true if the node crashed.
   bool spring(NodeSlot& node, CrashPoint moment);
   // Handles a failed disk call: the node crashes if the power went off, and halts otherwise.
   void disk_failed(NodeSlot& node, const std::string& reason);
@@ -392,7 +391,7 @@ struct Cluster::State : ClusterData {
   void send_synced(NodeSlot& from);
   void show_asks(const NodeSlot& from, std::uint64_t round);
   void forget_asks(NodeId from);
-  // Sends a request that waits for its sender's disk, by finishing the pending writes at once.
+  // Sends a vote request that waits for its sender's disk, by finishing the pending writes at once.
   // Returns false if the sender crashed or halted instead.
   bool leave_now(std::uint64_t message);
   InFlight flight_of(NodeId from, raft::Message message, std::uint64_t caused_by) const;
@@ -406,7 +405,7 @@ struct Cluster::State : ClusterData {
   InFlight take(std::uint64_t id) { return std::move(messages.extract(id).mapped()); }
   void arrive(std::uint64_t id);
   void hand_over(InFlight message);
-  // Delivers the messages that arrived while the core accepted no calls, one event each.
+  // Schedules the messages that arrived while the user's program was not ready for calls.
   void hand_over_late(NodeSlot& node);
   void lose(const InFlight& message, Loss why);
   void release_held(Endpoint from, Endpoint to);
@@ -417,7 +416,7 @@ struct Cluster::State : ClusterData {
   const RequestView& request(std::uint64_t id) const { return requests[id - 1]; }
   RequestView& edit_request(std::uint64_t id) { return requests.edit(id - 1); }
   Status call(const Request& request);
-  // Errors: the mode is a lease read, but no node keeps a lease.
+  // Errors: the mode is a lease read, but a node has check-quorum off.
   Status check_read_mode(ReadMode mode) const;
   void ask(Client& client);
   void client_timer(Client& client);

@@ -14,7 +14,7 @@ RoleName role_of(const raft::NodeStatus& status) {
   switch (status.soft_state.role) {
     case raft::Role::kFollower:
       if (status.is_learner) return RoleName::kLearner;
-      // The node has not yet joined its own configuration, or was removed from it.
+      // A node has no role if its own configuration does not list it as a member.
       return raft::is_member(status.config, status.id) ? RoleName::kFollower : RoleName::kNone;
     case raft::Role::kPreCandidate:
       return RoleName::kPreCandidate;
@@ -103,7 +103,7 @@ void view_disk_only(const NodeSlot& slot, NodeView& view) {
   view.config = content.config;
 }
 
-// Fills in the disk trouble of a running node.
+// Fills in the disk problems of a running node.
 void view_ailment(const NodeSlot& slot, NodeView& view) {
   const auto& store = static_cast<const storage::NodeStore&>(slot.server->store());
   if (const auto& damage = store.damage()) {

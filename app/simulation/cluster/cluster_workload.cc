@@ -80,7 +80,7 @@ void Cluster::State::work(Client& client) {
     const auto known = client.seen.find(request.key);
     if (known != client.seen.end()) request.expect = known->second;
   }
-  // The call fails only for a lease read whose option was switched off in the meantime.
+  // The call fails only for a lease read, if check-quorum was switched off in the meantime.
   if (!call(request)) think(client);
 }
 

@@ -30,11 +30,11 @@ struct Endpoint {
   auto operator<=>(const Endpoint&) const = default;
 };
 
-// Selects a message that is in flight or held: by id, or as the nth of a type and direction. `nth`
-// counts from 1, in the order of ids.
+// Selects a message that is in flight or held, either by id or by type and direction. `nth` picks
+// among several matches, and counts from 1 in the order of ids.
 struct MessageSelector {
   std::uint64_t id = 0;  // 0: use the fields below
-  std::string type;      // scenario name: "append", "request", …
+  std::string type;      // as in scenarios: "append", "request", …
   Endpoint from;
   Endpoint to;
   std::uint64_t nth = 1;
@@ -51,7 +51,7 @@ constexpr bool is_read(Operation operation) {
   return operation == Operation::kGet || operation == Operation::kScan;
 }
 
-// put, get, delete, cas, append, scan: one request of one client.
+// One request of one client.
 struct Request {
   Operation operation = Operation::kPut;
   std::string key;
@@ -74,14 +74,14 @@ std::string describe(const Request& request);
 
 enum class Lose : std::uint8_t { kUnsynced, kNothing, kDisk };
 
-// When a crash happens. Any point but kNow arms a trap, which waits for at most kTrapPatience.
+// When a crash happens. A crash waits for its point for at most kTrapPatience.
 enum class CrashPoint : std::uint8_t {
   kNow,
   kBeforeSync,     // the next log transaction is written, but none of it is durable
   kAfterSync,      // it is durable, but the messages that waited for it are not sent
   kMidApply,       // an apply transaction is written, not durable
-  kSnapshotChunk,  // the nth chunk of a snapshot that it receives is staged, not durable
-  kIo,             // right before the nth mutating call of the disk from now
+  kSnapshotChunk,  // the nth chunk of an incoming snapshot is written, not durable
+  kIo,             // right before the nth call from now that changes the disk
 };
 inline constexpr Duration kTrapPatience = ticks(50);
 
@@ -99,7 +99,7 @@ enum class DiskFaultKind : std::uint8_t {
   kOk,
 };
 
-// A workload client repeats three steps: think, send a request, wait for the outcome.
+// A workload client repeats three steps: pause ("think"), send a request, wait for the outcome.
 struct WorkloadOptions {
   Ratio reads{1, 2};  // the share of requests that are gets or scans
   std::uint64_t keys = 8;
@@ -116,8 +116,8 @@ struct Campaign    { NodeId node; bool operator==(const Campaign&) const = defau
 struct Transfer    { NodeId node; bool operator==(const Transfer&) const = default; };
 struct ForgetLeader { NodeId node; bool operator==(const ForgetLeader&) const = default; };
 // The leader of the highest term proposes the change. If it adds a node that does not exist, the
-// node is created with an empty log and the boot configuration. `first_version` selects the simple
-// form: one change, without a transition.
+// node is created with an empty log and the initial members. `first_version` selects the simple
+// form: one change, without joint consensus.
 struct Change      { raft::ConfChange change; bool first_version = false; bool operator==(const Change&) const = default; };
 // The node proposes CompactLog. If `to` is 0, it compacts all applied entries but the last.
 struct Compact     { NodeId node; std::uint64_t to = 0; bool operator==(const Compact&) const = default; };

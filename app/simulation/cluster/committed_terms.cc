@@ -12,7 +12,7 @@ raft::Term CommittedTerms::at(raft::Index index) const {
 
 void CommittedTerms::learn(const LogView& log, raft::Index first, raft::Index commit) {
   if (commit <= last() && at(commit).value == 0) return;
-  // Logs that agree at one index agree before it, so the walk back ends at the first known entry.
+  // If two logs agree at an index, they agree before it (§5.3). So search back to the first match.
   raft::Index agreed = commit;
   for (; agreed >= first && agreed.value > 0; agreed = raft::previous_index(agreed)) {
     const raft::EntryPtr entry = log.entry(agreed);

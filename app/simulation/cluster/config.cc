@@ -143,7 +143,6 @@ constexpr std::array kOptions = {
     switch_option<&O::power_safe_overwrite>("power-safe-overwrite"),
 };
 
-// Options of the whole cluster.
 constexpr std::array kClusterOptions = {
     ClusterOption{"client-timeout", "a number of ticks above 0 with at most three decimals",
                   set_client_timeout,

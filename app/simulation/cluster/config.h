@@ -1,4 +1,4 @@
-// How a cluster is set up: the header lines of a scenario, and `set`.
+// The settings of a cluster, from a scenario's header lines and from `set` commands.
 #pragma once
 
 #include <cstdint>
@@ -18,12 +18,11 @@ class Program;
 
 namespace sim {
 
-// Increases whenever the same commands give different digests. Runs of older models keep their
-// rules.
+// Increases whenever the same commands give different digests. Old recordings keep their version.
 inline constexpr std::uint64_t kModelVersion = raft::kNewestRules;
 inline constexpr std::uint64_t kMaxNodes = 9;
 
-// Options of one node; each has a key of the scenario language.
+// The options of one node, which `set` changes.
 struct NodeOptions {
   std::uint64_t election_tick = 10;
   std::uint64_t heartbeat_tick = 1;
@@ -64,8 +63,8 @@ struct ClusterConfig {
   bool wire = false;
   // options[i] belongs to node i + 1. Entries beyond `nodes` are for nodes that are added later.
   std::vector<NodeOptions> options{kMaxNodes};
-  // The folder of plain database files (n1.sqlite and so on), or empty for simulated disks. Nodes
-  // continue from existing files. Plain files are not recorded and take no disk faults.
+  // The folder of real database files (n1.sqlite and so on), or empty for simulated disks. Nodes
+  // continue from existing files. Real files are not recorded, and disk faults do not work on them.
   std::string disk_directory;
   // The user's own consensus core, which all nodes run. Null selects the built-in core.
   std::shared_ptr<own::Program> program;

@@ -1,5 +1,4 @@
-// Turns logical state into a digest: little-endian 64-bit numbers and length-prefixed texts, in a
-// fixed order, through XXH3-128.
+// Computes a digest with XXH3-128, from little-endian 64-bit numbers and length-prefixed texts.
 #pragma once
 
 #include <array>

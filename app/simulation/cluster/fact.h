@@ -44,7 +44,7 @@ enum class FactKind : std::uint8_t {
   kConfig,
   kCommand,  // a command ran; `text` is its scenario line
   kRequest,  // a client sent a request or got an answer; see `text`
-  kNote,     // any other decision of the core (`core`), or a kv::Note (`detail`)
+  kNote,     // any other event of the core (see `core`), or a kv::Note (see `detail`)
 };
 
 // Returns the kind's name in traces, such as "vote" or "send".
@@ -53,7 +53,6 @@ std::string_view fact_kind_name(FactKind kind);
 enum class Outcome : std::uint8_t { kPending, kOk, kRefused, kDropped, kUnknown };
 std::string_view outcome_name(Outcome outcome);
 
-// Why a message was lost.
 enum class Loss : std::uint8_t {
   kCut,              // its link was cut when it was sent
   kCutMeanwhile,     // its link was cut while it was in flight
@@ -61,11 +60,10 @@ enum class Loss : std::uint8_t {
   kReceiverDown,     //
   kReceiverHalted,   //
   kReceiverCrashed,  // the receiver crashed before it handled the message
-  kCopyOfEnded,      // it duplicates a request that the receiver has ended
+  kCopyOfEnded,      // it is a copy of a request that the receiver has already ended
   kCopyOfOpen,       // it duplicates a request that is still open at the receiver
   kByHand,
 };
-// How a request ended.
 struct Ending {
   Outcome outcome = Outcome::kPending;
   kv::ErrorKind refusal{};
@@ -89,7 +87,7 @@ struct Fact {
   std::uint64_t event = 0;  // the number of the event in which it happened
   Instant at;
   NodeId node;               // where it happened; 0: at a client or in the network
-  std::uint64_t client = 0;  // kRequest, and sends and receives of clients
+  std::uint64_t client = 0;  // for kRequest, and for a client's kSend and kReceive
   FactKind kind = FactKind::kNote;
   raft::Event core;  // the core's event (raft/observer.h), if has_core is set
   bool has_core = false;
@@ -105,7 +103,7 @@ struct Fact {
   Detail detail;
   // The line of a kCommand, the description of a kRequest, or the reason for a kCrash or kHalt.
   std::string text;
-  // For kDurable: the state that is durable, along with the entries up to core.index.
+  // For kDurable: the state on the disk. The log is durable up to core.index.
   raft::Term durable_term;
   raft::NodeId durable_vote;
   raft::Index durable_applied;

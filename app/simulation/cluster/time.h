@@ -1,4 +1,4 @@
-// Simulated time: thousandths of a tick, as integers. People write ticks: 12.350.
+// Simulated time, counted in thousandths of a tick. Users see it in ticks: 12.350.
 #pragma once
 
 #include <compare>
@@ -21,7 +21,7 @@ constexpr Duration ticks(std::uint64_t n) { return {n * 1000}; }
 constexpr Instant operator+(Instant at, Duration d) { return {at.millis + d.millis}; }
 constexpr Duration operator-(Instant end, Instant start) { return {end.millis - start.millis}; }
 
-// A point in a run: the instant, and the number of world events so far.
+// A point in a run: the instant, and the number of events so far.
 struct Position {
   Instant at;
   std::uint64_t events = 0;

@@ -20,7 +20,6 @@
 namespace sim {
 
 enum class NodeState : std::uint8_t { kUp, kDown, kPaused, kHalted };
-// "up", "down", …
 std::string_view node_state_name(NodeState state);
 
 enum class RoleName : std::uint8_t {
@@ -102,8 +101,8 @@ struct Unknown {
 struct NodeView {
   NodeId id;
   NodeState state = NodeState::kUp;
-  // Why the node is halted, why its disk is unreadable, or what trouble it has while it runs. Empty
-  // if all is well. words::trouble() translates it.
+  // Why the node is halted, why its disk is unreadable, or what disk problem it has while it runs.
+  // Empty if all is well. words::trouble() translates it.
   std::string reason;
   struct LogDamage {  // the lost entries [first, end], which a leader has to send again
     raft::Index first, end;
@@ -123,7 +122,7 @@ struct NodeView {
   raft::Term snapshot_term;
   std::optional<raft::Timer> timer;  // nullopt while the node is down
   raft::VoteTally votes;             // candidates only
-  std::uint64_t votes_arrived = 0;   // leaders only: the votes received in this term
+  std::uint64_t votes_arrived = 0;   // leaders only: how many votes it has received in this term
   NodeId transferee;
   Ratio clock{1, 1};
   const LogView* log = nullptr;
@@ -135,14 +134,14 @@ struct NodeView {
   std::vector<kv::TransferStatus> transfers;  // outgoing snapshots, ordered by receiver
   bool making_snapshot = false;
   std::uint64_t staged_chunks = 0;  // chunks of an incoming snapshot that are on the disk
-  std::uint64_t staged_of = 0;      // the number of chunks in that snapshot; 0: none arrives
+  std::uint64_t staged_of = 0;      // the number of chunks in that snapshot; 0 if there is none
   raft::ConfState config;
   Instant role_since;
   // Disk.
   std::uint64_t disk_bytes = 0;      // the size of its files
   std::uint64_t pending_epochs = 0;  // syncs that the disk has not finished yet
   Instant disk_busy_until;           // when the last of these syncs will be finished
-  // Counts the 4 KiB blocks that were being written at the last power loss, by what became of them.
+  // Counts the 4 KiB blocks that the last power loss interrupted, by their outcome.
   struct Crashed {
     std::uint64_t stored = 0, lost = 0, torn = 0;
     bool operator==(const Crashed&) const = default;
@@ -151,11 +150,11 @@ struct NodeView {
   std::uint64_t transactions = 0;        // since the node started
   std::vector<std::string> disk_faults;  // as in the commands: "full", "write-error after=2"
   DiskFaultKind disk_fault = DiskFaultKind::kOk;  // the kind of the first of these faults
-  // The nodes that this node receives well; bit i - 1 stands for node i. Their link is not cut or
-  // held, loses nothing, and has a delay of at most kHealthyDelay.
+  // The nodes with a healthy link to this node; bit i - 1 stands for node i. Such a link is not cut
+  // or held, loses nothing, and has a delay of at most kHealthyDelay.
   std::uint16_t hears = 0;
-  raft::MistakeSet mistakes;  // wrong rules that are switched on
-  bool trap = false;          // a crash waits for its crash point
+  raft::MistakeSet mistakes;  // the deliberate bugs that are switched on
+  bool trap = false;          // a `crash at=…` is pending
   NodeOptions options;
   std::string printed;              // the last lines that the user's program printed
   std::uint64_t printed_event = 0;  // the event in which it printed them
@@ -172,7 +171,7 @@ struct MessageView {
   Endpoint from, to;
   raft::Term term;  // 0 for client traffic
   Instant sent;
-  std::optional<Instant> due;  // nullopt: held, or `unwritten`
+  std::optional<Instant> due;  // nullopt while it is held or `unwritten`
   bool unwritten = false;      // not sent yet: it waits for its sender's disk
   bool duplicate = false;      // a copy that the network made
   Fate fate = Fate::kArrives;  // decided at sending, so that pictures can show a loss
@@ -181,8 +180,8 @@ struct MessageView {
   const raft::Message* message = nullptr;  // between nodes only
   const std::string* wire = nullptr;       // its bytes with `set wire on`, else null
   std::string text;                        // client traffic: "put x=1", "ok"
-  bool refusal = false;                    // a reply that rejects the request
-  bool answer_unknown = false;             // a reply from a trace that omits whether it rejects
+  bool refusal = false;                    // set for a reply that rejects the request
+  bool answer_unknown = false;             // a trace did not report whether this reply rejects
   std::uint64_t chunk = 0;                 // the snapshot chunk that it carries or answers; 0: none
   std::uint64_t chunks = 0;                // the snapshot's number of chunks; 0 in a reply
 };
@@ -192,8 +191,8 @@ struct RequestView {
   std::uint64_t client = 0;
   Request request;
   Outcome outcome = Outcome::kPending;
-  std::string reason;       // "not-leader", …; empty: none
-  bool has_output = false;  // if set, an empty `output` means absent (JSON null)
+  std::string reason;       // why it was refused, such as "not-leader"; may be empty
+  bool has_output = false;  // if set, nullopt in `output` means that the key is absent
   std::vector<std::pair<std::string, std::string>> rows;  // the result of a scan, ordered by key
   // The value for get and append; "true" or "false" for cas and delete.
   std::optional<std::string> output;
@@ -218,9 +217,9 @@ struct LinkView {
 struct ClusterView {
   Position position;
   ClusterConfig config;
-  std::string network_preset;                  // "" once a link was changed by hand
-  std::vector<NodeView> nodes;                 // ascending
-  std::vector<MessageView> messages;           // in flight and held, by id
+  std::string network_preset;                  // empty once the user has changed a link
+  std::vector<NodeView> nodes;                 // ordered by id
+  std::vector<MessageView> messages;           // in flight or held, ordered by id
   std::vector<LinkView> links;                 // between nodes, both directions, by (from, to)
   std::vector<std::vector<NodeId>> partition;  // the groups of the current `partition`, if any
   struct SnapshotsBegun {
@@ -230,8 +229,8 @@ struct ClusterView {
   std::vector<SnapshotsBegun> snapshots;  // how many transfers each pair of nodes has begun
   Requests requests;                      // r1, r2, …
   NodeId leader;                          // the up or paused leader with the highest term; 0: none
-  raft::Term term;                        // highest among nodes
-  raft::Index commit;                     // highest among up nodes
+  raft::Term term;                        // the highest term of any node
+  raft::Index commit;                     // the highest commit index of any node that is up
   const NodeView* node(NodeId id) const;  // null if there is none
   // Returns the leader's term, or the highest term if there is no leader. A node that is cut off
   // may have a higher term than the leader.

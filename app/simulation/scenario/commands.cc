@@ -15,7 +15,7 @@
 namespace scenario {
 namespace {
 
-// --- From typed readers and printers to a Syntax
+// --- Building a Syntax from a reader and a printer
 
 template <class T, class... Types>
 constexpr std::size_t index_among(const std::variant<Types...>*) {
@@ -153,7 +153,7 @@ constexpr Syntax client_request() {
           kTypeBit<sim::Request>};
 }
 
-// `expect` is one word for four types.
+// `expect` has one row, but four types of statement.
 constexpr Syntax expectation() {
   return {[](Cursor& c, std::string_view) { return read_expect(c); }, print_expect,
           kTypeBit<Expect> | kTypeBit<ExpectNoViolations> | kTypeBit<ExpectLinearizable> |
@@ -359,7 +359,7 @@ constexpr std::array kCommandTable = {
 template <class T>
 constexpr bool require_row() {
   constexpr bool kHasRow = [] {
-    std::uint64_t types = kTypeBit<sim::Command>;  // a sim::Command needs no row itself
+    std::uint64_t types = kTypeBit<sim::Command>;  // sim::Command needs no row; its alternatives do
     for (const CommandRow& row : kCommandTable) types |= row.syntax.types;
     return (types & kTypeBit<T>) != 0;
   }();

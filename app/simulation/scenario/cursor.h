@@ -18,8 +18,8 @@ namespace scenario {
 struct Option {
   std::string name;
   std::string value;
-  std::uint64_t column = 1;        // of the name
-  std::uint64_t value_column = 1;  // of the value
+  std::uint64_t column = 1;        // where the name begins
+  std::uint64_t value_column = 1;  // where the value begins
 };
 
 struct DirectedLink {
@@ -47,7 +47,7 @@ class Cursor {
   bool next_is(TokenKind kind) const;
   bool take(TokenKind kind);
 
-  // Each takes one token or fails with "expected WHAT here, found …".
+  // Each takes one token, or fails with "expected WHAT here, found …".
   std::string word(std::string_view what);    // bare
   std::string value(std::string_view what);   // bare or quoted: a key, a value
   std::string quoted(std::string_view what);  // quoted only
@@ -105,7 +105,7 @@ std::optional<DirectedLink> to_link(std::string_view text);
 std::optional<sim::Ratio> to_ratio(std::string_view text);       // N/M or N
 std::optional<sim::Ratio> to_share(std::string_view text);       // a ratio from 0 to 1
 std::optional<sim::DelayRange> to_range(std::string_view text);  // A..B or A
-std::optional<std::uint64_t> to_numbered(char letter, std::string_view text);  // r12, m3: from 1
+std::optional<std::uint64_t> to_numbered(char letter, std::string_view text);  // r12, m3; not m0
 
 // Returns the closest of `words` if `word` looks like a typo for it. Otherwise returns "".
 std::string_view nearest_word(std::string_view word, const std::vector<std::string_view>& words);

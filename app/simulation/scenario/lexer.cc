@@ -10,11 +10,10 @@
 namespace scenario {
 namespace {
 
-// The longest lines are predicates that list a log. The limit saves memory: a token takes forty
-// bytes.
+// Limits memory, since a token takes 40 bytes. It still allows a predicate that lists a long log.
 constexpr std::size_t kMostWords = 100'000;
 
-// The kind of a character that is a token of its own.
+// Returns the token kind of a bracket, or nullopt for any other character.
 std::optional<TokenKind> bracket_kind(char c) {
   if (c == '{') return TokenKind::kOpenBrace;
   if (c == '}') return TokenKind::kCloseBrace;
@@ -142,13 +141,13 @@ class Lexer {
     if (!done() && !at_blank() && !bracket_kind(here())) {
       const std::uint64_t column = column_;
       refuse_other_than_meant();
-      advance();  // reports a control character first
+      advance();  // a control character gets its own error
       return fail(column, "expected a blank behind the closing quote");
     }
     out_.tokens.push_back(std::move(token));
   }
 
-  // Looks for a curly closing quote. Editors often curl only the second quote.
+  // Looks for a curly quote that was meant to close the text. Editors often curl only that one.
   static std::string other_end(const Token& token) {
     for (std::size_t at = token.text.size(); at > 0;) {
       const characters::Character character = characters::character_at(token.text, --at);

@@ -1,4 +1,4 @@
-// One line of the scenario language as tokens (docs/scenario.md, "Lines").
+// Splits one line of the scenario language into tokens (docs/scenario.md, "Lines").
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@ namespace scenario {
 
 enum class TokenKind : std::uint8_t {
   kWord,    // bare: a keyword, number, name=value, nX->nY, key or value
-  kQuoted,  // never a keyword; `text` is without quotes and escapes, any bytes
+  kQuoted,  // never a keyword; `text` holds any bytes, with quotes and escapes resolved
   kOpenBrace,
   kCloseBrace,
   kOpenParen,
@@ -40,7 +40,7 @@ struct LexedLine {
 // meaning.
 enum class Written : std::uint8_t { kByPeople, kByUs };
 
-// `line` without its line end; a trailing CR is part of the line end.
+// Pass `line` without its '\n'. A trailing '\r' is ignored.
 LexedLine lex(std::string_view line, Written written = Written::kByPeople);
 
 }  // namespace scenario

@@ -41,7 +41,7 @@ What parse_what(Cursor& cursor) {
   return Tick{};
 }
 
-// Returns "; did you mean n1?" if the error goes away when its word is written in plain form.
+// Returns "; did you mean n1?" if the error goes away when the word is in lower-case ASCII.
 std::string did_you_mean(std::string_view line, const LexedLine& lexed, const SyntaxError& error) {
   constexpr std::string_view kWords = "; did you mean ";
   const auto token =
@@ -57,7 +57,7 @@ std::string did_you_mean(std::string_view line, const LexedLine& lexed, const Sy
   }
   const std::string other =
       std::string(line.substr(0, at)) + meant + std::string(line.substr(at + token->text.size()));
-  // `meant` is ASCII, or else the error remains.
+  // Bytes count as columns here. If `meant` is not ASCII, the error remains anyway.
   const std::uint64_t end = token->column + meant.size();
   const LexedLine again = lex(other);
   if (again.error && again.error->column < end) return {};
@@ -77,7 +77,6 @@ ParsedLine parse_lexed(const LexedLine& lexed, std::string_view file, std::uint6
   return {std::move(statement), std::nullopt};
 }
 
-// A line without a statement is an error, too.
 Result<Statement> as_result(ParsedLine parsed, std::string_view file, std::uint64_t line_number) {
   if (!parsed.statement && !parsed.error) parsed.error = SyntaxError{1, "expected a command"};
   if (parsed.error) {

@@ -51,7 +51,7 @@ struct ResultIs   { std::uint64_t request = 0; sim::Outcome outcome = sim::Outco
 struct InFlightIs { std::string type; sim::Endpoint from, to; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };
 struct ProgressIs { NodeId leader, follower; raft::ProgressState state = raft::ProgressState::kProbe; };
 struct MatchIs    { NodeId leader, follower; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };
-struct SnapshotsAre { NodeId from, to; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };  // 0: any
+struct SnapshotsAre { NodeId from, to; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };  // node 0: any
 struct VotersAre  { std::vector<NodeId> voters; };  // ascending
 struct Converged  {};
 struct Not        { PredicatePtr operand; };

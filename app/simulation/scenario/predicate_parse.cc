@@ -9,7 +9,7 @@
 namespace scenario {
 namespace {
 
-// Limits the nesting, so that a hostile file cannot exhaust the stack.
+// Limits the nesting, so that a file cannot overflow the stack.
 constexpr std::uint64_t kMaxDepth = 100;
 
 class PredicateParser {

@@ -91,7 +91,7 @@ class ScriptParser {
     return ok();
   }
 
-  // Checks that a header line stands in the header, and only once.
+  // Checks that a header line comes before the first command, and only once.
   Status header_line(const Place& place, const std::string& word) {
     if (header_closed_) {
       return error_at(place, word + " is a header line: it stands before the first command");
@@ -100,7 +100,7 @@ class ScriptParser {
     return ok();
   }
 
-  // Options may stand before `nodes`, so they are applied once the header is complete.
+  // Options may come before `nodes`, so they are applied once the header is complete.
   Status close_header() {
     if (header_closed_) return ok();
     header_closed_ = true;

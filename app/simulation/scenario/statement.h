@@ -1,5 +1,5 @@
-// A parsed line of a scenario. It is either a command, which the cluster runs and the recording
-// keeps, or a statement that sets up the run, moves time, checks or annotates.
+// A parsed line of a scenario. It is either a command for the cluster, which is recorded, or a
+// statement that sets up the run, moves time, checks a condition or adds a note.
 #pragma once
 
 #include <cstdint>

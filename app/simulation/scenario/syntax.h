@@ -1,5 +1,4 @@
-// Readers and printers that are too long to stand beside the table in commands.cc. They follow the
-// rules of Syntax (commands.h).
+// Readers and printers that are too long for commands.cc. Syntax (commands.h) has their rules.
 #pragma once
 
 #include <optional>

@@ -62,7 +62,7 @@ bool fails_calls(DiskFaultKind kind) {
          kind == DiskFaultKind::kReadError || kind == DiskFaultKind::kMisdirect;
 }
 
-// [after=N] [once|always], in any order, each at most once.
+// Reads [after=N] [once|always], in any order, each at most once.
 void take_failing_calls(Cursor& c, sim::DiskFault& fault) {
   bool after_given = false;
   bool often_given = false;

@@ -91,7 +91,7 @@ void parse_workload_option(Cursor& c, sim::WorkloadOptions& options, const Optio
   }
 }
 
-// [via nX] [as cX] [term=T] [conf-ver=V] [store=nX] [read=…], in any order.
+// Reads [via nX] [as cX] [term=T] [conf-ver=V] [store=nX] [read=…], in any order.
 void parse_request_options(Cursor& c, sim::Request& request) {
   while (!c.at_end()) {
     if (c.take("via")) {

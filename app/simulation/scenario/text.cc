@@ -9,8 +9,7 @@
 namespace scenario {
 namespace {
 
-// These words have a meaning where a value may stand: after `cas K`, after `=`, or after a
-// predicate.
+// True for keywords that the parser accepts in the same places as a value. Such values need quotes.
 bool is_reserved(std::string_view text) {
   static constexpr std::array<std::string_view, 9> kReserved = {
       "absent", "and", "as", "false", "for", "or", "true", "via", "within"};

@@ -12,13 +12,13 @@ namespace scenario {
 // They are allowed only in quotes. Elsewhere the writer probably meant the ASCII character.
 bool stands_in_quotes(char32_t code);
 
-// `text` between quotes, with the escapes of the language. Always UTF-8.
+// Returns `text` in quotes, with escapes where needed. The result is valid UTF-8.
 std::string in_quotes(std::string_view text);
 
 // Escapes text for a terminal. Control characters and invalid UTF-8 become \xHH, and other
 // invisible characters become \uHHHH.
 std::string printable(std::string_view text);
-// The same for a text of several lines: '\n' and '\t' stay. JSON stays JSON.
+// Like printable(), but keeps '\n' and '\t'. Valid JSON stays valid.
 std::string printable_lines(std::string_view text);
 
 // Prints a key or a value. It stays bare only if it reads back unchanged in every position.

@@ -62,7 +62,7 @@ constexpr std::array<Meant, 50> kOthers = {{
 }};
 
 struct Quote {
-  char kind = 0;  // " or '; 0: there is none
+  char kind = 0;  // " or '; 0 if there is no quote
   std::size_t bytes = 0;
 };
 
@@ -141,7 +141,7 @@ std::string explained(std::string message) {
       end = text.find('\'', end + 1);
     }
     if (end == std::string_view::npos) break;
-    // We end a shortened quotation with an ellipsis. Do not report that as a look-alike.
+    // Our messages shorten long quotations with "…". Do not report that as a look-alike.
     constexpr std::string_view kMore = "…";
     const bool cut = text.substr(0, end).ends_with(kMore);
     for (std::size_t at = begin + 2; at < (cut ? end - kMore.size() : end);) {

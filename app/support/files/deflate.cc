@@ -22,7 +22,7 @@ std::string deflated(std::string_view bytes) {
 std::optional<std::string> inflated(std::string_view bytes, std::size_t most) {
   z_stream stream{};
   if (inflateInit(&stream) != Z_OK) return std::nullopt;
-  // zlib reads only, but its field is not const.
+  // zlib only reads the input, but next_in is not const.
   stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(bytes.data()));
   stream.avail_in = static_cast<uInt>(bytes.size());
   std::string out;

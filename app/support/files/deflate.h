@@ -9,7 +9,7 @@
 namespace files {
 
 std::string deflated(std::string_view bytes);
-// Returns nullopt if the input is cut or damaged, or the result exceeds `most` bytes.
+// Returns nullopt if the input is truncated or damaged, or the result exceeds `most` bytes.
 std::optional<std::string> inflated(std::string_view bytes, std::size_t most);
 
 }  // namespace files

@@ -32,7 +32,7 @@ void take_over_rights(int descriptor, const struct stat& old) {
   mode_t mode = old.st_mode & 07777;
   const bool owned = now.st_uid == old.st_uid || ::fchown(descriptor, old.st_uid, kAsItIs) == 0;
   const bool grouped = now.st_gid == old.st_gid || ::fchown(descriptor, kAsItIs, old.st_gid) == 0;
-  // If the group changed, give it only the permissions that everyone has.
+  // If the old group cannot be kept, the new group gets only the permissions of other users.
   if (!grouped) mode = static_cast<mode_t>((mode & ~02070u) | (mode & 07u) << 3);
   if (!owned) mode &= ~static_cast<mode_t>(04000);
   (void)::fchmod(descriptor, mode);
@@ -129,8 +129,7 @@ Status NewFile::write(std::string_view bytes) {
   return failure == 0 ? ok() : Status(failed(failure));
 }
 
-// Overwrites the target in place. After a crash in the middle, the complete new file is still
-// beside it.
+// Overwrites the target in place. If that is interrupted, the complete temporary file remains.
 Status NewFile::write_over() {
   struct stat whole {};
   struct stat old {};
@@ -143,7 +142,7 @@ Status NewFile::write_over() {
     (void)::ftruncate(target.get(), old.st_size);
     return failed(failure);
   }
-  failure = 0;  // the file system cannot reserve room
+  failure = 0;  // ignore other errors: some file systems cannot reserve room
   char buffer[65536];
   off_t at = 0;
   while (failure == 0 && at < whole.st_size) {
@@ -195,7 +194,7 @@ Status make_private_folder(const std::string& path) {
   }
   if (::mkdir(path.c_str(), 0700) == 0) return ok();
   const int why = errno;
-  if (std::filesystem::is_directory(folder, error)) return ok();  // another program was faster
+  if (std::filesystem::is_directory(folder, error)) return ok();  // another program created it
   return Error{Code::kIo, path + ": cannot be made: " + std::strerror(why)};
 }
 

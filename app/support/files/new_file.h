@@ -22,8 +22,8 @@ std::string with_mark(const std::string& path, std::string_view mark);
 
 class NewFile {
  public:
-  // Creates the temporary file. The folder must be writable, and `path` must be free or a writable
-  // file. Errors: kNotFound or kIo, naming `path`.
+  // Creates the temporary file. The folder must be writable, and so must `path` if it exists.
+  // Errors: kNotFound or kIo, naming `path`.
   static Result<NewFile> begin(const std::string& path);
   // Deletes the temporary file unless it was finished.
   ~NewFile();
@@ -37,9 +37,8 @@ class NewFile {
   const std::string& target() const { return target_; }
 
   Status write(std::string_view bytes);
-  // Syncs the file and moves it to the target, with the old file's permissions. If the old file has
-  // hard links, it is overwritten in place once there is enough room. After an error nothing has
-  // changed.
+  // Syncs the file and moves it to the target, with the old file's permissions. An old file with
+  // hard links is overwritten in place. Only then can an error leave the target partly written.
   Status finish();
   // Like finish(), but without a sync, for a file that keeps growing.
   Result<Descriptor> place_and_keep_open();

@@ -49,7 +49,7 @@ std::optional<std::string_view> other_kind(std::string_view bytes) {
 
 enum class Encoding : std::uint8_t { kBytes, kLittleEndian, kBigEndian };
 
-// Our formats begin with at least two ASCII characters, so zero bytes reveal UTF-16 without a mark.
+// Our formats begin with ASCII, so zero bytes reveal UTF-16 even without a byte order mark.
 Encoding encoding_of(std::string_view bytes) {
   if (bytes.starts_with("\xFF\xFE")) return Encoding::kLittleEndian;
   if (bytes.starts_with("\xFE\xFF")) return Encoding::kBigEndian;
@@ -149,8 +149,7 @@ void drop_colours(std::string& text) {
   text = std::move(out);
 }
 
-// Empties the ``` lines around a text that was copied from a chat or a README. Line numbers stay
-// the same.
+// Empties the ``` lines around a text copied from a chat or a README. Line numbers stay the same.
 void empty_fences(std::string& text) {
   constexpr std::string_view kFence = "```";
   const std::size_t first = text.find_first_not_of(" \t\n");

@@ -10,9 +10,9 @@
 
 namespace files {
 
-// Decodes UTF-8 or UTF-16, with or without a byte order mark, and with any line ends. Invalid UTF-8
-// is left for the format's reader. Errors: kInvalidArgument for other kinds of file, such as a Word
-// document. The message begins with "is …" and says what to do.
+// Decodes UTF-8 or UTF-16, with or without a byte order mark, and with any line ends. It does not
+// reject invalid UTF-8. Errors: kInvalidArgument for other kinds of file, such as a Word document.
+// The message begins with "is …" and says what to do.
 Result<std::string> plain_text(std::string bytes);
 
 // Reads a text file of at most `limit` bytes. For a pipe or /dev/stdin, it waits until the writer
@@ -27,7 +27,7 @@ bool is_stream(const std::string& path);
 // Returns the extension in lower case: ".scenario" for both RUN.SCENARIO and run.scenario.txt.
 // Empty if the name has no dot.
 std::string ending_of(std::string_view path);
-// True for `.raftlesson`, which file managers open with this program, and for `.md`.
+// True if the extension is `.raftlesson` or `.md`.
 bool names_lesson(std::string_view path);
 
 }  // namespace files

@@ -9,9 +9,8 @@
 
 namespace files {
 
-// Errors name `path`: it is a folder, cannot be read, or is larger than `limit`. The error prints
-// `shown_limit` instead, unless that is 0. Text needs this, because it can shrink when it is
-// decoded.
+// Errors name `path`: it is a folder, cannot be read, or is larger than `limit`. If `shown_limit`
+// is not 0, the message shows it as the limit. That is for text, which can shrink when decoded.
 Result<std::string> read_file(const std::string& path, std::uint64_t limit,
                               std::uint64_t shown_limit = 0);
 // Writes a temporary file, syncs it and renames it. A failure leaves nothing behind.

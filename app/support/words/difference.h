@@ -6,8 +6,7 @@
 
 namespace words {
 
-// "your n3 votes for n1; the reference core refuses", with the reference core's reason and the
-// rule.
+// Describes a difference, with reason and rule: "your n3 votes for n1; the reference core refuses".
 Narration difference_words(raft::NodeId node, const kv::Difference& difference);
 
 }  // namespace words

@@ -1,4 +1,4 @@
-// Facts in plain words. One sentence says what happened; the reason comes from the core.
+// Turns facts into sentences. The reasons come from the core.
 #include "app/support/words/narrate.h"
 
 #include <utility>
@@ -80,7 +80,7 @@ Phrase changed_role(const Fact& fact) {
   return {};
 }
 
-// Describes a decision of the core that has no kind of fact of its own.
+// Describes a decision of the core that has no FactKind of its own.
 Phrase decided(const raft::Event& event) {
   switch (event.kind) {
     case EventKind::kVoteCounted:
@@ -124,7 +124,7 @@ Phrase decided(const raft::Event& event) {
     case EventKind::kDurable:
     case EventKind::kSnapshotRestored:
     case EventKind::kConfigChanged:
-      break;  // these have their own kinds of fact
+      break;  // these have their own FactKind
   }
   return {};
 }
@@ -138,7 +138,6 @@ Phrase voted(const raft::Event& event) {
                         : phrase("refuses {1} its vote", event.peer);
 }
 
-// Describes a fault of a node's disk.
 Narration disk_words(const Fact& fact, const sim::DiskFault& fault) {
   const Phrase unread = phrase("nobody sees it until it is read");
   switch (fault.kind) {
@@ -257,7 +256,7 @@ Narration narrate(const Fact& fact) {
   Narration out = did.empty() ? Narration{other_sentence(fact), {}, "", {}}
                               : subject_and_deed(name(who), std::move(did));
   if (fact.has_core) {
-    // A change of configuration already names the members.
+    // The sentence for kConfig already names the members, so it needs no reason.
     if (fact.kind != FactKind::kConfig) out.reason = describe(fact.core);
     out.rule = rule(fact.core);
   } else if (const auto* loss = std::get_if<sim::Loss>(&fact.detail)) {

@@ -13,20 +13,19 @@ struct Narration {
   Phrase what;       // "n4 grants n3 its vote"
   Phrase reason;     // why; may be empty
   std::string rule;  // "§5.4.1"; may be empty
-  // The sentence without its subject, "grants n3 its vote", for lists under a node's name. Empty:
-  // use `what`.
+  // "grants n3 its vote", for lists under a node's name. If it is empty, use `what`.
   Phrase did;
 };
 Narration narrate(const sim::Fact& fact);
 // The narration in one line, for files: "what: why (rule)".
 std::string english_sentence(const sim::Fact& fact);
 
-// Builds the sentence "`who` `did`".
+// Joins a subject ("n4") and the rest of the sentence ("grants n3 its vote").
 Narration subject_and_deed(const Phrase& who, Phrase did);
 
 // True if the fact reports that a user's request was not carried out.
 bool is_refusal(const sim::Fact& fact);
-// True if the same process of the user's program has given this refusal before.
+// True if the user's program has given the same refusal before, since it last started.
 bool is_repeated(const sim::Fact& fact);
 
 // The text that a trace stores with a fact: "forgets nobody: …", "put x=1", "lie".

@@ -6,12 +6,12 @@
 
 namespace words {
 
-// "makes a snapshot of its state at entry 7": what a node did, without its name.
+// Describes what a node did, without its name: "makes a snapshot of its state at entry 7".
 Phrase note_words(const kv::Note& note);
 // True if the node refused a request.
 bool is_refusal(const kv::Note& note);
 
-// "the link is cut".
+// Says why a message was lost: "the link is cut".
 Phrase loss_words(sim::Loss loss);
 
 // Splits a program's output into lines and removes terminal escapes. The result is never empty.

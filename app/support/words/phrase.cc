@@ -48,7 +48,7 @@ std::string Phrase::said(bool translated) const {
     for (const Phrase& argument : arguments_) values.push_back(argument.said(translated));
     out = filled(translated ? translation(key_) : key_, values);
   }
-  // "n3" is a name, and stays as it is.
+  // Do not capitalise a name such as "n3".
   const bool name = out.size() > 1 && out[1] >= '0' && out[1] <= '9';
   if (capital_ && !name && !out.empty() && out[0] >= 'a' && out[0] <= 'z')
     out[0] = static_cast<char>(out[0] - 'a' + 'A');

@@ -1,6 +1,5 @@
-// A sentence that is not yet put into a language: an English template, which is its key in zh.txt,
-// and the values for its places. Files and the command line call english(). The window calls
-// text().
+// A sentence for any language: an English template (the key in zh.txt) and the values for its
+// placeholders. Files and the command line call english(). The window calls text().
 #pragma once
 
 #include <concepts>
@@ -17,7 +16,7 @@ namespace words {
 
 class Phrase;
 
-// An English template with `Places` places {1}, {2}, …. The compiler checks the count.
+// An English text with `Places` placeholders {1}, {2}, … The compiler checks the count.
 template <std::size_t Places>
 class Template {
  public:
@@ -39,8 +38,8 @@ class Template {
 
 class Phrase {
  public:
-  Phrase() = default;  // an empty sentence
-  // Not inline: hundreds of places make phrases, and each would compile these again.
+  Phrase() = default;
+  // These are not inline, because hundreds of callers would each compile them again.
   Phrase(const Phrase& other);
   Phrase(Phrase&& other) noexcept;
   Phrase& operator=(const Phrase& other);
@@ -49,12 +48,12 @@ class Phrase {
 
   // Text that is the same in every language: a name, a number, a user's input.
   static Phrase as_is(std::string text);
-  // Text that a lower layer stores and digests, such as the reason why a node halted. It is
+  // English text that is only known at run time, such as the reason why a node halted. It is
   // translated as a whole, or shown in English if zh.txt lacks it.
   static Phrase of_key(std::string english);
 
   std::string english() const;
-  // In the language that is chosen now.
+  // Returns the sentence in the current language.
   std::string text() const;
   bool empty() const { return key_.empty() && own_.empty(); }
   // Starts with a capital letter, unless the first word is a name such as n3.
@@ -76,7 +75,7 @@ class Phrase {
   [[gnu::noinline]] void add(T value) {
     add(std::to_string(value));
   }
-  // A word in a literal would stay English: make it a phrase, too.
+  // A string literal as an argument would stay English. Wrap it in phrase().
   void add(const char*) = delete;
   std::string said(bool translated) const;
 
@@ -84,7 +83,7 @@ class Phrase {
   std::string own_;                //
   bool own_is_key_ = false;        // `own_` is translated as a whole
   bool capital_ = false;           //
-  std::vector<Phrase> arguments_;  // the values for the places in `key_`
+  std::vector<Phrase> arguments_;  // the values for the placeholders in `key_`
 };
 
 template <class... Arguments>

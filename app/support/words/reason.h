@@ -8,9 +8,8 @@
 
 namespace words {
 
-// Why, in one clause in plain words, lower case, no period: "its last entry (term 2, index 5) is
-// older than mine (term 2, index 7)". "I" is the node that decided. Empty if the event needs no
-// reason.
+// Returns the reason as a clause in lower case, without a period: "its last entry (term 2, index 5)
+// is older than mine (term 2, index 7)". "I" is the node that decided. Empty if there is no reason.
 Phrase describe(const raft::Event& event);
 
 // The source of the rule: "§5.4.1" in the paper, or "thesis §9.6". Empty if neither has it.

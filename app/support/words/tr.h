@@ -17,7 +17,7 @@ namespace words {
 
 enum class Language : std::uint8_t { kEnglish, kChinese };
 
-// By its short name: "en" or "zh".
+// `name` is "en" or "zh".
 std::optional<Language> find_language(std::string_view name);
 std::string_view language_name(Language language);
 
@@ -37,7 +37,7 @@ class LanguageScope {
   Language before_;
 };
 
-// The text in the chosen language; English where the table has none.
+// Returns the text in the current language, or in English if there is no translation.
 std::string tr(std::string_view english);
 std::string_view translation(std::string_view english);
 
@@ -52,7 +52,7 @@ struct TrArgument {
 };
 std::string tr_filled(std::string_view english, std::initializer_list<TrArgument> arguments);
 
-// The text with these values in place of {1}, {2}, …
+// Replaces {1}, {2}, … in the text with the values.
 std::string filled(std::string_view text, std::span<const std::string> values);
 
 template <class... Arguments>
@@ -64,7 +64,7 @@ requires(sizeof...(Arguments) > 0) [[gnu::noinline]] std::string
 // Marks a text for translation without translating it. Pass it to tr() when it is drawn.
 constexpr const char* tr_later(const char* english) { return english; }
 
-// All texts of the table, for its tests and for the glyphs of the fonts.
+// One entry of zh.txt. Tests and the loading of fonts go through all entries.
 struct TrEntry {
   std::string_view english, chinese;
 };
