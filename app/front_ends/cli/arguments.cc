@@ -19,8 +19,8 @@ Error unknown_option(const CommandSpec& command, const std::string& name) {
   return usage_error("there is no option " + name + did_you_mean(name, names));
 }
 
-// Word processors turn "--" into a long dash, which shells pass on unchanged. Returns the error
-// message if the word is such an option, and else "".
+// Word processors turn "--" into a long dash, which shells pass on unchanged. Returns an error
+// message if the word is an option with such a dash, and otherwise "".
 std::string other_dash(const CommandSpec& command, const std::string& word) {
   const characters::Meant first = characters::meant_by(characters::character_at(word, 0).code);
   if (first.ascii != "-") return {};

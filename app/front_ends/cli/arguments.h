@@ -42,7 +42,7 @@ class Arguments {
   Result<std::string> language(const std::string& usual) const;
   // Reads --size WxH. Both numbers must be between 1 and `most`.
   Result<PixelSize> size(PixelSize usual, std::uint64_t most, const std::string& example) const;
-  // Reads --at. The default is the moment of a link, or the end of a file.
+  // Reads --at. Without it, the target is the moment that a link names, or the end of a file.
   Result<session::Target> target() const;
 
  private:
@@ -63,7 +63,7 @@ inline Error usage_error(std::string message) {
 }
 inline Error file_error(std::string message) { return {Code::kIo, std::move(message)}; }
 
-// These two keep a value, and turn any error into their kind. `prefix` goes before its message.
+// These two turn any error into a usage error or a file error, with `prefix` before its message.
 template <class T>
 Result<T> or_usage_error(Result<T> result, const std::string& prefix = "") {
   if (result) return result;

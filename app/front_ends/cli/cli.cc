@@ -88,7 +88,7 @@ Exit run_words(const std::vector<std::string>& words) {
   return run_spec(commands().front(), words);
 }
 
-// Memory can run out within the limits of the file readers. This message needs no allocation.
+// A file within the size limits can still exhaust memory. Printing this message allocates nothing.
 Exit tell_no_memory() {
   std::fputs(
       "raftarium: there is not enough memory for that; let it have more, or try something "

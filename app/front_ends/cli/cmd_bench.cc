@@ -18,7 +18,7 @@ Exit run_window_group() {
   if (!frames) return fail(Exit::kFailed, "ui: " + frames.error().message);
 #ifdef RAFTARIUM_HAS_WINDOW
   const Status window = ui::bench_window(emit);
-  // This part needs a display. The other measurements count without it.
+  // This part needs a display. Without one, the other measurements are still valid.
   if (!window) message("ui: " + window.error().message);
 #endif
   return Exit::kOk;

@@ -83,7 +83,7 @@ class Class {
   }
 
   std::vector<Received> all_;
-  std::multimap<std::string, std::size_t> places_;  // index in all_, by copy mark and by name
+  std::multimap<std::string, std::size_t> places_;  // index in all_, by file id and by name
 };
 
 // Finds a lesson by name: first among the files on the command line, then among the program's own.

@@ -1,5 +1,4 @@
-// raftarium core check: tests a user's own Raft program against the rules that every core must
-// keep.
+// raftarium core check: tests a user's own Raft program against the rules of Raft.
 #include <filesystem>
 
 #include "app/checking/core_check/play.h"
@@ -48,7 +47,7 @@ Result<Exit> core_check_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const std::string folder, arguments.path("--out", "folder"));
   if (!folder.empty()) RAFT_TRY(make_folder(folder));
   const bool json = arguments.has("--json");
-  // Ctrl+C waits until the processes of the user's program have ended.
+  // Delay Ctrl+C until the processes of the user's program have ended.
   const Interrupt interrupt;
   StatusLine progress;
   std::vector<Behaviour> behaviours = core_check::all();

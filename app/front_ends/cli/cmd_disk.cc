@@ -16,7 +16,7 @@ namespace {
 constexpr std::uint64_t kBootTicks = 200;
 constexpr std::uint64_t kMostBootTicks = 1'000'000;
 
-// "n3". Errors: kInvalidArgument, also if --node is missing.
+// Reads --node, such as "n3". Errors: kInvalidArgument, also if the option is missing.
 Result<raft::NodeId> node_option(const Arguments& arguments) {
   const auto text = arguments.value("--node");
   if (!text) return usage_error("--node is missing: which node, n1 to n9?");

@@ -21,8 +21,8 @@ namespace {
 struct Asked {
   explore::Question question;
   explore::Limits limits;
-  std::string from;  // the run with which it begins; empty: new nodes
-  std::string out;   // empty: to standard output
+  std::string from;  // the run to start from; empty: start with new nodes
+  std::string out;   // the file to write; empty: standard output
   bool json = false;
 };
 
@@ -47,8 +47,8 @@ constexpr std::array kBounds = {
 };
 
 Status read_bounds(const Arguments& arguments, explore::Bounds& out) {
-  // With three crashes, two cores finish the whole search within ten minutes. A mistake or a goal
-  // seldom needs more than one crash.
+  // With three crashes, a computer with two CPU cores finishes the search within ten minutes. A
+  // search for --mistake or --until seldom needs more than one crash.
   const bool looks_for_something = arguments.has("--mistake") || arguments.has("--until");
   out.crashes = looks_for_something ? 1 : 3;
   for (const Bound& bound : kBounds) {
@@ -62,7 +62,7 @@ Status read_bounds(const Arguments& arguments, explore::Bounds& out) {
   return ok();
 }
 
-// "4G", "500M".
+// Parses a size such as "4G" or "500M".
 std::optional<std::uint64_t> bytes_of(const std::string& text) {
   if (text.empty()) return std::nullopt;
   const std::uint64_t unit = text.back() == 'G' ? 1ull << 30 : text.back() == 'M' ? 1ull << 20 : 0;
@@ -132,7 +132,7 @@ std::string json_of(const explore::Outcome& outcome, const explore::Played* play
          (interaction.empty() ? "" : ",\"interaction\":" + session::json_string(interaction)) + "}";
 }
 
-// Reports a violation that only bare cores show, because a whole node's server and disk hide it.
+// Reports a violation that only Raft cores show on their own. A node's server and disk hide it.
 Exit tell_interaction(const Asked& asked, const explore::Outcome& outcome,
                       const explore::Played& played, const explore::Interaction& interaction) {
   const std::string what = std::string(check::property_name(*outcome.broken)) + " breaks";

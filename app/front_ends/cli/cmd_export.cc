@@ -1,4 +1,4 @@
-// raftarium export: a page, a picture, a film, or the run as data.
+// raftarium export: writes a run as a web page, a picture, a film or data.
 #include <csignal>
 
 #include "app/front_ends/cli/arguments.h"
@@ -77,7 +77,7 @@ class Interruptible {
   ~Interruptible() {
     for (std::size_t i = 0; i < std::size(kSignals); ++i)
       ::sigaction(kSignals[i], &before_[i], nullptr);
-    // Die of the signal, so that the sender sees the usual exit status.
+    // Raise the signal again, so that its sender sees the usual exit status.
     if (stopped_by != 0) ::raise(stopped_by);
   }
   Interruptible(const Interruptible&) = delete;

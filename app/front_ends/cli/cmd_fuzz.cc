@@ -1,4 +1,4 @@
-// raftarium fuzz: many seeds under faults. raftarium shrink: the smallest run that still fails.
+// raftarium fuzz runs many seeds with faults. raftarium shrink makes a failing run smaller.
 #include <filesystem>
 #include <optional>
 
@@ -25,7 +25,7 @@ struct Campaign {
   std::uint64_t step = 1;
   std::uint64_t count = 0;
   std::uint64_t jobs = 1;
-  std::string folder;  // empty: keep nothing
+  std::string folder;  // for the recordings of failures; empty: save none
   bool keep_going = false;
   bool json = false;
 
@@ -91,7 +91,7 @@ class Findings {
  public:
   explicit Findings(const Campaign& campaign) : campaign_(campaign) {}
 
-  // Returns false if the campaign should stop.
+  // Takes the result of one run. Returns false if fuzzing should stop.
   bool take(std::uint64_t number, const fuzz::ChildResult& result) {
     const fuzz::SeedReport report = fuzz::decode_report(result.bytes, result.signal);
     ++seeds_;
@@ -173,7 +173,7 @@ class Findings {
   std::uint64_t failures_ = 0;
   std::uint64_t undecided_ = 0;
   Exit first_ = Exit::kOk;
-  std::string problem_;  // not empty: a recording could not be written
+  std::string problem_;  // why a recording could not be written; empty if all were
 };
 
 }  // namespace
@@ -197,7 +197,7 @@ Result<Exit> fuzz_command(const Arguments& arguments) {
   const Exit exit = findings.finish();
   if (interrupt.came()) {
     if (!findings.complete()) message(findings.so_far());
-    // An unfinished campaign without failures must not exit with 0, so it dies of the signal.
+    // An interrupted run without failures must not exit with 0, so let the signal end the program.
     if (findings.failed() || findings.complete()) interrupt.forget();
   }
   return exit;

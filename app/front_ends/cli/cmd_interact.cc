@@ -1,4 +1,4 @@
-// raftarium interact: plays an interaction file with bare cores and prints it with its outputs.
+// raftarium interact: plays an etcd interaction file on Raft cores, and prints it with the outputs.
 #include <iostream>
 
 #include "app/checking/explore/interaction_trace.h"

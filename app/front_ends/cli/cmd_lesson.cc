@@ -64,10 +64,10 @@ std::string json_line(const std::string& path, const lesson::Lesson& read) {
 // The result of checking one file.
 struct Verdict {
   std::string path;
-  Exit exit = Exit::kFailed;  // applies if there are errors: kFile, kUsage for syntax, or kFailed
+  Exit exit = Exit::kFailed;  // the exit code if there are errors; kUsage for bad syntax
   std::optional<lesson::Lesson> read;
   std::optional<puzzle::Puzzle> puzzle;  // set instead of `read` if the file is a puzzle
-  std::string shortest;                  // the shortest solution, if the puzzle lacks it
+  std::string shortest;                  // a shortest solution, if the file has none
   std::vector<std::string> errors;
   std::vector<std::string> notes;
 };
@@ -80,7 +80,7 @@ void examine_playlist(Verdict& out) {
   out.errors.push_back(playlist.error().message);
 }
 
-// A search over all the player's moves also checks that the solution is the shortest.
+// Also searches all moves of the player, to check that the solution is the shortest.
 void examine_puzzle(puzzle::Parsed parsed, Verdict& out) {
   out.errors = std::move(parsed.errors);
   if (!out.errors.empty()) {
@@ -123,7 +123,7 @@ Verdict examine(const std::string& path) {
   return out;
 }
 
-// Checks that the lessons that this one needs are in its folder.
+// Checks that each lesson that this one needs is in the same folder.
 void look_for_needs(const std::string& path, Verdict& verdict) {
   const std::string folder = fs::path(path).parent_path().string();
   const auto beside = lesson::lessons_in(folder.empty() ? "." : folder);
@@ -163,8 +163,8 @@ void look_for_pictures(const std::string& path, Verdict& verdict) {
   }
 }
 
-// Compares a translation with its original. Compares an original with its translation only if that
-// is not `among` the checked files, so that each difference is reported once.
+// Compares a lesson with its version in the other language. An original is skipped if its
+// translation is `among` the checked files, so that each difference is reported once.
 void compare(Verdict& verdict, const std::set<std::string>& among) {
   const bool translation = lesson::is_translation(verdict.path);
   const std::string other =
@@ -293,7 +293,7 @@ Result<Exit> lesson_check_command(const Arguments& arguments) {
     print_verdict(verdict, json);
     if (verdict.errors.empty()) continue;
     ++wrong;
-    // An unreadable file outranks a syntax error, which outranks a false statement.
+    // An unreadable file decides the exit code first, then a syntax error, then a failed check.
     if (exit == Exit::kOk || exit == Exit::kFailed || verdict.exit == Exit::kFile)
       exit = verdict.exit;
   }

@@ -1,4 +1,4 @@
-// raftarium link: prints an address that opens a run at one moment.
+// raftarium link: prints a URL that opens a run at one moment.
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"

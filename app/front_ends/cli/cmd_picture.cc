@@ -1,4 +1,4 @@
-// Opens the window. raftarium shot draws it into a file, without a display.
+// The command that opens the window, and raftarium shot, which draws the window into a file.
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
@@ -19,7 +19,7 @@ bool is_trace(const std::string& path) {
   return ending == ".jsonl" || ending == ".txt";
 }
 
-// Prints the error of a drawing and returns its exit code. Without an error, returns `exit`.
+// If drawing failed, prints the error and returns its exit code. Otherwise returns `exit`.
 Exit exit_of(const Status& drawn, Exit exit = Exit::kOk) {
   if (drawn) return exit;
   return fail(drawn.error().code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile,

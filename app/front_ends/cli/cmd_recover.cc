@@ -1,4 +1,4 @@
-// raftarium recover: the sessions that a crash of the program left behind.
+// raftarium recover: lists the sessions that a crash of the program left behind.
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/journal.h"

@@ -67,7 +67,7 @@ Result<session::Session> play(session::Recording& recording, const Arguments& ar
   return played.error();
 }
 
-// Writes the branch as a scenario, and the databases it booted from beside it.
+// Writes the branch as a scenario. The databases that it booted from go into a folder beside it.
 Status write_scenario(const session::Recording& recording, const std::string& path) {
   const std::filesystem::path file(path);
   const std::string folder = file.stem().string() + "-disks";

@@ -31,7 +31,7 @@ std::string words_of(const OptionSpec& option) {
   return joined(out, " ");
 }
 
-// The ending of the files that a command reads: ".raftrec"; empty: any.
+// Returns the extension of the files that a command reads, such as ".raftrec", or "" for any.
 std::string ending_of(const CommandSpec& command) {
   const std::size_t dot = command.usage.find("FILE.");
   if (dot == std::string_view::npos) return {};
@@ -48,7 +48,7 @@ std::string replaced(std::string_view text, char special, std::string_view by) {
 
 // ---------------------------------------------------------------- the manual page
 
-// Escapes a text for troff, so that it is not a control line and its hyphens can be copied.
+// Escapes a text, so that troff does not read it as a request and prints plain hyphens.
 std::string roff(std::string_view text) {
   std::string out = replaced(replaced(text, '\\', "\\e"), '-', "\\-");
   if (!out.empty() && (out[0] == '.' || out[0] == '\'')) out.insert(0, "\\&");
@@ -179,7 +179,7 @@ std::string bash() {
          "complete -F _raftarium raftarium\n";
 }
 
-// Escapes a text in single quotes that zsh reads as NAME[TEXT]:….
+// Escapes a text for use inside zsh's 'NAME[TEXT]:…'.
 std::string zsh_text(std::string_view text) {
   std::string out(text);
   for (const char c : {'\\', '[', ']', ':'}) out = replaced(out, c, std::string{'\\', c});

@@ -27,7 +27,7 @@ bool same_file(const std::string& a, const std::string& b);
 // Errors of these two: kIo.
 Status check_writable(const std::string& path);
 Status make_folder(const std::string& path);
-// The exit code of an error of Session::replay().
+// Returns the exit code for an error of Session::replay().
 session::Exit replay_exit(const Error& error);
 
 }  // namespace cli

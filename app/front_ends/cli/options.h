@@ -20,7 +20,7 @@ using Handler = Result<Exit> (*)(const Arguments&);
 
 struct OptionSpec {
   std::string_view name;   // "--seed"
-  std::string_view value;  // "S"; empty: a switch without value
+  std::string_view value;  // "S" in "--seed S"; empty if the option takes no value
   std::string_view help;
 };
 
@@ -35,15 +35,14 @@ struct CommandSpec {
   Handler handler = nullptr;  // never null
 };
 
-// The window first, then the commands in the order of the help.
+// Returns the entry for the window, and then the commands in the order of the help.
 std::span<const CommandSpec> commands();
 const CommandSpec* find_command(std::string_view name);
 const OptionSpec* find_option(const CommandSpec& command, std::string_view name);
 
-// Returns the second words of the commands that begin with `word`: extract, check and boot for
-// disk.
+// Returns the subcommands of `word`. For "disk" they include "check" and "boot".
 std::vector<std::string> family(std::string_view word);
-// "raftarium disk check"
+// Returns the name as the user types it: "raftarium disk check".
 std::string full_name(const CommandSpec& command);
 
 // Each exit code with what it means.
@@ -53,7 +52,7 @@ std::string general_help();
 std::string family_help(std::string_view word);
 std::string command_help(const CommandSpec& command);
 
-// The handlers, each in the file of its family (cmd_*.cc).
+// Each handler is defined in one of the cmd_*.cc files.
 Result<Exit> run_command(const Arguments& arguments);
 Result<Exit> check_command(const Arguments& arguments);
 Result<Exit> interact_command(const Arguments& arguments);

@@ -21,7 +21,7 @@ void print_one_line(std::string_view text);
 // These two print the message and return `exit`.
 Exit fail(Exit exit, const Error& error);
 Exit fail(Exit exit, std::string_view text);
-// Prints a note if the run follows an older model than a new run would. `file` names the run.
+// Prints a note if the run uses an older model version than a new run would. `file` names the run.
 void tell_rules(const session::Session& session, std::string_view file);
 // Prints the state for --state, or the outcome for --json. Returns false if neither is given.
 bool print_as_json(const Arguments& arguments, session::Session& session, Exit exit,
@@ -45,7 +45,7 @@ class StatusLine {
   std::uint64_t percent_ = 0;
 };
 
-// "1 seed", "2 seeds". Without `several`, the plural adds an s.
+// Returns "1 seed" or "2 seeds". If `several` is empty, the plural is `one` with an s.
 std::string counted(std::uint64_t count, const std::string& one, const std::string& several = "");
 std::string joined(const std::vector<std::string>& parts, std::string_view between);
 // Returns "; did you mean NAME?" if the word looks like a typo for one of the names, and else "".

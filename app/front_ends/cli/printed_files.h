@@ -13,7 +13,7 @@ Result<std::string> rules_text(const std::string& name);
 
 struct RulesOutcome {
   std::vector<std::string> remarks;
-  std::string unread;       // the first event that was lost to an unreadable value, if any
+  std::string unread;       // describes the first event with an unreadable value, if any
   std::string why_nothing;  // the error message if no line can be checked
 };
 

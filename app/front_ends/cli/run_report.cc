@@ -102,7 +102,7 @@ void RunReport::tell_rest(session::Session& session) {
 
 void RunReport::on_fact(const sim::Fact& fact) {
   if (arguments_->has("--trace")) trace_ += check::write_trace(fact) + "\n";
-  // Of the boot (event 0), narrate only that a node has halted.
+  // Event 0 is the boot. Leave out its facts, unless a node has halted.
   if (narrator_ && (fact.event > 0 || fact.kind == sim::FactKind::kHalt)) narrator_->on_fact(fact);
 }
 

@@ -14,7 +14,7 @@
 
 namespace cli {
 
-// A session's listener, so it must not move after begin().
+// The session points to this listener, so it must not move after begin().
 class RunReport : public session::Listener {
  public:
   explicit RunReport(const Arguments& arguments);
@@ -42,11 +42,11 @@ class RunReport : public session::Listener {
 
   const Arguments* arguments_;
   std::unique_ptr<session::GrowingRecording> recording_;  // null without --record
-  std::string held_;  // narration that waits until the recording has its events
+  std::string held_;  // narration of events that are not in the recording's file yet
   std::chrono::steady_clock::time_point told_at_;
   std::uint64_t asked_ = 0;  // counts calls of is_time_to_tell()
   bool problem_told_ = false;
-  std::optional<session::Narrator> narrator_;  // none: silent
+  std::optional<session::Narrator> narrator_;  // not set with --state or --json
   std::string trace_;
 };
 

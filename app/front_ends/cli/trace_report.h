@@ -1,4 +1,4 @@
-// What `view --check` prints, and how it ends.
+// Prints the report of `view --check`, and decides its exit code.
 #pragma once
 
 #include <cstddef>

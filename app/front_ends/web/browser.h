@@ -1,4 +1,4 @@
-// Calls from the program to the web page. Each function has a twin in `Page` in page/page.js.
+// Calls from the program to the web page. Each one calls a method of `Page` in page/page.js.
 #pragma once
 
 #include <string>
@@ -14,7 +14,7 @@ void set_cursor(const char* name);
 // Stores a text for the next visit. kept() returns "" if the browser has no storage.
 void keep(const char* name, const std::string& text);
 std::string kept(const char* name);
-// Reports that another run replaces this one, so that the user can go back to it.
+// Passes a run that is being replaced to the page, so that the user can go back to it.
 void leave(const std::string& run);
 // Returns the page's address, up to the '#'.
 std::string address();

@@ -1,4 +1,4 @@
-// An empty window of ImGui in a browser, which tests/bench/web_start.py compares the program with.
+// An empty ImGui window in a browser. tests/bench/web_start.py uses it as its baseline.
 #include <emscripten.h>
 #include <emscripten/html5.h>
 #include <imgui.h>

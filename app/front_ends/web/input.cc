@@ -27,7 +27,7 @@ constexpr std::array<std::pair<std::string_view, int>, 12> kPlaces = {{
     {"Backquote", '`'},
 }};
 
-// Keys that print nothing. They go by `key`, so a Caps Lock that is mapped to Esc acts as Esc.
+// Keys that print nothing. They are found by `key`, so a Caps Lock mapped to Esc acts as Esc.
 constexpr std::array<std::pair<std::string_view, int>, 19> kNamed = {{
     {"Escape", key::kEscape},
     {"Enter", key::kEnter},
@@ -79,14 +79,14 @@ bool prints_latin(std::string_view prints) {
   static bool latin = true;
   const auto head = static_cast<unsigned char>(prints.empty() ? '\0' : prints[0]);
   const bool letter = (head >= 'a' && head <= 'z') || (head >= 'A' && head <= 'Z');
-  // The first UTF-8 byte of accented letters, of other alphabets such as Greek, and of symbols.
+  // The first UTF-8 bytes at which accented letters, non-Latin alphabets and symbols begin.
   constexpr unsigned char kAccents = 0xC3, kOthers = 0xCD, kSigns = 0xE2;
   if ((letter && prints.size() == 1) || (head >= kAccents && head < kOthers)) latin = true;
   if (head >= kOthers && head < kSigns) latin = false;
   return latin;
 }
 
-// Hashes the position to a number above 0. The window matches a release to its press by it.
+// Hashes a key's position to a number above 0, which lets the window pair press and release.
 int scancode_of(std::string_view place) {
   unsigned sum = 17;
   for (const char c : place) sum = sum * 31 + static_cast<unsigned char>(c);
@@ -129,7 +129,7 @@ ui::Keyboard::Event key_event(std::string_view prints, std::string_view place, b
 }
 
 bool is_ours(const ui::Keyboard::Event& event, bool typing) {
-  // Alt and an arrow go back in the browser's history, and other keys of Alt open its menus.
+  // Leave Alt to the browser, which uses it for its history and its menus.
   if (event.code <= 0 || (event.mods & (kAlt | kSuper)) != 0) return false;
   if (event.code >= key::kFirstModifier && event.code <= key::kLastModifier) return true;
   const bool control = (event.mods & kControl) != 0;
@@ -141,7 +141,7 @@ bool is_ours(const ui::Keyboard::Event& event, bool typing) {
   if (const auto action = ui::action_of_key(event.code, control, anywhere))
     return !is_browsers(*action);
   if (control) return false;
-  // Digits choose a node, Tab moves the focus, Enter presses what has it.
+  // Digits choose a node, Tab moves the focus, and Enter presses the focused widget.
   return (event.code >= key::k1 && event.code <= key::k9) || event.code == key::kTab ||
          event.code == key::kEnter || event.code == key::kUp || event.code == key::kBackspace;
 }

@@ -9,11 +9,10 @@ namespace web {
 
 using ui::mod::kAlt, ui::mod::kControl, ui::mod::kShift, ui::mod::kSuper;
 
-// `prints` and `place` are `key` and `code` of a KeyboardEvent: "a" and "KeyQ" on a French
-// keyboard.
+// `prints` is a KeyboardEvent's `key`, such as "a". `place` is its `code`, such as "KeyQ".
 ui::Keyboard::Event key_event(std::string_view prints, std::string_view place, bool down, int mods);
 
-// True for the keys of actions and of a text field. The browser handles all other keys.
+// True if an action or a text field uses the key. The browser handles all other keys.
 bool is_ours(const ui::Keyboard::Event& event, bool typing);
 
 }  // namespace web

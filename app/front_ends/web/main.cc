@@ -79,7 +79,7 @@ void keep_settings() {
   keep(kSettings, ui::print_settings(now));
 }
 
-// A browser's zoom and another screen change how large a pixel is.
+// Adapts to a new pixel size, which changes when the user zooms or moves to another screen.
 void follow_ratio(double ratio) {
   if (ratio == window->ratio) return;
   ui::App& app = window->app;
@@ -89,7 +89,7 @@ void follow_ratio(double ratio) {
   window->ratio = ratio;
 }
 
-// A demonstration has the whole screen.
+// Enters or leaves full screen when demo mode is switched on or off.
 void follow_demo() {
   const bool on = window->app.state().demo.on;
   if (on == window->demo) return;
@@ -97,7 +97,7 @@ void follow_demo() {
   fill_screen(on);
 }
 
-// Reports the caret's position, so that an input method can show its list there.
+// Reports the caret's position, so that an input method can show its suggestions there.
 void follow_caret() {
   const std::optional<ImVec2> now = window->typing ? ui::imgui::caret() : std::nullopt;
   const std::optional<ImVec2> before = std::exchange(window->caret, now);
@@ -125,13 +125,13 @@ std::string kept_run() {
   return session::link_fragment(window->session.recording(), window->session.position());
 }
 
-// The page has made sure that there is WebGL 2.
+// The page has already checked that the browser supports WebGL 2.
 bool begin_drawing() {
   EmscriptenWebGLContextAttributes wishes;
   emscripten_webgl_init_context_attributes(&wishes);
   wishes.majorVersion = 2;
   wishes.alpha = wishes.antialias = wishes.depth = false;
-  wishes.enableExtensionsByDefault = false;  // none is used, and asking for all takes a while
+  wishes.enableExtensionsByDefault = false;  // we use none, and enabling them all is slow
   const EMSCRIPTEN_WEBGL_CONTEXT_HANDLE made = emscripten_webgl_create_context("#window", &wishes);
   return made > 0 && emscripten_webgl_make_context_current(made) == EMSCRIPTEN_RESULT_SUCCESS &&
          ImGui_ImplOpenGL3_Init("#version 300 es");
@@ -165,7 +165,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_begin(double ratio, const char* language, c
   return "";
 }
 
-// Shows the start for a visitor whose link holds no run.
+// Plays the first election for a visitor whose link holds no run.
 EMSCRIPTEN_KEEPALIVE void web_first_start() { window->app.begin_first_start(); }
 
 // Sizes are in pixels of the screen. Returns the milliseconds until the next frame is due, or -1 to
@@ -225,7 +225,7 @@ EMSCRIPTEN_KEEPALIVE void web_leave_demo() {
   window->frame.heard();
 }
 
-// The browser has pasted, by whatever key or menu.
+// The page calls this when the user pastes text, by a key or from a menu.
 EMSCRIPTEN_KEEPALIVE void web_paste(const char* text) {
   window->pasted = text;
   for (const bool down : {true, false})
@@ -253,7 +253,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_open(const char* path_or_link) {
   return web::answer(window->app.open_file(what, at));
 }
 
-// Takes a lesson's number or name like `raftarium lesson`, or the PATH:STEP from web_lesson().
+// Opens a lesson by its number or name, or by the PATH:STEP that web_lesson() returned.
 EMSCRIPTEN_KEEPALIVE const char* web_open_lesson(const char* wished) {
   const std::string_view words = wished;
   const std::size_t colon = std::min(words.find(':'), words.size());
@@ -262,7 +262,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_open_lesson(const char* wished) {
       lesson::find_lesson(std::string(words.substr(0, colon)), lesson::lessons_folder());
   const Status opened = path ? window->app.open_file(*path) : Status(path.error());
   ui::Guide& guide = window->app.guide();
-  // Skips ahead with the lesson's own answers. The learner can still answer those questions.
+  // Skip to the step with the lesson's own answers. The learner can still answer those questions.
   if (opened && step) guide.pass_to(*step);
   window->frame.heard();
   return web::answer(opened);
@@ -285,7 +285,6 @@ EMSCRIPTEN_KEEPALIVE const char* web_show_panels(const char* list) {
   return web::answer(ui::show_panels(window->app.state(), list));
 }
 
-// Shows a notice in the window.
 EMSCRIPTEN_KEEPALIVE void web_remark(const char* text) { window->app.state().notice = text; }
 
 EMSCRIPTEN_KEEPALIVE void web_cannot_keep() {
@@ -311,7 +310,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_seek(const char* position) {
   return web::answer(done);
 }
 
-// Returns the same JSON as --state, so it checks the history first.
+// Returns the same JSON as --state. Like the command line, it checks linearizability first.
 EMSCRIPTEN_KEEPALIVE const char* web_state() {
   window->session.check_linearizability();
   return web::answer(session::state_json(window->session, {}));
@@ -325,7 +324,7 @@ EMSCRIPTEN_KEEPALIVE double web_work() { return static_cast<double>(window->sess
 
 EMSCRIPTEN_KEEPALIVE const char* web_story() { return web::answer(web::story(window->app)); }
 
-// {"play":[x,y,width,height],…}: where the widgets and what is drawn lie, in pixels of the screen.
+// Returns where widgets and drawn items are, in screen pixels: {"play":[x,y,width,height],…}.
 EMSCRIPTEN_KEEPALIVE const char* web_places() {
   std::string json = "{";
   for (const auto& [name, place] : window->app.gui().widgets.all()) {

@@ -21,7 +21,7 @@ std::string of_node(const sim::NodeView& node) {
   const std::string name = scene::node_label(node.id);
   if (node.state == sim::NodeState::kDown) return tr("{1} is down.", name);
   if (node.state == sim::NodeState::kHalted) return tr("{1} has halted.", name);
-  if (node.unknown != sim::Unknown{})  // of a trace
+  if (node.unknown != sim::Unknown{})  // the node comes from a trace that lacks some values
     return tr("{1}: {2}, term {3}, log up to {4}, committed up to {5}.", name,
               scene::role_label(node), scene::figure_text(node.term.value, node.unknown.term),
               scene::figure_text(node.last.value, node.unknown.last),

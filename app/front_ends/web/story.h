@@ -9,8 +9,8 @@ class App;
 
 namespace web {
 
-// {"now":"…","events":["…",…],"nodes":["…",…]}: the moment with what happened last, the newest
-// events, oldest first, and a sentence for each node.
+// Returns {"now":"…","events":["…",…],"nodes":["…",…]}. "now" describes the current moment,
+// "events" the latest events (oldest first), and "nodes" has a sentence for each node.
 std::string story(ui::App& app);
 
 }  // namespace web

@@ -20,8 +20,8 @@ constexpr std::size_t kMostInRecord = 256 << 20;
 
 Error damaged(std::string what) { return {Code::kCorruption, std::move(what)}; }
 
-// Counts the overhead of a record's calls and lines before they are decoded. Two bytes in a file
-// can be a call that takes a hundred times as much memory.
+// Estimates the memory that a record's calls and lines need besides their texts, without decoding
+// them. A call of two bytes in a file can take a hundred times as much memory.
 std::uint64_t bytes_beside_texts(const std::string& calls) {
   using google::protobuf::internal::WireFormatLite;
   google::protobuf::io::CodedInputStream in(reinterpret_cast<const std::uint8_t*>(calls.data()),
@@ -32,7 +32,7 @@ std::uint64_t bytes_beside_texts(const std::string& calls) {
   const std::uint32_t call = text(recording::Calls::kCallsFieldNumber);
   const std::uint32_t line = text(recording::Call::kPrintedFieldNumber);
   std::uint64_t bytes = 0;
-  // Read each call's fields as if they were top-level fields. None of them has the tag of a call.
+  // Read the fields inside each call as top-level fields. This works because their tags differ.
   while (const std::uint32_t tag = in.ReadTag()) {
     std::uint32_t length = 0;
     if (tag == call) bytes += kBytesOfCall;

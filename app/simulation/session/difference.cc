@@ -15,7 +15,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-// The number of events between two comparisons. After a mismatch, they are replayed one by one.
+// The number of events between comparisons. After a mismatch, those events are compared one by one.
 constexpr std::uint64_t kStride = 256;
 
 // One of the two runs.
@@ -30,7 +30,7 @@ struct Run {
     return ok();
   }
   void start(std::unique_ptr<World> world) { walk.emplace(log, line, std::move(world)); }
-  // Runs until this many events are done. Errors: the run differs from the recording.
+  // Runs until this many events are done. Fails if the run differs from the recording.
   Status go_to(std::uint64_t events) {
     while (walk->position().events < events && !walk->at_tip()) {
       if (walk->step()) continue;
@@ -39,7 +39,7 @@ struct Run {
     }
     return ok();
   }
-  // Returns the full state after this many events. That needs a session.
+  // Returns the full state after this many events. Only a Session can print it, so this replays.
   Result<Json> state(std::uint64_t events) const {
     RAFT_TRY_ASSIGN(Session session, Session::replay(log.get(), AtEvent{events}));
     Json state = Json::parse(state_json(session, {}));

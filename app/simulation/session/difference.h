@@ -11,7 +11,7 @@ namespace session {
 
 struct Difference {
   bool equal = true;
-  sim::Position at;   // the first difference in the first run, or its end if equal
+  sim::Position at;   // where the runs first differ, or their end if they are equal
   std::string field;  // path into the state as `--state` prints it: "nodes/2/term"; or "end"
   std::string first, second;  // the two values as JSON; for "end", the two positions
 };

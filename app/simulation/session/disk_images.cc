@@ -41,8 +41,8 @@ std::optional<check::HistoryOp> write_of(kv::Op op) {
   return std::nullopt;
 }
 
-// Locks the folder of `file` against writers. If the folder cannot be locked at all, no run writes
-// there, and opening the file will report the problem.
+// Locks the folder of `file` against writers. It is no error if the folder does not support locks:
+// no run can write there, and opening the file reports any other problem.
 Result<std::optional<storage::FolderLock>> look_beside(const std::string& file) {
   const std::string folder = std::filesystem::path(file).parent_path().string();
   auto looking = storage::FolderLock::look(folder.empty() ? "." : folder);

@@ -74,8 +74,8 @@ struct Executor {
   Status operator()(const scenario::ExpectViolation& expect) const {
     session.check_linearizability();
     const std::vector<check::Violation>& found = session.violations();
-    // A violation that a command caused on purpose (`ordered`) counts as the first only if the
-    // expectation names its property.
+    // Skip violations that a command caused on purpose (`ordered`), unless the expectation names
+    // their property.
     const auto first = std::find_if(found.begin(), found.end(), [&](const check::Violation& v) {
       return v.property == expect.property || (expect.first && !v.ordered);
     });
@@ -122,8 +122,8 @@ struct Executor {
                    " of one");
   }
 
-  // Tests the predicate now and after each event before `end`. Stops when it holds, or else at
-  // `end`.
+  // Lets time pass until the predicate holds, at most until `end`. Tests it now and after each
+  // event.
   Result<bool> runs_into(const scenario::Predicate& predicate, sim::Instant end) const {
     if (session.holds(predicate)) return true;
     while (const auto next = session.next_instant()) {
@@ -136,14 +136,14 @@ struct Executor {
     return false;
   }
 
-  // Like Session::run_until(), but fails at the first trap that expires.
+  // Like Session::run_until(), but fails as soon as a trap reaches its deadline without firing.
   Status run_to(sim::Instant end) const {
     if (end.millis > kMaxInstantMillis) {
       return failure("a run has at most " + std::to_string(kMaxInstantMillis / 1000) +
                      " ticks, and this would go beyond them");
     }
     while (const auto trap = next_deadline(end)) {
-      // A trap can still spring at its deadline.
+      // A trap can still fire exactly at its deadline, so run just past it.
       session.run_until({trap->deadline.millis + 1});
       RAFT_TRY(check_traps(session.position().at));
     }
@@ -164,8 +164,8 @@ struct Executor {
                    sim::short_text(sim::kTrapPatience) + " ticks");
   }
 
-  // Returns the trap with the earliest deadline in [begin, instant). An earlier statement has
-  // already reported older traps.
+  // Returns the trap with the earliest deadline in [begin, instant). Traps with a deadline before
+  // `begin` were reported by an earlier statement.
   std::optional<sim::ArmedTrap> next_deadline(sim::Instant instant) const {
     std::optional<sim::ArmedTrap> first;
     for (const sim::ArmedTrap& trap : session.cluster().traps()) {

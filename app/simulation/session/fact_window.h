@@ -17,9 +17,9 @@ class FactWindow {
  public:
   // Drops the oldest fact if there are more than kFactWindow.
   void add(const sim::Fact& fact);
-  // Appends facts that directly follow these.
+  // Appends the facts of `later`, which must follow this window's facts without a gap.
   void add_all(FactWindow later);
-  // Returns all facts. Valid until the window changes.
+  // Returns all facts. The list is valid until the window changes.
   const std::deque<sim::Fact>& list() const;
 
   bool empty() const { return expanded_.empty() && compact_.empty(); }
@@ -30,7 +30,7 @@ class FactWindow {
   void cut_after(std::uint64_t event);
 
  private:
-  // The fields that plain facts about messages do not need.
+  // The fields that most facts about messages leave empty.
   struct More {
     raft::Event core;
     bool has_core = false;
@@ -47,7 +47,7 @@ class FactWindow {
 
     std::uint64_t id = 0;
     std::uint64_t event = 0;
-    std::unique_ptr<sim::Fact> whole;  // for rare facts that need even more; then the rest is empty
+    std::unique_ptr<sim::Fact> whole;  // set for rare facts that fit in neither Compact nor More
     std::unique_ptr<More> more;
     std::uint64_t cause = 0;
     sim::Instant at;

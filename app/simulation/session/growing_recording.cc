@@ -30,7 +30,7 @@ Status GrowingRecording::follow(Session& session) {
   return Error{Code::kIo, problem_};
 }
 
-// Gives the older file a second name, so that it stays at `target` until the new file replaces it.
+// Gives the older file at `target` a second name, so that it survives when it is replaced.
 Status GrowingRecording::keep_what_was_there(const std::string& target) {
   if (::access(target.c_str(), F_OK) != 0) return ok();
   // Do not keep an unfinished recording from a killed program. This run replaces it.
@@ -39,7 +39,7 @@ Status GrowingRecording::keep_what_was_there(const std::string& target) {
     before_ = files::with_mark(target, ".before" + (number == 1 ? "" : std::to_string(number)));
     if (::link(target.c_str(), before_.c_str()) == 0) return ok();
     if (errno == EEXIST) continue;
-    // The file system has no hard links.
+    // The file system has no hard links, so rename the file instead.
     if (::access(before_.c_str(), F_OK) == 0) continue;
     if (::rename(target.c_str(), before_.c_str()) == 0) return ok();
     const Error error{Code::kIo, path_ + ": cannot be kept as " + before_ +

@@ -27,8 +27,8 @@ class GrowingRecording : public JournalSink {
   static Result<std::unique_ptr<GrowingRecording>> begin(const std::string& path,
                                                          HeldOutput output);
 
-  // Call this when the run has started. From then on its recording is at the path. An older file is
-  // kept beside it until finish(), so it survives a kill. After an error nothing has changed.
+  // Call this when the run has started. From then on, the file at the path is its recording. An
+  // older file is kept under another name until finish(). After an error nothing has changed.
   Status follow(Session& session);
   // Replaces the growing file with the complete recording. If that fails, the older file is
   // restored. Without an older file, as much of the run as possible is kept.
@@ -46,13 +46,13 @@ class GrowingRecording : public JournalSink {
   bool put_back(const std::string& target);  // false if the older file stays at `before_`
 
   std::string path_;
-  std::optional<files::NewFile> place_;  // until the run begins
+  std::optional<files::NewFile> place_;  // the file that begin() created, until the run starts
   HeldOutput output_;
   RecordFile file_;
   std::string target_;  // empty until the run begins
   std::string before_;  // where the older file is kept; empty if there was none
   std::string problem_;
-  bool whole_ = true;  // false once the file has a permanent gap
+  bool whole_ = true;  // false once records are missing that cannot be added
 };
 
 }  // namespace session

@@ -1,6 +1,6 @@
-// Checks the clients' history for linearizability while the active branch plays. Going back costs
-// nothing. Another branch is checked again from the start, and the results for the shared past stay
-// available meanwhile.
+// Checks the clients' history for linearizability while the active branch plays. Going back in time
+// needs no new check. After a switch to another branch the check starts over, and the results for
+// the shared past stay available meanwhile.
 #pragma once
 
 #include <cstdint>
@@ -30,8 +30,8 @@ class HistoryFollower {
 
   std::vector<check::Operation> held_;
   check::HistoryWatch watch_;
-  std::optional<std::size_t> branch_;  // the branch that the watch follows, if it still exists
-  // The results from before the watch restarted. They are used until it has caught up.
+  std::optional<std::size_t> branch_;  // the branch being checked, unless it was deleted
+  // The results from before the check started over. They are used until it has caught up.
   struct Before {
     std::uint64_t upto = 0;
     std::vector<check::Unexplained> unexplained;

@@ -18,7 +18,7 @@ namespace session {
 namespace {
 
 constexpr double kSyncSeconds = 1;
-constexpr double kFullSeconds = 60;  // the wait before retrying a run that was too long
+constexpr double kFullSeconds = 60;  // wait this long before storing an oversized run again
 constexpr const char* kEnding = ".raftrec";
 
 bool is_at(int file, const std::string& path) {
@@ -28,8 +28,8 @@ bool is_at(int file, const std::string& path) {
          opened.st_ino == there.st_ino && opened.st_dev == there.st_dev;
 }
 
-// Opens and locks a file. `make` opens it and sets `path`. Another program that looks for abandoned
-// sessions may lock and delete it first, so this retries. After a failure, errno is set.
+// Calls `make`, which opens a file and sets `path`, and locks that file. Retries if another program
+// has deleted the file as an abandoned session. After a failure, errno is set.
 files::Descriptor open_locked(const std::string& path, const std::function<int()>& make) {
   for (int tries = 0; tries < 100; ++tries) {
     files::Descriptor file(make());
@@ -48,7 +48,7 @@ files::Descriptor open_locked(const std::string& path, const std::function<int()
   return {};
 }
 
-// Locks a journal that no program holds. A program that is just creating it has to wait.
+// Locks a journal if no running program holds it. Otherwise returns an empty descriptor.
 files::Descriptor lock_abandoned(const std::string& path) {
   // A rewrite replaces the file and unlocks the old one. If we opened the old one, try again.
   for (int tries = 0; tries < 100; ++tries) {
@@ -187,8 +187,7 @@ std::vector<LeftBehind> left_behind(const std::string& folder) {
     const files::Descriptor journal = lock_abandoned(path);
     if (!journal) continue;
     if (entry.path().extension() != kEnding || entry.file_size(ignored) == 0) {
-      // This is left from an interrupted rewrite. The file that it should have replaced still
-      // exists.
+      // The file is empty, or is the temporary file of an interrupted rewrite. Nothing is lost.
       fs::remove(entry.path(), ignored);
       continue;
     }

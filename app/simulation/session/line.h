@@ -1,4 +1,4 @@
-// A branch together with the past that it inherits, as one timeline from the boot on.
+// A Line is a branch's whole history from the boot on, including the part before its fork.
 #pragma once
 
 #include <cstdint>
@@ -11,31 +11,32 @@ namespace session {
 class Line {
  public:
   Line() = default;
-  // `recording` must outlive the line and keep the branches that the line passes through. Later
-  // additions to `branch` belong to the line. Additions to its ancestors after the fork do not.
+  // `recording` must outlive the line, and keep the line's branches. Records that are later added
+  // to `branch` become part of the line. Those added to an ancestor after the fork do not.
   Line(const Recording& recording, std::size_t branch);
 
   std::size_t branch() const { return stretches_.back().branch; }
   // Returns the branch on which the position was first reached.
   std::size_t owner(const sim::Position& at) const;
-  // The part of one branch that belongs to the line. The stretches run from main to this branch.
+  // The part of one branch that belongs to the line. Stretches are ordered from main to this
+  // branch.
   struct Stretch {
     std::size_t branch = 0;
     sim::Position end;                      // unlimited for the last stretch
-    std::size_t commands = 0, digests = 0;  // the counts before this stretch
+    std::size_t commands = 0, digests = 0;  // how many of each come before this stretch
   };
   const std::vector<Stretch>& stretches() const { return stretches_; }
 
   std::size_t commands() const;
   const RecordedCommand& command(std::size_t number) const;  // REQUIRES: number < commands()
-  std::size_t commands_before(std::uint64_t events) const;   // how many ran within these events
+  std::size_t commands_before(std::uint64_t events) const;   // how many ran in the first `events`
   std::size_t digests() const;
   const DigestMark& digest(std::size_t number) const;
   std::size_t digests_up_to(const sim::Position& at) const;
   std::vector<Mark> marks() const;
-  sim::Position end() const;  // the tip of the branch
+  sim::Position end() const;  // the end of the branch
 
-  // Returns the last position that both lines share.
+  // Returns the last position that the histories of both branches share.
   sim::Position shared_with(const Line& other) const;
 
  private:

@@ -81,7 +81,7 @@ Result<LinkedRun> read_link(std::string_view text) {
     if (const std::size_t colon = words.find("%3A"); colon != std::string::npos)
       words.replace(colon, 3, ":");
     RAFT_TRY_ASSIGN(linked.target, parse_target(words));
-    // Time may have advanced after the last event.
+    // "tick" gives the exact time, which may be later than the last event.
     const auto tick = field(rest, "tick");
     // The link may be followed by a full stop or a closing bracket.
     const std::string_view digits =

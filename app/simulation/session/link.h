@@ -11,7 +11,7 @@ namespace session {
 
 // Mail and chat programs cut longer URLs, so a file is better for those.
 inline constexpr std::size_t kLongestLink = 8000;
-// The web page must replay the run before it shows anything, and it is frozen meanwhile.
+// The web page freezes while it replays a link's run, so the length of that run is limited.
 inline constexpr std::uint64_t kMostLinkTicks = 200'000;
 // Longer links are refused before they are decoded.
 inline constexpr std::size_t kMostLinkBytes = 16u << 20;

@@ -11,7 +11,7 @@ bool is_moment(MilestoneKind kind) {
 
 namespace {
 
-// Returns the milestone for a command, or nullopt if the command has none or its facts provide one.
+// Returns a command's kind of milestone. Returns nullopt if it has none, or gets one from a fact.
 std::optional<MilestoneKind> kind_of(const sim::Command& command) {
   if (const auto* request = std::get_if<sim::Request>(&command)) {
     const bool reads =
@@ -102,7 +102,7 @@ void MilestoneFinder::see(const sim::Fact& fact) {
   }
 }
 
-// Keeps only the first difference, because later ones mostly follow from it.
+// Adds a milestone only for the first broken rule, because later ones mostly follow from it.
 void MilestoneFinder::see_difference(const sim::Fact& fact) {
   const auto* note = std::get_if<kv::Note>(&fact.detail);
   if (differs_ || note == nullptr || note->difference == nullptr) return;
@@ -137,7 +137,7 @@ MilestoneFinder MilestoneFinder::up_to(const sim::Position& at) const {
   out.seen_ = std::min(seen_, at.events);
   out.printed_ = printed_.up_to(at);
   for (const Milestone& milestone : list_) {
-    // A command's milestone has the position before the command.
+    // A command's milestone lies just before the command, so one exactly at `at` counts as later.
     const bool command = milestone.kind == MilestoneKind::kWrite ||
                          milestone.kind == MilestoneKind::kCut ||
                          milestone.kind == MilestoneKind::kHeal;

@@ -1,4 +1,4 @@
-// Picks the milestones for the tape from the facts and commands of a run.
+// Finds the milestones of a run, which are its notable events, in its facts and commands.
 #pragma once
 
 #include <algorithm>
@@ -12,7 +12,7 @@
 
 namespace session {
 
-// Follows one line from the boot on. It ignores events that it has already seen, so a replay adds
+// Follows one branch from the boot on. It ignores events that it has already seen, so a replay adds
 // nothing.
 class MilestoneFinder {
  public:

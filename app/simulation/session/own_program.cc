@@ -14,7 +14,7 @@ Result<Session> play_into_new_build(const Session& session, const sim::Position&
   if (made) made(*config.program);
   RAFT_TRY_ASSIGN(Session again, Session::start(std::move(config), recording.disk_images));
   again.set_about(recording.title, recording.author);
-  // Run in pieces, so that the user can cancel.
+  // Run in short steps, so that the user can cancel.
   const auto run_until = [&](sim::Instant goal) {
     while (again.position().at < goal) {
       const std::uint64_t permille =

@@ -1,4 +1,4 @@
-// Runs in which the nodes run the user's own program.
+// Helpers for runs whose nodes use the user's own program as their Raft core.
 #pragma once
 
 #include "app/simulation/session/session.h"
@@ -10,10 +10,9 @@ inline const std::shared_ptr<own::Program>& program_of(const Session& session) {
   return session.cluster().config().program;
 }
 
-// Runs the same commands at the same instants, up to `at`, against the current build of the
-// program. A command that has become impossible is skipped, with a note in the new run. `made` gets
-// the program before its first call. Errors: those of Session::start(), and kUnavailable if
-// cancelled.
+// Runs the same commands at the same instants, up to `at`, on the current build of the program. A
+// command that has become impossible is skipped, with a note in the new run. `made` is called with
+// the program before it runs. Errors: those of Session::start(), and kUnavailable if cancelled.
 Result<Session> play_into_new_build(const Session& session, const sim::Position& at,
                                     const Progress& progress = {},
                                     const std::function<void(own::Program&)>& made = {});

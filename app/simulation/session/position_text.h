@@ -7,7 +7,7 @@
 
 namespace session {
 
-// "tick 12.5, event 311".
+// Returns a text such as "tick 12.5, event 311".
 std::string position_text(const sim::Position& at);
 
 }  // namespace session

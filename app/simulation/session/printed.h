@@ -1,4 +1,4 @@
-// Collects the output of the user's program along one line.
+// Collects the output of the user's program along one branch.
 #pragma once
 
 #include <cstdint>
@@ -10,10 +10,10 @@
 
 namespace session {
 
-// The first fact of an event, which shows what the event was about. An idle tick has none.
+// Describes what caused an event, using the event's first fact. An idle tick has no such fact.
 struct Occasion {
   sim::FactKind kind = sim::FactKind::kNote;
-  std::string_view message_type;  // static storage, as in facts
+  std::string_view message_type;  // points to static storage
   sim::Endpoint from;
   raft::Term term;       // the message's term
   bool refused = false;  // the message is a rejection
@@ -28,7 +28,7 @@ struct Printed {
 
 class PrintedFinder {
  public:
-  // Call this once for each fact of the line, in order.
+  // Call this once for each fact of the branch's history, in order.
   void see(const sim::Fact& fact);
   // Returns a copy that ends at `at`, for a branch that forks there.
   PrintedFinder up_to(const sim::Position& at) const;
@@ -37,7 +37,7 @@ class PrintedFinder {
 
  private:
   std::vector<Printed> list_;
-  std::uint64_t event_ = 0;  // the current event
+  std::uint64_t event_ = 0;
   Occasion occasion_;
 };
 

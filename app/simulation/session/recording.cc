@@ -74,8 +74,8 @@ class Reader {
     return ok();
   }
 
-  // Sets record_. Returns false at the end of the file, even within a record. The checksum of type
-  // and length distinguishes a missing tail from a damaged length.
+  // Reads the next record into record_. Returns false at the end of the file, even within a record.
+  // A checksum of the type and length tells a file that was cut short from a damaged length.
   Result<bool> next_record() {
     if (bytes_.size() - at_ < kRecordHeaderBytes) return false;
     const std::uint32_t length = get_u32(bytes_, at_ + 1);
@@ -141,7 +141,7 @@ class Reader {
     if (image.node() > out_.recording.config.nodes || image.data().empty()) {
       return bad_record("a disk image of no node, or an empty one");
     }
-    // The record continues the latest image, or begins that of the next node.
+    // The record either continues the current node's image or begins the next node's.
     if (image.node() == images.size() + 1) images.emplace_back();
     if (image.node() != images.size()) {
       return bad_record("disk images that are not in the order of their nodes");
@@ -312,8 +312,8 @@ class Reader {
     return ok();
   }
 
-  // Checks that each fork lies on its parent. If the file's tail is missing, a fork shows that the
-  // parent ran at least that far.
+  // Checks that each fork lies within its parent's run. If the file was cut short, a fork shows
+  // that the parent ran at least that far.
   Status check_forks() {
     Recording& recording = out_.recording;
     for (std::size_t i = 1; i < recording.branches(); ++i) {

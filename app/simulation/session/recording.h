@@ -17,11 +17,11 @@
 namespace session {
 
 inline constexpr std::uint32_t kFormatVersion = 3;
-// Earlier versions of the program can read this format. It is used unless the nodes run a user's
-// program.
+// The format that earlier versions of Raftarium can read. Recordings use it unless the nodes run a
+// user's program.
 inline constexpr std::uint32_t kPlainFormatVersion = 2;
 inline constexpr std::uint64_t kMaxFileBytes = 256ull << 20;
-// A command may carry two values of 1 MiB (cas), each byte written as \xHH, and a key.
+// The longest command is a cas with a key and two values of 1 MiB, each byte written as \xHH.
 inline constexpr std::uint64_t kMaxRecordBytes = 10ull << 20;
 inline constexpr std::uint64_t kDigestIntervalTicks = 1000;
 inline constexpr std::size_t kMaxBranches = 1000;
@@ -33,7 +33,7 @@ inline constexpr std::size_t kMaxMarkBytes = kMaxRecordBytes - 64;
 inline constexpr std::uint64_t kMaxInstantMillis = 1'000'000'000'000;
 
 struct RecordedCommand {
-  sim::Position at;  // before the command
+  sim::Position at;  // the position before the command
   std::string line;  // in the scenario language
   bool operator==(const RecordedCommand&) const = default;
 };
@@ -84,13 +84,13 @@ using DiskImages = std::vector<std::string>;
 inline constexpr std::uint64_t kMaxImagesBytes = 128ull << 20;
 
 struct Recording {
-  sim::ClusterConfig config;  // `rules` is the model that made it, even an unsupported one
+  sim::ClusterConfig config;  // `rules` is the recorded model version, even if unsupported
   DiskImages disk_images;
   std::string title;
   std::string author;
   Branch main;
   std::vector<Branch> forks;  // parents before their children
-  std::size_t active = 0;     // the branch that was open
+  std::size_t active = 0;     // the active branch
 
   // Branch 0 is main.
   std::size_t branches() const { return 1 + forks.size(); }
@@ -100,7 +100,7 @@ struct Recording {
   bool operator==(const Recording&) const = default;
 };
 
-// Names of branches are not empty, have at most kMaxNameBytes and no control characters.
+// A branch name is not empty, has at most kMaxNameBytes bytes, and has no control characters.
 bool is_branch_name(std::string_view name);
 // Compares two positions of one run: first by events, then by time.
 bool is_before(const sim::Position& a, const sim::Position& b);
@@ -119,13 +119,13 @@ struct LoadedRecording {
 // `source` names the bytes in error messages, which also give the byte offset. Errors: kCorruption
 // (not a recording, wrong checksum, impossible value) or kVersion (made by a newer version).
 Result<LoadedRecording> decode_recording(std::string_view bytes, std::string_view source);
-// Encodes any value, even one that cannot be read back. To write a file, use encode_storable().
+// Encodes any recording, even one that cannot be read back. For a file, use encode_storable().
 std::string encode_recording(const Recording& recording);
 // Like encode_recording(), but checks every limit of decode_recording(). Errors: kInvalidArgument,
 // saying which limit the run exceeds and what the user can do.
 Result<std::string> encode_storable(const Recording& recording);
 
-// These encode a growing recording piece by piece: all records so far, single records, the end.
+// These encode the parts of a growing recording: all records so far, one record, or the end.
 std::string encode_unfinished(const Recording& recording);
 std::string encode_branch_begin(const Recording& recording, std::size_t branch);
 std::string encode(const RecordedCommand& command);

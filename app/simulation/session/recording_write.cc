@@ -46,7 +46,7 @@ recording::Header make_header(const Recording& recording) {
   for (const sim::OptionValue& option : sim::option_values(recording.config, raft::kNoNode)) {
     const bool of_nodes = std::any_of(
         first.begin(), first.end(), [&](const sim::OptionValue& o) { return o.key == option.key; });
-    // Leave out `wire` when it is off, so that earlier versions can read the file.
+    // Leave out the option `wire` when it is off, so that earlier versions can read the file.
     const bool plain = option.key == "wire" && !recording.config.wire;
     if (!of_nodes && !plain) add(0, option);
   }
@@ -77,8 +77,8 @@ void put_disk_images(std::string& out, const DiskImages& images) {
   }
 }
 
-// Merges a branch's three lists by time. A mark that was set before a command has a smaller event
-// count, and a digest follows its command.
+// Writes a branch's commands, digests and marks in the order of time. A mark that was set before a
+// command has a smaller event count. A digest comes after its command.
 void put_items(std::string& out, const Branch& branch) {
   auto command = branch.commands.begin();
   auto digest = branch.digests.begin();
@@ -138,7 +138,7 @@ Error beyond(const std::string& what, const std::string& most, const std::string
           "the run has " + what + ", and a recording holds at most " + most + "; " + remedy};
 }
 
-// Checks the limits of a recording, with messages that speak of the run and not of bytes.
+// Checks the limits of a recording. The messages use the user's terms, such as branches.
 Status check_limits(const Recording& recording) {
   if (recording.branches() > kMaxBranches) {
     return beyond(number_of(recording.branches(), "branches"), std::to_string(kMaxBranches),
@@ -190,7 +190,7 @@ Result<std::uint64_t> count_records(std::string_view bytes) {
     }
     at += kRecordHeaderBytes + length + kRecordTrailerBytes;
   }
-  if (count > 0) --count;  // the header
+  if (count > 0) --count;  // do not count the header
   if (count > kMaxRecords) {
     return beyond(number_of(count, "commands, marks and digests"), std::to_string(kMaxRecords),
                   kShorter);

@@ -9,8 +9,8 @@
 
 namespace session {
 
-// As in PNG, the first byte is not text. That rules out text files, and recordings that were
-// damaged by a transfer as text.
+// As in PNG, the first byte is not ASCII. So no text file matches, and neither does a recording
+// that was damaged by a transfer in text mode.
 inline constexpr std::string_view kMagic = "\x89RAFTREC";
 inline constexpr std::size_t kPreambleBytes = 12;      // magic, format version
 inline constexpr std::size_t kRecordHeaderBytes = 9;   // type, length, checksum of both

@@ -26,8 +26,8 @@ Recording cut_off(const Recording& recording, const sim::Position& at) {
   return out;
 }
 
-// Returns the first branch that has the bookmark. It prefers the active branch, which is also the
-// fallback.
+// Returns a branch that has the bookmark, preferably the active one. If none has it, returns the
+// active branch.
 std::size_t branch_with(const Recording& recording, const std::string& text) {
   const auto has = [&](std::size_t branch) {
     for (const Mark& mark : Line(recording, branch).marks()) {

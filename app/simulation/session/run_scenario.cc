@@ -39,8 +39,8 @@ Result<DiskImages> disk_images_of(const scenario::Script& script, std::string_vi
   return images;
 }
 
-// Returns the number of nodes that have a database there or are named as members in one, since a
-// node may have lost its disk. Returns 0 if there are no databases.
+// Counts the nodes that have a database in the directory or are members in one of those databases.
+// (A member may have lost its disk.) Returns 0 if there are no databases.
 Result<std::uint64_t> nodes_on_files(const std::string& directory) {
   RAFT_TRY_ASSIGN(const auto looking, storage::FolderLock::look(directory));
   const auto file = [&](std::uint64_t id) {

@@ -18,18 +18,18 @@ enum class Exit : int {
   kReplay = 3,           // a replay differs
   kViolated = 4,         // a property was violated
   kNotLinearizable = 5,  // no order of the requests explains the answers
-  kNoProgress = 6,       // liveness
+  kNoProgress = 6,       // the cluster stopped making progress (liveness)
   kFailed = 7,           // an expectation or a command failed
   kIncomplete = 8,       // a search ended before it had tried everything
 };
 
 struct Verdict {
   Exit exit = Exit::kOk;
-  std::string text;  // the reason, or what is undecided; may be empty
+  std::string text;  // why the run failed, or what is undecided; may be empty
 };
 
-// Decides how the run ended: by the earliest violation that was not expected. Any failure that
-// stopped the run came after all violations. `file` names the run in messages.
+// Decides how the run ended. The earliest unexpected violation counts, since it came before any
+// failure that stopped the run. `file` names the run in messages.
 Verdict conclude(Session& session, std::string_view file);
 
 struct RunOptions {
@@ -43,7 +43,7 @@ struct RunOptions {
 
 struct RunOutcome {
   Exit exit = Exit::kOk;
-  std::string message;                  // the reason for a failure, beginning with its place
+  std::string message;                  // why the run failed, beginning with file and line
   std::string note = {};                // an additional remark; may be empty
   std::optional<Session> session = {};  // where the run stopped; none for kUsage and kFile
 };

@@ -16,8 +16,8 @@ std::string line_of(scenario::Statement::What what) {
   return scenario::print(scenario::Statement{std::move(what), {}}) + "\n";
 }
 
-// Prints the options that differ from the default. It first sets all nodes to the options of future
-// nodes, and then prints the exceptions of single nodes.
+// Prints the options that differ from the default. The options for nodes that join later come
+// first, set for all nodes. Then come the options in which single nodes differ from those.
 std::string settings(const sim::ClusterConfig& config) {
   const raft::NodeId last{sim::kMaxNodes};
   const auto defaults = sim::option_values(sim::ClusterConfig{}, raft::kNoNode);
@@ -41,7 +41,7 @@ std::string settings(const sim::ClusterConfig& config) {
   return out;
 }
 
-// Replays the run while it writes, to count the events between an instant and a position.
+// Writes the scenario while it replays the run. Only a replay shows how many events a `step` needs.
 class Writer {
  public:
   explicit Writer(Session session) : session_(std::move(session)) {}

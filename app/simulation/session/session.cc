@@ -55,7 +55,7 @@ void Session::State::after_event() {
     journal->tell();
   }
   if (!can_go_back()) return;
-  // The check is cheap but not free, so run it only every few events.
+  // Asking whether a checkpoint is due takes a little time, so ask only every few events.
   constexpr std::uint64_t kEvery = 64;
   if (at.events < asked_for_checkpoint + kEvery && at.events >= asked_for_checkpoint) return;
   asked_for_checkpoint = at.events;
@@ -66,7 +66,7 @@ void Session::State::after_event() {
 
 bool Session::State::step() {
   view.reset();
-  // Time may have advanced after the last recorded event, but the next event is new in any case.
+  // After the last recorded event comes a new one, and that may need the user's program.
   if (walk->position().events >= walk->line().end().events && !may_go_on()) return false;
   if (walk->at_tip()) log.edit().branch(log.get().active).end.reset();
   if (!walk->step()) return false;

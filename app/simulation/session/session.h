@@ -20,11 +20,11 @@
 
 namespace session {
 
-// How many of the latest facts before the playhead a session keeps.
+// A session keeps this many of the latest facts before its current position.
 inline constexpr std::size_t kFactWindow = 20000;
 
 enum class MilestoneKind : std::uint8_t {
-  kTerm,      // the highest term so far rose: `term`
+  kTerm,      // `term` is higher than all earlier terms
   kElection,  // `node` became a candidate in `term`
   kLeader,    // `node` became leader of `term`
   kStepDown,  // `node` stepped down to follower in `term`
@@ -33,20 +33,20 @@ enum class MilestoneKind : std::uint8_t {
   kPause,
   kResume,
   kHalt,
-  kCut,    // partition, links only, cut
-  kHeal,   // heal, mend
-  kWrite,  // put, delete, cas, append: `text` is the line
+  kCut,    // the commands `partition`, `links only` and `cut`
+  kHeal,   // the commands `heal` and `mend`
+  kWrite,  // put, delete, cas or append; `text` is the command
   kBookmark,
   kViolation,    // `text` is the property
   kDifference,   // the user's program first broke Raft's rules, at `node`
-  kOverwrite,    // `node` replaced its entries from `text` on
+  kOverwrite,    // `node` replaced its entries from the index in `text` on
   kFirstCommit,  // a leader's first commit in `term`
 };
 
 // Whether this kind is a turning point of the run, at which Landmark::kMoment stops.
 bool is_moment(MilestoneKind kind);
 
-// An event that the tape shows.
+// A notable event, which the window marks on its tape (the time axis).
 struct Milestone {
   MilestoneKind kind = MilestoneKind::kTerm;
   sim::Position at;
@@ -70,7 +70,7 @@ class Listener {
   virtual void on_violation(const check::Violation&) {}
 };
 
-// "election-safety at tick 12.5, event 200: n1 and n3 lead term 4".
+// Returns a text such as "election-safety at tick 12.5, event 200: n1 and n3 lead term 4".
 std::string violation_text(const check::Violation& violation);
 
 // Where to stop a replay.
@@ -88,10 +88,10 @@ struct AtPosition {
 };
 struct AtEnd {};
 using Target = std::variant<AtEnd, AtTick, AtEvent, AtBookmark, AtPosition>;
-// "tick:12.5", "event:311", "bookmark:TEXT", "end".
+// Parses "tick:12.5", "event:311", "bookmark:TEXT" or "end".
 Result<Target> parse_target(std::string_view text);
 
-// Gets the progress in thousandths. It returns false to cancel.
+// A callback that receives the progress in thousandths, and returns false to cancel.
 using Progress = std::function<bool(std::uint64_t permille)>;
 
 // The kinds of places that previous() and next() find on the active branch.
@@ -129,12 +129,12 @@ class Session {
   Session& operator=(Session&&) noexcept;
   ~Session();
 
-  // Runs a command now and records it. In the past, this starts a new branch and keeps the old
-  // future. After an error nothing has changed.
+  // Runs a command and records it. If the session is in its past, this starts a new branch, and the
+  // old one keeps its later events. After an error nothing has changed.
   Status act(const sim::Command& command);
 
-  // Runs the next event: the recorded one in the past, otherwise the next queue item. Returns false
-  // if nothing can happen, because all nodes are down and no client waits.
+  // Runs the next event: the recorded one if there is one, or else the next one in the queue.
+  // Returns false if nothing can happen, because all nodes are down and no client waits.
   bool step_event();
   // The instant of the next event, or nullopt if there is none.
   std::optional<sim::Instant> next_instant() const;
@@ -157,15 +157,15 @@ class Session {
   // kUnavailable if cancelled, kCorruption if the replay differs. After an error nothing has
   // changed.
   Status seek(const Target& target, const Progress& progress = {});
-  // Starts a seek that runs in pieces. The session stays at its position until the seek arrives.
-  // Any other action or move in time cancels it.
+  // Starts a seek that continue_seek() carries out. The session stays at its position until the
+  // seek arrives. Any other action or move in time cancels it.
   Status begin_seek(const Target& target);
   bool seeking() const;
   std::uint64_t seek_permille() const;
   // Continues while `more` returns true. Returns true on arrival. Errors: the same as for seek().
   Result<bool> continue_seek(const std::function<bool()>& more);
   void cancel_seek();
-  // Finds the nearest landmark before or after the playhead, in the known part of the branch.
+  // Finds the nearest landmark before or after the current position, among the known milestones.
   std::optional<sim::Position> previous(Landmark kind) const;
   std::optional<sim::Position> next(Landmark kind) const;
   // Goes back by this many events, at most to the boot.
@@ -173,11 +173,11 @@ class Session {
   // Moves to the first event of the active branch after which the predicate holds. If there is
   // none, it returns kNotFound and stays at the end.
   Status find(const scenario::Predicate& predicate, const Progress& progress = {});
-  // Runs until `at`, or until a breakpoint becomes true, and then returns that breakpoint's index.
-  // It also stops when `more`, which it calls every few events, returns false.
+  // Runs until `at` or until a breakpoint becomes true, and returns that breakpoint's index. It
+  // calls `more` every few events, and stops if that returns false.
   std::optional<std::size_t> run(sim::Instant at, const std::function<bool()>& more = {});
   std::vector<scenario::Predicate>& breakpoints();
-  // How replaying the past has differed from the recording. Empty if it has not.
+  // Says how the replay differed from the recording. Empty if it did not.
   const std::string& difference() const;
 
   // --- Branches; 0 is main.
@@ -186,7 +186,7 @@ class Session {
   std::size_t active_branch() const;
   // Returns the last position that this branch shares with the active one.
   sim::Position shared_with(std::size_t number) const;
-  // Makes the branch active. Inherited commands and marks then count as its own.
+  // Makes the branch active. Its history includes the commands and marks before its fork.
   Status open_branch(std::size_t number, const Target& target = AtEnd{},
                      const Progress& progress = {});
   Status begin_open_branch(std::size_t number, const Target& target = AtEnd{});
@@ -195,7 +195,7 @@ class Session {
   // Both fail with kInvalidArgument and the reason.
   Status rename_branch(std::size_t number, std::string name);
   Status delete_branch(std::size_t number);
-  // Undoes the last command before the playhead, by starting a new branch just before it.
+  // Undoes the last command before the current position, by starting a new branch just before it.
   Status undo();
   // Returns to the position before the last undo().
   Status redo();
@@ -203,8 +203,8 @@ class Session {
   bool can_redo() const;
 
   void set_about(std::string title, std::string author);
-  // Changes whenever the user does something that a recording keeps. If it has not changed since
-  // the last save, there is no unsaved work. Passing time does not count.
+  // Returns a number that changes whenever the user does something that a recording keeps. It shows
+  // whether there is unsaved work. Passing time does not change it.
   std::uint64_t work() const;
 
   // Sets the journal, or null for none. The session does not own it.
@@ -215,7 +215,7 @@ class Session {
   // The number of checkpoints, and an estimate of their memory.
   std::size_t checkpoints() const;
   std::uint64_t checkpoint_bytes() const;
-  // Limits the memory of the checkpoints. With less of it, seeking is slower.
+  // Limits the memory of the checkpoints. A lower limit makes seeking slower.
   void set_checkpoint_budget(std::uint64_t bytes);
 
   // The violations found so far, earliest first. Linearizability is included only after
@@ -224,8 +224,8 @@ class Session {
   // Checks whether some order of the requests explains all answers so far, and records a violation
   // if none does. This can take seconds.
   check::LinearizabilityReport check_linearizability();
-  // Runs the same check incrementally up to the playhead, for about `steps` steps. Returns true
-  // when it is finished. The first unexplained answer is recorded as a violation.
+  // Continues the same check up to the current position, for about `steps` steps. Returns true when
+  // it is finished. The first unexplained answer is recorded as a violation.
   bool follow_history(std::uint64_t steps);
   // The results of follow_history().
   const HistoryKnown& history_known() const;
@@ -244,20 +244,20 @@ class Session {
   // The view is built once per event, and is valid until the next non-const call.
   const sim::ClusterView& view();
   const std::deque<sim::Fact>& facts() const;  // the latest kFactWindow, oldest first
-  // The milestones of the active branch, including those after the playhead.
+  // The milestones of the active branch, including those after the current position.
   const std::vector<Milestone>& milestones() const;
-  // The output of the user's program, for the same range.
+  // The output of the user's program on the active branch, including later output.
   const std::vector<Printed>& printed() const;
-  // Returns the recording with all branches. The active branch ends at its tip.
+  // Returns the recording with all branches, each up to its end.
   Recording recording() const;
-  // Scenario lines of all commands up to the playhead, oldest first, with their positions.
+  // Returns all commands up to the current position, oldest first.
   std::vector<RecordedCommand> commands() const;
   std::vector<Mark> marks() const;
 
   // Sets the listener, or null for none. The session does not own it.
   void set_listener(Listener* listener);
 
-  // Writes the recording, all or nothing.
+  // Writes the recording atomically.
   Status save(const std::string& path) const;
 
  private:

@@ -140,7 +140,7 @@ Status Session::delete_branch(std::size_t number) {
                                              branch(number).name + "'; delete that one first"};
   }
   cancel_seek();
-  // Deleting an empty branch does not count as work.
+  // Deleting an empty branch does not count as unsaved work.
   const Branch& gone = branch(number);
   if (!gone.commands.empty() || !gone.marks.empty()) state_->log.count_work();
   Recording& recording = state_->log.edit();

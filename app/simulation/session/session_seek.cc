@@ -1,4 +1,4 @@
-// Seeking: replays from the nearest checkpoint to a position, in pieces if needed.
+// Seeking replays from the nearest checkpoint to a position. It can be spread over several calls.
 #include <algorithm>
 
 #include "app/simulation/scenario/text.h"
@@ -15,7 +15,7 @@ Error past_end(const std::string& what, const sim::Position& end) {
   return {Code::kNotFound, what + " lies past the end, " + position_text(end)};
 }
 
-// The error lists the bookmarks of this line, and those of other branches with their branch names.
+// The error lists the bookmarks of this branch, and those of other branches with the branch's name.
 Error no_bookmark(const Recording& recording, const Line& on, const std::string& text) {
   std::string known, elsewhere;
   const auto add = [](std::string& list, const std::string& item) {
@@ -74,8 +74,8 @@ Seek::Seek(Walk on_the_way, Goal to, MilestoneFinder& found)
 
 void Seek::on_fact(const sim::Fact& fact) {
   finder->see(fact);
-  // Nearly every event has at least one fact, so facts this far from the goal would be dropped
-  // anyway.
+  // Skip facts this far before the goal. Nearly every event adds a fact, so they would be dropped
+  // before the seek arrives.
   if (goal.kind != Goal::Kind::kTick && fact.event + kFactWindow < goal.at.events) {
     facts_join = false;
     return;
@@ -87,7 +87,7 @@ bool Seek::arrived() const {
   const sim::Position at = walk.position();
   switch (goal.kind) {
     case Goal::Kind::kPosition:
-      // If a link names a time before its event, the event decides.
+      // A link may name a time that is too early for its event. Then the event counts.
       return !is_before(at, goal.at);
     case Goal::Kind::kEvent:
       return at.events >= goal.at.events;
@@ -163,7 +163,7 @@ Status Session::State::begin_seek(const Line& to, const Target& target) {
                                  : goal.at;
   const auto usable = [&](const sim::Position& at) {
     if (goal.kind == Goal::Kind::kTick && at.at >= goal.at.at && at.events > 0) return false;
-    // The checkpoint's time may be later than its last event.
+    // A checkpoint at the goal's event may be later in time than that event, so do not use it.
     const bool boot = at == sim::Position{};
     if (goal.kind == Goal::Kind::kEvent && at.events == goal.at.events && !boot) return false;
     // Do not skip events whose milestones have not been found yet.
@@ -200,7 +200,7 @@ void Session::State::finish_seek() {
   view.reset();
   // Leave a checkpoint here, because the user may soon come back.
   if (walk->difference().empty()) {
-    // Store a copy: it opens its databases only when it runs, so it holds no caches.
+    // Store a copy, which takes less memory because its databases are not open.
     timeline.add(walk->line(), walk->world().clone(), !walk->at_tip());
   }
   const std::unique_ptr<Seek> done = std::move(seek);
@@ -258,7 +258,7 @@ Result<bool> Session::continue_seek(const std::function<bool()>& more) {
     }
     const sim::Position at = seek.walk.position();
     if (seek.back && at.events <= seek.goal.at.events) {
-      // Keep a checkpoint for each of the last steps, and fewer with growing distance.
+      // Take a checkpoint at each of the last events before the goal, and fewer further back.
       const std::uint64_t left = seek.goal.at.events - at.events;
       const bool dense =
           left <= 8 || (left <= 64 && left % 8 == 0) || (left <= 1024 && left % 128 == 0);

@@ -23,22 +23,22 @@ struct Goal {
   sim::Position at;  // kEvent uses only the events, and kTick only the instant
 };
 
-// Replays from a checkpoint to a goal in a world of its own. The session does not move meanwhile.
+// Replays from a checkpoint to a goal on its own copy of the cluster. The session does not move.
 struct Seek : sim::FactSink {
   Seek(Walk on_the_way, Goal to, MilestoneFinder& found);
   void on_fact(const sim::Fact& fact) override;
   bool arrived() const;
-  // Advances by one event, or only in time. Returns false if the run differs from the recording.
+  // Runs one event, or only moves the clock. Returns false if the run differs from the recording.
   bool go_on();
 
   Walk walk;
   Goal goal;
-  MilestoneFinder* finder;   // the finder for the walk's line
+  MilestoneFinder* finder;   // collects the milestones of the branch being replayed
   FactWindow facts;          // the facts since the checkpoint
   bool facts_join = false;   // these facts continue the session's facts without a gap
   std::uint64_t begun = 0;   // the checkpoint's event count
-  std::size_t reported = 0;  // the violations that the finder has seen
-  bool back = false;         // stepping back, so leave dense checkpoints
+  std::size_t reported = 0;  // how many violations `finder` has seen
+  bool back = false;         // the user steps back, so take dense checkpoints
 };
 
 struct Session::State : sim::FactSink {
@@ -60,7 +60,7 @@ struct Session::State : sim::FactSink {
   Result<Goal> goal_of(const Line& line, const Target& target) const;
   Status begin_seek(const Line& line, const Target& target);
   void finish_seek();
-  // Stores the position and digest of the tip before the session leaves it.
+  // Stores the position and digest as the branch's end, before the session moves away from it.
   void leave_tip();
 
   // --- Branches (session_branches.cc)
@@ -83,7 +83,7 @@ struct Session::State : sim::FactSink {
   std::map<std::size_t, MilestoneFinder> finders;  // for each branch that has been active
   std::optional<Walk> walk;                        // always set
   std::unique_ptr<Seek> seek;
-  std::uint64_t asked_for_checkpoint = 0;  // the event count at the last check for a checkpoint
+  std::uint64_t asked_for_checkpoint = 0;  // the event count when a checkpoint was last considered
   std::size_t violations_reported = 0;
   std::optional<sim::ClusterView> view;  // the cached view of the current state
   FactWindow facts;

@@ -235,7 +235,7 @@ OrderedJson network(const sim::ClusterView& view) {
   return out;
 }
 
-// Uses the format of histories: a text, null for absent, or true or false for cas and delete.
+// Returns the answer as a history file has it: a text, null if absent, or a bool for cas or delete.
 OrderedJson output(const sim::RequestView& request) {
   if (!request.output) return nullptr;
   const bool boolean = request.request.operation == sim::Operation::kCas ||
@@ -297,8 +297,8 @@ void add_texts(OrderedJson& json) {
   json = std::move(out);
 }
 
-// Marks the answers that no order of the requests explains. It does not add to the violations,
-// which list only the checks that the user requested.
+// Marks the answers that no order of the requests explains. It adds no violation, because that list
+// holds only the results of checks that the user requested.
 void mark_unexplained(const Session& session, const sim::ClusterView& view, OrderedJson& requests) {
   constexpr std::uint64_t kSteps = 50'000'000;  // about a second
   check::HistoryWatch watch(session.held_at_boot());

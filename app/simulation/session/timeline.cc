@@ -50,7 +50,7 @@ void Timeline::add(const Line& line, std::unique_ptr<World> world, bool dense) {
 void Timeline::weigh(Checkpoints& of, Checkpoints::iterator which) {
   Checkpoint& checkpoint = which->second;
   sum_of(checkpoint) -= checkpoint.bytes;
-  // The first checkpoint of a branch has no predecessor here, so it is compared with itself.
+  // The first checkpoint of a branch has none before it, so compare it with itself.
   const World& before = which == of.begin() ? *checkpoint.world : *std::prev(which)->second.world;
   checkpoint.bytes = checkpoint.world->bytes_beyond(before);
   sum_of(checkpoint) += checkpoint.bytes;
@@ -85,7 +85,7 @@ void Timeline::thin_out() {
       std::uint64_t kept = of.begin()->first.first;
       for (auto place = std::next(of.begin()); place != of.end();) {
         const auto here = place++;
-        // Keep the last one: the user left the branch there, or the run continues there.
+        // Keep the last checkpoint, because the run is most likely to continue from there.
         if (place == of.end()) break;
         if (here->second.dense != 0) continue;
         if (here->first.first - kept >= spacing_) {

@@ -15,7 +15,7 @@ namespace session {
 
 class Timeline {
  public:
-  // Returns the line's latest checkpoint that is not after `last` and that `fits` accepts, or null.
+  // Returns the latest checkpoint on `line`, up to `last`, that `fits` accepts. May return null.
   const World* latest(const Line& line, const sim::Position& last,
                       const std::function<bool(const sim::Position&)>& fits) const;
   // Adds a sparse or a dense checkpoint, unless there is one at that position.
@@ -55,7 +55,7 @@ class Timeline {
   std::uint64_t bytes_ = 0;             // the memory of all sparse checkpoints
   std::uint64_t dense_bytes_ = 0;       // the memory of all dense checkpoints
   // Replaying this many events takes tens of milliseconds. Closer checkpoints would slow down every
-  // run: each takes memory, and the run must copy the shared parts that it then changes.
+  // run, because each takes memory and forces the run to copy shared data before changing it.
   std::uint64_t spacing_ = 12000;
   std::uint64_t next_dense_ = 1;
   std::map<std::size_t, Checkpoints> branches_;

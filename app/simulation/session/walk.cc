@@ -13,7 +13,7 @@ Walk::Walk(RecordLog& log, Line line, std::unique_ptr<World> world)
 void Walk::find_place() {
   command_ = line_.commands_before(position().events);
   digest_ = line_.digests_up_to(position());
-  // A periodic digest always comes before the items that are due at its instant.
+  // A periodic digest is taken before the events of its instant, so one that is due now is done.
   constexpr std::uint64_t kInterval = kDigestIntervalTicks * 1000;
   digest_due_ = {(position().at.millis / kInterval + 1) * kInterval};
 }
@@ -95,7 +95,7 @@ Status Walk::act(const sim::Command& command, const std::string& line) {
 
 void Walk::move_clock(sim::Instant at) {
   if (at <= position().at) return;
-  // A damaged recording may ask to skip an event. A valid one may end between two events.
+  // Moving the clock must not skip an event. Only a damaged recording asks for that.
   if (cluster().has_next() && cluster().next_instant() < at) {
     return differs("recorded was nothing up to tick " + sim::short_text({at.millis}));
   }
@@ -144,14 +144,14 @@ void Walk::note_digest() {
     const DigestMark& recorded = line_.digest(digest_++);
     return compare_digest(recorded, position_text(recorded.at));
   }
-  // Record a new digest: we are at the tip, or the file lacks this one.
+  // Record a new digest. Either the recorded run has ended, or the file lacks this digest.
   log_->add(line_.branch(), digest_here());
   digest_ = line_.digests();
 }
 
-// A digest reads the whole state, so one after every command would make a large run quadratic. So
-// we take one digest for every n commands, where n is the state's size divided by kItemsOfCommand.
-// This depends only on the line and the state, so a replay picks the same places.
+// A digest reads the whole state, so one after every command would take quadratic time. We take one
+// digest for every n commands, where n is the state's size divided by kItemsOfCommand. This depends
+// only on the commands and the state, so a replay picks the same places.
 void Walk::note_command() {
   constexpr std::uint64_t kItemsOfCommand = 1000;
   const std::size_t last =

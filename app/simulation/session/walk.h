@@ -1,5 +1,5 @@
-// Moves a world along a line. It repeats the recorded commands and compares digests. After the end
-// of the line it runs on and records new digests.
+// A Walk plays the history of a branch on a World. It repeats the recorded commands and compares
+// digests. After the end of the branch it runs on and records new digests.
 #pragma once
 
 #include <memory>
@@ -14,7 +14,7 @@ namespace session {
 
 class Walk {
  public:
-  // REQUIRES: the world is a state of the line. `log` holds the line's recording.
+  // `log` holds the line's recording. REQUIRES: `world` is a state that the line passes through.
   Walk(RecordLog& log, Line line, std::unique_ptr<World> world);
 
   World& world() { return *world_; }
@@ -29,11 +29,11 @@ class Walk {
   std::optional<sim::Instant> next_instant() const;
   // Runs the next event. Returns false if there is none, or if the run differs from the recording.
   bool step();
-  // Moves time. REQUIRES: next_instant() is not before `at`.
+  // Moves the clock to `at`. REQUIRES: next_instant() is not before `at`.
   void move_clock(sim::Instant at);
-  // Runs and records a command at the tip. After an error nothing has changed.
+  // Runs and records a command at the end of the branch. After an error nothing has changed.
   Status act(const sim::Command& command, const std::string& line);
-  // Switches to another line that has the same past up to this position.
+  // Switches to another branch that has the same past up to this position.
   void change_line(Line line);
   // Stores the current position and digest as the end of the branch.
   void end_here(Branch& branch) const;
@@ -42,7 +42,7 @@ class Walk {
   const std::string& difference() const { return difference_; }
   // The last position whose digest matched the recording.
   const std::optional<sim::Position>& agreed() const { return agreed_; }
-  // The command that the last step() ran, or nullopt if it ran a queue item.
+  // The command that the last step() ran, or nullopt if it ran an event from the queue.
   const std::optional<std::pair<sim::Command, RecordedCommand>>& repeated() const {
     return repeated_;
   }
@@ -62,8 +62,8 @@ class Walk {
   RecordLog* log_;
   Line line_;
   std::unique_ptr<World> world_;
-  std::size_t command_ = 0;  // the line's next command
-  std::size_t digest_ = 0;   // the line's next digest
+  std::size_t command_ = 0;  // the index in line_ of the next command
+  std::size_t digest_ = 0;   // the index in line_ of the next digest
   sim::Instant digest_due_;
   std::string difference_;
   std::optional<sim::Position> agreed_;

@@ -11,7 +11,7 @@
 namespace session {
 
 // Returns the start facts of a newly booted cluster, with each node's log and members. The cluster
-// cannot report them itself, because it boots before a sink is set.
+// cannot report them itself, because nothing listens to it while it boots.
 std::vector<sim::Fact> start_facts(const sim::Cluster& booted);
 
 class World : private sim::FactSink {
@@ -19,7 +19,7 @@ class World : private sim::FactSink {
   explicit World(sim::Cluster booted);
   World(const World&) = delete;
   World& operator=(const World&) = delete;
-  // The copy continues in the same way, but has no observer.
+  // The copy behaves like this world from here on, but has no observer.
   std::unique_ptr<World> clone() const;
 
   // The observer gets each fact after the checkers. It may be null and is not owned.
