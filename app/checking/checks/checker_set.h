@@ -1,6 +1,6 @@
-// All checks that run along with a cluster (docs/checks.md). Give it every fact, and the view after
-// every world event; it collects the violations. It is copied with the cluster. The cost of a fact
-// depends on the entries in the fact, and not on the length of the logs.
+// All checks that run along with a cluster (docs/checks.md). The set needs every fact, and the view
+// after every world event. It collects the violations and is copied with the cluster. The time for
+// a fact depends on the entries in that fact, and not on the length of the logs.
 #pragma once
 
 #include <optional>
@@ -32,9 +32,9 @@ class CheckerSet {
   // The checks of a trace read the same model and add to the same findings.
   const Model& model() const { return model_; }
   Findings& findings() { return findings_; }
-  // Adds a violation that was found elsewhere, such as one of linearizability.
+  // Adds a violation that was found elsewhere, for example by the linearizability check.
   void add(Violation violation) { findings_.add(std::move(violation)); }
-  // Records the vote in a kVote fact as binding, although no durable fact or reply shows it.
+  // Records the vote in a kVote fact as final, although no disk write or reply shows it.
   void count_vote(const sim::Fact& fact) {
     elections_.voted(fact, fact.term, fact.core.peer, findings_);
   }
@@ -43,7 +43,7 @@ class CheckerSet {
   void expect(std::optional<Property> property) { findings_.expect(property); }
   // Undoes all calls of expect().
   void expect_nothing() { findings_.expect_nothing(); }
-  // See StateMachineChecks.
+  // Compares applied entries without executing them.
   void without_replay() { state_machine_.without_replay(); }
 
  private:

@@ -67,7 +67,7 @@ std::optional<Phrase> own_vote_fault(const sim::Fact& fact, const NodeModel& dis
                 fact.term);
 }
 
-// Describes the promise in `fact` that `disk` does not hold. Returns nullopt if there is none.
+// Describes the vote or acknowledgement in `fact` if `disk` lacks it. Otherwise returns nullopt.
 std::optional<Phrase> fault_of(const sim::Fact& fact, const NodeModel& node,
                                const NodeModel& disk) {
   if (fact.kind == sim::FactKind::kSend && fact.content && fact.node != raft::kNoNode) {
@@ -97,7 +97,7 @@ void add(const sim::Fact& fact, const NodeModel& disk, Phrase text, bool ordered
 void DurabilityChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& findings) {
   const NodeModel& node = model.node(fact.node);
   if (fact.disk_lied) {
-    // At the first fact after a lie, the model still has the true state of the disk.
+    // The disk has just lied about a sync, so the model still shows what it really holds.
     lies_.try_emplace(fact.node, Lie{node, false});
   } else if (!lies_.empty()) {
     lies_.erase(fact.node);

@@ -13,7 +13,7 @@ namespace check {
 class ElectionChecks {
  public:
   void on_fact(const sim::Fact& fact, const Model& model, Findings& findings);
-  // Records a binding vote (see ballots_), and reports a second candidate in the same term.
+  // Records a vote that counts (see ballots_). Reports a second candidate in the same term.
   void voted(const sim::Fact& now, Term term, NodeId candidate, Findings& findings);
   // Forgets a recorded vote that a crash erased before any node could rely on it.
   void forget_vote(NodeId node, Term term) { ballots_.erase({node, term}); }
@@ -27,8 +27,8 @@ class ElectionChecks {
   void led(const sim::Fact& fact, Findings& findings);
 
   std::map<Term, Source> leaders_;
-  // The binding votes: those that are on a disk or were sent in a reply. A vote that was only in
-  // memory when its node crashed does not count.
+  // The votes that count, because they are on a disk or were sent in a reply. A vote that was only
+  // in memory when its node crashed does not count.
   std::map<std::pair<NodeId, Term>, Ballot> ballots_;
 };
 

@@ -30,7 +30,7 @@ class EntryMatcher {
   static bool is_before(const Known& known, Term term) { return known.entry->term < term; }
   const Known* find(const raft::Entry& entry) const;
 
-  // `previous`: the term of the entry before it, or kUnknown.
+  // `previous` is the term of the entry before `entry`, or kUnknown.
   void match(const sim::Fact& fact, const raft::EntryPtr& entry, Term previous, Findings& findings);
 
   Property property_;

@@ -1,5 +1,5 @@
-// A hash of a text. The hash of two joined texts can be computed from their hashes, so a key costs
-// the same after 100,000 appends as when it is empty. Collisions are very unlikely.
+// A hash of a text. The hash of two joined texts can be computed from their hashes, so an append
+// takes the same time however long the value already is. Collisions are very unlikely.
 #pragma once
 
 #include <compare>
@@ -9,7 +9,7 @@
 namespace check {
 
 struct Fingerprint {
-  std::uint64_t first = 0, second = 0;  // both 0: absent, which differs from an empty text
+  std::uint64_t first = 0, second = 0;  // both 0: no value; an empty text has another hash
   auto operator<=>(const Fingerprint&) const = default;
 };
 

@@ -42,8 +42,7 @@ std::set<std::string> known_keys(const sim::Requests& requests) {
   return keys;
 }
 
-// Adds a scan as one get for each key in its range. That is all that a checker of single keys
-// needs.
+// Adds a scan as one get for each key in its range, because the checker looks at one key at a time.
 void add_scan(const sim::RequestView& request, const std::set<std::string>& keys,
               Operation operation, History& history) {
   operation.scan = request.id;
@@ -78,7 +77,7 @@ Effect effect_of(const sim::RequestView& request) {
     case sim::Outcome::kDropped:
       return Effect::kNever;
     case sim::Outcome::kRefused:
-      // A stale command reached a log, so an earlier try of it may have taken effect.
+      // A "stale-command" refusal is for a retry, and an earlier try may have taken effect.
       return request.reason == "stale-command" ? Effect::kUnknown : Effect::kNever;
     case sim::Outcome::kPending:
     case sim::Outcome::kUnknown:

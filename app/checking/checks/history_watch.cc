@@ -36,7 +36,7 @@ void HistoryWatch::begin() {
   }
 }
 
-// Starts over, because new knowledge at `event` changes the verdicts on earlier answers.
+// Checks the history again from its start, because `event` changes the verdicts on earlier answers.
 void HistoryWatch::begin_again(std::uint64_t event) {
   again_at_ = std::max(again_at_, event);
   before_.insert(before_.end(), unexplained_.begin(), unexplained_.end());
@@ -45,8 +45,8 @@ void HistoryWatch::begin_again(std::uint64_t event) {
   begin();
 }
 
-// Keeps the answers that were unexplained only before the watch started over. They count as
-// unexplained up to that event.
+// Keeps the answers that the new pass explains but the previous pass did not. They count as
+// unexplained until the event at which the new pass began.
 void HistoryWatch::keep_withdrawn() {
   for (Unexplained& one : before_) {
     one.until = std::min(one.until, again_at_);
@@ -110,7 +110,7 @@ void HistoryWatch::call(const sim::RequestView& request) {
     }
     key(request.request.key);
   }
-  // After starting over, skip the writes that are already known to be refused.
+  // In a repeated pass, skip the writes that are already known to be refused.
   if (effect == Effect::kNever && request.return_event <= again_at_) return;
   const bool open = request.outcome == sim::Outcome::kPending;
   if (open) open_.push_back(request.id);
@@ -174,7 +174,7 @@ void HistoryWatch::end(const sim::Requests& requests, const sim::RequestView& re
     return;
   }
   const auto write = writes_.find(request.id);
-  if (write == writes_.end()) return;  // its key is undecided, so the write is not tracked
+  if (write == writes_.end()) return;  // the key has too many orders, so its writes are not tracked
   const std::uint32_t number = write->second;
   writes_.erase(write);
   const Operation operation = operation_of(request);

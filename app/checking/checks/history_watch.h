@@ -29,12 +29,12 @@ struct Unexplained {
   // if the answer depended on a write that was refused afterwards.
   std::uint64_t since = 0;
   std::uint64_t until = std::numeric_limits<std::uint64_t>::max();
-  std::uint64_t newer = 0;  // see newer_than()
+  std::uint64_t newer = 0;  // the request that proves the answer stale; see newer_than()
   bool holds_at(std::uint64_t event) const { return since <= event && event < until; }
   bool operator==(const Unexplained&) const = default;
 };
 
-// A key that has too many possible orders to follow, from the event `since` on.
+// A key that is not checked from the event `since` on, because it has too many possible orders.
 struct Undecided {
   std::string key;
   std::uint64_t since = 0;
@@ -48,7 +48,7 @@ class HistoryWatch {
 
   // Processes the calls and answers up to and including `event`. `requests` are the run's requests
   // after that event. Stops after about `steps` steps, and returns true if it has processed
-  // everything. REQUIRES: `requests` continue those of the previous call.
+  // everything. REQUIRES: `requests` are from the same run as in the previous call, and not older.
   bool follow(const sim::Requests& requests, std::uint64_t event, std::uint64_t steps);
 
   // Returns the last event that is completely processed.
@@ -78,9 +78,9 @@ class HistoryWatch {
             const std::string& name, Key& at);
 
   std::vector<Operation> held_;
-  std::set<std::string> held_and_known_;  // keys of held_ that a request named after a scan
+  std::set<std::string> held_and_known_;  // keys in held_ that a request first named after a scan
   std::map<std::string, Key> keys_;
-  std::uint64_t next_ = 0;           // position of the next request whose call is to be processed
+  std::uint64_t next_ = 0;           // the position of the first request that is not processed yet
   std::vector<std::uint64_t> open_;  // ids of the pending requests
   // Request id -> number of the open write in its KeyOrders.
   std::map<std::uint64_t, std::uint32_t> writes_;

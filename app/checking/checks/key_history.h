@@ -1,5 +1,5 @@
-// The operations on one key, in a compact form for the searches, with their calls and returns
-// sorted by time.
+// The operations on one key, in a compact form for the linearizability searches. Their calls and
+// returns are sorted by time.
 #pragma once
 
 #include <cstdint>
@@ -31,7 +31,7 @@ struct KeyHistory {
   std::vector<KeyOperation> operations;
   // Sorted by time. At equal times calls come before returns, so those operations overlap.
   std::vector<KeyMoment> moments;
-  Fingerprint nothing;  // of History::absent; empty if that is not set
+  Fingerprint nothing;  // the hash of History::absent; empty if that is not set
 };
 
 // `places` are ascending positions in the history. Leaves out the operations that no answer can

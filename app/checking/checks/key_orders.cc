@@ -7,10 +7,10 @@
 namespace check {
 namespace {
 
-constexpr char kWaits = 'w';   // has not taken effect
-constexpr char kPlaced = 'p';  // has taken effect
-// May have taken effect, just before a write that overwrote it. Only blind writes (see is_blind)
-// get this mark.
+constexpr char kWaits = 'w';   // the operation has not taken effect
+constexpr char kPlaced = 'p';  // the operation has taken effect
+// The write may have taken effect just before another write overwrote it. Only blind writes (see
+// is_blind) get this mark.
 constexpr char kEither = 'e';
 
 // These two appear only in best_marks_. kNotPlaced stands for any mark but kPlaced. kNone means
@@ -90,14 +90,14 @@ bool KeyOrders::covers(const Configuration& a, const Configuration& b) {
   for (std::size_t i = 0; i < a.marks.size(); ++i) {
     const char mark = a.marks[i];
     if (mark == b.marks[i] || mark == best_marks_[i]) continue;
-    // An operation that is not required may be placed later or never, so waiting loses nothing.
+    // An operation that is not required can still be placed later, so "not placed" covers "placed".
     if (best_marks_[i] != kNotPlaced || mark == kPlaced) return false;
   }
   return same(a.state, b.state);
 }
 
-// Adds `one` unless the list covers it. With `prune`, also removes the configurations that it
-// covers.
+// Adds `one` unless a configuration in the list covers it. With `prune`, also removes the
+// configurations that `one` covers.
 void KeyOrders::add(std::vector<Configuration>& list, Configuration&& one, bool prune) {
   for (const Configuration& other : list) {
     if (covers(other, one)) return;
@@ -122,7 +122,7 @@ KeyOrders::Configuration KeyOrders::after(const Configuration& before, std::size
     if (is_blind(op)) {
       if (hides) next.marks[i] = kEither;
     } else if (is_read(op) && op.answered && effect(op, next.state)) {
-      next.marks[i] = kPlaced;  // placing a matching read early loses nothing
+      next.marks[i] = kPlaced;  // it is always safe to place a matching read early
     }
   }
   return next;
@@ -185,7 +185,7 @@ void KeyOrders::settle(std::size_t slot) {
     if (auto state = effect(ops_[now_.open[slot]], now.state)) {
       add(done, after(now, slot, std::move(*state)), true);
     }
-    // Try other operations first only if the answer of a required one depends on the value.
+    // Try other operations first only if a required operation's answer depends on the value.
     const auto reads_value = [&](std::size_t i) {
       const Op& op = ops_[now_.open[i]];
       return now.marks[i] != kPlaced && is_required(op) && !is_blind(op);
@@ -239,7 +239,7 @@ std::size_t KeyOrders::place_of(std::uint64_t call) const {
       moments_.begin());
 }
 
-// Processes the moments again, because there is new knowledge about moments_[from]. If some answer
+// Processes the calls and answers again, because more is known about moments_[from]. If some answer
 // is then unexplained, restores the previous state.
 Fit KeyOrders::explain(std::size_t from) {
   const auto later =
@@ -332,7 +332,7 @@ Fit KeyOrders::refused(std::uint32_t write) {
     return true;
   };
   forget(now_);
-  // The write is also open in every base that was saved after its call.
+  // Also remove the write from each saved search state in which it is open.
   for (auto base = bases_.rbegin(); base != bases_.rend() && forget(base->front);) ++base;
   if (!now_.configurations.empty()) return Fit::kExplained;
   return now_.cut ? Fit::kUndecided : Fit::kUnexplained;

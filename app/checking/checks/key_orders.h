@@ -26,7 +26,7 @@ class KeyOrders {
  public:
   // The most configurations that are kept. A key needs a few dozen when many clients write at once.
   static constexpr std::size_t kMost = 256;
-  // The most steps that one answer may cost, so that it does not delay a frame.
+  // The most steps that one answer may take, so that the window does not stall.
   static constexpr std::uint64_t kMostSteps = 60000;
 
   // REQUIRES: the following functions are called in the order of events. Within an event, calls
@@ -68,13 +68,13 @@ class KeyOrders {
     Value state;
     std::string marks;  // one mark (kWaits, kPlaced or kEither) per open operation
   };
-  // The state of the search after some moment.
+  // The state of the search after some call or answer.
   struct Front {
     std::vector<std::uint32_t> open;  // positions in ops_ of the open operations
     std::vector<Configuration> configurations{{}};
     bool cut = false;  // some configurations were dropped at a limit
   };
-  // A copy of the front before moments_[at]. explain() starts again from such a copy.
+  // The search state as it was before moments_[at]. explain() starts again from such a copy.
   struct Base {
     std::size_t at = 0;
     Front front;
@@ -98,7 +98,7 @@ class KeyOrders {
   Fit explain(std::size_t from);
 
   std::vector<Op> ops_;
-  std::vector<Moment> moments_;  // by time; calls first
+  std::vector<Moment> moments_;  // sorted by time; at equal times, calls come first
   std::vector<Base> bases_;
   Front now_;
   std::string best_marks_;  // see find_best_marks()

@@ -1,5 +1,5 @@
-// Three ways to decide whether the operations on one key are linearizable. Each is fast for another
-// kind of history, and linearizability.cc tries them in this order.
+// Three ways to decide whether the operations on one key are linearizable. Each is fast for a
+// different kind of history, and linearizability.cc tries them in this order.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@ namespace check {
 
 struct Judgement {
   Fit fit = Fit::kExplained;  // kExplained only if every answer is explained
-  std::size_t moment = 0;     // otherwise: the return of the first answer that is not explained
+  std::size_t moment = 0;     // otherwise the position in `moments` of the first unexplained answer
 };
 
 // Decides a key that is only written and read, where no value that was read was written twice. Each
@@ -20,10 +20,10 @@ struct Judgement {
 // (Gibbons and Korach 1997). Returns nullopt for any other key.
 std::optional<Judgement> judge_register(const KeyHistory& key);
 
-// Searches for an order that explains the first `moments` moments; operations that return later
-// count as open (Wing and Gong 1993, with Lowe's cache of tried configurations). It is fast if an
-// order exists and few operations overlap. To show that none exists, it has to try every order.
-// Adds its steps to `steps`, and returns nullopt if they would exceed `max_steps`.
+// Searches for an order that explains the first `moments` calls and returns. Operations that return
+// later count as open (Wing and Gong 1993, with Lowe's cache of tried configurations). It is fast
+// if an order exists and few operations overlap. To show that none exists, it has to try every
+// order. Adds its steps to `steps`, and returns nullopt if they would exceed `max_steps`.
 std::optional<bool> has_order(const KeyHistory& key, std::size_t moments, std::uint64_t& steps,
                               std::uint64_t max_steps);
 

@@ -27,9 +27,9 @@ std::uint64_t steps_of(std::uint64_t steps, std::size_t operations) {
   return std::max(steps, kStepsAnOperation * operations);
 }
 
-// Returns the moment of the first answer that no order explains. A binary search finds it,
-// because a prefix that is not linearizable stays so when it grows. REQUIRES: the whole history is
-// not linearizable, but the prefix up to the moment `explained` is.
+// Returns the position in key.moments of the first answer that no order explains. A binary search
+// finds it, because a prefix that is not linearizable stays so when it grows. REQUIRES: the whole
+// history is not linearizable, but the prefix up to the position `explained` is.
 std::size_t first_unexplained(const KeyHistory& key, std::size_t explained, std::uint64_t& steps,
                               std::uint64_t max_steps) {
   std::vector<std::size_t> returns;
@@ -66,7 +66,7 @@ std::string shown(const std::string& text) {
 
 using Keys = std::map<std::string, std::vector<std::uint64_t>>;
 
-// The result is undecided if it runs out of steps.
+// Returns Fit::kUndecided if the searches run out of steps.
 Judgement decide(const History& history, const KeyHistory& key, std::uint64_t limit,
                  std::uint64_t max_steps, std::uint64_t& steps) {
   if (const auto judged = judge_register(key)) {
@@ -85,7 +85,7 @@ Judgement decide(const History& history, const KeyHistory& key, std::uint64_t li
 }
 
 // Decides the keys that need at most `share` steps each, and leaves the others in `open`. `tried`
-// is the share of the previous round.
+// is the value of `share` in the previous call.
 void decide_keys(const History& history, std::uint64_t tried, std::uint64_t share,
                  std::uint64_t max_steps, Keys& open, LinearizabilityReport& report) {
   const std::uint64_t most = 10 * max_steps + 8 * kStepsAnOperation * history.operations.size();

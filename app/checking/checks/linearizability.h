@@ -20,7 +20,7 @@ struct LinearizabilityReport {
   // kNotLinearizable: the position in the history of the first operation whose return cannot be
   // explained. The history up to just before that return is linearizable.
   std::uint64_t operation = 0;
-  words::Phrase text;  // a sentence for people; empty if linearizable
+  words::Phrase text;  // empty if the history is linearizable
   std::uint64_t steps = 0;
 };
 

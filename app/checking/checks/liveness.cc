@@ -71,7 +71,7 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
       const auto* loss = std::get_if<sim::Loss>(&fact.detail);
       if (loss == nullptr || *loss != sim::Loss::kCopyOfEnded) return;
       const auto open = open_.find({fact.to.node, fact.from.client});
-      // A copy of an ended request needs no answer.
+      // The node dropped a duplicate of a finished request, which needs no answer.
       if (open != open_.end() && open->second == fact.at) open_.erase(open);
       return;
     }
@@ -105,7 +105,7 @@ void LivenessChecks::after_event(const sim::ClusterView& view, Findings& finding
   const bool changed = update_situation(view);
   if (changed) {
     find_majorities(view.position.at);
-    // A receiver that was down may have lost its chunks.
+    // A follower that was down may have lost the snapshot chunks that it had received.
     for (auto& [leader, catch_up] : catch_ups_) {
       for (CatchUp::Peer& peer : catch_up.peers) peer.snapshot = {};
     }
@@ -117,10 +117,10 @@ void LivenessChecks::after_event(const sim::ClusterView& view, Findings& finding
   find_unanswered(view.position, findings);
 }
 
-// Catching up counts as progress. Finding where a follower's log matches may take one round trip
-// per entry (paper section 5.3, without its optimization), and sending the missing entries may take
-// as long again. Both phases end: a probe cannot go below the start of the log, and the match index
-// only counts up to the goal.
+// A follower that catches up counts as progress. Finding where its log matches may take one round
+// trip per entry (paper section 5.3, without its optimization). Sending the missing entries may
+// take as long again. Neither can go on for ever, because a probe stops at the start of the log,
+// and the match index only counts up to CatchUp::goal.
 void LivenessChecks::track_catch_ups(const sim::ClusterView& view) {
   std::erase_if(catch_ups_,
                 [&](const auto& known) { return !has_open_request(known.first, {UINT64_MAX}); });
@@ -156,7 +156,7 @@ void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now
       continue;
     }
     const bool grows = progress.match > known.match;
-    // The requests that set the goal are answered, so set a new goal for the later ones.
+    // The follower has reached the goal, and older requests are answered. Set the next goal.
     if (grows && known.match >= catch_up.goal && !has_open_request(leader.id, catch_up.goal_set)) {
       catch_up.goal = leader.last;
       catch_up.goal_set = now;
@@ -168,7 +168,7 @@ void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now
   }
 }
 
-// Each chunk counts once, so a transfer that keeps restarting makes no progress.
+// Each snapshot chunk counts once, so a transfer that keeps restarting makes no progress.
 void LivenessChecks::see_chunks_arrive(const sim::NodeView& leader, sim::Instant now,
                                        CatchUp& catch_up) {
   for (const kv::TransferStatus& transfer : leader.transfers) {
@@ -193,7 +193,7 @@ bool LivenessChecks::has_open_request(sim::NodeId leader, sim::Instant at) const
                      [at](const auto& open) { return open.second <= at; });
 }
 
-// Updates in place, because almost no event changes the situation.
+// Updates situation_ in place, because almost no event changes it.
 bool LivenessChecks::update_situation(const sim::ClusterView& view) {
   // Nodes are indexed by id, and added members may leave gaps. A gap counts as an unhealthy node.
   const std::size_t places = view.nodes.empty() ? 0 : view.nodes.back().id.value;
@@ -252,7 +252,7 @@ void LivenessChecks::find_majorities(sim::Instant now) {
     }
   }
   std::vector<Majority> found;
-  // Every set of members, the largest first.
+  // Try every subset of the members, starting with the full set.
   for (Nodes nodes = members; nodes != 0; nodes = static_cast<Nodes>((nodes - 1) & members)) {
     if (!is_majority(situation_.config, nodes) || !is_healthy(situation_, nodes)) continue;
     const auto before = std::find_if(majorities_.begin(), majorities_.end(),
@@ -327,7 +327,7 @@ void LivenessChecks::find_leaderless(const sim::Position& now, Findings& finding
     const FactNote later{0, {}, now.at, phrase("still nobody of them leads")};
     findings.add(
         {Property::kLiveness, now.events, now.at, text, earlier, later, list_of(majority.nodes)});
-    leaderless_since_ = now.at;  // one report for all majorities; the next comes a full limit later
+    leaderless_since_ = now.at;  // report once for all majorities, then wait a full limit again
     return;
   }
 }
@@ -341,8 +341,8 @@ sim::Duration LivenessChecks::shortest_limit() const {
   return shortest;
 }
 
-// Returns when the wait for an outcome began. The wait starts again whenever a node of the majority
-// catches up further with the leader's log.
+// Returns the time from which a request counts as waiting. The wait starts again whenever a node of
+// the majority catches up further with the leader's log.
 sim::Instant LivenessChecks::waits_since(const Majority& majority, sim::NodeId leader,
                                          sim::Instant since) const {
   sim::Instant from = std::max(since, majority.healthy_since);
@@ -382,7 +382,7 @@ void LivenessChecks::find_unanswered(const sim::Position& now, Findings& finding
       const FactNote later{0, leader, now.at, phrase("it still has no outcome")};
       findings.add(
           {Property::kLiveness, now.events, now.at, text, earlier, later, list_of(majority.nodes)});
-      since = now.at;  // the next report comes a full limit later
+      since = now.at;  // wait a full limit before the next report
       overdue_from_ = std::min(overdue_from_, now.at + shortest_limit());
       break;
     }

@@ -34,12 +34,12 @@ namespace check {
 class LivenessChecks {
  public:
   void on_fact(const sim::Fact& fact);
-  // Usually only looks at each node once. It does more when a role, a term, a link or a disk has
-  // changed.
+  // Usually this only looks at each node once. It does more when a role, a term, a link or a disk
+  // has changed.
   void after_event(const sim::ClusterView& view, Findings& findings);
 
  private:
-  using Nodes = std::uint16_t;  // a set, bit i - 1 for node i
+  using Nodes = std::uint16_t;  // a set of nodes; bit i - 1 stands for node i
 
   // Everything that decides whether a majority is healthy and has a leader.
   struct Situation {
@@ -51,16 +51,15 @@ class LivenessChecks {
       std::uint64_t election_tick = 0;
       bool operator==(const Node&) const = default;
     };
-    std::vector<Node> nodes;  // [i] is n(i+1)
+    std::vector<Node> nodes;  // nodes[0] is n1
     raft::ConfState config;
     bool operator==(const Situation&) const = default;
   };
 
-  // A majority that is healthy.
   struct Majority {
     Nodes nodes = 0;
     sim::Instant healthy_since;
-    sim::NodeId leader;     // its node that leads in its highest term; 0: none
+    sim::NodeId leader;     // the member that leads in the majority's highest term; 0: none
     sim::Duration timeout;  // the longest election timeout of its nodes
   };
 
@@ -74,9 +73,9 @@ class LivenessChecks {
       raft::Index snapshot;      // the last snapshot that was sent to the follower
       std::uint64_t chunks = 0;  // the most chunks of that snapshot that it has acknowledged
     };
-    raft::Index goal;  // the end of the leader's log at `goal_set`: entries after it do not count
+    raft::Index goal;  // the leader's last index at `goal_set`; later entries are no progress
     sim::Instant goal_set;
-    std::vector<Peer> peers;  // [i] is n(i+1)
+    std::vector<Peer> peers;  // peers[0] is n1
   };
 
   // Returns true if the situation has changed.
@@ -100,12 +99,12 @@ class LivenessChecks {
   Situation situation_;
   std::vector<Majority> majorities_;
   bool led_ = false;                  // a healthy majority has a leader
-  sim::NodeId outside_leader_;        // otherwise: a leader outside all healthy majorities; 0: none
+  sim::NodeId outside_leader_;        // else a leader outside all healthy majorities; 0: none
   bool outside_must_answer_ = false;  // that leader must answer its requests in time
   sim::Instant outside_since_;        // when one of the two fields above last changed
   sim::Duration outside_timeout_;     // that leader's election timeout
-  sim::Instant leaderless_since_;     // only valid while there is no leader of either kind
-  // (leader, client) -> since when the client's request has been waiting at that leader.
+  sim::Instant leaderless_since_;     // valid only if !led_ and there is no outside_leader_
+  // For each leader and client, the time at which the leader received the open request.
   std::map<std::pair<sim::NodeId, std::uint64_t>, sim::Instant> open_;
   // No request can be overdue before this time. This saves a scan of open_ after each event.
   sim::Instant overdue_from_;

@@ -36,7 +36,7 @@ void LogChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& fin
   }
 }
 
-// The node removes or overwrites the entries from `first` on.
+// Call this when the node removes or overwrites its entries from `first` on.
 void LogChecks::removed(const sim::Fact& fact, const NodeModel& node, Index first,
                         Findings& findings) {
   // The node must be leader before and after the fact. One message can depose a leader and

@@ -37,8 +37,8 @@ class LogChecks {
   EntryMatcher matcher_{Property::kLogMatching};
   EntryMatcher disk_matcher_{Property::kDiskLogMatching};
   std::map<Term, Election> elections_;  // only the newest kElectionsKept
-  // The highest commit of each term. A commit replaces those of earlier terms that have no higher
-  // index.
+  // The highest committed entry of each term. A new commit removes the records of earlier terms
+  // whose index is not higher.
   std::map<Term, Commit> commits_;
 };
 

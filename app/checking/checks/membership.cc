@@ -185,8 +185,8 @@ void MembershipChecks::configured(const sim::Fact& fact, Node& node, Findings& f
   node.source = source_of(fact);
 }
 
-// The node's configuration is the result of the last change that it applied. Compares it with that
-// of the first node that applied the same change.
+// After a node has applied a membership change, compares its configuration with that of the first
+// node that applied the same change.
 void MembershipChecks::applied(const sim::Fact& fact, const Node& node, Findings& findings) {
   if (!node.config) return;
   Index last;

@@ -43,7 +43,7 @@ class MembershipChecks {
   void configured(const sim::Fact& fact, Node& node, Findings& findings);
 
   std::map<NodeId, Node> nodes_;
-  std::map<Index, Agreed> agreed_;  // by the index of the change that led to the configuration
+  std::map<Index, Agreed> agreed_;  // the key is the log index of the membership change
 };
 
 }  // namespace check

@@ -179,8 +179,8 @@ void Model::update(const sim::Fact& fact) {
     case sim::FactKind::kCrash:
       node.role = Role::kFollower;
       if (std::holds_alternative<sim::DiskLost>(fact.detail)) {
-        // The node comes back with an empty disk, so it has no promises left to keep. Later
-        // violations name the lost disk as their cause.
+        // The node comes back with an empty disk, so its earlier votes and entries no longer bind
+        // it. Later violations name the lost disk as their cause.
         node.disk.reset({}, {});
         node.durable_term = {};
         node.durable_vote = {};

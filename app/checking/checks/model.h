@@ -25,7 +25,7 @@ struct Source {
 Source source_of(const sim::Fact& fact);
 FactNote note_of(const Source& source, words::Phrase text);
 
-// "entry 5 (term 2)".
+// Returns a text such as "entry 5 (term 2)".
 words::Phrase entry_name(Index index, Term term);
 
 // Returns true if term, type and content are equal. The index is not compared.
@@ -56,7 +56,7 @@ class NodeLog {
   void reset(Index base, Term base_term);
 
  private:
-  // Keep this small: a cluster of five has ten cells per entry, and they last for the whole run.
+  // Keep this small, because each node keeps two cells per entry (log and disk) for the whole run.
   struct Cell {
     raft::EntryPtr entry;
     std::uint64_t fact = 0;

@@ -12,7 +12,7 @@ namespace check {
 namespace {
 
 constexpr std::uint64_t kLooksBack = 4096;  // how many requests the search looks back
-constexpr std::size_t kMostProofs = 64;     // how many of them it tries as a proof
+constexpr std::size_t kMostProofs = 64;     // how many of those it tests as proof of a stale read
 constexpr std::size_t kMostWriters = 16;
 
 using Value = std::optional<std::string>;
@@ -90,7 +90,7 @@ std::uint64_t newer_than(const sim::Requests& requests, const sim::RequestView& 
     return writers > 0;
   };
   History base{{plain(read, *given)}};
-  // If no request in range wrote the value, no request can be shown to be newer.
+  // If none of these requests wrote the value that was read, none can be shown to be newer.
   if (!add_writers(base, *given) && *given) return 0;
   std::uint64_t found = 0;
   std::size_t tried = 0;

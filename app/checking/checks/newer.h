@@ -1,4 +1,4 @@
-// Explains a stale read with one other request, which shows that the value had already been
+// Explains a stale read by finding one other request which shows that the value had already been
 // replaced.
 #pragma once
 

@@ -15,8 +15,8 @@ constexpr std::uint64_t mixed(std::uint64_t value) {  // SplitMix64
 
 constexpr Fingerprint kAbsent{};
 
-// Returns true if the operation never changes the state. If it fits the current state, placing it
-// at once loses nothing.
+// Returns true if the operation never changes the state. If its answer fits the current state, it
+// is always safe to place it next in the order.
 bool changes_nothing(const KeyOperation& answered) {
   const bool changes_if_true = answered.op == HistoryOp::kCas || answered.op == HistoryOp::kDelete;
   return answered.op == HistoryOp::kGet ||
@@ -56,7 +56,7 @@ class TriedOrders {
     return at;
   }
 
-  std::vector<OrderHash> places_;  // 0, 0: free
+  std::vector<OrderHash> places_;  // an all-zero hash marks a free slot
   std::size_t size_ = 0;
 };
 
@@ -105,7 +105,7 @@ class OrderSearch {
         dead = !place_reads(steps);
         at = list_[kHead].next;
       } else {
-        at = item.next;  // never kEnd, because an open return follows
+        at = item.next;  // never kEnd, because the list still holds a return
       }
     }
     return true;
@@ -126,12 +126,12 @@ class OrderSearch {
   };
   struct Placed {
     std::uint32_t call = 0;
-    bool only_way = false;  // placing it here loses nothing, so no alternative is tried
+    bool only_way = false;  // this position is always safe, so the search tries no other
     Fingerprint state_before;
   };
 
-  // Places every operation that changes nothing and fits the state. Returns false if that leads to
-  // a configuration that was tried before.
+  // Places every read-only operation whose answer fits the state. Returns false if the search has
+  // already tried the result.
   bool place_reads(std::uint64_t& steps) {
     std::uint32_t before = kHead;
     while (list_[before].next != kEnd && !list_[list_[before].next].is_return) {
@@ -181,8 +181,8 @@ class OrderSearch {
     placed_.second ^= mixed(2 * std::uint64_t{subject} + 2);
   }
 
-  // Places the operation whose call is at `at` next in the order. Returns false if that leads to a
-  // configuration that was tried before.
+  // Appends the operation whose call is list_[at] to the order. Returns false if the search has
+  // already tried the result.
   bool place(std::uint32_t at, const Fingerprint& state, bool only_way) {
     const std::uint32_t subject = list_[at].subject;
     toggle(subject);

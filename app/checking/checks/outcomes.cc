@@ -11,8 +11,8 @@ using words::phrase;
 
 namespace {
 
-// Returns true if the request was refused before it reached any log. A stale command is different:
-// an earlier try of it may have taken effect.
+// Returns true if the request was refused before it reached any log. A "stale-command" refusal does
+// not count, because an earlier try of that request may have taken effect.
 bool is_final_refusal(const sim::Ending& ending) {
   return ending.outcome == sim::Outcome::kDropped ||
          (ending.outcome == sim::Outcome::kRefused &&

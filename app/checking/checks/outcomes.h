@@ -28,12 +28,12 @@ class OutcomeChecks {
 
   Index seen_;  // the highest index that any node has applied; each entry is checked once
   sim::SparseTable<Request> requests_;            // by request id
-  std::map<std::uint64_t, std::uint64_t> calls_;  // client -> number of its requests so far
-  // client, sequence -> request id.
+  std::map<std::uint64_t, std::uint64_t> calls_;  // the number of requests of each client so far
+  // The request id for each client and sequence number.
   std::map<std::uint64_t, sim::SparseTable<std::uint64_t>> by_sequence_;
-  // client, sequence -> the fact that applied the request.
+  // The fact that applied the request, for each client and sequence number.
   std::map<std::uint64_t, sim::SparseTable<Source>> effects_;
-  // node, client -> number of answers that the node may still send.
+  // How many answers each node may still send to each client.
   std::map<std::pair<NodeId, std::uint64_t>, std::int64_t> unanswered_;
 };
 

@@ -14,8 +14,7 @@ namespace check {
 class MonotonicChecks {
  public:
   void on_fact(const sim::Fact& fact, const Model& model, Findings& findings);
-  // Checks the leaders' match indexes. It needs the view, because facts do not report every change
-  // of them.
+  // Checks the leaders' match indexes. It needs the view, because they can change without a fact.
   void after_event(const sim::ClusterView& view, Findings& findings);
 
  private:
@@ -29,7 +28,7 @@ class MonotonicChecks {
   // Updates `matches` to list the leader's current peers, in the same order.
   static void follow_members(const sim::NodeView& leader, std::vector<Match>& matches);
 
-  std::map<NodeId, std::vector<Match>> matches_;  // by leader, from the last time that it led
+  std::map<NodeId, std::vector<Match>> matches_;  // each node's match indexes when it last led
   std::map<NodeId, Source> last_;                 // each node's newest fact
 };
 

@@ -32,8 +32,8 @@ inline constexpr auto kProperties = static_cast<std::uint64_t>(Property::kCount)
 
 struct PropertyWords {
   Property property = Property::kCount;
-  std::string_view name;      // in scenarios, on the command line and in JSON
-  std::string_view title;     // in the window
+  std::string_view name;      // as written in scenarios, on the command line and in JSON
+  std::string_view title;     // as shown in the window
   std::string_view sentence;  // what the property promises
   std::string_view rule;      // where the paper states it
 };

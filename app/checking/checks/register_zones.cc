@@ -14,7 +14,7 @@ struct Register {
   // value.
   std::vector<std::uint32_t> writes;
   std::uint32_t values = 1;
-  std::vector<std::uint32_t> returns;  // for each operation, the moment of its return
+  std::vector<std::uint32_t> returns;  // for each operation, its return's position in key.moments
 };
 
 std::optional<Register> register_of(const KeyHistory& key) {
@@ -50,9 +50,9 @@ std::optional<Register> register_of(const KeyHistory& key) {
 }
 
 // Each value has a zone, which runs from the first return to the last call of the operations that
-// write or read it. If the return is earlier, the key must hold the value for that whole span, so
-// no two spans may overlap. Otherwise those operations share a moment and can all take effect then,
-// unless their shared time lies inside another value's span.
+// write or read it. If that return comes before that call, the key must hold the value all that
+// time, so no two such zones may overlap. Otherwise the operations all overlap and can take effect
+// at one moment, unless their shared time lies inside a zone of the first kind.
 bool zones_fit(const KeyHistory& key, const Register& reg, std::size_t moments) {
   struct Zone {
     std::uint32_t first_return = kMissing;

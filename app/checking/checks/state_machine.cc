@@ -33,7 +33,7 @@ void Replay::write(const std::string& key, Index index, std::shared_ptr<const st
   if (value && !was) ++row_count_;
   if (!value && was) --row_count_;
   if (!all.empty() && all.back().index == index) {
-    all.truncate(all.size() - 1);  // an earlier write of the same batch
+    all.truncate(all.size() - 1);  // the same entry has already written this key
   }
   all.push_back({index, std::move(value)});
 }
@@ -175,8 +175,8 @@ void StateMachineChecks::after_event(const sim::ClusterView& view, const Model& 
   for (auto& [id, node] : nodes_) {
     if (node.touched.empty() && !node.compare_all) continue;
     const sim::NodeView* now = view.node(id);
-    // With this mistake a retry takes effect twice, so the rows must differ. The linearizability
-    // check reports that.
+    // With the kNoDedupe mistake a retry takes effect twice, so the rows will differ. Leave that to
+    // the linearizability check.
     if (now != nullptr && now->mistakes.has(raft::Mistake::kNoDedupe)) node.diverged = true;
     const bool readable = now != nullptr && now->state != sim::NodeState::kDown &&
                           now->state != sim::NodeState::kHalted;
@@ -201,7 +201,7 @@ void StateMachineChecks::compare(const sim::NodeView& view, Node& node, const Mo
     const std::vector<NodeId> nodes{view.id};
     findings.add({Property::kAppliedEqualsLog, position.events, position.at, std::move(text),
                   earlier, later, nodes});
-    node.diverged = true;  // report once, because later differences follow from this one
+    node.diverged = true;  // report only the first difference, which causes the later ones
   };
   const auto check_row = [&](const std::string& key) {
     const Replay::Version expected = replay_.row(key, view.applied);

@@ -6,7 +6,7 @@ using sim::FactKind;
 
 void ToldLogs::look(const TraceRecord& record, const sim::Fact& fact, const Model& model) {
   if (fact.kind == FactKind::kDurable) {
-    // A write may lag behind the log, but the disk cannot hold an entry that was never in the log.
+    // The disk may lag behind the log, but it cannot hold an entry that was never in the log.
     if (record.last && *record.last > model.node(fact.node).log.last()) {
       ends_[fact.node] = record.last;
     }

@@ -37,7 +37,7 @@ struct TraceRecord {
   std::optional<std::uint64_t> id, cause, event;
   std::string reason;
   // The state of the node after this line.
-  std::optional<std::string> role;  // a word of the scenario language
+  std::optional<std::string> role;  // "leader", "follower" and so on
   std::optional<raft::NodeId> vote;
   std::optional<raft::Index> commit, applied, last;
   // Fields that only some kinds have. The comments name the kinds.
@@ -45,8 +45,8 @@ struct TraceRecord {
   std::optional<bool> granted, pre_vote;  // vote
   std::vector<TraceEntry> entries;  // append, apply, send; restart: the entries that were read back
   std::optional<raft::Index> from_index;  // truncate
-  // snapshot: its last index. For a send it depends on the type. append-reply: the acknowledged
-  // index. append: the index before the new entries. vote: the candidate's last index.
+  // For a snapshot, this is its last index. For a sent append, it is the index before the new
+  // entries. For an append-reply it is the acknowledged index, and for a vote the candidate's last.
   std::optional<raft::Index> index;
   std::optional<raft::Term> entry_term;      // the term at `index`; not set for an append-reply
   std::optional<raft::Index> leader_commit;  // send of an append or a heartbeat
@@ -63,7 +63,7 @@ struct TraceRecord {
   std::optional<raft::NodeId> counted;  // note: the node whose granted vote a candidate has counted
   std::string group;                    // the cluster, if one trace has several
   std::string json;                     // the original line
-  bool term_guessed = false;            // print rules filled in the term, so it may be too old
+  bool term_guessed = false;            // the printed line had no sure term; `term` may be too old
   bool indexes_shifted = false;         // the indexes are one higher than in `json`
   bool plain_names = false;             // the field names were converted by with_plain_names()
 };
@@ -84,7 +84,7 @@ struct TraceReport {
   std::vector<Violation> violations;
   std::vector<Property> checked;  // empty if the trace has nothing to check
   std::vector<NotChecked> not_checked;
-  std::vector<std::string> remarks;  // for people, such as "line N: …" for a contradictory line
+  std::vector<std::string> remarks;  // for people, such as "line N: …" if a line contradicts others
   // The first remark about a line that could not be understood. Empty if there is none.
   std::string unread;
 };

@@ -12,8 +12,8 @@ namespace {
 // and can be duplicated. Without receive lines the limit is higher, because replies may be lost.
 constexpr std::uint64_t kMostSeen = 5;
 constexpr std::uint64_t kMostSent = 10;
-// A program that commits one entry at a time reports the entries of older terms first. A commit in
-// its own term within this time (one tick) makes them safe.
+// A program that commits one entry at a time reports the entries of older terms first. That is safe
+// if the leader commits an entry of its own term within this time (one tick).
 constexpr std::uint64_t kSameMoment = 1000;
 
 bool is_append_reply(const TraceRecord& record) {
@@ -75,7 +75,7 @@ void TraceCauses::finish() {
   for (const auto& [node, vote] : votes_) checkers_.count_vote(vote);
 }
 
-// A candidate's log does not change during its term.
+// Records where a candidate's log ends. That does not change during the candidate's term.
 void TraceCauses::see_candidacy(const TraceRecord& record, const sim::Fact& fact) {
   if (record.known == FactKind::kSend && record.index && record.entry_term) {
     const Term term = record.message_term.value_or(fact.term);

@@ -28,7 +28,6 @@ class TraceCauses {
 
   // Call this with each line and its fact, before the checks and the model see them.
   void look(const TraceRecord& record, const sim::Fact& fact);
-  // Call this after the last line.
   void finish();
 
  private:
@@ -40,14 +39,14 @@ class TraceCauses {
     Violation violation;
     Term term;
   };
-  // Tracks how a leader backs up through one follower's log.
+  // Tracks a leader's search for the index at which one follower's log matches its own.
   struct Walk {
     Term term;
     std::optional<Index> before;  // the index before the entries of the last append
     bool refused = false;         // the follower has refused since that append
     std::uint64_t times = 0;      // how often it has refused that append
     Source first;                 // the first of those refusals
-    // `open` counts the unanswered appends. `late` counts those among them that asked for another
+    // `open` counts the unanswered appends, and `late` those of them that had another previous
     // index. Their refusals may still arrive, and few traces say which append a refusal answers.
     std::uint64_t open = 0, late = 0;
 
@@ -71,15 +70,15 @@ class TraceCauses {
   const Model& model_;
   Findings& findings_;
   bool answers_arrive_ = false;      // the trace has receive lines for append-replies
-  bool appends_have_index_ = false;  // its appends state the index before their entries
-  bool vote_replies_ = false;        // it has send lines for vote-replies
+  bool appends_have_index_ = false;  // the trace's appends state the index before their entries
+  bool vote_replies_ = false;        // the trace has send lines for vote-replies
   ToldLogs logs_;
   TraceHolders holders_;
   TraceOldLeaders old_leaders_;
   // For each node, the terms in which it was a candidate and did not win, since it last started.
   std::map<NodeId, std::set<Term>> candidacies_;
   std::map<NodeId, Candidacy> candidates_;
-  // Votes without a reply line; they count unless the node crashes next.
+  // Votes that have no reply line. Each counts unless the node's next line is a crash or a start.
   std::map<NodeId, sim::Fact> votes_;
   std::map<NodeId, Term> leads_;  // the last term in which a line showed the node as leader
   std::map<NodeId, OldCommit> old_commits_;

@@ -112,8 +112,8 @@ class Adapter {
     Index commit, applied, last, stored_last;
     Index snapshot;                        // the last index of the snapshot that replaced its log
     bool applies = false;                  // it has had an apply line since it started
-    std::optional<Index> checked_applied;  // in the last fact that the checks got
-    std::string crash_line;                // empty unless the node is down
+    std::optional<Index> checked_applied;  // the applied index that the checks last saw
+    std::string crash_line;                // such as "line 7"; empty unless the node is down
   };
 
   void remark(const TraceRecord& record, const std::string& text) {

@@ -12,7 +12,7 @@ TraceHolders::TraceHolders(const std::vector<TraceRecord>& trace, const ToldLogs
                            CheckerSet& checkers)
     : model_(checkers.model()), logs_(logs), findings_(checkers.findings()) {
   for (const TraceRecord& record : trace) {
-    // Clocks of several machines may put a commit before the appends that it counts.
+    // With several files, clock skew may put a commit before the appends that it relies on.
     if (record.config || record.file) counts_ = false;
     const bool to_server = record.known == FactKind::kSend && record.to && record.to->client == 0;
     if (to_server && (record.type == "append" || record.type == "vote")) {
@@ -54,8 +54,8 @@ void TraceHolders::see_answer(const TraceRecord& record, const sim::Fact& fact) 
   known = {fact.term, *record.index, source_of(fact)};
 }
 
-// A term has one leader, and a leader removes nothing. So a follower must not remove an entry that
-// it acknowledged in the same term.
+// A term has one leader, and a leader never removes entries. So a follower must not remove an entry
+// that it acknowledged in the same term.
 void TraceHolders::see_removal(const sim::Fact& fact) {
   const NodeModel& node = model_.node(fact.node);
   // A truncation may start before the first entry that the trace has shown.
@@ -89,8 +89,8 @@ void TraceHolders::see_removal(const sim::Fact& fact) {
                         Removal{index, term, std::move(violation), lost, node.log.term_at(lost)});
 }
 
-// A node that is killed may have been about to append its entries again, so that is not reported.
-// Losing a committed entry is reported, because programs often panic at exactly that point.
+// A killed node may have been about to append the removed entries again, so they are not reported.
+// A removed committed entry is reported, because programs often panic at exactly that point.
 void TraceHolders::settle_removal_at_crash(NodeId node) {
   const auto waiting = removals_.find(node);
   if (waiting == removals_.end()) return;

@@ -18,7 +18,6 @@ class TraceHolders {
 
   // Call this for each line, before the model is updated with it.
   void look(const TraceRecord& record, const sim::Fact& fact);
-  // Call this after the last line.
   void finish();
 
  private:
@@ -47,13 +46,12 @@ class TraceHolders {
   Findings& findings_;
   // The nodes that each node sends appends or vote requests to.
   std::map<NodeId, std::set<NodeId>> peers_;
-  // The members are fixed and the lines are in order, so holders can be counted.
+  // True if the members are fixed and the lines are in order, so an entry's copies can be counted.
   bool counts_ = true;
   std::map<NodeId, Promise> promises_;
-  // Not reported yet, because the entry may be appended again at once.
+  // Removed entries that are not reported yet, because the node may append them again at once.
   std::map<NodeId, Removal> removals_;
-  std::map<NodeId, Term>
-      reported_;  // the last term in which each leader's early commit was reported
+  std::map<NodeId, Term> reported_;  // each leader's last term with a reported commit
 };
 
 }  // namespace check

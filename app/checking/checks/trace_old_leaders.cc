@@ -95,7 +95,7 @@ void TraceOldLeaders::see_reply(const TraceRecord& record, const sim::Fact& fact
   }
 }
 
-// Returns true if the follower's log reached the index only after it had left the term.
+// Returns true if the follower's log reached `index` only after the follower had left `term`.
 bool TraceOldLeaders::took_later(NodeId follower, Term term, Index index) const {
   const std::map<Term, Index>& longest = longest_logs_.at(follower);
   const auto after = longest.upper_bound(term);

@@ -27,7 +27,7 @@ class TraceOldLeaders {
   struct Requests {
     std::uint64_t current = 0;
     std::uint64_t outdated = 0;
-    // The term of the last request, if that request was outdated.
+    // The term of the last request, if it came from a leader whose term was over.
     std::optional<Term> newest_outdated;
   };
 
@@ -36,7 +36,7 @@ class TraceOldLeaders {
   std::optional<Term> deposed_in(NodeId leader, Term term) const;
   void see_request(const TraceRecord& record, const sim::Fact& fact);
   void see_reply(const TraceRecord& record, const sim::Fact& fact);
-  // Removes the request that a reply answers from the counts. Returns its term if it was outdated.
+  // Subtracts the request that a reply answers. Returns the request's term if that term was over.
   static std::optional<Term> answer(Requests& requests, bool acknowledges);
   bool took_later(NodeId follower, Term term, Index index) const;
   void report(const sim::Fact& fact, NodeId leader, Term old_term);
@@ -46,7 +46,7 @@ class TraceOldLeaders {
   std::set<std::pair<NodeId, Term>> leaderships_;  // every leader and term in the whole trace
   std::map<NodeId, Term> last_led_;                // the last term that each node has led so far
   std::map<NodeId, std::map<NodeId, Requests>> requests_;  // by follower, then by leader
-  // node, term -> the length of its longest log up to that term.
+  // For each node and term, the greatest length that its log had up to that term.
   std::map<NodeId, std::map<Term, Index>> longest_logs_;
   std::set<std::pair<NodeId, Term>> reported_;
 };

@@ -80,7 +80,7 @@ std::array<Requirement, kProperties> requirements(const Seen& seen) {
 }  // namespace
 
 void say_what_was_checked(const Seen& seen, TraceReport& report) {
-  // Without durable lines the state of the disks is only assumed, so it proves no violation.
+  // Without durable lines we only assume what the disks hold, which proves no violation.
   std::erase_if(report.violations, [&](const Violation& violation) {
     return !seen.durable && violation.property == Property::kDurableBeforeAck;
   });

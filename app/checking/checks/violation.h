@@ -33,8 +33,8 @@ struct Violation {
   words::Phrase text;              // one sentence for people
   FactNote earlier, later;         // the two facts that contradict each other
   std::vector<sim::NodeId> nodes;  // the nodes involved, ascending
-  bool expected = false;           // an `expect violation` covers it, or it is `ordered`
-  // A command asked for a fault that is itself this violation. It always counts as expected.
+  bool expected = false;           // `expect violation` allows it, or `ordered` is set
+  // The user asked for a fault that causes exactly this violation, so it counts as expected.
   bool ordered = false;
   bool operator==(const Violation&) const = default;
 };
@@ -46,7 +46,6 @@ Violation violation_at(Property property, const sim::Fact& now, words::Phrase te
 // The list of violations, sorted by event and then by property.
 class Findings {
  public:
-  // Adds violation_at() of the same arguments.
   void add(Property property, const sim::Fact& now, words::Phrase text, FactNote earlier,
            std::vector<sim::NodeId> nodes);
   void add(Violation violation);
@@ -60,7 +59,7 @@ class Findings {
   void add_cause(std::string line);
 
  private:
-  // A broken cluster violates a property again and again, so only the first ones are kept.
+  // A broken cluster violates a property again and again, so keep only the first violations.
   static constexpr std::uint64_t kMaxPerProperty = 100;
 
   std::vector<Violation> list_;

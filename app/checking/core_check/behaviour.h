@@ -17,7 +17,7 @@ namespace core_check {
 
 struct Behaviour {
   std::string name;   // "one-vote"; also the name of its recording
-  std::string part;   // "2AA"
+  std::string part;   // the part of TinyKV's lab, such as "2AA"
   std::string title;  // "a node votes once in a term"
   std::string_view scenario;
 };

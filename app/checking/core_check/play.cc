@@ -27,7 +27,7 @@ class Watcher : public session::Listener {
     if (note != nullptr && note->kind == kv::NoteKind::kRefuses)
       refusal = words::english_sentence(fact);
   }
-  // A refusal explains the failures after it, until the next command.
+  // A refused command explains later failures only until the next command begins.
   void on_begin(const scenario::Statement& statement, const sim::Position& /*at*/) override {
     if (std::holds_alternative<sim::Command>(statement.what)) refusal.clear();
   }
@@ -38,8 +38,8 @@ class Watcher : public session::Listener {
   std::string refusal;
 };
 
-// Returns the first violation if it came before `trouble`. Within one event `trouble` wins, because
-// the broken rule explains more than the violated property.
+// Returns the first violation if it came before `trouble`. In the same event, prefer `trouble`,
+// because it names the broken rule and so explains more.
 std::optional<Trouble> earlier_violation(const session::Session& session,
                                          const std::optional<Trouble>& trouble) {
   if (session.violations().empty()) return std::nullopt;
@@ -68,7 +68,7 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
   for (const scenario::Statement& statement : script.statements) {
     const Status done = session.execute(statement);
     if (done) continue;
-    // A command that cannot be carried out has no comment.
+    // If the failed line has no comment, show the error instead.
     const std::string_view why = comment(behaviour, statement.place.line);
     failed =
         Trouble{why.empty() ? done.error().message : std::string(why), session.position().events};

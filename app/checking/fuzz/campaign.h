@@ -11,13 +11,12 @@
 
 namespace fuzz {
 
-// How a run ended.
 struct Outcome {
   session::Exit exit = session::Exit::kOk;
   std::optional<check::Property> property;  // the violated property
   std::uint64_t event = 0;                  // the event in which it was violated
   sim::Instant at;
-  std::string text;  // one sentence; for kOk it is empty, or says what could not be decided
+  std::string text;  // one sentence; for kOk, what could not be decided, if anything
 };
 
 struct Played {

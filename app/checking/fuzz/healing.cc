@@ -25,7 +25,7 @@ bool was_damaged(const session::Session& session, sim::NodeId node) {
   });
 }
 
-// A command that is impossible at this moment is not needed, so its error is ignored.
+// Ignores errors, because a repair that is impossible at this moment is not needed.
 void try_to(session::Session& session, const sim::Command& command) { (void)session.act(command); }
 
 void mend_everything(session::Session& session) {
@@ -33,7 +33,7 @@ void mend_everything(session::Session& session) {
   try_to(session, sim::SetNetwork{"lan"});
   // Without this, catching up entry by entry could take as long as the whole run.
   try_to(session, sim::SetOption{{}, "fast-backtracking", "on"});
-  // Crash the nodes that have an armed trap, so that the trap cannot fire later.
+  // Crash each node that waits for a crash point (a trap), so that it cannot crash later.
   for (const sim::ArmedTrap& trap : session.cluster().traps()) {
     try_to(session, sim::Crash{trap.crash.node});
   }
@@ -85,8 +85,8 @@ std::optional<std::string> missing(session::Session& session) {
   return "not converged: " + scenario::explain(converged, session.view());
 }
 
-// Returns what is still missing. Returns nullopt if the cluster converged or a property was
-// violated.
+// Runs until the cluster converges. On a timeout, returns what is still missing. Returns nullopt if
+// the cluster converged or a property was violated.
 std::optional<std::string> await_convergence(session::Session& session) {
   const sim::Instant end = session.position().at + kPatience;
   while (auto still = missing(session)) {

@@ -149,7 +149,7 @@ void Nemesis::partition() {
   std::vector<std::vector<NodeId>> groups(one ? 1 : rng_.between(1, 2));
   for (const NodeId node : nodes) {
     const std::uint64_t group = one ? (node == alone ? 0 : 1) : rng_.below(groups.size() + 1);
-    // The remaining nodes form one more group.
+    // The nodes that are in no listed group form one more group.
     if (group < groups.size()) groups[group].push_back(node);
   }
   std::erase_if(groups, [](const auto& group) { return group.empty(); });
@@ -297,8 +297,8 @@ void Nemesis::rot() {
     fault.key = std::next(view->rows->begin(), static_cast<std::ptrdiff_t>(which))->first;
   }
   if (!issue(fault)) return;
-  // Restart the node, because it notices rot only when it reads its disk. Otherwise a leader would
-  // keep leading while it counts as unhealthy.
+  // Restart the node, because it notices the damage only when it reads its disk. Otherwise a leader
+  // would keep leading while the liveness check counts it as unhealthy.
   issue(sim::Crash{node}, sim::Restart{node});
 }
 
@@ -342,7 +342,7 @@ void Nemesis::later(const sim::Command& command, sim::Duration in, bool trap) {
   due_.push_back({session_.position().at + in, command, trap});
 }
 
-// Uses whole ticks, which are easier to read.
+// Returns whole ticks, which are easier to read.
 sim::Duration Nemesis::some_time() {
   return sim::ticks(
       rng_.between(plan_.lasting.low.millis / 1000, plan_.lasting.high.millis / 1000));

@@ -40,8 +40,8 @@ class Nemesis {
   void clock();       // a clock is fast or slow
   void disk_error();  // a write, sync or read fails
   void full_disk();
-  void rot();        // stored data is damaged, only on a fragile node
-  void misdirect();  // a write goes to the wrong place, only on a fragile node
+  void rot();        // stored data is damaged, only on a node in Plan::fragile
+  void misdirect();  // a write goes to the wrong place, only on a node in Plan::fragile
   void change();     // the members change
 
  private:
@@ -49,7 +49,7 @@ class Nemesis {
   struct Due {
     sim::Instant at;
     sim::Command command;
-    bool trap = false;  // issue it only if the node's trap is still armed
+    bool trap = false;  // issue the command only if the node has not reached its crash point
   };
 
   // Issues all commands that are due at the session's time. Skips those that are impossible then.

@@ -93,8 +93,8 @@ class Planner {
         if (taken && !has(kind)) plan_.troubles.emplace_back(kind, weight);
       }
     }
-    // The members decide how many nodes may lose data. So a run with membership changes has no data
-    // loss.
+    // Only a minority may lose data, and a membership change could turn it into a majority. So a
+    // run with such changes has no data loss.
     if (!has(&Nemesis::change)) return;
     std::erase_if(plan_.troubles, [](const Weighted& entry) {
       return entry.first == &Nemesis::rot || entry.first == &Nemesis::misdirect;
@@ -109,7 +109,7 @@ class Planner {
       plan_.fragile.push_back({(first + i) % nodes + 1});
     }
     // In plain Raft, a removed member that does not know of its removal disturbs the cluster for
-    // ever (thesis section 4.2.3). Partial meshes do the same.
+    // ever (thesis section 4.2.3). So can a network in which some links are missing.
     const bool guarded = has(&Nemesis::change) || has(&Nemesis::mesh);
     const bool pre_vote = rng_.chance(1, 2);
     const bool check_quorum = rng_.chance(1, 2);

@@ -43,7 +43,7 @@ struct RunSpec {
 };
 
 class Nemesis;
-// A kind of fault: the function that injects it.
+// A kind of fault, given as the function that injects it.
 using Trouble = void (Nemesis::*)();
 
 struct Plan {

@@ -15,7 +15,7 @@ namespace fuzz {
 namespace {
 
 constexpr int kLookMilliseconds = 100;
-// Limits how far the pool runs ahead of the slowest piece, in pieces per process.
+// How many jobs per process the pool may start beyond the oldest unfinished job.
 constexpr std::uint64_t kAhead = 16;
 
 struct Child {

@@ -1,5 +1,5 @@
-// Runs pieces of work in a limited number of child processes, and returns the results in the order
-// of the pieces. If a child dies, the parent and the other children continue.
+// Runs numbered jobs in a limited number of child processes, and returns the results in the order
+// of the jobs. If a child dies, the parent and the other children continue.
 #pragma once
 
 #include <cstdint>
@@ -16,16 +16,16 @@ struct ChildResult {
 };
 
 struct PoolWork {
-  std::uint64_t count = 0;      // the pieces are numbered from 0 to count - 1
+  std::uint64_t count = 0;      // the jobs are numbered from 0 to count - 1
   std::uint64_t processes = 1;  // at least 1
-  // Runs in a child; must not write anywhere but its result.
+  // Runs one job in a child. It must have no effect other than its result.
   std::function<std::string(std::uint64_t)> work;
-  // Runs in the parent, in the order of the pieces. Return false to stop.
+  // Receives each result in the parent, in the order of the jobs. Return false to stop.
   std::function<bool(std::uint64_t, ChildResult)> take;
   std::function<bool()> more;  // called several times a second; return false to stop
 };
 
-// Runs until all pieces are done, or until `take` or `more` returns false. Then it kills the
+// Runs until all jobs are done, or until `take` or `more` returns false. Then it kills the
 // remaining children. Errors: kIo if no process can be started.
 Status run_pool(const PoolWork& pool);
 

@@ -16,10 +16,10 @@ struct RunSize {
   std::uint64_t commands = 0;
   sim::Duration length;
   std::uint64_t events = 0;
-  std::uint64_t nodes = 0;  // at the boot
+  std::uint64_t nodes = 0;  // the number of nodes at the start
   bool operator==(const RunSize&) const = default;
 };
-// "12 commands, 63.5 ticks, 801 events, 3 nodes".
+// Returns a text such as "12 commands, 63.5 ticks, 801 events, 3 nodes".
 std::string size_text(const RunSize& size);
 
 struct Shrunk {

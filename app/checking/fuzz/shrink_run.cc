@@ -19,7 +19,7 @@ const check::Violation* found(const session::Session& session, const Goal& goal)
   return &*it;
 }
 
-// Returns true if a violation has decided whether the run fails in the same way.
+// Returns true if the violations so far already show whether the run fails as `goal` asks.
 bool decided(const session::Session& session, const Goal& goal) {
   return !session.violations().empty() && (goal.first || found(session, goal) != nullptr);
 }

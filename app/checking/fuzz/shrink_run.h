@@ -10,7 +10,7 @@
 
 namespace fuzz {
 
-// A command and its moment: after every event before `at`, and after `events` events at `at`.
+// A command that runs after all events before `at`, and after the first `events` events at `at`.
 struct Step {
   sim::Instant at;
   std::uint64_t events = 0;
@@ -28,8 +28,8 @@ struct Candidate {
 struct Goal {
   check::Property property = check::Property::kElectionSafety;
   bool first = true;  // it must be the first violation of the run
-  // The failure is in the healing phase. That phase is not part of the candidate; it is played
-  // again after the candidate's end.
+  // The failure happens after all faults are repaired (healing.h). That phase is not part of the
+  // candidate, and is played again after the candidate's end.
   bool healing = false;
 };
 
@@ -37,7 +37,7 @@ struct Goal {
 struct Failure {
   session::Session session;  // stopped right after the violation, or where the healing gave up
   std::vector<Step> steps;   // the steps that could be carried out
-  sim::Instant end;          // the end for the next candidate
+  sim::Instant end;          // the next, smaller run may end at this time
 };
 
 // Plays the candidate and skips the commands that are impossible. Returns nullopt if it does not

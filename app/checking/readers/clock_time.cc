@@ -59,7 +59,7 @@ std::uint64_t month_of(const Parts& parts) {
   return parts.number("month") <= kMonths.size() ? parts.number("month") : 0;
 }
 
-// Days since the year 0.
+// Returns the number of days since the year 0.
 std::optional<std::uint64_t> day_of(const Parts& parts) {
   const std::uint64_t year = parts.has("year") ? parts.number("year") : kAnyLeapYear;
   const bool leap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);

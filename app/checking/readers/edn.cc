@@ -12,7 +12,7 @@ namespace {
 using Kind = JsonValue::Kind;
 
 constexpr std::uint64_t kMaxEdnDepth = 16;
-// Per top-level value; a value of 2 bytes takes 80 bytes of memory.
+// The limit for one top-level value. A value of 2 bytes in the file takes 80 bytes of memory.
 constexpr std::uint64_t kMaxEdnValues = 1000000;
 
 bool ends_word(char c) {
@@ -83,7 +83,7 @@ Result<JsonValue> EdnReader::value() {
   if (found.empty()) {
     return Error{Code::kCorruption, std::string("has a '") + c + "' that nothing belongs to"};
   }
-  // Reject look-alike characters. A curly quote would otherwise become part of the word.
+  // Reject characters that only look like ASCII. A curly quote would become part of the word.
   if (const std::string other = characters::first_meant_otherwise(found); !other.empty()) {
     return Error{Code::kCorruption, "has the word '" + std::string(found) + "', whose " + other +
                                         "; only texts between \" have such characters"};

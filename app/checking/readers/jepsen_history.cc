@@ -44,7 +44,7 @@ std::optional<std::string> text_or_nil(const JsonValue& value) {
 
 struct Event {
   std::string process, type, f;
-  // null: the key is inside the value, or there is only one register.
+  // Null if the key is inside the value, or if there is only one register.
   const JsonValue* key = nullptr;
   const JsonValue* value = nullptr;
   bool printed = false;

@@ -14,7 +14,7 @@ namespace {
 using Kind = JsonValue::Kind;
 
 constexpr std::uint64_t kMaxDepth = 8;
-// Per line; a value of 2 bytes takes 80 bytes of memory.
+// The limit for one line. A value of 2 bytes in the file takes 80 bytes of memory.
 constexpr std::uint64_t kMaxValues = 1000000;
 
 // Builds values from the parser's events, so that numbers keep their digits and depth has a limit.
@@ -22,7 +22,7 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
  public:
   JsonValue root;
   std::string problem;
-  // Position of the syntax error, from 1; past the end if the line is cut off.
+  // The position of the syntax error, counted from 1. It is past the end if the line is cut off.
   std::size_t wrong_byte = 0;
 
   bool null() override { return put({Kind::kNull, {}, {}, {}}); }
@@ -90,8 +90,8 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
 
 bool is_letter(char32_t c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 
-// Returns a hint for a bare word. Python prints True and None, other programs print NaN, and people
-// leave out quotes.
+// Returns a hint for a word without quotes. Python prints True and None, other programs print NaN,
+// and people forget quotes.
 std::string other_word(std::string_view word) {
   const std::string small = characters::in_small_letters(word);
   if (word == "true" || word == "false" || word == "null") return {};

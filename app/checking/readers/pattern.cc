@@ -30,7 +30,7 @@ bool is_utf8(std::string_view text) {
 
 struct Mended {
   std::string text;
-  std::vector<std::size_t> origins;  // the original offset of each byte, and of the end
+  std::vector<std::size_t> origins;  // the offset in the original of each byte, and of the end
 };
 
 Mended as_utf8(std::string_view text) {
@@ -189,7 +189,7 @@ std::optional<Pattern::Caught> Pattern::find(std::string_view text) const {
 }
 
 std::optional<Pattern::Caught> Pattern::find_in_utf8(std::string_view text) const {
-  // RE2 reports a group without a match as a null pointer, so an empty text must not be one.
+  // RE2 reports a group without a match as a null pointer, so the text's pointer must not be null.
   const re2::StringPiece whole(text.empty() ? "" : text.data(), text.size());
   std::vector<re2::StringPiece> groups(1 + name_of_group_.size());
   if (!engine_->Match(whole, 0, whole.size(), re2::RE2::UNANCHORED, groups.data(),

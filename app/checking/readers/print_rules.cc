@@ -68,7 +68,7 @@ Status read_head(std::string_view head, PrintRule& rule, PrintRules& rules) {
   return rule.kind.empty() ? Status(bad_rule("expected KIND FIELD=VALUE … : PATTERN")) : ok();
 }
 
-// Finds the colon between head and pattern, which has a blank on both sides.
+// Finds the colon before the rule's pattern. That colon has a blank on both sides.
 std::size_t colon_in(std::string_view line) {
   const auto is_blank = [](char c) { return c == ' ' || c == '\t'; };
   for (std::size_t at = 1; at + 1 < line.size(); ++at) {
@@ -79,7 +79,7 @@ std::size_t colon_in(std::string_view line) {
 
 Result<PrintRule> read_rule(std::string_view line, PrintRules& rules) {
   const std::size_t colon = colon_in(line);
-  // Check only the head for look-alike characters, because a pattern may contain any character.
+  // Look for mistyped characters only before the colon, because a pattern may contain any.
   const std::string other = characters::first_meant_otherwise(line.substr(0, colon));
   if (!other.empty()) return bad_rule(other + ", where a rule has characters of ASCII");
   if (colon == std::string_view::npos) return bad_rule("expected KIND FIELD=VALUE … : PATTERN");

@@ -23,7 +23,7 @@ struct PrintRule {
   std::vector<std::pair<std::string, std::string>> fields;
   Pattern pattern;
   std::uint64_t line = 0;  // its line in the rules file
-  // A look-alike character in the pattern, if any: "column 9 has a dash – (U+2013)"
+  // A hint if a character in the pattern only looks like ASCII: "column 9 has a dash – (U+2013)".
   std::string other;
 };
 
@@ -49,8 +49,8 @@ struct UnreadValue {
 
 struct PrintedTrace {
   std::string text;  // one line for each printed line; empty if the line gave no event
-  std::uint64_t lines = 0, events = 0, words = 0;  // words: lines that are shown, but match no rule
-  std::vector<bool> used;                          // for each rule: it has matched
+  std::uint64_t lines = 0, events = 0, words = 0;  // `words` counts shown lines that match no rule
+  std::vector<bool> used;                          // for each rule, whether it has matched
   std::uint64_t titles = 0;          // events of kind `run`, which belong to no server
   std::uint64_t without_server = 0;  // events for which no rule names the server
   std::vector<UnreadValue> unread;   // at most two per rule: one harmless and one not

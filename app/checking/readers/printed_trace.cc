@@ -84,14 +84,14 @@ class Printer {
     });
   }
 
-  // Returns true if a word was taken for a server, although every server that prints has a number.
+  // Returns true if a word was read as a server's name, although all printing servers have numbers.
   bool took_stray_word() const { return other_is_named_ && !own_is_named_; }
   PrintedTrace take_trace() { return std::move(out_); }
   LongNumbers take_servers() { return std::move(servers_); }
 
  private:
   struct Server {
-    std::string term;      // its last printed term in this run; empty: it has printed nothing
+    std::string term;      // its last printed term in this run; empty until it prints a line
     std::string voted_in;  // the last term in which it granted a vote to another server
   };
 
@@ -326,8 +326,8 @@ class Printer {
 
 Result<PrintedTrace> trace_of_print(const PrintRules& rules, std::string_view printed,
                                     LongNumbers& servers, std::string_view name) {
-  // Only the end of the file shows whether servers have names. Assume so first, and read again if
-  // not.
+  // Only the whole file shows whether servers have names. Assume that they do, and read it again if
+  // they do not.
   for (bool names = true;; names = false) {
     Printer printer(rules, servers, names);
     RAFT_TRY(printer.read(printed, name));

@@ -9,8 +9,8 @@ namespace check {
 
 enum class FieldForm : std::uint8_t {
   kNumber,
-  kIndex,  // may be below 0: before the first entry
-  kTerm,   // may be below 0: before the first term
+  kIndex,  // a negative value means before the first entry
+  kTerm,   // a negative value means before the first term
   kNode,
   kChoice,  // a node, or nobody
   kNodes,

@@ -8,7 +8,7 @@
 namespace check {
 namespace {
 
-// Numbers in a trace end at INT64_MAX.
+// Provisional ids start above INT64_MAX, the largest number that a trace may hold.
 constexpr std::uint64_t kFirstProvisional = std::uint64_t{1} << 63;
 
 using Numbers = std::map<raft::NodeId, raft::NodeId>;

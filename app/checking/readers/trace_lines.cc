@@ -288,8 +288,8 @@ std::size_t most_records(std::string_view file) {
   return std::min(lines, file.size() / kShortest);
 }
 
-// Lines before the first timed line, such as the title of a test, have tick 0. Gives them the time
-// of that line.
+// Lines before the first line with a time, such as a test's title, have tick 0. This gives them the
+// time of that first line.
 void give_time_to_first_lines(std::vector<TraceRecord>& records) {
   const auto timed = std::find_if(records.begin(), records.end(),
                                   [](const TraceRecord& record) { return record.at.millis > 0; });

@@ -13,7 +13,7 @@ namespace {
 using sim::Endpoint;
 using sim::FactKind;
 
-// Lost messages are never matched and pile up, so only this many of the oldest sends are compared.
+// Lost messages are never matched and pile up, so compare a receive with only this many old sends.
 constexpr std::size_t kMostCompared = 64;
 
 bool of_message(const TraceRecord& record) {

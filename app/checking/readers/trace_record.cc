@@ -23,8 +23,8 @@ std::string large_number(const std::string& text) {
   return value && *value > kMostExact ? std::to_string(*value) : "";
 }
 
-// Returns true for a "…_text" member that json_number() writes beside a number. json_of() drops it
-// and writes it again from the number.
+// Returns true for a "…_text" member, which json_number() writes beside a large number. json_of()
+// drops the member and writes it again from the number.
 bool is_text_of_number(const JsonValue& object, const std::string& name) {
   constexpr std::string_view kEnding = "_text";
   if (!name.ends_with(kEnding)) return false;
@@ -72,7 +72,7 @@ void set_member(JsonValue& object, std::string_view name, const std::optional<T>
   if (value) set_member(object, name, number(value->value));
 }
 
-// Clients keep their names.
+// Sets only a node's number. A client keeps the name that the line gave it.
 void set_member(JsonValue& object, std::string_view name, const std::optional<sim::Endpoint>& end) {
   if (end && end->client == 0) set_member(object, name, number(end->node.value));
 }

@@ -79,7 +79,7 @@ void bring_to_one_day(std::vector<TraceFile>& files) {
 
 Result<Records> one_order(std::vector<TraceFile> files) {
   bring_to_one_day(files);
-  std::vector<std::vector<Records>> parts;  // by file
+  std::vector<std::vector<Records>> parts;  // the parts of each file
   std::size_t most = 0;
   for (TraceFile& file : files) {
     if (!file.lines.clock.compares_with(files.front().lines.clock)) {

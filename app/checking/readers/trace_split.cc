@@ -14,11 +14,11 @@ using Places = std::vector<std::size_t>;
 
 // The most lines that killed servers may print after the next cluster has begun to start.
 constexpr std::size_t kMostLate = 20;
-// After this many starts, the search for more runs ends.
+// After this many start lines, the search for more runs ends.
 constexpr std::size_t kMostStarts = 100000;
 
 struct NodeLines {
-  Places lines, starts;  // `starts` has only the starts in term 0
+  Places lines, starts;  // positions in the trace; `starts` has only the starts in term 0
 };
 
 std::size_t count_between(const Places& places, std::size_t from, std::size_t to) {
@@ -67,7 +67,7 @@ class Splitter {
     return record.known == FactKind::kStart && record.term.value == 0;
   }
 
-  // Returns true if the trace is a single run. Most traces are, and then nothing is copied.
+  // Returns true if the trace is a single run, as most are. Then no line has to be copied.
   bool is_one() const {
     const bool again = std::any_of(nodes_.begin(), nodes_.end(),
                                    [](const auto& node) { return node.second.starts.size() > 1; });

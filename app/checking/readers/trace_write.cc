@@ -11,8 +11,7 @@ namespace {
 
 using sim::FactKind;
 
-// Returns short content as words and long content as a hash. Both are enough to distinguish
-// entries.
+// Returns short content as text and long content as a hash. Either form distinguishes entries.
 std::string content_text(const raft::Entry& entry) {
   constexpr std::uint64_t kLongest = 120;
   if (entry.type != raft::EntryType::kNormal) {
@@ -105,7 +104,7 @@ void write_entries(const sim::Fact& fact, Line& line) {
   if (!list.empty()) line.raw("entries", list + ']');
 }
 
-// Writes the fields of a request that show its effect, as in the paper's figure 2.
+// Writes the arguments of a vote request or an append, as in the paper's figure 2.
 void write_request(const raft::Message& message, Line& line) {
   const bool appends = message.type == raft::MessageType::kAppend;
   if (appends || message.type == raft::MessageType::kVote ||
