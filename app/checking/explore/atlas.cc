@@ -107,7 +107,7 @@ MemberNumber Atlas::number_of(Member member, bool settled) {
   const MemberFacts facts = facts_of(member, base_);
   auto kept = std::make_unique<const Member>(std::move(member));
   const std::lock_guard lock(mutex_);
-  const auto known = member_numbers_.find(key);  // another thread may have been quicker
+  const auto known = member_numbers_.find(key);  // another thread may have added it meanwhile
   if (known != member_numbers_.end()) return known->second;
   const auto number = static_cast<MemberNumber>(members_.add(std::move(kept)));
   facts_.add(facts);

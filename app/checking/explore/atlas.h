@@ -1,6 +1,6 @@
-// The atlas stores each distinct member state and each distinct message once, and numbers them. So
-// a cluster's state is only a few numbers. It also caches how a member state reacts to each move,
-// which does not depend on the other members. Threads share one atlas, each through its own Desk.
+// The atlas stores and numbers each distinct state of a member (a node) and each distinct message.
+// So a cluster's state is only a few numbers. The atlas also caches how a member state reacts to
+// each move. Threads share one atlas, each through its own Desk.
 #pragma once
 
 #include <algorithm>
@@ -55,8 +55,8 @@ struct Reaction {
   MemberNumber next = 0;
   std::uint32_t first_message = 0;  // where its messages start in Atlas::sent_
   std::uint16_t messages = 0;
-  std::uint16_t reads = 0;  // four bits for each read: 1 + its read index; 0: not answered
-  std::uint8_t broken = 0;  // 1 + the property; 0: none
+  std::uint16_t reads = 0;  // four bits per read: its read index + 1, or 0 if unanswered
+  std::uint8_t broken = 0;  // the violated check::Property + 1; 0: none
   bool defended = false;    // the core refused something under the rule Bounds::refused
   bool refused = false;     // the core refused the move
 };
@@ -90,7 +90,7 @@ class Shelf {
 
 class Atlas {
  public:
-  // `named`: node ids matter. Otherwise worlds that differ only in node ids count as equal.
+  // Unless `named` is set, cluster states that differ only in node ids count as equal.
   Atlas(const Bounds& bounds, const Base& base, bool named);
 
   // The number of ways to rename the nodes.
@@ -100,7 +100,7 @@ class Atlas {
   const MessageFacts& message_facts(MessageNumber message) const { return message_facts_[message]; }
   const raft::Message& message(MessageNumber message) const { return messages_[message]; }
   const Member& member(MemberNumber member) const { return *members_[member]; }
-  // These two return one hash for each naming.
+  // These two return one hash for each way to rename the nodes.
   const std::uint64_t* member_sums(MemberNumber member) const {
     return &member_sums_[member * stride_];
   }
@@ -111,7 +111,7 @@ class Atlas {
     return &sent_[reaction.first_message];
   }
 
-  // These three return the number of a new member, of a copy of a running node, and of a message.
+  // These add a new node, a copy of a running node, or a message, and return its number.
   MemberNumber booted(raft::NodeId node);
   MemberNumber going_on(const sim::Cluster& cluster, raft::NodeId node);
   MessageNumber number_of(const raft::Message& message);

@@ -1,4 +1,4 @@
-// The index and the term from which a search counts. With them, four bits are enough even when the
+// The search counts indexes and terms from a base. So four bits are enough for each, even when the
 // search starts late in a long run.
 #pragma once
 

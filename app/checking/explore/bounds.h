@@ -1,5 +1,5 @@
-// The moves of a search and their limits. Within the limits it tries every order of moves: each
-// message may arrive at any time, or never.
+// The moves of a search and their limits. Within the limits, the search tries every order of moves.
+// Each message may arrive at any time, or never.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace explore {
 
-// The comments say what the move's argument is, if it has one.
+// A comment names the move's argument.
 enum class MoveKind : std::uint8_t {
   kCampaign,
   kPropose,
@@ -35,7 +35,7 @@ constexpr Properties only(check::Property property) {
 inline constexpr std::uint64_t kMostNodes = 5;
 inline constexpr std::uint64_t kMostTerms = 7;
 inline constexpr std::uint64_t kMostEntries = 12;
-inline constexpr std::uint64_t kMostOfAKind = 9;  // crashes, duplicates, …
+inline constexpr std::uint64_t kMostOfAKind = 9;  // limit for crashes, duplicates, …
 inline constexpr std::uint64_t kMostReads = 4;
 
 struct Bounds {
@@ -44,7 +44,7 @@ struct Bounds {
   std::uint64_t campaigns = 0;          // elections in total; 0: as many as the terms allow
   std::uint64_t entries = 2;            // the longest log, including each new leader's empty entry
   std::uint64_t writes = kMostEntries;  // client writes in total; the default is no limit
-  std::uint64_t crashes = 1;            // the node restarts right after each
+  std::uint64_t crashes = 1;            // crashes in total; a node restarts at once
   std::uint64_t duplicates = 0;         // messages that arrive and also stay in flight
   std::uint64_t changes = 0;            // membership changes: a voter leaves or returns
   std::uint64_t transfers = 0;          // leadership transfers
@@ -54,7 +54,7 @@ struct Bounds {
   bool single_entries = false;       // no append carries more than one entry
   bool sure_disks = false;           // every write is durable at once, also while nodes may crash
   bool lost_disks = false;           // a crash erases the node's disk
-  bool each_sync = false;            // finishing a write is always a separate move
+  bool each_sync = false;            // each disk write finishes in a move of its own
   Properties ends = kEveryProperty;  // only violations of these end the search
   std::optional<Defence> refused;    // the goal: a core refuses something under this rule
   raft::MistakeSet mistakes;

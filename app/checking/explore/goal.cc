@@ -24,7 +24,7 @@ sim::RoleName role_of(const raft::NodeStatus& status) {
   return sim::RoleName::kNone;
 }
 
-// Names the first part of the predicate that bare cores cannot answer. Empty if there is none.
+// Names the first part of the predicate that a search cannot evaluate, or returns an empty string.
 std::string unknown_part(const scenario::Predicate& predicate) {
   const auto first_of = [](const std::vector<scenario::PredicatePtr>& operands) {
     for (const scenario::PredicatePtr& operand : operands) {

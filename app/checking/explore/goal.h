@@ -1,4 +1,4 @@
-// Evaluates a predicate of the scenario language in a world of the search.
+// Evaluates a predicate of the scenario language in one state (World) of the search.
 #pragma once
 
 #include <memory>

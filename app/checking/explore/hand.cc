@@ -117,7 +117,7 @@ Status Hand::deliver(const Step& step) {
                                 {step.message.from, 0},
                                 {step.message.to, 0},
                                 0};
-  // Whole nodes send a snapshot in chunks. Here it always fits in one.
+  // The simulation's nodes send a snapshot in chunks. Here it always fits in one.
   const bool state = step.message.type == raft::MessageType::kSnapshot;
   if (state) selector.type = "snapshot-chunk";
   for (const sim::MessageView& message : view.messages) {
@@ -141,7 +141,7 @@ Status Hand::act(const sim::Command& command) {
   return ok();
 }
 
-// Makes all writes durable. Called once no crash can lose them.
+// Makes all writes durable. Called when no more crashes can happen.
 void Hand::store_all() {
   for (std::uint64_t node = 1; node <= bounds_.nodes; ++node) {
     while (broken() == nullptr && act(sim::Sync{{node}})) {

@@ -1,4 +1,4 @@
-// Plays the moves of a search on whole nodes, which have servers, disks and clients.
+// Plays the moves of a search on the simulation's nodes, which have servers, disks and clients.
 #pragma once
 
 #include <cstdint>
@@ -14,17 +14,17 @@ std::string header_of(const Bounds& bounds);
 
 class Hand {
  public:
-  // `session` and `bounds` must outlive the hand. `crashes` and `writes` count earlier moves.
+  // `session` and `bounds` must outlive this object. `crashes` and `writes` count earlier moves.
   Hand(session::Session& session, const Bounds& bounds, std::uint64_t crashes = 0,
        std::uint64_t writes = 0);
 
   // Plays one move with its consequences: a crashed node restarts, a client's request arrives, and
-  // writes that no crash can lose become durable. An error says where the whole nodes behaved
+  // writes that no crash can lose become durable. An error says where the simulation behaved
   // differently from the search.
   Status make(const Step& step);
   // Delivers the answers to clients that are still in flight.
   Status answer_clients();
-  // Returns the first violation since the first move that would end a search, or null.
+  // Returns the first violation of a property in Bounds::ends that the moves caused, or null.
   const check::Violation* broken() const;
   // All commands so far, as lines of a scenario.
   const std::string& lines() const { return lines_; }

@@ -1,5 +1,5 @@
-// Writes a schedule as a file for `raftarium interact`. This is for schedules that break a rule
-// only on bare cores, because a whole node's server and disk hide the mistake.
+// Writes a schedule as a file for `raftarium interact`. Some schedules violate a property only on
+// cores without a server, because the server and disk of a simulated node hide the mistake.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@
 namespace explore {
 
 struct Interaction {
-  std::string text;     // the file with its outputs; the last one names the violation
+  std::string text;     // the file; the output of its last command names the violation
   std::string problem;  // why the file does not show the violation; empty if it does
 };
 

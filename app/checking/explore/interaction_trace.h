@@ -8,7 +8,7 @@
 
 namespace explore {
 
-// Each command of the file is a tick. Errors: those of interact::run().
+// Each command of the file takes one tick. Errors: those of interact::run().
 Result<std::string> interaction_trace(std::string_view text);
 
 }  // namespace explore

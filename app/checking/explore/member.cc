@@ -42,7 +42,7 @@ void append_voters(const raft::ConfState& members, const raft::NodeNames& names,
 
 }  // namespace
 
-// Does the driver's work for one call of a member.
+// Writes, sends and applies on behalf of raft::Driver.
 struct Member::Host {
   Status write(raft::Ready& ready) {
     member.start_write(ready);
@@ -127,7 +127,7 @@ raft::Config Member::config() const {
   config.id = id_;
   config.pre_vote = bounds_->pre_vote;
   if (bounds_->single_entries) config.max_size_per_message = 0;
-  // This mistake shows only if there is a limit.
+  // This mistake has an effect only if the committed entries per Ready are limited.
   if (bounds_->mistakes.has(raft::Mistake::kPageLimitSkips))
     config.max_committed_size_per_ready = 1;
   config.mistakes = bounds_->mistakes;
@@ -204,7 +204,7 @@ bool Member::act(MoveKind kind, std::uint32_t with, const Message* message, Effe
       if (message->type == MessageType::kSnapshot) {
         receive_snapshot(*message);
       } else {
-        checked([&] { return core_.step(*message); }, out);  // a refused message still has arrived
+        checked([&] { return core_.step(*message); }, out);  // the core may refuse the message
       }
       break;
   }
@@ -295,13 +295,13 @@ void Member::apply(const std::vector<raft::EntryPtr>& entries, Effects& out) {
     goal_ = std::max(goal_, compaction_in(*entry));
     if (entry->type == raft::EntryType::kNormal) continue;
     const auto change = raft::decode_conf_change(entry->type, entry->data);
-    // An impossible change has no effect, on any member.
+    // All members ignore an invalid change.
     if (change) (void)core_.apply_conf_change(*change);
   }
   applied_ = entries.back()->index;
 }
 
-// Checks durable-before-ack for an outgoing message, like app/checking/checks/durability.cc.
+// Checks that a message acknowledges only what is durable, like app/checking/checks/durability.cc.
 void Member::look_at(const Message& message, Effects& out) {
   if (message.reject) return;
   const raft::HardState& state = disk_.state;
@@ -324,8 +324,8 @@ void Member::voted(Term term, NodeId candidate, Effects& out) {
     if (again && ballot_.candidate != candidate) found(out, Property::kVoteOnce);
     if (term >= ballot_.term) ballot_ = {term, candidate};
   }
-  // Forget votes from before the stored term. To vote there again the term would have to fall, and
-  // another check reports that first.
+  // Forget a vote that is older than the stored term. A second vote in that term needs the term to
+  // fall, and another check reports that first.
   if (ballot_.term < disk_.state.term) ballot_ = {};
 }
 

@@ -1,4 +1,4 @@
-// One node of a search: a bare core and a disk whose writes finish when the search decides. It
+// One node of a search: a Raft core, and a disk whose writes finish when the search decides. It
 // behaves like a node of the simulation, but has no server, no time and no randomness. Each call
 // handles Readies until the core has no more.
 #pragma once
@@ -23,11 +23,11 @@ struct Effects {
   Properties heeded = kEveryProperty;
   std::vector<raft::Message> sent;
   std::vector<raft::ReadState> reads;  // reads that were answered
-  // A property that this member broke on its own. Rules checks those that involve several members.
+  // A property that this member violated by itself. The class Rules checks all other properties.
   std::optional<check::Property> broken;
 };
 
-// Returns the context of a search's read: "a", "b", … It differs from the numbers that servers use.
+// Returns the ReadIndex context of a read: "a", "b", … Servers use numbers, so they never collide.
 inline std::string read_name(std::uint64_t number) {
   return std::string(1, static_cast<char>('a' + number - 1));
 }
@@ -57,8 +57,8 @@ class Member {
   raft::Term term_at(raft::Index index) const;
   // Returns the index of the last client write that this leader has applied in its term, or 0.
   raft::Index answered() const;
-  // Appends all state that affects future behaviour or checks (raft/conduct.h). `settled`: no more
-  // crashes can happen, so the disk is left out.
+  // Appends all state that affects future behaviour or checks (raft/conduct.h). If `settled`, no
+  // more crashes can happen, so the disk is left out.
   void append_conduct(const raft::NodeNames& names, bool settled, std::string& out) const;
 
  private:
@@ -67,7 +67,7 @@ class Member {
     raft::EntryList log;
     raft::Term before;  // term of the last compacted entry
     raft::Index applied;
-    raft::ConfState members;  // as of `applied`
+    raft::ConfState members;  // the configuration at `applied`
   };
   struct Write {
     std::optional<raft::HardState> state;
@@ -76,7 +76,7 @@ class Member {
     raft::ConfState members;
     raft::Index compacted;                // the log is compacted up to here
     raft::SnapshotPtr snapshot;           // replaces the whole log
-    std::optional<raft::Message> staged;  // a snapshot that the core gets after this write
+    std::optional<raft::Message> staged;  // a snapshot message to step after this write
   };
   using Driver = raft::Driver<Write>;
   struct Host;

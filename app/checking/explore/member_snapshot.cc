@@ -13,8 +13,8 @@ using raft::Index;
 
 namespace {
 
-// The prefix of the search's own compaction entries; the index follows. The search ignores
-// compaction entries that servers have written.
+// The search's compaction entries hold this prefix and an index. The search ignores compaction
+// entries that servers have written.
 constexpr std::string_view kCompaction = "search: compact to ";
 
 }  // namespace

@@ -26,7 +26,7 @@ class NumberMap {
       if (keys_[i] == 0) return kNone;
     }
   }
-  // REQUIRES: the key is not there.
+  // REQUIRES: the key is not in the map.
   void insert(std::uint64_t key, std::uint32_t value) {
     if (keys_.empty() || 3 * ++size_ > 2 * keys_.size()) grow();
     put(key, value);

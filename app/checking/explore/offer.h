@@ -1,6 +1,6 @@
 // The storage of a member whose log is compacted. A running core asks storage only for the first
-// index and for a snapshot. As on a whole node, the first request for a snapshot fails and causes
-// one to be made.
+// index and for a snapshot. As in the simulation, the first request for a snapshot fails, and the
+// member then makes one.
 #pragma once
 
 #include "raft/storage.h"

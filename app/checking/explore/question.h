@@ -23,7 +23,7 @@ struct Step {
 struct Question {
   Bounds bounds;
   // The search starts at the current moment of this run, or with new nodes if it is null. Call
-  // make_ready() first. The bounds on terms and entries add to what the run has. Not owned; the run
+  // make_ready() first. The bounds then count only new terms and entries. The run is not owned, and
   // must not advance during the search.
   session::Session* from = nullptr;
   // The goal to look for besides violations, if any.

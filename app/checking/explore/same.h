@@ -1,11 +1,11 @@
-// Compares a message of the search with one of a whole node.
+// Compares a message of the search with a message of the simulation.
 #pragma once
 
 #include "raft/message.h"
 
 namespace explore {
 
-// Ignores the data of client commands, since whole nodes use other commands than the search.
+// Ignores the data of client commands, which differs between the simulation and the search.
 bool same(const raft::Message& a, const raft::Message& b);
 
 }  // namespace explore

@@ -44,7 +44,7 @@ Played play(const Question& question, const std::vector<Step>& schedule) {
     if (answered) (void)session->check_linearizability();
   }
   if (!own) {
-    // Replace it with the scenario of the whole recording, if that can be written.
+    // For a run that existed before, use the scenario of its whole recording if possible.
     if (auto text = session::scenario_text(session->recording(), {})) out.scenario = *text;
   }
   if (const check::Violation* violation = hand.broken()) {

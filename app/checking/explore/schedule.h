@@ -1,5 +1,5 @@
-// Turns a schedule from a search into a scenario, and plays it on whole nodes with servers, disks
-// and clients. It should break the same rule there.
+// Turns a schedule (the moves that a search found) into a scenario, and plays it in the simulation
+// with servers, disks and clients. It should violate the same property there.
 #pragma once
 
 #include <optional>
@@ -12,9 +12,9 @@ namespace explore {
 
 struct Played {
   std::string scenario;                   // from the boot to the last move that worked
-  std::optional<check::Property> broken;  // the first violation; none: see `problem`
+  std::optional<check::Property> broken;  // the first violation; if empty, see `problem`
   std::string text;                       // that violation in one sentence
-  std::string problem;                    // where whole nodes differed from the search, if at all
+  std::string problem;                    // where the simulation differed from the search
 };
 
 // Plays the schedule on `question.from`, or on a new run if that is null.

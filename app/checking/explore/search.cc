@@ -41,7 +41,7 @@ class Worlds {
                   world.members.begin() + static_cast<std::ptrdiff_t>(nodes_));
     both(world.applied);
     both(world.commits);
-    words_.push_back(world.leaders | world.compactions);  // term 0's four bits are free
+    words_.push_back(world.leaders | world.compactions);  // `leaders` leaves bits 0-3 free
     if (reads_) {
       words_.push_back(packed({world.reads, 0, world.answered, 0}) |
                        std::uint32_t{world.answered_before} << 16);
@@ -94,7 +94,7 @@ class Worlds {
   std::vector<std::uint32_t> words_;
 };
 
-// For each world of a level: its parent's position in the previous level, and the move from there.
+// For each world at one depth: the position of its parent, and the move that led from the parent.
 struct Origins {
   std::vector<std::uint32_t> before;
   std::vector<std::uint16_t> move;
@@ -112,7 +112,7 @@ struct Candidate {
   bool is_new = false;
 };
 
-// The move that ends the search. It violates `broken`, or else it reaches the goal.
+// The move that ends the search. It violates `broken` if that is set, or else reaches the goal.
 struct Hit {
   std::optional<check::Property> broken;
   std::uint32_t before = 0;
@@ -178,7 +178,7 @@ class Search {
   bool is(const Move& move, const Step& step) const {
     if (move.kind != step.kind || move.node + 1u != step.node.value) return false;
     if (carries(move.kind)) {
-      // Whole nodes put other data into a snapshot, so compare only its type and sender.
+      // A snapshot's data differs in the simulation, so compare only its type and sender.
       const raft::Message& sent = atlas_.message(move.with);
       const bool state = sent.type == raft::MessageType::kSnapshot;
       return state ? step.message.type == sent.type && step.message.from == sent.from
@@ -191,7 +191,7 @@ class Search {
     return kind == MoveKind::kDeliver || kind == MoveKind::kDuplicate;
   }
 
-  // Expands all worlds of the current level. Returns false if the search ends.
+  // Tries every move in all worlds at the current depth. Returns false if the search ends.
   bool expand() {
     origins_.emplace_back();
     next_.clear();
@@ -245,8 +245,7 @@ class Search {
     Rules& rules = *rules_[thread];
     out.worlds = Worlds(bounds_);
     World world;
-    // Compute all successors of a world before looking them up, so that the prefetches have
-    // finished.
+    // Compute all successors of a world first. Meanwhile the CPU prefetches their slots in `seen_`.
     struct Result {
       Next next;
       std::uint64_t fingerprint = 0;
@@ -279,7 +278,7 @@ class Search {
       for (std::size_t i = 0; i < count; ++i) {
         const Result& result = results[i];
         if (seen_.has(result.fingerprint)) continue;
-        // A violation that another move of this world causes counts more than the goal.
+        // If another move from this world violates a property, report that instead of the goal.
         if (!out.hit && question_.until && goals_[thread]->holds(result.next.world)) {
           out.hit = Hit{std::nullopt, before, result.move};
           return;
@@ -366,7 +365,7 @@ class Search {
     const auto take = [&](std::size_t thread) {
       for (std::size_t i = next++; i < count; i = next++) work(thread, i);
     };
-    // Joins the other threads, even if this one runs out of memory. They then start no more work.
+    // Stops and joins the other threads, even if this thread runs out of memory.
     struct Others {
       ~Others() {
         next = count;

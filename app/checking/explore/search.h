@@ -13,7 +13,7 @@
 
 namespace explore {
 
-// How far a search has come.
+// The progress of a search.
 struct Survey {
   std::uint64_t depth = 0;    // all states within this many moves are known
   std::uint64_t states = 0;   // distinct states, ignoring node ids

@@ -49,7 +49,7 @@ class Seen {
     std::vector<std::uint64_t> places;  // 0: free
     std::size_t size = 0;
 
-    // The size is not a power of two, so that the table can grow by half. So a mask won't do.
+    // The table grows by half, so its size is not a power of two. Scale the hash, don't mask it.
     std::size_t first(std::uint64_t fingerprint) const {
       return static_cast<std::size_t>((fingerprint & UINT32_MAX) * places.size() >> 32);
     }

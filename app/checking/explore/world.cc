@@ -132,7 +132,7 @@ void Rules::take_over(World& world, std::uint8_t node, const Reaction& reaction,
   out.crowded = out.crowded || world.messages + reaction.messages > kMostMessages;
   const MessageNumber* sent = reaction.messages == 0 ? nullptr : atlas_.sent(reaction);
   for (std::uint16_t i = 0; i < reaction.messages && !out.crowded; ++i) {
-    // A pre-vote does not raise the term, so it could be repeated forever. Keep only one copy.
+    // A pre-vote does not raise the term, so it could repeat forever. Drop identical messages.
     const auto end = world.in_flight.begin() + world.messages;
     const bool again = bounds_.pre_vote && std::find(world.in_flight.begin(), end, sent[i]) != end;
     if (!again) world.in_flight[world.messages++] = sent[i];
@@ -156,7 +156,7 @@ void Rules::look_at_reads(const World& world, const Reaction& reaction, Next& ou
 void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, Next& out) const {
   const MemberFacts& now = atlas_.facts(world.members[node]);
   if (now.last > most_entries_) out.outside = true;
-  // A correct core never halts. With mistakes, a halt counts only if the search looks for it.
+  // A correct core never halts. If mistakes are on, report a halt only if it is the goal.
   const bool counts = bounds_.mistakes.empty() || bounds_.ends == only(Property::kLiveness);
   if (now.halted && !before.halted && counts) found(out, Property::kLiveness);
   const std::uint64_t term = now.term;
@@ -184,7 +184,7 @@ void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, 
           found(out, Property::kLeaderCompleteness);
         }
       }
-      // This commit covers the commits of older terms up to its index, so drop those.
+      // Drop the recorded commits of older terms up to this index. This commit implies them.
       for (std::uint64_t older = 1; older <= term; ++older) {
         if ((world.commits >> (8 * older) & 0xF) <= now.commit) {
           world.commits &= ~(0xFFull << (8 * older));
@@ -244,7 +244,7 @@ bool Rules::leads_newest(const World& world, std::uint8_t node) const {
 }
 
 std::uint64_t Rules::fingerprint(const World& world) const {
-  // Three nodes have six namings. A fixed loop count lets the compiler optimise that case.
+  // Three nodes can be renamed in six ways. A small fixed loop count makes that case faster.
   return atlas_.namings() <= 8 ? fingerprint_of<8>(world) : fingerprint_of<128>(world);
 }
 

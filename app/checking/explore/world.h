@@ -1,5 +1,5 @@
 // A world is the cluster at one moment of a search. It holds each member's state, the messages in
-// flight, and the history that the safety checks need. Rules makes the moves between worlds.
+// flight, and the history that the safety checks need. The class Rules makes the moves.
 #pragma once
 
 #include <algorithm>
@@ -19,17 +19,17 @@ struct World {
   std::array<MemberNumber, kMostNodes> members{};
   // The term of each entry that any member has applied, four bits each, lowest first.
   std::uint64_t applied = 0;
-  // Eight bits for each term: its leader's commit index, and the term of that entry.
+  // Eight bits for each term: its leader's commit index, and the term of the entry at that index.
   std::uint64_t commits = 0;
   std::uint32_t leaders = 0;   // the leader of each term, four bits each
   std::uint8_t campaigns = 0;  // counted only if the bounds limit them
-  std::uint8_t writes = 0;     // likewise
+  std::uint8_t writes = 0;     // counted only if the bounds limit them
   std::uint8_t crashes = 0;
   std::uint8_t duplicates = 0;
   std::uint8_t changes = 0;
   std::uint8_t transfers = 0;
   std::uint8_t compactions = 0;
-  // The number of reads so far. answered_before has four bits for each: `answered` when it began.
+  // `answered_before` has four bits for each of these reads: the value of `answered` at its start.
   std::uint8_t reads = 0;
   std::uint16_t answered_before = 0;
   std::uint8_t answered = 0;  // index of the last client write that was answered
@@ -150,7 +150,7 @@ class Rules {
   const Bounds& bounds_;
   Atlas& atlas_;
   Desk desk_;
-  std::uint64_t most_terms_ = 0;  // counted from the base
+  std::uint64_t most_terms_ = 0;  // counted from Base::term
   std::uint64_t most_entries_ = 0;
   bool heeds_old_news_ = false;  // old messages can matter, so none is dropped
 };

@@ -1,4 +1,4 @@
-// Nodes with as-server=true behave like the program's servers (kv/server.cc): a new commit index
+// Nodes with as-server=true behave like Raftarium's servers (kv/server.cc). A new commit index
 // alone starts no write, and the state machine reaches the disk with the next write.
 #include <algorithm>
 #include <utility>
@@ -8,7 +8,7 @@
 
 namespace interact {
 
-// Does the driver's work for one node, and prints it in etcd's form.
+// Writes, sends and applies on behalf of raft::Driver, and prints the work in etcd's format.
 struct Environment::ServerHost {
   Status write(const raft::Ready& ready) {
     std::vector<Envelope> shown = envelopes_of(ready.messages);

@@ -35,7 +35,7 @@ Result<raft::NodeId> node_id(std::string_view text) {
   return raft::NodeId{id};
 }
 
-// Returns the argument without a value at position `place`, counted from 0.
+// Among the arguments that have no `=value`, returns the one at `place`, counted from 0.
 Result<std::string> bare(const Directive& directive, std::size_t place) {
   for (const Argument& argument : directive.arguments) {
     if (argument.values.empty() && place-- == 0) return argument.key;
@@ -55,7 +55,7 @@ const Argument* find_key(const Directive& directive, std::string_view key) {
   return nullptr;
 }
 
-// Returns the nodes that the bare arguments name. Fails unless they all exist and are up.
+// Returns the nodes that the arguments without `=value` name. Fails unless all exist and are up.
 Result<Ids> nodes(const Environment& environment, const Directive& directive) {
   Ids ids;
   for (const Argument& argument : directive.arguments) {
@@ -178,7 +178,7 @@ Status log_level(Environment& environment, const Directive& directive) {
 }
 
 Status campaign(Environment& environment, raft::NodeId id, const Directive&) {
-  // A node that may not campaign logs that. As in etcd, it is not an error.
+  // If the node may not campaign, it logs why. As in etcd, that is not an error.
   (void)environment.core(id).campaign();
   return ok();
 }
@@ -375,7 +375,7 @@ Status transfer_leadership(Environment& environment, const Directive& directive)
 }
 
 Status forget_leader(Environment& environment, raft::NodeId id, const Directive&) {
-  // With lease reads the node refuses and logs that. As in etcd, it is not an error.
+  // With lease reads, the node refuses and logs why. As in etcd, that is not an error.
   (void)environment.core(id).forget_leader();
   return ok();
 }

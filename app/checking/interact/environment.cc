@@ -123,7 +123,7 @@ Status Environment::add_nodes(std::uint64_t count, const NodeOptions& options) {
       RAFT_TRY(added.storage->apply_snapshot(
           std::make_shared<const raft::Snapshot>(std::move(snapshot))));
     }
-    looks_.resize(nodes_.size());  // drop the look of a node that failed to open
+    looks_.resize(nodes_.size());  // drop the NodeLook of a node that failed to start
     looks_.emplace_back().id = added.id;
     RAFT_TRY(open(added));
     nodes_.push_back(std::move(added));
@@ -166,7 +166,7 @@ Status Environment::apply(Node& node, const std::vector<raft::EntryPtr>& entries
     if (changed) {
       state.set_config(*changed);
     } else {
-      write_line(changed.error().message);  // the change has no effect, on any node
+      write_line(changed.error().message);  // all nodes ignore an invalid change
     }
     state.apply(*entry, change.context);
   }
@@ -204,8 +204,8 @@ Status Environment::process_ready_sync(Node& node, const raft::Ready& ready) {
   RAFT_TRY(write_storage(node, ready.hard_state, ready.entries, ready.snapshot));
   RAFT_TRY(apply(node, ready.committed_entries));
   in_flight_.add(messages);
-  // As etcd's Advance does: first the node's messages to itself, then the write, then the applied
-  // index.
+  // Use the order of etcd's Advance: step the node's messages to itself, report the write, and
+  // report the applied index.
   for (const raft::Message& message : ready.messages_after_sync) {
     if (message.to == node.id) node.core->step_own(message);
   }
@@ -214,7 +214,7 @@ Status Environment::process_ready_sync(Node& node, const raft::Ready& ready) {
   return ok();
 }
 
-// etcd's asynchronous writes: the work and the reports on it travel as messages.
+// As in etcd's asynchronous mode, requests to the storage threads and their replies are messages.
 Status Environment::process_ready_async(Node& node, const raft::Ready& ready) {
   std::vector<Envelope> messages = envelopes_of(ready.messages);
   const bool writes = !ready.entries.empty() || ready.hard_state || ready.snapshot != nullptr;
@@ -521,7 +521,7 @@ Status Environment::restart(raft::NodeId id) {
   return ok();
 }
 
-// Updates the look. It copies the log only from the first changed entry on.
+// Copies the node's state into `look`. Of the log, it copies only the part that has changed.
 void Environment::look_at(const Node& node, NodeLook& look) const {
   look.stored = node.storage->hard_state();
   look.leads = false;

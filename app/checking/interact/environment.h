@@ -1,5 +1,5 @@
-// The world of an interaction file: bare cores with storage in memory, the messages in flight, and
-// queues of work for the storage threads. Nothing happens without a command.
+// The cluster of an interaction file: Raft cores with storage in memory, the messages in flight,
+// and queues of work for the storage threads. Nothing happens without a command.
 #pragma once
 
 #include <deque>
@@ -26,7 +26,7 @@ namespace interact {
 struct NodeOptions {
   raft::Config core;
   bool async_storage_writes = false;
-  bool as_server = false;   // the node behaves like the program's servers
+  bool as_server = false;   // the node behaves like kv/server.cc
   raft::Snapshot snapshot;  // index 0: an empty log without configuration
   bool bootstrap = false;   // at least one field of the snapshot was given
 };
@@ -79,7 +79,7 @@ class Environment {
   // --- commands; an Error's message becomes output
   Status add_nodes(std::uint64_t count, const NodeOptions& options);
   Status process_ready(raft::NodeId id);
-  // These two never fail: they print an error and go on.
+  // These two always return ok. They print any error instead.
   Status process_append(raft::NodeId id);
   Status process_apply(raft::NodeId id);
   // Returns how many messages it delivered or dropped. `type` selects only messages of that type.
@@ -103,7 +103,7 @@ class Environment {
   void observe_safety();
   // The witness is not owned and may be null.
   void watch(Witness* witness) { witness_ = witness; }
-  // Reports the messages sent since the last call to the witness.
+  // Tells the witness which messages were sent since the last call.
   void tell_sent();
 
   // Errors: kNotFound if there is no such node, kUnavailable if it is down.
@@ -130,7 +130,7 @@ class Environment {
     Environment* environment_;
     raft::NodeId id_;
   };
-  // A write of a node with as_server, and the state machine that goes to the disk with it.
+  // A pending write of an as_server node, and the state machine that is stored with it.
   struct ServerWrite {
     Envelope work;
     State state;

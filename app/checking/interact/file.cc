@@ -199,7 +199,7 @@ Result<File> parse_file(std::string_view text) {
       continue;
     }
     RAFT_TRY(check_command(lines, directive, at, file.remarks));
-    bool blank = false;  // the previous line was blank, which ends the input
+    bool blank = false;  // the previous line was blank; a blank line ends the input
     while (at < lines.size() && !is_separator(lines[at])) {
       const bool words = !is_empty(lines[at]);
       if (words && blank) break;

@@ -12,7 +12,7 @@ namespace interact {
 
 struct Argument {
   std::string key;
-  std::vector<std::string> values;  // empty for a bare argument, which has only a key
+  std::vector<std::string> values;  // empty if the argument has no `=value`
 };
 
 struct Directive {

@@ -32,7 +32,7 @@ inline constexpr std::string_view kChangeLetters = "vrul";
 
 inline Error invalid(std::string text) { return {Code::kInvalidArgument, std::move(text)}; }
 
-// `names` has the order of the enum.
+// `names` must be in the order of the enum.
 template <class Enum, std::size_t kCount>
 std::string name_of(Enum value, const std::array<const char*, kCount>& names) {
   return names[static_cast<std::size_t>(value)];
@@ -44,12 +44,12 @@ std::string id_text(raft::NodeId id);
 std::string go_quoted(std::string_view data);
 // Prints one entry per line, each after `indent`.
 std::string entries_text(const std::vector<raft::EntryPtr>& entries, std::string_view indent = "");
-// The text has no final newline.
+// Formats a message without a final newline.
 std::string message_text(const Envelope& envelope, const std::string& indent = "");
 // Prints `messages` in place of the Ready's own.
 std::string ready_text(const raft::Ready& ready, const std::vector<Envelope>& messages);
 std::string progress_text(const raft::Progress& progress, const raft::Config& config);
-// `voters=(1 2)&&(1) learners=(3) autoleave`.
+// For example: `voters=(1 2)&&(1) learners=(3) autoleave`.
 std::string config_text(const raft::ConfState& config);
 std::string role_text(raft::Role role);
 

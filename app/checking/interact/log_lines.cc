@@ -12,7 +12,7 @@ namespace {
 using raft::Step;
 using raft::StepKind;
 
-// Each list has the order of its enum.
+// Each list is in the order of its enum.
 constexpr std::array kLevels = {"DEBUG", "INFO", "WARN", "ERROR", "FATAL", "NONE"};
 constexpr std::array kChanges = {"AddNode", "RemoveNode", "UpdateNode", "AddLearnerNode"};
 constexpr std::array kTransitions = {"Auto", "JointImplicit", "JointExplicit"};

@@ -112,7 +112,7 @@ Result<raft::Message> parse_message(std::string_view text) {
     return bad(in, "the hint's index and ')'");
   }
   if (in.take(" Commit:") && !in.number(out.commit.value)) return bad(in, "a commit index");
-  std::uint64_t vote = 0;  // a core's message has no such field
+  std::uint64_t vote = 0;  // ignored, because raft::Message has no such field
   if (in.take(" Vote:") && !in.number(vote)) return bad(in, "a node");
   if (in.take(" Entries:[")) RAFT_TRY(parse_entry(in, out));
   if (!in.rest().empty()) return bad(in, "the end");

@@ -21,7 +21,7 @@ struct NodeLook {
 
   raft::NodeId id;
   raft::EntryList log;
-  // The first index that has changed since the previous look. 0: any entry may have changed.
+  // The first index that has changed since the previous check. 0: any entry may have changed.
   raft::Index changed;
   raft::Index commit;  // 0 while the node is down
   raft::Term term;
@@ -30,12 +30,11 @@ struct NodeLook {
   std::string halted;  // why the core has halted; empty if it runs
 };
 
-// Each look checks only what has changed, since a file may have thousands of commands.
+// Checks only what has changed since the last command, since a file may have thousands of them.
 class SafetyBook {
  public:
   void became_leader(raft::NodeId id, raft::Term term);
   void truncated_while_leading(raft::NodeId id, raft::Term term);
-  // Records that the node has applied the entry.
   void applied(raft::NodeId id, const raft::EntryPtr& entry);
   void applied_before_durable(raft::NodeId id, const raft::Entry& entry);
   void look(const std::vector<NodeLook>& nodes);
@@ -63,14 +62,14 @@ class SafetyBook {
 
   std::map<raft::Term, raft::NodeId> leaders_;
   std::map<raft::Index, std::pair<raft::EntryPtr, raft::NodeId>> applied_;
-  // The entry, and the term of the node when its commit was first seen.
+  // Each committed entry, and the term of the node that was first seen to commit it.
   std::map<raft::Index, std::pair<raft::EntryPtr, raft::Term>> committed_;
   std::map<std::pair<raft::NodeId, raft::Term>, raft::NodeId> votes_;
   std::map<raft::NodeId, raft::Term> terms_;
   std::map<raft::NodeId, Looked> looked_;
-  raft::Index newly_committed_;  // the lowest index first seen committed in this look
-  // Every entry seen, by index and term. As long as each always has the same content and the same
-  // previous term, log matching holds (paper 5.3), and the logs need not be compared.
+  raft::Index newly_committed_;  // the lowest index that the last command committed
+  // Every entry seen, by index and term. If each always has the same content and the same previous
+  // term, log matching holds (paper 5.3). The logs then need not be compared.
   std::map<std::pair<raft::Index, raft::Term>, Seen> entries_;
   bool entries_differ_ = false;
   std::vector<std::string> violations_;

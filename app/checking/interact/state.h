@@ -1,5 +1,5 @@
-// The state machine of a bare core: it appends each entry's data to a text. Copies share the text,
-// so a copy for each write is cheap.
+// The state machine of an interaction file's node. It appends each entry's data to a text. Copies
+// share the text, so a copy for each write is cheap.
 #pragma once
 
 #include <memory>
@@ -42,7 +42,7 @@ class State {
   raft::Term term_;
   raft::ConfState config_;
   std::shared_ptr<std::string> text_ = std::make_shared<std::string>();
-  std::size_t length_ = 0;  // this copy's part of the text; the rest belongs to other copies
+  std::size_t length_ = 0;  // bytes of the text that belong to this copy
 };
 
 }  // namespace interact

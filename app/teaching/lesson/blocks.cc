@@ -165,7 +165,7 @@ class PredictReader {
     out_.choices.push_back(std::move(current_));
   }
 
-  // "Holds:" in other letters may begin a comment. It is a label only if a predicate follows.
+  // A comment may begin with "Holds:". Unless it is lower case, it needs a predicate to be a label.
   static bool take_holds_label(std::string_view& text) {
     const bool exact = text.starts_with("holds");
     std::string_view behind = text;

@@ -10,7 +10,7 @@
 
 namespace lesson {
 
-// True if `word`, the first word after a fence, names such a block.
+// True if `word`, the first word after a fence, names a special block such as `raft` or `goal`.
 bool is_special(std::string_view word);
 // Returns "raft" for near misses such as `raft;` or `{raft}`, which count as plain code. Returns an
 // empty string for anything else.
@@ -24,7 +24,7 @@ Focus read_focus(const Block& block, std::vector<Complaint>& complaints);
 Cover read_cover(const Block& block, std::vector<Complaint>& complaints);
 Hint read_hint(const Block& block, const std::string& file, std::vector<Complaint>& complaints);
 
-// Prints the item as a block `cover` has it: "vote n2", "checks".
+// Prints the item as it is written in a `cover` block: "vote n2", "checks".
 std::string print(const CoverItem& item);
 
 }  // namespace lesson

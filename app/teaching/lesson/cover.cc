@@ -12,11 +12,11 @@ using sim::NodeId;
 
 const kv::Rows kNoRows;
 
-// What lies between a part of the lesson and the next question.
+// What happens between one part of the lesson and the next question.
 struct Coming {
   const Predict* question = nullptr;  // null: no question follows
-  bool now = true;                    // nothing is played before the question
-  Covers covers;                      // from the blocks `cover` before anything is played
+  bool now = true;                    // no command or goal comes before the question
+  Covers covers;                      // from `cover` blocks before any command or goal
 };
 
 Coming coming(const Lesson& lesson, std::size_t step, std::size_t part) {
@@ -62,13 +62,13 @@ bool Covers::hides(const sim::Fact& fact) const {
   if (node.value == 0) return false;
   switch (fact.kind) {
     case FactKind::kRole:
-      // A new leader's reason gives the size of the majority.
+      // The explanation of a won election gives the size of the majority.
       if (fact.core.role == raft::Role::kLeader && hides(Coverable::kMajority)) return true;
       return hides(Coverable::kTerm, node);
     case FactKind::kTerm:
       return hides(Coverable::kTerm, node);
     case FactKind::kVote:
-      // The reason for a vote compares the last entries of both nodes.
+      // The explanation of a vote compares the last entries of both nodes.
       return hides(Coverable::kVote, node) || hides(Coverable::kLog, node) ||
              hides(Coverable::kLog, fact.core.peer);
     case FactKind::kAppend:
@@ -78,7 +78,7 @@ bool Covers::hides(const sim::Fact& fact) const {
     case FactKind::kDurable:
       return hides(Coverable::kLog, node) || hides(Coverable::kVote, node);
     case FactKind::kCommit:
-      // The reason for a commit names the nodes that hold the entry.
+      // The explanation of a commit names the nodes that hold the entry.
       return hides(Coverable::kCommit, node) || hides(Coverable::kMajority);
     case FactKind::kApply:
       return hides(Coverable::kCommit, node) || hides(Coverable::kStore, node);

@@ -35,11 +35,11 @@ class Covers {
   std::array<std::uint16_t, kCoverables> nodes_{};  // bit i: node i; bit 0: all nodes, or the run
 };
 
-// Returns the blocks `cover` between the previous question and the given part of the step.
+// Returns the `cover` blocks between the previous question and the given part of the step.
 std::vector<const Cover*> covers_before(const Lesson& lesson, std::size_t step, std::size_t part);
-// Returns what is hidden for the next question when `part` is the step's next part. Later blocks
-// `cover` apply too if nothing is played before them, because the screen will look the same.
-// Forecasts are always hidden if nothing is played before the question.
+// Returns what is hidden for the next question when the lesson has reached `part`. A later `cover`
+// block applies too if no command comes before it, because the screen will look the same. Forecasts
+// are always hidden if no command comes before the question.
 Covers covers_at(const Lesson& lesson, std::size_t step, std::size_t part);
 // The same at the learner's position. Nothing is hidden once the question is answered or skipped.
 Covers covers_of(const Walkthrough& walk);

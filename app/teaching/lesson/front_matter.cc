@@ -15,7 +15,7 @@ namespace {
 constexpr std::uint64_t kMostMinutes = 600;
 constexpr std::array<std::string_view, 4> kKeys = {"title", "goal", "minutes", "needs"};
 
-// Returns a hint if a line has only look-alike dashes. Word processors turn `---` into one.
+// Returns a hint if a line looks like `---` but has other dashes, as word processors write them.
 std::string other_dashes(const std::vector<std::string_view>& lines, std::size_t begin) {
   for (std::size_t i = begin; i < lines.size(); ++i) {
     const std::string other = characters::first_meant_otherwise(lines[i]);

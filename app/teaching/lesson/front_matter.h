@@ -14,7 +14,7 @@ struct FrontMatter {
   std::string goal;
   std::uint64_t minutes = 0;
   std::vector<std::uint64_t> needs;
-  std::size_t lines = 0;  // how many it has, including both `---`
+  std::size_t lines = 0;  // number of lines, including both `---`
 };
 
 // A line number and the mistake in that line. The text may begin with a column: "7: …".

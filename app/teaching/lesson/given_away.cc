@@ -92,7 +92,7 @@ std::string only_words(std::string_view text) {
   return out;
 }
 
-// Returns the right option if the step's prose before the question contains it, but no wrong one.
+// Returns the right option if the prose before the question quotes it and quotes no wrong option.
 std::string told_by_prose(const Step& step, std::size_t part, const Predict& predict) {
   constexpr std::size_t kSaysSomething = 14;  // bytes; short options such as "Yes" occur by chance
   std::string prose = step.title;
@@ -141,7 +141,7 @@ bool acts(const scenario::Statement& statement) {
 void GivenAway::ask(session::Session& session, std::size_t step, std::size_t part) {
   const auto& predict = std::get<Predict>(lesson_.steps[step].parts[part]);
   for (const Cover* cover : covers_before(lesson_, step, part)) {
-    if (cover->items.empty()) return;  // `nothing`: the answer is meant to be on the screen
+    if (cover->items.empty()) return;  // the block says `nothing`, so the answer may be visible
   }
   const Covers covers = covers_at(lesson_, step, part);
   Asked asked;

@@ -32,11 +32,11 @@ class GivenAway {
     bool checks_shown = false;  // the panel Checks is not hidden
     std::string told;           // the right option, if the prose contains it
     std::string holds;          // the predicate of the right option
-    std::string to_cover;       // the items to suggest for a block `cover`
+    std::string to_cover;       // the items to suggest for a `cover` block
     sim::Instant at;
     std::uint64_t fact = 0;                 // id of the newest fact
-    std::vector<check::Property> broken;    // before the question
-    std::vector<check::Property> expected;  // by the commands after the question
+    std::vector<check::Property> broken;    // violated before the question
+    std::vector<check::Property> expected;  // violations that the next commands expect
     bool acted = false;
   };
   std::string verdict(const Asked& asked, const session::Session& session) const;

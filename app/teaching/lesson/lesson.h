@@ -33,7 +33,7 @@ enum class Doing : std::uint8_t {
 
 struct Commands {
   Doing doing = Doing::kShown;
-  std::size_t line = 1;  // of the fence
+  std::size_t line = 1;  // line of the opening fence
   std::string source;    // as written; it is shown, and compared with translations
   std::vector<scenario::Statement> statements;
 };
@@ -42,7 +42,7 @@ struct Goal {
   std::size_t line = 1;
   std::string source;
   scenario::Predicate predicate;
-  scenario::Place place;  // of the predicate
+  scenario::Place place;  // where the predicate is in the file
 };
 
 struct Hint {
@@ -56,13 +56,13 @@ struct Choice {
   Text text;
   Text comment;  // shown after the learner chooses this option; may be empty
   std::optional<scenario::Predicate> holds;
-  scenario::Place place;  // of the predicate
+  scenario::Place place;  // where the predicate is in the file
 };
 
 struct Predict {
   std::size_t line = 1;
-  std::size_t step = 0;   // index of its step
-  std::size_t index = 0;  // among all predicts of the lesson; the same in a translation
+  std::size_t step = 0;   // index of the step that contains it
+  std::size_t index = 0;  // position among the lesson's questions; the same in a translation
   std::string source;
   Text question;
   std::vector<Choice> choices;  // two or more, one or more of them right
@@ -94,9 +94,9 @@ enum class Coverable : std::uint8_t {
   kMatch,  // what a leader knows of its followers
   // These belong to the whole run.
   kClients,
-  kMessages,  // their contents
+  kMessages,  // the contents of messages
   kForecast,  // what will happen when a message arrives
-  kMajority,  // its size, and which side of a partition has it
+  kMajority,  // the size of a majority, and which side of a partition has one
   kChecks,
 };
 inline constexpr std::size_t kCoverables = 11;
@@ -122,12 +122,12 @@ struct Step {
   std::vector<Block> notes;  // `raft notes`: shown to the lecturer, never to the learner
 
   const Goal* goal() const;
-  // Returns the model answer, or null if the step has no block `raft do`.
+  // Returns the model answer, or null if the step has no `raft do` block.
   const Commands* by_hand() const;
 };
 
 struct Lesson {
-  std::string file;  // as errors name it
+  std::string file;  // the path to show in errors
   std::string title;
   std::string goal;
   std::uint64_t minutes = 1;
@@ -137,7 +137,7 @@ struct Lesson {
   // These come from the header lines of the first block of commands.
   sim::ClusterConfig config;
   bool nodes_given = false;
-  std::optional<std::string> disk_images;  // the folder, relative to the lesson's
+  std::optional<std::string> disk_images;  // a folder, relative to the lesson's folder
 };
 
 // Returns the parts of one kind in their order: parts_of<Hint>(step).

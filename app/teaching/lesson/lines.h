@@ -1,4 +1,4 @@
-// Splits a text into lines and words, and names places in it.
+// Splits a text into lines and words, and finds line and column numbers.
 #pragma once
 
 #include <string>
@@ -31,7 +31,7 @@ std::string_view take_word(std::string_view& text);
 // These return the line or the column of the byte at `offset`. Columns count characters, from 1.
 std::size_t line_of(std::string_view text, std::size_t offset);
 std::size_t column_of(std::string_view line, std::size_t offset);
-// "FILE:LINE: WHAT".
+// Returns "FILE:LINE: WHAT".
 std::string at_line(std::string_view file, std::size_t line, const std::string& what);
 
 }  // namespace lesson

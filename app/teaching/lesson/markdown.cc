@@ -59,8 +59,8 @@ struct List {
   char delimiter = '.';
 };
 
-// Receives md4c's callbacks. md4c gives no line numbers, so they are computed from where its texts
-// lie in the source.
+// Receives md4c's callbacks. md4c gives no line numbers, so this class computes them from md4c's
+// pointers into the source.
 class MarkdownReader {
  public:
   MarkdownReader(std::string_view source, std::size_t first_line)
@@ -161,7 +161,7 @@ class MarkdownReader {
     if (type == MD_SPAN_A)
       link_ = enters ? attribute(static_cast<const MD_SPAN_A_DETAIL*>(detail)->href) : "";
     if (type == MD_SPAN_IMG) {
-      // A picture alone in its paragraph is shown. Among words, only its description is.
+      // A picture is shown only if it is alone in its paragraph. Otherwise its alt text is shown.
       begin_implied();
       if (enters) picture_ = attribute(static_cast<const MD_SPAN_IMG_DETAIL*>(detail)->src);
       in_picture_ += change;
@@ -215,7 +215,7 @@ class MarkdownReader {
     }
   }
 
-  // In a tight list, md4c does not report the paragraph of an item.
+  // In a list without blank lines, md4c does not report the paragraph of an item.
   void begin_implied() {
     if (open_) return;
     begin(BlockKind::kParagraph);
@@ -257,7 +257,7 @@ class MarkdownReader {
   // Checks whether a closing fence follows the block's lines.
   void close_fence() {
     if (!placed_) return;
-    // `counted_` lies in line `line_`, which is the block's last line that is not blank.
+    // Skip from `line_`, the block's last line with text, to the line where the fence should be.
     const std::size_t end = block_.line + line_ends(block_.code) + 1;
     const std::string_view rest = after_lines(source_.substr(counted_), end - std::min(end, line_));
     const std::size_t first = rest.find_first_not_of(" \t>");

@@ -26,8 +26,8 @@ std::optional<Complaint> not_text(std::string_view text) {
   return std::nullopt;
 }
 
-// All blocks of commands are parsed as one script, with each line at its number in the file. This
-// statement is inserted after the first block, to end the script's header there.
+// All command blocks are parsed as one script, in which each line keeps its number from the file.
+// This statement is inserted after the first block, to end the script's header there.
 constexpr std::string_view kEndOfHeader = "say \".\"";
 
 class LessonReader {
@@ -158,7 +158,7 @@ class LessonReader {
     const std::vector<std::string_view> lines = lines_of(block.code);
     script_.resize(std::max(script_.size(), block.line + lines.size() + 1));
     for (std::size_t i = 0; i < lines.size(); ++i) {
-      script_[block.line + i] = lines[i];  // this is line block.line + 1 + i
+      script_[block.line + i] = lines[i];
       const auto parsed = scenario::parse_line(lines[i]);
       if (parsed.error) {
         complain(block.line + 1 + i,
@@ -229,7 +229,7 @@ class LessonReader {
   const std::string& file_;
   Lesson lesson_;
   std::vector<Complaint> complaints_;
-  std::string error_;  // from the Markdown or script parser; it already names its place
+  std::string error_;                // from the Markdown or script parser, with file and line
   std::vector<std::string> script_;  // [i] is line i + 1
   std::size_t end_of_header_ = 0;    // the line of kEndOfHeader; 0: no commands yet
   std::size_t predicts_ = 0;

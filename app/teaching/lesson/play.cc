@@ -110,7 +110,7 @@ class Check {
   std::vector<const Predict*> asked_;  // questions whose options are not tested yet
   GivenAway given_away_;
   std::vector<std::string> shown_;  // messages about answers that are on the screen
-  bool covers_ = false;             // the lesson has a block `cover`
+  bool covers_ = false;             // the lesson has a `cover` block
   Checked out_;
 };
 

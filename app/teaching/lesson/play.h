@@ -15,17 +15,17 @@ Result<session::Session> boot(const Lesson& lesson);
 // Returns the step's goal or model answer, whichever is later, or null. The goal is tested there.
 const Part* last_of_goal(const Step& step);
 
-// Runs the commands until one fails. The error begins with that command's place.
+// Runs the commands until one fails. The error begins with that command's file and line.
 Status play(session::Session& session, const Commands& commands);
 // Runs a statement that the learner typed. A `tick` stops early when the goal holds.
 Status execute_up_to(session::Session& session, const scenario::Statement& statement,
                      const Goal& goal);
-// Lets time pass until the goal holds. Fails after kGoalPatience, with the goal's place.
+// Lets time pass until the goal holds. Fails after kGoalPatience, naming the goal's line.
 Status reach(session::Session& session, const Goal& goal);
 
 // Plays the whole lesson with its model answers. Errors name file and line: failed commands, goals
 // that were not reached, and options that are marked wrongly. An answer that is already on the
-// screen is an error if the lesson has a block `cover`. Otherwise it is only a note, because the
+// screen is an error if the lesson has a `cover` block. Otherwise it is only a note, because the
 // author may not know that block.
 struct Checked {
   std::vector<std::string> errors;

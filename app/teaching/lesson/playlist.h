@@ -30,7 +30,7 @@ struct Scene {
 };
 
 struct Playlist {
-  std::string file;  // as errors name it
+  std::string file;  // the path to show in errors
   std::string title;
   std::vector<Scene> scenes;  // one or more
   std::uint64_t minutes() const;

@@ -20,26 +20,26 @@ namespace lesson {
 
 // The reader waits for the results, so these limits keep a slider to a second or two.
 inline constexpr std::size_t kMostValues = 40;
-inline constexpr std::uint64_t kMostRuns = 1000;  // of each value
-// The limit for all runs together. Each `until` counts with its longest wait.
+inline constexpr std::uint64_t kMostRuns = 1000;  // runs for each value
+// The limit for all runs together. An `until` counts as if it waited until its timeout.
 inline constexpr std::uint64_t kMostTicks = 1'000'000;
 
 // One result that is measured in the runs. Results are stored in thousandths, like times.
 struct Measure {
   std::string name;
   bool counts = false;  // true: count the runs in which a predicate holds; false: average
-  std::string source;   // its line, with the {name} of the value still in it
+  std::string source;   // its line as written, with {name} not yet replaced
   std::size_t line = 1;
 };
 
-// One side of a claim: a result such as "split at 2", or a number.
+// One side of a Claim: a number, or a result such as "split at 2" (measure "split", value 2).
 struct Operand {
   std::optional<std::size_t> measure;
   std::size_t value = 0;  // index into Slider::values
   std::uint64_t thousandths = 0;
 };
 
-// A line `expect` that compares results. `lesson check` tests it.
+// An `expect` line that compares results. `lesson check` tests it.
 struct Claim {
   Operand left, right;
   scenario::Comparison comparison = scenario::Comparison::kEqual;
@@ -57,17 +57,17 @@ struct SentencePart {
 
 struct Slider {
   std::string file;
-  std::size_t line = 1;                // of the fence
+  std::size_t line = 1;                // line of the opening fence
   std::vector<SentencePart> sentence;  // the only part that a translation changes
   std::string rules;                   // the lines below the sentence, as written
   std::size_t rules_line = 1;          // the first line of `rules`
-  std::string name;                    // of the value
+  std::string name;                    // the name of the number that moves
   std::vector<sim::Duration> values;   // two or more, ascending; they need not be times
   std::size_t at = 0;                  // index of the initial value
   std::uint64_t runs = 100;            // for each value, with the seeds 1, 2, …
   std::vector<Measure> measures;       // one or more
   std::vector<Claim> claims;
-  std::string script;  // `rules` with all lines emptied except the commands
+  std::string script;  // the commands in `rules`; other lines are blank
 };
 
 // Reads a fenced block, and appends its mistakes to `complaints`.
@@ -79,8 +79,8 @@ using Totals = std::vector<std::uint64_t>;
 using Curve = std::vector<std::optional<Totals>>;
 
 // Plays `runs` runs of one value and adds their results to `sums`. Calls `more` before each run,
-// and fails with kUnavailable if it returns false. Also fails if a command or an `expect` fails;
-// that error begins with its place.
+// and fails with kUnavailable if it returns false. Also fails if a command or an `expect` fails.
+// That error begins with the file and line.
 Status play_runs(const Slider& slider, std::size_t value, std::uint64_t first_seed,
                  std::uint64_t runs, Totals& sums, const std::function<bool()>& more = {});
 // Turns the sums over all runs of a value into counts and averages.

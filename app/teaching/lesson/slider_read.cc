@@ -142,7 +142,7 @@ class SliderReader {
     return name;
   }
 
-  // value NAME 3..9 step 2 20 at 5
+  // Reads a line such as `value NAME 3..9 step 2 20 at 5`.
   void take_value(Cursor& cursor) {
     if (!out_.name.empty()) cursor.fail_at(1, "a slider has one value, " + out_.name);
     out_.name = take_name(cursor);
@@ -186,7 +186,7 @@ class SliderReader {
     return static_cast<std::size_t>(found - out_.values.begin());
   }
 
-  // count NAME PREDICATE, average NAME WHAT. read_trial() parses what follows the name.
+  // Reads `count NAME PREDICATE` or `average NAME WHAT`. read_trial() parses what follows NAME.
   void take_measure(Cursor& cursor, std::size_t number, std::string_view line) {
     const bool counts = cursor.take("count");
     if (!counts) cursor.take("average");
@@ -301,7 +301,7 @@ class SliderReader {
     return 0;
   }
 
-  // expect split at 2 > split at 20, or a number on one side
+  // Reads a line such as `expect split at 2 > split at 20`. One side may be a number.
   void read_claim(std::size_t number, const std::string& line) {
     const scenario::LexedLine lexed = scenario::lex(line);
     Cursor cursor(lexed);

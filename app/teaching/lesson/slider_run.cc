@@ -1,4 +1,4 @@
-// Plays the runs of a slider. They behave like a session's, but keep no facts, checks, recording or
+// Plays the runs of a slider. Unlike a session, a run keeps no facts, checks, recording or
 // checkpoints.
 #include <algorithm>
 #include <map>
@@ -38,7 +38,7 @@ class Run {
  public:
   explicit Run(sim::Cluster cluster) : cluster_(std::move(cluster)) {}
 
-  // Plays the statements, and stops early if an `until` times out. Errors begin with their place.
+  // Plays the statements, and stops early if an `until` times out. Errors name file and line.
   Status play(const std::vector<scenario::Statement>& statements) {
     for (const scenario::Statement& statement : statements) {
       const Result<bool> goes_on =

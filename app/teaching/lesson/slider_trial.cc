@@ -16,7 +16,7 @@ bool is_name_letter(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-';
 }
 
-// A line whose slots are replaced with the value.
+// A line in which each {name} is replaced with the slider's value.
 class FilledLine {
  public:
   FilledLine(std::string_view line, std::string_view value) : line_(line), value_(value) {
@@ -107,7 +107,7 @@ class TrialReader {
     }
   }
 
-  // count NAME PREDICATE
+  // Parses `count NAME PREDICATE`.
   Question counted(const FilledLine& line, std::size_t number) {
     constexpr std::string_view kWord = "expect ";
     const scenario::LexedLine lexed = scenario::lex(line.text());
@@ -131,7 +131,7 @@ class TrialReader {
     return LastUntil{};
   }
 
-  // average NAME WHAT
+  // Parses `average NAME WHAT`.
   Question number(const FilledLine& line, std::size_t number) {
     const scenario::LexedLine lexed = scenario::lex(line.text());
     scenario::Cursor cursor(lexed);

@@ -23,7 +23,7 @@ using Question = std::variant<scenario::Predicate, LastUntil, Answers, NodeNumbe
 struct Trial {
   sim::ClusterConfig config;
   std::vector<scenario::Statement> statements;
-  std::vector<Question> questions;  // by measure
+  std::vector<Question> questions;  // one for each measure
 };
 
 // Appends the mistakes to `complaints`.

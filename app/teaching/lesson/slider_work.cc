@@ -7,7 +7,7 @@
 namespace lesson {
 namespace {
 
-// The child reports "is" followed by the sum of each measure, or "failed WHY".
+// The child process reports "is" followed by the sum of each measure, or "failed WHY".
 constexpr std::string_view kIs = "is", kFailed = "failed ";
 
 }  // namespace

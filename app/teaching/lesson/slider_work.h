@@ -9,8 +9,8 @@
 
 namespace lesson {
 
-// How many runs one child process plays. A browser has no child processes, so the window waits for
-// the runs, and there must be few.
+// How many runs one child process plays. A browser has no child processes, so there the window
+// freezes during the runs, and the number must be small.
 #ifdef __EMSCRIPTEN__
 inline constexpr std::uint64_t kRunsAtATime = 5;
 #else
@@ -21,7 +21,7 @@ class SliderWork {
  public:
   explicit SliderWork(Slider slider, std::uint64_t runs_at_a_time = kRunsAtATime);
 
-  // Collects finished runs and starts more. The next value is the unknown one closest to `near`.
+  // Collects finished runs and starts more. Values closest to `near` are played first.
   void follow(std::size_t near);
   // Plays all remaining runs in this process.
   void finish();
@@ -39,7 +39,7 @@ class SliderWork {
 
   Slider slider_;
   std::uint64_t at_a_time_;
-  Curve& curve_;  // known_results()
+  Curve& curve_;  // the cache from known_results()
   std::string error_;
   std::optional<session::Child> child_;
   bool heard_ = false;                // the child has reported its result

@@ -11,13 +11,13 @@
 namespace lesson {
 
 struct TextOptions {
-  std::string language = "en";  // of the prompts: "en" or "zh"
+  std::string language = "en";  // language of the prompts: "en" or "zh"
   std::size_t width = 78;
 };
 
 // `out` gets whole lines, also for prompts. After `in` ends, questions are skipped and the model
-// answers are played. Fails if a line of `in` is too long, or if a block fails even in the lesson's
-// own run; that error begins with its place.
+// answers are played. Fails if a line of `in` is too long, or if a block fails even with the model
+// answers. That error begins with the file and line.
 Status play_as_text(const Lesson& lesson, std::istream& in,
                     const std::function<void(std::string_view line)>& out,
                     const TextOptions& options);

@@ -1,5 +1,5 @@
-// Finds out whether time alone reaches a goal. Time passes on a copy of the cluster, so the run
-// itself does not change.
+// Finds out whether waiting is enough to reach a goal. Time passes on a copy of the cluster, so the
+// run itself does not change.
 #pragma once
 
 #include <deque>

@@ -19,7 +19,7 @@ class Typed {
 
   // Returns the next line without its '\n'. Returns nullopt at the end, or if the line is too long.
   std::optional<std::string> line();
-  // An error if reading stopped because a line was too long.
+  // Returns an error if reading stopped because a line was too long.
   const Status& ended() const { return ended_; }
 
  private:

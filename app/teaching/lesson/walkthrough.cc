@@ -12,7 +12,7 @@ Moment moment_of(const session::Session& session) {
 
 namespace {
 
-// Progress counts parts, so a translation can take it over only if it has the same parts.
+// Progress::cursor counts parts, so it stays valid only if the translation has the same parts.
 bool same_parts(const Step& one, const Step& other) {
   return std::equal(one.parts.begin(), one.parts.end(), other.parts.begin(), other.parts.end(),
                     [](const Part& a, const Part& b) { return a.index() == b.index(); });
@@ -205,7 +205,7 @@ Status Walkthrough::return_to(session::Session& session) const {
   return Error{Code::kNotFound, "the branch '" + to.branch + "' of the lesson is no longer there"};
 }
 
-// Replays a step up to its cursor. The model answer replaces what the learner did for the goal.
+// Replays the finished parts of a step. The model answer replaces the learner's own commands.
 Status Walkthrough::replay_step(session::Session& session, std::size_t number) {
   const Step& step = lesson_.steps[number];
   const Part* const goal_at = last_of_goal(step);

@@ -34,7 +34,7 @@ enum class Waits : std::uint8_t {
 // plays, or the end of the learner's task. Returns null if the step has no such part.
 const Part* decides(const Step& step, const Predict& predict);
 
-// Counts over all predictions of a lesson.
+// The learner's result over all questions of a lesson.
 struct Score {
   std::size_t right = 0;
   std::size_t answered = 0;
@@ -48,11 +48,10 @@ class Walkthrough {
   const Lesson& lesson() const { return lesson_; }
   std::size_t step() const { return step_; }
   const Step& shown_step() const { return lesson_.steps[step_]; }
-  // Returns how many parts of the shown step are visible, including the one that is waiting.
+  // Returns how many parts of the shown step are visible, including an open question or task.
   std::size_t shown_parts() const;
   Waits waits() const { return waits_; }
   bool at_last_step() const { return step_ + 1 == lesson_.steps.size(); }
-  // The last step is over.
   bool finished() const { return at_last_step() && waits_ == Waits::kNothing; }
 
   const Predict* asked() const;  // null: nothing is asked
@@ -65,8 +64,8 @@ class Walkthrough {
   bool decided(const Predict& predict) const;
   Score score() const;
 
-  std::size_t done_parts() const { return progress().cursor; }  // of the shown step
-  bool goal_reached() const { return progress().reached; }      // of the shown step
+  std::size_t done_parts() const { return progress().cursor; }  // in the shown step
+  bool goal_reached() const { return progress().reached; }      // in the shown step
   bool goal_shown() const { return progress().showed; }         // the model answer was played
   // Returns the last focus among the visible parts, or null.
   const Focus* focus() const;
@@ -75,10 +74,10 @@ class Walkthrough {
   const Moment& here() const { return progress().here; }
 
   // --- These play blocks until the lesson waits for the learner. If a block fails, the error
-  // begins with its place, and start_over() can continue with the lesson's own run.
+  // begins with its file and line, and start_over() can continue with the model answers.
   Status begin(session::Session& session);
   Status answer(session::Session& session, std::size_t choice);
-  // Answers open_again(), and plays nothing.
+  // Answers the question that open_again() returns. Plays no blocks.
   void answer_again(std::size_t choice);
   // Skips the question.
   Status pass(session::Session& session);
@@ -126,8 +125,8 @@ class Walkthrough {
   std::size_t step_ = 0;
   std::size_t furthest_ = 0;
   Waits waits_ = Waits::kNothing;
-  std::vector<Progress> progress_;  // by step
-  // By Predict::index. A skipped question has nullopt.
+  std::vector<Progress> progress_;  // one for each step
+  // The chosen options, by Predict::index. A skipped question has nullopt.
   std::map<std::size_t, std::optional<std::size_t>> answers_;
   std::set<std::size_t> open_again_;  // skipped questions of the shown step
 };

@@ -21,7 +21,7 @@ struct Answer {
 };
 
 struct Question {
-  // The question's step and its number within that step when it was last answered, both from 1.
+  // The step, and the question's number in that step, at the last answer. Both count from 1.
   std::uint64_t step = 1, number = 1;
   std::vector<Answer> answers;  // sorted by time
   bool operator==(const Question&) const = default;

@@ -9,9 +9,9 @@
 namespace progress {
 
 struct QuestionPlace {
-  // The question's id: a digest of which options are right and what must hold for each. It changes
-  // only with those, not with the wording or the rest of the lesson. Questions with equal digests
-  // get the suffixes -2, -3 and so on.
+  // The question's id: a digest of which options are right, and of their predicates. It does not
+  // depend on the wording or on the rest of the lesson. Questions with equal digests get the
+  // suffixes -2, -3 and so on.
   std::string marks;
   std::uint64_t step = 1, number = 1;        // from 1; `number` counts within the step
   const lesson::Predict* predict = nullptr;  // points into the lesson

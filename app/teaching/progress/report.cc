@@ -9,7 +9,7 @@ namespace {
 
 struct Counted {
   std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t> places;
-  std::map<std::uint64_t, std::uint64_t> wrong;  // choice to number of learners
+  std::map<std::uint64_t, std::uint64_t> wrong;  // number of learners for each wrong choice
   std::uint64_t right = 0;
 };
 

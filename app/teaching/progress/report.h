@@ -17,7 +17,7 @@ struct WrongAnswer {
 
 struct QuestionReport {
   std::string marks;                   // see QuestionPlace::marks
-  std::uint64_t step = 1, number = 1;  // the position in most learners' files
+  std::uint64_t step = 1, number = 1;  // the position that most learners' files give
   std::uint64_t answered = 0, right = 0;
   std::vector<WrongAnswer> wrong;  // the most frequent first
 };
@@ -31,8 +31,8 @@ struct LessonReport {
 // Returns one report per lesson, sorted by lesson name.
 std::vector<LessonReport> report_on(const std::vector<HandedIn>& all);
 
-// Returns true if both come from the same learner and `later` contains all of `earlier`. `later` is
-// then a copy of the file, or a newer file with the same learner's name.
+// True if both files come from the same learner and `later` contains all of `earlier`. The learner
+// counts as the same if the files have the same `copy` id or the same name.
 bool holds_all_of(const HandedIn& later, const HandedIn& earlier);
 
 }  // namespace progress

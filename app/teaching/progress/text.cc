@@ -12,7 +12,7 @@ using check::JsonValue;
 constexpr std::string_view kFormat = "learning";
 constexpr std::size_t kMostNameBytes = 4096;  // for lesson names, puzzle names and paths
 
-// Reads the members of one line. `whole` becomes false if a member is missing or invalid.
+// Reads the JSON members of one line. `whole` becomes false if one is missing or invalid.
 class Members {
  public:
   explicit Members(const JsonValue& object) : object_(object) {}

@@ -82,7 +82,7 @@ class Check {
     }
   }
 
-  // Returns the moves that the search found, as the text of a block `solution`.
+  // Returns the moves that the search found, as the text of a `solution` block.
   std::string told(const explore::Outcome& outcome) {
     Game game(puzzle_);
     auto session = game.begin();

@@ -54,7 +54,7 @@ bool leads(const sim::NodeView* node) {
          node->role == sim::RoleName::kLeader;
 }
 
-// The change of members that a puzzle allows for this node: a voter leaves, any other node joins.
+// Returns the membership change that a puzzle allows: a voter leaves, and any other node joins.
 raft::ConfChangeType change_for(const sim::ClusterView& view, raft::NodeId node) {
   const raft::ConfState* members = view.members();
   const bool votes = members != nullptr && raft::is_voter(*members, node);

@@ -1,5 +1,5 @@
-// A puzzle in play. The player has the same moves as the search, so their count can be compared
-// with the fewest possible. The caller owns the session, and may go back in it between moves.
+// A puzzle that is being played. The player has the same moves as the search, so the search can
+// find the fewest moves needed. The caller owns the session, and may rewind it between moves.
 #pragma once
 
 #include <string>
@@ -10,7 +10,7 @@
 
 namespace puzzle {
 
-// A fact in which a core refused something, and the rule that it followed.
+// The event in which a core refused something, and the rule that the core followed.
 struct Refusal {
   explore::Defence rule = explore::Defence::kOlderLog;
   sim::Fact fact;
@@ -19,8 +19,8 @@ struct Refusal {
 // A move that has been made.
 struct Made {
   explore::Step step;
-  std::string line;   // its line in a block `solution`
-  sim::Position end;  // where the run stands after it
+  std::string line;   // its line in a `solution` block
+  sim::Position end;  // the run's position after the move
   std::vector<Refusal> refusals;
   bool reached = false;  // it reached the goal
 };
@@ -43,7 +43,7 @@ class Game {
   explicit Game(Puzzle puzzle) : puzzle_(std::move(puzzle)) {}
 
   const Puzzle& puzzle() const { return puzzle_; }
-  // Starts the cluster and makes the moves of the block `before`. Errors name the puzzle's file.
+  // Starts the cluster and makes the moves of the `before` block. Errors name the puzzle's file.
   Result<session::Session> begin();
 
   // Fails, and changes nothing, if the command is not a possible move. The error is for the player.
@@ -53,8 +53,7 @@ class Game {
   // Returns all possible moves: those of nodes first, then those of messages.
   std::vector<Move> moves(session::Session& session) const;
 
-  // Returns the command for a step of the search. Fails if the simulated nodes cannot repeat what
-  // the search's bare cores did.
+  // Returns the command for a step of the search. Fails if the simulation cannot repeat that step.
   Result<sim::Command> command_of(session::Session& session, const explore::Step& step) const;
 
   // Forgets the moves after the session's position, because the player may have gone back.
@@ -65,12 +64,12 @@ class Game {
   bool step_back(session::Session& session);
 
   std::uint64_t count() const { return made_.size() - before_; }
-  const std::vector<Made>& made() const { return made_; }  // including the block `before`
+  const std::vector<Made>& made() const { return made_; }  // including the `before` block
   bool solved() const { return !made_.empty() && made_.back().reached; }
   Left left() const;
-  // Returns the player's moves as the text of a block `solution`.
+  // Returns the player's moves as the text of a `solution` block.
   std::string solution() const;
-  // Returns the question for a search of the fewest moves from here.
+  // Returns the input for a search that finds the fewest moves from here.
   explore::Question question() const;
 
  private:
@@ -79,7 +78,7 @@ class Game {
 
   Puzzle puzzle_;
   std::vector<Made> made_;
-  std::size_t before_ = 0;  // number of moves from the block `before`
+  std::size_t before_ = 0;  // number of moves from the `before` block
   sim::Position begin_;
 };
 

@@ -130,7 +130,7 @@ class Reader {
     return true;
   }
 
-  // Reads one line of the block `puzzle`.
+  // Reads one line of the `puzzle` block.
   void rule(std::size_t number, std::string_view rest) {
     const std::string word = take_keyword(rest);
     const std::string name = characters::in_small_letters(rest);
@@ -238,14 +238,14 @@ class Reader {
     });
   }
 
-  // Checks that nothing is missing, and adds the moves of the block `before` to the bounds.
+  // Checks that nothing is missing, and adds the moves of the `before` block to the bounds.
   void finish() {
     if (block_line_ == 0) return complain(1, "expected a block `puzzle`");
     if (out_.goal.source.empty()) return complain(block_line_, "goal is missing");
     if (out_.task.empty()) {
       return complain(block_line_, "expected a block `task`: what is the player to bring about?");
     }
-    // Both may be missing at first, because `lesson check` finds them for the author.
+    // `fewest` and the solution may both be missing. `lesson check` finds them for the author.
     if (out_.fewest == 0 && !out_.solution.empty()) {
       return complain(block_line_, "fewest is missing");
     }
@@ -282,7 +282,7 @@ class Reader {
   const std::string& file_;
   Puzzle out_;
   std::vector<Complaint> complaints_;
-  std::size_t block_line_ = 0;  // line of the block `puzzle`; 0: not seen yet
+  std::size_t block_line_ = 0;  // line of the `puzzle` block; 0: not seen yet
   bool slow_disks_ = false;
 };
 

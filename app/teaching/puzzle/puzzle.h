@@ -23,13 +23,13 @@ struct Goal {
 
 // A move, written as a command of the scenario language.
 struct MoveLine {
-  std::size_t line = 1;  // of the file
+  std::size_t line = 1;  // its line in the file
   std::string text;
   sim::Command command;
 };
 
 struct Puzzle {
-  std::string file;  // as errors name it
+  std::string file;  // the path to show in errors
   std::string title;
   std::string point;                  // one sentence: what the puzzle teaches
   std::vector<lesson::Block> story;   // shown at the start
@@ -40,7 +40,7 @@ struct Puzzle {
   explore::Bounds bounds;  // including the moves of `before`
   Goal goal;
   std::size_t goal_line = 1;
-  std::uint64_t fewest = 0;        // moves; those of `before` do not count
+  std::uint64_t fewest = 0;        // fewest moves that solve it, not counting `before`
   bool proven = true;              // false: `fewest` is only the best known result
   std::vector<MoveLine> before;    // made before the player begins
   std::vector<MoveLine> solution;  // has `fewest` moves
@@ -49,7 +49,7 @@ struct Puzzle {
   bool holds() const { return goal.refused.has_value(); }
 };
 
-// True if the text has a block `puzzle`, which makes it a puzzle and not a lesson.
+// True if the text has a `puzzle` block, which makes it a puzzle and not a lesson.
 bool is_puzzle(std::string_view text);
 
 struct Parsed {

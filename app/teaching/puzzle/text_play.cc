@@ -95,7 +95,7 @@ class Player {
     out_(tr("There is no further hint"));
   }
 
-  // Makes the move, and prints each decision of a core that has a reason.
+  // Makes the move, and prints the cores' decisions with their reasons.
   void make(const sim::Command& command) {
     const std::uint64_t before = session_.facts().empty() ? 0 : session_.facts().back().id;
     if (const Status made = game_.make(session_, command); !made) return out_(made.error().message);
