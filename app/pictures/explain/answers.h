@@ -1,5 +1,5 @@
-// The answer to each client request: its value and a verdict on it. Only the history check decides
-// that an answer is stale, never the node that gave it.
+// The answer to each client request, with its value and a verdict. The linearizability check
+// decides whether an answer is stale. The node that answered does not.
 #pragma once
 
 #include <cstdint>

@@ -45,7 +45,7 @@ std::vector<std::uint64_t> causal_past(const std::deque<sim::Fact>& facts, std::
     const sim::Fact* fact = scene::find_fact(facts, next);
     if (fact == nullptr || !past.insert(next).second) continue;
     if (fact->cause < next) open.push_back(fact->cause);
-    // An election or a commit has several causes: a majority of votes or of replies.
+    // A new leader or a commit has several causes: the votes or replies of a majority.
     const bool elected =
         fact->kind == sim::FactKind::kRole && fact->core.role == raft::Role::kLeader;
     const bool commits = fact->kind == sim::FactKind::kCommit && !fact->core.members.empty();

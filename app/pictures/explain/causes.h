@@ -10,8 +10,8 @@
 
 namespace explain {
 
-// Returns the fact and its chain of causes, newest first. If the chain has a message's receipt, it
-// omits the send.
+// Returns the fact and its chain of causes, newest first. A message that was received appears only
+// as its receipt, not as its send.
 std::vector<const sim::Fact*> causes_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                         std::size_t most);
 // Returns the direct effects of the fact, oldest first.
@@ -22,7 +22,7 @@ std::vector<const sim::Fact*> effects_of(const std::deque<sim::Fact>& facts, std
 // vote of an election, and each reply of the majority for a commit.
 std::vector<std::uint64_t> causal_past(const std::deque<sim::Fact>& facts, std::uint64_t id);
 
-// True for a send, a receipt, a loss and a duplicate.
+// True if the fact sends, receives, drops or duplicates a message.
 bool is_about_message(sim::FactKind kind);
 
 scene::Target target_of(const sim::Fact& fact);

@@ -62,8 +62,8 @@ const CheckRow* ChecksView::first_unexpected() const {
 
 namespace {
 
-// Sets the row for linearizability from the running check. `asked` is the result of a full check
-// that the user asked for.
+// Fills the row for linearizability from the background check. `asked` is the result of a full
+// check that the user requested.
 void judge_history(const session::Session& session, const std::optional<HistoryCheck>& asked,
                    CheckRow& row) {
   const std::uint64_t now = session.position().events;

@@ -1,5 +1,4 @@
-// The results of the checks for the run that is shown: each property is held, violated or not
-// checked.
+// The check results for the run that is shown. Each property holds, is violated or is not checked.
 #pragma once
 
 #include <optional>
@@ -24,7 +23,7 @@ using check::words_of;
 enum class CheckState : std::uint8_t {
   kHeld,
   kViolated,
-  kChecking,  // held so far, and the rest is still being checked
+  kChecking,  // no violation so far, but the check is still running
   kUnknown,
   kNotChecked,
 };
@@ -43,7 +42,7 @@ struct ChecksView {
   const std::vector<check::Violation>* violations = nullptr;  // not owned
   std::size_t held = 0;
   std::size_t broken = 0;      // the number of violated properties
-  std::size_t unexpected = 0;  // the number of those that were not expected
+  std::size_t unexpected = 0;  // how many of those violations were not expected
   bool covered = false;        // a lesson's question hides the results
   bool checking = false;       // a check has not reached the current event yet
   const CheckRow* row(check::Property property) const;

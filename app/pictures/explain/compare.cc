@@ -15,14 +15,14 @@ using words::Phrase;
 namespace {
 
 constexpr std::size_t kMostEntries = 64;
-constexpr std::uint64_t kMostLooked = 20000;  // events to search after the fork
+constexpr std::uint64_t kMostLooked = 20000;  // the most events to compare after the fork
 
 Phrase figure(std::uint64_t value) { return Phrase::as_is(std::to_string(value)); }
 Phrase who(raft::NodeId node) {
   return node == raft::kNoNode ? phrase("none") : Phrase::as_is(scene::node_label(node));
 }
 
-// Adds the field and returns true if it differs. Otherwise counts it as equal.
+// If `a` and `b` differ, adds the field to `out` and returns true. Otherwise counts it as equal.
 bool compare(Differences& out, const Phrase& what, const Phrase& a, const Phrase& b,
              raft::NodeId node = {}) {
   if (a == b) {
@@ -134,7 +134,7 @@ Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
       ++out.equal;
     }
   }
-  // Do not attach timers to a node. They soon differ on all nodes, and every node would be marked.
+  // Report timers without a node id. They soon differ everywhere, which would mark every node.
   for (const raft::NodeId id : ids) {
     const sim::NodeView* one = a.node(id);
     const sim::NodeView* other = b.node(id);
@@ -178,7 +178,7 @@ Result<Comparison> Comparison::begin(const session::Session& a, std::size_t othe
   return made;
 }
 
-// Steps both scouts event by event from the fork, until they differ.
+// Replays both branches from the fork, event by event, until they differ.
 Status Comparison::look(const More& more) {
   for (session::Session* scout : {scout_a_.get(), scout_b_.get()}) {
     if (!scout->seeking()) continue;
@@ -201,7 +201,7 @@ Status Comparison::look(const More& more) {
       first.a = happened(a, event);
       first.b = happened(b, event);
       const Differences now = differences(a.view(), b.view());
-      // Prefer a node's field, because differences on the network follow from it.
+      // Prefer a field of a node, because differences in messages are only its consequence.
       const auto field = std::find_if(now.fields.begin(), now.fields.end(),
                                       [](const Differing& one) { return one.node.value != 0; });
       const auto shown = field != now.fields.end() ? field : now.fields.begin();
@@ -222,7 +222,7 @@ Status Comparison::look(const More& more) {
 
 Result<bool> Comparison::go_on(sim::Instant at, const More& more) {
   session::Session& b = *b_;
-  // Go past all events at this instant, because A may have run them already.
+  // Move B past all events at this instant, because A may have run them already.
   const sim::Instant wanted{at.millis + 1};
   const sim::Position tip = b.tip();
   const sim::Instant goal = std::min(wanted, sim::Instant{tip.at.millis + 1});

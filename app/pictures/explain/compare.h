@@ -1,5 +1,5 @@
 // Compares the open branch, A, with another branch, B. A separate session replays B to the same
-// tick as A. That session is never acted on or saved.
+// tick as A. That session takes no commands and is never saved.
 #pragma once
 
 #include <functional>
@@ -40,7 +40,7 @@ class Comparison {
   static Result<Comparison> begin(const session::Session& a, std::size_t other);
 
   // Moves B to `at` and searches for the first difference, while `more` returns true. Returns false
-  // if work remains. Errors: the replay differs from the recording.
+  // if work remains. Fails if the replay differs from the recording.
   Result<bool> go_on(sim::Instant at, const More& more);
 
   session::Session& b() { return *b_; }

@@ -30,7 +30,7 @@ bool names_node(const std::string& text, raft::NodeId node);
 class EventLog {
  public:
   // Adds lines for the new facts. Rebuilds all lines if the filter, the language or `telling` has
-  // changed. A new `telling` means that `words` now returns different texts.
+  // changed. The caller changes `telling` whenever `words` starts to return different texts.
   void update(const std::deque<sim::Fact>& facts, const EventFilter& filter, const Words& words,
               std::uint64_t telling = 0);
   // Lines that match, oldest first.

@@ -51,7 +51,7 @@ Forecast::Answer answer_of(const raft::Message& reply) {
 
 // --- Forecast on a copy of the cluster
 
-// Collects the copy's facts, starting when the message is received or dropped.
+// Collects the facts of the copied cluster, from the moment the message is received or dropped.
 class Trial : public sim::FactSink {
  public:
   explicit Trial(const sim::MessageView& message)
@@ -75,8 +75,8 @@ class Trial : public sim::FactSink {
     return found == facts_.end() ? nullptr : &*found;
   }
 
-  // Builds the forecast from the receiver's decisions on arrival, its replies to clients, and the
-  // facts that lead to its reply.
+  // Builds the forecast from what the receiver decided when the message arrived, what it answered
+  // to clients, and the facts that led to its own reply.
   Forecast told() const {
     Forecast out;
     const Fact* reply = answer();
@@ -139,7 +139,7 @@ struct Unsaid {
 std::vector<Unsaid> possible(const sim::NodeView& node, raft::NodeId sender) {
   std::vector<raft::NodeId> votes = {node.vote}, leaders = {node.leader};
   std::vector<raft::Index> commits = {node.commit};
-  // One unused id stands for all other nodes.
+  // This unused id represents any node other than the sender.
   const raft::NodeId other{UINT64_MAX};
   if (node.unknown.vote) votes = {raft::kNoNode, sender, other};
   if (node.unknown.leader) leaders = {raft::kNoNode, sender, other};
@@ -216,7 +216,7 @@ bool same_outcome(const Forecast& a, const Forecast& b) {
 }  // namespace
 
 Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message) {
-  // Asking the user's program would be an extra call that is not part of the run.
+  // Do not ask the user's program. It would get an extra call that is not part of the run.
   if (cluster.config().program != nullptr && message.to.client == 0) {
     return unknown(phrase("Your program decides that"),
                    phrase("it is asked when the message arrives"));

@@ -9,7 +9,7 @@ namespace explain {
 namespace {
 
 constexpr std::size_t kTail = 64;  // older entries are committed and shown folded
-// Changes this close, in thousandths of a tick, count as one moment.
+// Key moments this soon after a removal (in thousandths of a tick) do not end its display.
 constexpr std::uint64_t kTogether = 3000;
 
 void put(std::map<std::uint64_t, raft::EntryPtr>& tail, const raft::EntryPtr& entry) {
@@ -61,7 +61,7 @@ void GoneEntries::update(const std::deque<sim::Fact>& facts, const sim::ClusterV
     see(*fact);
     last_ = fact->id;
   }
-  // A node that is down shows what its disk has kept.
+  // The view of a crashed node shows what its disk kept. All later entries were lost.
   for (auto node = crashed_.begin(); node != crashed_.end();) {
     const sim::NodeView* there = view.node(*node);
     if (there != nullptr && there->state == sim::NodeState::kDown &&
@@ -74,7 +74,7 @@ void GoneEntries::update(const std::deque<sim::Fact>& facts, const sim::ClusterV
   }
   for (std::size_t i = list_.size(); i-- > 0;) {
     const sim::Position& at = when_[i];
-    // Look only at later moments, because a run may have many.
+    // Search from the end and stop at the removal, because a run may have many milestones.
     bool over = false;
     for (auto moment = moments.rbegin();
          !over && moment != moments.rend() && moment->at.events > at.events; ++moment) {

@@ -17,7 +17,7 @@ class GoneEntries {
   // Processes the new facts. The cost is proportional to their number.
   void update(const std::deque<sim::Fact>& facts, const sim::ClusterView& view,
               const std::vector<session::Milestone>& moments);
-  // An entry stays in the list until the run has passed the next key moment.
+  // An entry stays listed until the run passes the next key moment (session::is_moment()).
   const std::vector<scene::GoneEntry>& list() const { return list_; }
 
  private:
@@ -26,7 +26,7 @@ class GoneEntries {
   void take(raft::NodeId node, std::uint64_t first, bool crash, const sim::Position& at);
 
   std::map<raft::NodeId, Tail> tails_;  // the newest entries of each log
-  std::set<raft::NodeId> crashed_;      // crashed; their lost entries are not known yet
+  std::set<raft::NodeId> crashed_;      // crashed nodes whose lost entries are not known yet
   std::vector<scene::GoneEntry> list_;
   std::vector<sim::Position> when_;  // when_[i] is when list_[i] was removed
   std::uint64_t last_ = 0;           // id of the newest fact seen

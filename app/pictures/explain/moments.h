@@ -9,7 +9,7 @@ namespace explain {
 
 struct MomentWords {
   std::string what;
-  std::string more;  // may be empty
+  std::string more;
 };
 MomentWords moment_words(const session::Milestone& moment);
 

@@ -9,8 +9,8 @@ namespace {
 
 // The playback time of one tick at normal speed.
 constexpr double kSecondsPerTick = 0.7;
-// The time before and after a notable event plays at normal speed (in thousandths of a tick). The
-// quiet time in between takes at most kRush seconds.
+// Playback has normal speed for kBefore before a notable event and for kBehind after it (in
+// thousandths of a tick). The quiet time between two events plays in at most kRush seconds.
 constexpr std::uint64_t kBefore = 1200, kBehind = 600;
 constexpr double kRush = 0.5;
 // An initial pause, so that the user can look at the picture before it changes.
@@ -25,7 +25,7 @@ double moment_of(int weight) {
 int weight_here(const sim::Fact& fact) {
   // Setting an option changes nothing on the screen.
   if (fact.kind == sim::FactKind::kCommand && fact.text.starts_with("set ")) return 0;
-  // weight() ignores arrivals, but they are visible in the picture.
+  // weight() ignores messages that arrive, but the user can see them in the picture.
   const bool heartbeat = fact.message_type.starts_with("heartbeat");
   if (fact.kind == sim::FactKind::kReceive && !heartbeat) return 2;
   return weight(fact);
@@ -36,7 +36,7 @@ double even(std::uint64_t millis) { return static_cast<double>(millis) / 1000 * 
 }  // namespace
 
 Pace::Pace(const std::deque<sim::Fact>& facts, const sim::Position& from, const sim::Position& to) {
-  // If playback would take too long, pause only for more important events and scale to kMost.
+  // If playback is too long, pause for fewer events. If needed, speed it up to fit kMost.
   bool much = false;
   for (const int least : {2, 4, 6}) {
     lay(facts, from, to, least);

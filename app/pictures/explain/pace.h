@@ -12,7 +12,7 @@ namespace explain {
 
 class Pace {
  public:
-  // The shortest and longest playback time in seconds, for a stretch that has something to see.
+  // The shortest and longest playback time in seconds, if anything notable happens.
   static constexpr double kLeast = 2, kMost = 6;
 
   // `facts` are sorted oldest first. Facts outside the stretch are ignored.
@@ -25,7 +25,7 @@ class Pace {
   const sim::Position& end() const { return keys_.back().at; }
 
  private:
-  // A key frame. Time passes evenly between two keys, and a key's events happen when it is reached.
+  // A key frame of the playback. Time passes evenly from one key to the next.
   struct Key {
     double second = 0;
     sim::Position at;

@@ -31,7 +31,7 @@ class PrintedLog {
   struct Row {
     std::size_t place = 0;   // index into Session::printed()
     std::size_t lines = 1;   // lines shown; kFolded if the row is folded
-    std::size_t before = 0;  // total lines of the earlier rows
+    std::size_t before = 0;  // the number of lines in all earlier rows
   };
   // A folded row has the first two lines, a line that counts the hidden ones, and the last line.
   static constexpr std::size_t kFolded = 4;

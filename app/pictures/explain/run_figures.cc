@@ -112,7 +112,7 @@ void RunFigures::settle(const raft::Entry& entry) {
     latencies_.push_back(
         {commit->second, commit->second.millis - appended->second.millis, entry.term});
   }
-  // No other entry at this index or below can be committed any more.
+  // Once this entry is applied, no other entry at or below its index can be committed.
   waiting_.erase(waiting_.begin(), waiting_.upper_bound({entry.index, raft::Term{UINT64_MAX}}));
 }
 
@@ -144,7 +144,7 @@ std::optional<RunFigures::Effect> RunFigures::effect_of(const sim::RequestView& 
   if (request.id == 0 || request.id > sequence_.size()) return std::nullopt;
   const auto found = effects_.find({request.client, sequence_[request.id - 1]});
   if (found != effects_.end()) return found->second;
-  // A read without an entry takes effect when the node sends the reply that the client received.
+  // A read that bypasses the log takes effect when the node sends the reply that the client got.
   if (!request.returned || request.outcome != sim::Outcome::kOk) return std::nullopt;
   const auto answers = answers_.find(request.client);
   if (answers == answers_.end()) return std::nullopt;

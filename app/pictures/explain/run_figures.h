@@ -1,5 +1,5 @@
-// Collects the data for lanes and charts from the retained facts and the clients' requests. It
-// updates incrementally, and starts over when time goes back.
+// Collects the data for the request lanes and the charts from facts and client requests. It updates
+// incrementally, and starts over when time goes back.
 #pragma once
 
 #include <deque>
@@ -20,15 +20,15 @@ inline constexpr std::size_t kTrafficKinds = 5;
 
 class RunFigures {
  public:
-  // When an operation took effect: when the first node applied its entry, or when a node answered
-  // the read.
+  // The time at which an operation took effect. That is when its entry was first applied, or when a
+  // node answered the read.
   struct Effect {
     sim::Instant at;
     raft::Term term;
     raft::Index index{};  // orders entries applied at the same instant; 0 for a read
   };
   struct Latency {
-    sim::Instant at;  // when it was committed
+    sim::Instant at;  // the time of the commit
     std::uint64_t millis = 0;
     raft::Term term;
   };
@@ -64,7 +64,7 @@ class RunFigures {
   void settle(const raft::Entry& entry);
   void counted(const sim::Fact& fact);
 
-  std::uint64_t seen_ = 0, oldest_ = 0;  // fact ids
+  std::uint64_t seen_ = 0, oldest_ = 0;  // ids of the newest and the oldest fact seen
   sim::Instant first_;
   // Maps (client, sequence) to the first time that its entry was applied.
   std::map<std::pair<std::uint64_t, std::uint64_t>, Effect> effects_;
@@ -79,7 +79,7 @@ class RunFigures {
   std::vector<Traffic> traffic_[kTrafficKinds];
   // The number of requests that each client has made.
   std::map<std::uint64_t, std::uint64_t> calls_;
-  std::vector<std::uint64_t> sequence_;  // each request's number within its client, by request id
+  std::vector<std::uint64_t> sequence_;  // by request id: its number among its client's requests
 };
 
 }  // namespace explain

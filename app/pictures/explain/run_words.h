@@ -1,5 +1,5 @@
-// Derives what the window and exports say about a run from its facts and milestones: the sentence
-// below the stage, a node's reasons, recently lost messages, and the bands of the tape.
+// Turns a run's facts and milestones into what the window and exports show: the sentence below the
+// picture, a node's decisions, recently lost messages, and the timeline (the tape).
 #pragma once
 
 #include <deque>
@@ -15,10 +15,9 @@
 
 namespace explain {
 
-// Rates how much a fact deserves the sentence below the stage, from 0 (not at all) to 10.
+// Rates how important a fact is for the sentence below the picture, from 0 (never shown) to 10.
 int weight(const sim::Fact& fact);
 
-// Turns a fact into words.
 using Words = std::function<words::Narration(const sim::Fact&)>;
 // Describes the most important fact of the latest notable event. Skips facts for which `hides`, if
 // given, returns true.
@@ -41,11 +40,11 @@ std::vector<Reasoned> why_list(const std::deque<sim::Fact>& facts, raft::NodeId 
 // Messages lost within the last tick.
 std::vector<scene::LostMessage> lost_messages(const std::deque<sim::Fact>& facts, sim::Instant now);
 
-// Converts milestones to the tape's bands and marks, incrementally.
+// Converts milestones to the bands and marks of the timeline, incrementally.
 class TapeBuilder {
  public:
-  // `tip` is the end of the branch, if that is later than `now`. `known` is how far the branch has
-  // been played, if not to its tip.
+  // `tip` is the end of the branch, if that is later than `now`. Pass `known` if the branch has
+  // been played only up to that time.
   void update(const std::vector<session::Milestone>& milestones, sim::Instant now,
               sim::Instant tip = {}, std::optional<sim::Instant> known = std::nullopt);
   scene::TapeInput input;

@@ -91,7 +91,7 @@ void TraceNode::take(const check::TraceRecord& record) {
   if (kind == FactKind::kPause) state = NodeState::kPaused;
   if (kind == FactKind::kResume) state = NodeState::kUp;
   if (kind == FactKind::kHalt) state = NodeState::kHalted;
-  // A vote belongs to its term.
+  // Forget the vote when the term changes, unless this line reports one.
   if (record.term != term && !record.vote) vote.reset();
   if (record.term != term) answered.clear();
   term = record.term;
@@ -110,7 +110,7 @@ void TraceNode::take(const check::TraceRecord& record) {
   if (record.vote) vote = record.vote;
   if (record.commit) commit = record.commit->value;
   if (record.applied) applied = record.applied->value;
-  // In a durable line `last` is what the disk holds.
+  // In a "durable" line, `last` refers to the disk and not to the log.
   if (record.last && kind != FactKind::kDurable) last = record.last->value;
   switch (kind) {
     case FactKind::kAppend:
@@ -152,7 +152,7 @@ sim::NodeView TraceNode::view(raft::NodeId id) {
   out.durable.value = durable.value_or(0);
   out.first.value = log.empty() ? std::max<std::uint64_t>(1, snapshot_index + 1) : log.first();
   out.last.value = std::max(last.value_or(0), log.empty() ? snapshot_index : log.last());
-  // The reported last index takes priority over entries that earlier lines reported after it.
+  // If the trace reported a lower last index, ignore the entries after it.
   if (last && !log.empty() && log.last() > *last) out.last.value = *last;
   out.snapshot_index.value = snapshot_index;
   out.snapshot_term = snapshot_term;

@@ -34,7 +34,7 @@ class TraceLog final : public sim::LogView {
 
 struct TraceNode {
   sim::NodeState state = sim::NodeState::kUp;
-  bool heard_of = false;  // a line of this node was read
+  bool heard_of = false;  // the trace has had a line about this node
   raft::Term term;
   std::optional<sim::RoleName> role;
   sim::Instant role_since;

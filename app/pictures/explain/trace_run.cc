@@ -18,7 +18,7 @@ using check::TraceRecord;
 using sim::FactKind;
 using Nodes = std::map<raft::NodeId, TraceNode>;
 
-// The number of evenly spaced copies of the state. Going back replays only from the nearest copy.
+// The number of evenly spaced copies of the state. A seek replays from the nearest copy.
 constexpr std::size_t kCheckpoints = 16;
 
 std::optional<raft::Role> core_role(const TraceRecord& record) {
@@ -63,18 +63,18 @@ struct TraceRun::State {
   std::vector<TraceRecord> records;
   std::vector<std::uint64_t> causes;                   // for each record: our fact id, or 0
   std::set<std::string> types;                         // owns the strings that facts point to
-  std::vector<session::Milestone> milestones, passed;  // all, and those up to `now`
+  std::vector<session::Milestone> milestones, passed;  // all milestones; those up to `now`
   check::TraceReport report;
   std::size_t every = 1;  // lines between checkpoints
   std::vector<std::pair<Nodes, sim::CommittedTerms>> checkpoints;
   bool vote_replies_arrive = false;               // the trace reports receipts of vote replies
-  std::map<std::uint64_t, std::size_t> arrivals;  // message to its receive or drop record
+  std::map<std::uint64_t, std::size_t> arrivals;  // by message: its receive or drop record
 
   std::size_t done = 0;
   sim::Instant now;
   Nodes nodes;
   sim::CommittedTerms committed;
-  std::map<std::uint64_t, std::size_t> flying;  // message to its send record
+  std::map<std::uint64_t, std::size_t> flying;  // by message: its send record
   std::deque<sim::Fact> facts;
   std::optional<sim::ClusterView> view;
   std::map<std::uint64_t, raft::Message> contents;  // rebuilt messages of the view
@@ -179,8 +179,8 @@ void TraceRun::State::find_milestones() {
     }
     highest = std::max(highest, fact.term);
     if (fact.kind == FactKind::kRole && !records[i].role) continue;
-    // Few traces repeat the role in every line. Carry it over, because the finder needs it to
-    // recognise a leader's first commit.
+    // Few traces repeat the role in every line. Keep the last known role, because it is needed to
+    // find the milestone of a leader's first commit.
     raft::Role& role = roles[fact.node];
     if (records[i].role) role = fact.role;
     fact.role = role;
@@ -361,7 +361,7 @@ void TraceRun::seek(std::size_t lines) {
         s.flying[*record.message] = i;
     }
   }
-  // run_until() may have left the time between two lines. Reset it to the time of the last line.
+  // run_until() may have stopped between two lines. Go back to the time of the last played line.
   s.now = {};
   if (s.done > 0) s.now = s.records[s.done - 1].at;
   for (; s.done < lines; ++s.done) s.apply(s.done);

@@ -67,8 +67,8 @@ words::Narration message(const TraceRecord& record, const sim::Fact& fact) {
   return {fate, {}, "", {}};
 }
 
-// Returns a simpler text for a line that lacks the data for words::narrate(). Returns an empty
-// phrase if words::narrate() can describe the line.
+// Returns a simpler text if the line has too little data for words::narrate(). Otherwise returns an
+// empty phrase.
 Phrase own_deed(const TraceRecord& record) {
   switch (*record.known) {
     case FactKind::kStart:

@@ -98,7 +98,7 @@ class BackEnd {
     const double h = std::max(least, snapped(shape.box.bottom()) - y);
     if (w <= 0 || h <= 0) return;
     const double r = std::min(double{shape.radius}, std::min(w, h) / 2);
-    // A stroke of an odd width is sharp when it lies on the middle of pixels.
+    // A stroke of odd width is sharp only if it runs through the centres of pixels.
     const bool outline = !shape.paint.fill.visible() && shape.paint.stroke.visible();
     const double shift =
         pixels_ && outline && std::lround(thick(shape.paint) * k_) % 2 == 1 ? 0.5 / k_ : 0;

@@ -5,7 +5,7 @@
 
 namespace exporter {
 
-// The number of frames, including both ends of the range and one more second on the last frame.
+// Counts the frames from the start to the end of the range, plus one second that holds the end.
 std::uint64_t film_frames(const Options& options, const Range& range);
 
 // Writes `path` completely or not at all. Errors: kIo if ffmpeg is missing or fails, or the file

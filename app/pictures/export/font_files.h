@@ -42,9 +42,9 @@ char32_t next_character(std::string_view& text, int& bytes);
 
 struct FontData {
   std::string path;
-  int index = 0;  // of the face in its file
+  int index = 0;  // the face's position in a file with several faces
   std::string bytes;
-  float line = 0;  // ascent plus descent, over the em
+  float line = 0;  // ascent plus descent, in ems
 };
 
 // Looks for the file in the user's and the system's folders (XDG base directories), then for the

@@ -16,7 +16,7 @@ namespace {
 struct Glyph {
   std::size_t face = 0;
   unsigned index = 0;
-  float advance = 0;  // of an em
+  float advance = 0;  // in ems
 };
 
 }  // namespace

@@ -19,7 +19,7 @@ class FontSet final : public scene::TextMeasure {
   FontSet(const FontSet&) = delete;
   FontSet& operator=(const FontSet&) = delete;
 
-  // Returns scene units. A character that no font has counts as a hollow box.
+  // Returns the width in scene units. A missing character has the width of a hollow box.
   float width(std::string_view text, float size, scene::Face face, int weight) const override;
   // `x` and the baseline `y` are in Cairo's user space. Vector files keep the text with its glyphs,
   // so that it can be searched and copied.

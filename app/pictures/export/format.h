@@ -15,8 +15,8 @@ inline constexpr Format kFormats[] = {Format::kHtml, Format::kApp,  Format::kSvg
 std::string_view format_name(Format format);
 // The file extension, without the dot.
 std::string_view format_ending(Format format);
-bool is_still(Format format);  // one moment as a picture
-bool is_page(Format format);   // opens at one moment, but holds the whole run
+bool is_still(Format format);  // true for a picture of one moment
+bool is_page(Format format);   // true for an HTML page, which holds the whole run
 bool is_film(Format format);
 
 enum class View : std::uint8_t { kRing, kSequence, kLogs };

@@ -20,7 +20,7 @@ struct Options {
   std::optional<session::Target> from, to;
   int width = 0, height = 0;               // pixels; 0: the format's default
   const scene::Theme* theme = nullptr;     // null: the format's default
-  std::uint64_t fps = 25;                  // of films
+  std::uint64_t fps = 25;                  // frames per second, for films
   std::uint64_t millis_per_second = 1000;  // speed: thousandths of a tick in a second of playback
 };
 

@@ -84,7 +84,7 @@ std::vector<std::string> cells_of(const sim::NodeView& node) {
           store_words(node)};
 }
 
-// True if the fact gets a line in the event list. Heartbeats, receipts and routine notes do not.
+// True if the event list shows the fact. It omits heartbeats, received messages and routine notes.
 bool is_listed(const sim::Fact& fact) {
   switch (fact.kind) {
     case sim::FactKind::kReceive:
@@ -167,7 +167,7 @@ void PageData::moment(session::Session& session, const std::deque<sim::Fact>& fr
   const sim::ClusterView& view = session.view();
   times_.add((view.position.at - before_).millis);
   before_ = view.position.at;
-  // Messages in flight are sprites, and not part of the ring.
+  // Remove the messages in flight. The page draws them separately, as sprites.
   sim::ClusterView ground = view;
   std::erase_if(ground.messages, [](const auto& message) { return message.due.has_value(); });
   scene::RingInput ring;
@@ -232,7 +232,7 @@ void PageData::take_facts(session::Session& session, const std::deque<sim::Fact>
   for (; violations_ < violations.size(); ++violations_) {
     if (tell) list("Broken: " + session::violation_text(violations[violations_]), "", true);
   }
-  // The first moment shows the newest of all earlier facts.
+  // The first moment has no new facts, so describe the latest earlier event.
   const scene::Told told =
       explain::narration(moments_ > 0 ? fresh : session.facts(), words::narrate);
   if (told.what.empty()) return;

@@ -181,11 +181,11 @@ void Layer::add(std::size_t moment, const Build& build) {
     }
     if (slots.empty()) return;
     Ids fresh;
-    // The other themes are built once for all slots.
+    // Convert the whole range of changed shapes in one call, which builds each theme only once.
     book_->append_ids(now, slots.front(), slots.back() + 1, build, fresh);
     for (const std::size_t slot : slots) {
       const std::size_t id = fresh[slot - slots.front()];
-      if (ids_[slot] == id) continue;  // the change was rounded away
+      if (ids_[slot] == id) continue;  // no change after rounding
       change += "," + std::to_string(slot) + "," + std::to_string(id);
       ids_[slot] = id;
     }

@@ -1,5 +1,5 @@
-// Encodes display lists for the page. Each shape is stored once, a list is the numbers of its
-// shapes, and each moment stores only its changes. The themes share the geometry.
+// Encodes display lists for the page. Each shape is stored once and gets a number, so a display
+// list becomes a list of numbers. Each moment stores only its changes. Themes share the geometry.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@
 
 namespace exporter {
 
-// Numbers JSON values, and stores each of them once.
+// Stores each distinct JSON value once, and gives it a number.
 class Dictionary {
  public:
   std::size_t number(const std::string& json);
@@ -41,14 +41,14 @@ class ShapeBook {
 
   const Themes& themes() const { return themes_; }
   const scene::TextMeasure& measure() const { return *measure_; }
-  // Returns the numbers of the picture's shapes, which it stores in all themes.
+  // Stores the picture's shapes in all themes, and returns their numbers.
   Ids ids(const Build& build);
   // Appends the numbers of the shapes from `first` to `end` of `main`. REQUIRES: `build` makes
   // `main` in the first theme.
   void append_ids(const scene::DisplayList& main, std::size_t first, std::size_t end,
                   const Build& build, Ids& out);
-  // Returns the fields geoms, paints, forms, looks, texts and colors. Shape i has the geometry
-  // whose number is the sum of `forms` up to i, and the paint looks[i] (-1: none).
+  // Returns the JSON fields geoms, paints, forms, looks, texts and colors. The geometry of shape i
+  // is geoms[forms[0] + … + forms[i]]. Its paint is paints[looks[i]], or none for -1.
   std::string json() const;
 
  private:
@@ -81,7 +81,7 @@ class Layer {
   float w_, h_;
   scene::DisplayList shown_;  // in the first theme
   Ids ids_;
-  std::string changes_;   // each begins with the number of moments since the previous one
+  std::string changes_;   // JSON; each change starts with the moments since the last one
   std::size_t last_ = 0;  // the moment of the last change
 };
 

@@ -11,8 +11,8 @@ namespace {
 
 using scene::DisplayList;
 
-// A sprite at some share of its way. It is the shapes [first, end) that the message adds to the
-// ring, just before the final pop_clip().
+// A message drawn at `share` (0 to 1) of its way. Its shapes are [first, end) of `list`, just
+// before the ring's final pop_clip().
 struct Pose {
   double share = 0;
   DisplayList list;
@@ -124,7 +124,7 @@ std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
     json += (json.empty() ? "[" : ",[") + std::to_string(std::lround(b.share * 1000)) + "," +
             ids_of(a) + "," + ids_of(b) + "]";
   };
-  // A message that stands still has one form.
+  // A message with no flight time does not move.
   if (message.due->millis <= message.sent.millis) {
     emit(end, end);
   } else {
@@ -170,7 +170,7 @@ void Sprites::add(std::size_t moment, session::Session& session) {
     }
     still.emplace(message.id, flying);
   }
-  // The remaining messages have arrived, are held, or have a new arrival time.
+  // End the sprites of messages that have arrived, are held, or have a new arrival time.
   for (const auto& [id, flying] : flying_) {
     if (flying.object) objects_[*flying.object].end = moment;
   }

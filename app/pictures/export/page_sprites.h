@@ -1,5 +1,5 @@
 // Encodes the flying and the lost messages of a page as sprites. A sprite is a list of shapes that
-// the player moves from one form to another.
+// the page's script moves from a start position to an end position.
 #pragma once
 
 #include <map>
@@ -24,8 +24,8 @@ class Sprites {
 
   // Call this for each moment in order, with the session at that moment.
   void add(std::size_t moment, session::Session& session);
-  // Returns the fields sprites and objects. An object is one use of a sprite. It has a first
-  // moment, a number of moments (-1: until the end), and the times between which it moves.
+  // Returns the JSON fields sprites and objects. An object is one appearance of a sprite. It has a
+  // first moment, a number of moments (-1: until the end), and the times between which it moves.
   std::string json() const;
 
  private:

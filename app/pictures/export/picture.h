@@ -26,7 +26,7 @@ class Picture {
   Picture(const scene::TextMeasure& measure, const Options& options, const Range& range,
           const session::Recording& recording);
 
-  // These are in pixels. The scale is the size of a scene unit.
+  // Width and height are in pixels. The scale is the number of pixels in a scene unit.
   int width() const { return width_; }
   int height() const { return height_; }
   double scale() const { return scale_; }

@@ -74,7 +74,7 @@ std::string_view milestone_word(session::MilestoneKind kind) {
     case MilestoneKind::kOverwrite:
     case MilestoneKind::kFirstCommit:
     case MilestoneKind::kDifference:
-      break;  // the facts show these, and readers of the file know only the words above
+      break;  // docs/formats.md has no words for these kinds
   }
   return "";
 }

@@ -7,7 +7,7 @@
 namespace exporter {
 
 std::string VectorClocks::host(const sim::Fact& fact) {
-  // The network makes a duplicate, not the sender.
+  // A duplicate is made by the network, which has no clock.
   if (fact.kind == sim::FactKind::kDuplicate) return {};
   if (fact.node.value != 0) return raft::node_name(fact.node);
   if (fact.client != 0) return "c" + std::to_string(fact.client);

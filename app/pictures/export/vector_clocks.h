@@ -22,7 +22,7 @@ class VectorClocks {
   using Clock = std::map<std::string, std::uint64_t>;
 
   std::map<std::string, Clock> clocks_;
-  std::map<std::uint64_t, Clock> sent_;  // by fact, until the message has arrived or is lost
+  std::map<std::uint64_t, Clock> sent_;  // by send fact; kept until the message arrives or is lost
 };
 
 }  // namespace exporter

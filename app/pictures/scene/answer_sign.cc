@@ -9,7 +9,6 @@ constexpr float kRadius = 8.5f;
 void draw_clock_back(const Pen& pen, float x, float y, Color color) {
   const Paint line = pen.rounded(color, 1.9f);
   pen.list.arc(x, y, kRadius, -70, 215, line);
-  // The head of the arrow.
   pen.list.path({{x - 12.2f, y - 5.6f}, {x - 4.4f, y - 4.4f}, {x - 9.6f, y + 1.4f}}, true,
                 {.fill = color});
   pen.list.path({{x, y - 4.8f}, {x, y + 0.4f}, {x + 3.6f, y + 2.6f}}, false, line);

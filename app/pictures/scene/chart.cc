@@ -15,7 +15,7 @@ namespace {
 
 constexpr float kBand = 18;
 
-// Formats a number of an axis, without decimals if it is whole.
+// Formats a number for an axis. A whole number gets no decimals.
 std::string figure(double value) {
   char text[32];
   const bool whole = std::abs(value - std::round(value)) < 0.005;
@@ -152,7 +152,7 @@ class Plot {
     return std::max(most, 1.0);
   }
 
-  // A single row shows its value at the height where its line ends, other rows at their bottom.
+  // The y of a row's current value: at the end of the line for a single row, else at its bottom.
   float words_y(const ChartRow& row, float base, float high, double most) const {
     if (in_.rows.size() > 1 || in_.kind != ChartKind::kSteps || row.points.empty()) return base - 1;
     const auto up = static_cast<float>(row.points.back().value / most) * high;
@@ -229,7 +229,7 @@ class Plot {
   Pen pen_;
   DisplayList& list_;
   Box plot_;
-  float bands_y_ = 0;  // above the plot
+  float bands_y_ = 0;  // the top of the bands, which lie above the plot
 };
 
 }  // namespace

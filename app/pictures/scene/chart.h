@@ -40,10 +40,10 @@ struct ChartInput {
   std::string title, unit;
   double from = 0, to = 1;  // ticks
   double now = 0;
-  std::vector<ChartRow> rows;  // kDots: one
-  bool banded = false;         // kSteps: a line of bands lies above the rows
+  std::vector<ChartRow> rows;  // kDots has exactly one row
+  bool banded = false;         // kSteps: draw `bands` above the rows
   std::vector<ChartBand> bands;
-  std::vector<double> cuts;  // ticks
+  std::vector<double> cuts;  // the ticks at which the network was cut
   bool median = false;       // kDots: draw the median as a line with its value
   std::string empty;         // shown if there is nothing to draw
 };

@@ -38,8 +38,8 @@ Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point
           between.emplace_back(island[i], island[j]);
       }
     }
-    // A line across just one of several links cuts that link. A longer line splits the nodes,
-    // wherever it ends.
+    // If the line crosses just one of several links, cut only that link. If it crosses more, cut
+    // all links between its two sides.
     const bool parts = !crossed.empty() && (crossed.size() > 1 || between.size() == 1);
     const auto& links = parts ? between : crossed;
     out.links.insert(out.links.end(), links.begin(), links.end());

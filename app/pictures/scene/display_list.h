@@ -13,7 +13,7 @@
 namespace scene {
 
 struct Color {
-  std::uint8_t r = 0, g = 0, b = 0, a = 0;  // a 0: not drawn
+  std::uint8_t r = 0, g = 0, b = 0, a = 0;  // if a is 0, nothing is drawn
   bool operator==(const Color&) const = default;
   bool visible() const { return a != 0; }
   // Multiplies the opacity by `share`.
@@ -46,15 +46,15 @@ struct Paint {
   Color fill{};
   Color stroke{};
   float width = 1;
-  float dash_on = 0;  // 0: solid; tiny with `round`: dots
+  float dash_on = 0;  // dash length; 0: solid; tiny values with `round` give dots
   float dash_off = 0;
-  bool round = false;  // caps of lines and dashes
+  bool round = false;  // round the ends of lines and dashes
   bool operator==(const Paint&) const = default;
   Paint with_fill(Color color) const { return {color, stroke, width, dash_on, dash_off, round}; }
 };
 
 struct Style {
-  float size = 14;  // of the em square
+  float size = 14;  // the font size, in scene units
   Color color{};
   Face face = Face::kSans;
   int weight = 400;  // 400, 500, 600, 700
@@ -83,9 +83,9 @@ enum class ShapeKind : std::uint8_t { kRect, kCircle, kPath, kText, kClip, kUncl
 
 struct Shape {
   ShapeKind kind = ShapeKind::kRect;
-  bool closed = false;  // kPath; closed paths that are filled are convex
+  bool closed = false;  // for kPath; a filled path must be convex
   Box box;  // kRect, kClip; kCircle: x, y the centre, w the radius; kText: x, y on the baseline
-  float radius = 0;                    // corners of kRect
+  float radius = 0;                    // the corner radius of a kRect
   std::uint32_t first = 0, count = 0;  // kPath: in points; kText: in chars
   Paint paint;
   Style style;
@@ -127,7 +127,7 @@ class DisplayList {
   float runs(float x, float y, const std::vector<Run>& runs, Anchor anchor = Anchor::kStart);
   // Like text(), but shortens the text with an ellipsis if it is wider than `room`.
   float text_within(float x, float y, std::string_view text, float room, Style style);
-  // Moves the shapes from `first` on under those from `below` on, for a background drawn last.
+  // Moves the shapes from `first` on so that they are drawn before shape `below`.
   void send_back(std::size_t first, std::size_t below);
   void push_clip(Box box);
   void pop_clip();
@@ -153,7 +153,7 @@ class DisplayList {
 
 // True for ASCII without control characters.
 bool is_plain(std::string_view text);
-// Replaces control characters and invalid UTF-8 with escapes such as \x0A.
+// Replaces invisible characters and invalid UTF-8 with escapes such as \x0A.
 std::string printable(std::string_view text);
 // Returns as much of `text` as fits into `room`, with … at the end if it was cut.
 std::string shortened(const TextMeasure& measure, std::string_view text, float room,

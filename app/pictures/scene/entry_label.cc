@@ -47,7 +47,7 @@ std::string entry_label(const raft::Entry& entry) {
   if (entry.type != raft::EntryType::kNormal) {
     const auto change = raft::decode_conf_change(entry.type, entry.data);
     if (!change) return "?";
-    if (change->changes.empty()) return "C-new";  // the paper's name: it ends the joint one
+    if (change->changes.empty()) return "C-new";  // ends a joint configuration (paper §6)
     std::string changes;
     // "+n4", as in the console.
     for (const raft::ConfChangeSingle& one : change->changes)

@@ -46,7 +46,7 @@ std::deque<Fact>::const_iterator fact_after(const std::deque<Fact>& facts, std::
 
 MessageGlyph message_glyph(const Fact& fact, float r) {
   MessageGlyph glyph{.type = fact.message_type, .r = r};
-  // A fact from a trace has no `content`. Its `has_core` says whether the answer is known.
+  // A fact from a trace has no `content`. For a reply, `has_core` is set if its result is known.
   glyph.term = fact.content ? fact.content->term : fact.core.term;
   glyph.sender_term = glyph.term;
   if (is_reply_type(fact.message_type)) {

@@ -116,7 +116,7 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
   } else {  // client traffic
     const Style style{.size = 13, .color = on, .face = Face::kMono, .anchor = Anchor::kMiddle};
     const std::string label = shortened(list.measure(), glyph.label, 110, style);
-    const float k = r < 8 ? r / 9 : 1;  // in a small picture it has no label
+    const float k = r < 8 ? r / 9 : 1;  // the sign shrinks in a small picture
     const float w =
         solid && !label.empty() ? std::max(26.0f, list.width(label, style) + 20) : 26 * k;
     list.rect({x - w / 2, y - 12 * k, w, 24 * k}, 12 * k, body);

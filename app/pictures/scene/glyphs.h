@@ -1,5 +1,5 @@
-// The small signs that the pictures share: messages, marks and icons. A solid shape is settled, an
-// outlined one is not yet, and a dashed one can still vanish. `x` and `y` give the centre.
+// The small signs that the pictures share: messages, marks and icons. A solid shape is final, an
+// outlined one is not final yet, and a dashed one may disappear. `x` and `y` give the centre.
 #pragma once
 
 #include <string>

@@ -101,7 +101,7 @@ void draw_bar(const HistoryInput& input, const HistoryLayout& g, const Pen& pen,
   }
   if (bad) {
     draw_icon(pen, Icon::kCross, (a + b) / 2, y, t.danger, 0.9f);
-    // Shade its time span down to the row of values.
+    // Shade the request's time span, down to the row that shows the key's value.
     pen.list.rect({a, box.bottom(), b - a, g.value_y - box.bottom()}, 0,
                   {.fill = t.danger.faded(0.09f)});
   } else if (bar.effect && !refused) {
@@ -169,7 +169,7 @@ HistoryLayout layout_history(const HistoryInput& input) {
   const float room = g.value_y - g.lane_y - 6;
   g.lanes =
       std::min(input.lanes.size(), static_cast<std::size_t>(std::max(1.0f, room / g.lane_step)));
-  // If there are few lanes, move the values up to just below them.
+  // If there are few clients, move the row of values up to just below their lanes.
   g.value_y =
       std::min(g.value_y,
                g.lane_y + g.lane_step * static_cast<float>(std::max<std::size_t>(1, g.lanes)) + 14);

@@ -26,9 +26,9 @@ struct HistoryBar {
   sim::Instant from{}, to{};
   BarLook look = BarLook::kDone;
   bool read = false;
-  bool in_smallest = false;  // it belongs to the smallest part that cannot be ordered
+  bool in_smallest = false;  // in the smallest set of requests that cannot be ordered
   std::optional<sim::Instant> effect{};
-  raft::Term term{};  // of the entry, or of the node that answered
+  raft::Term term{};  // the term of the entry, or of the node that answered
 };
 
 struct HistoryLane {
@@ -52,14 +52,14 @@ struct HistoryInput {
   std::vector<HistoryValue> values;
   std::vector<TapeBand> bands;
   std::vector<sim::Instant> cuts;
-  std::uint64_t selected = 0, hovered = 0;  // requests
+  std::uint64_t selected = 0, hovered = 0;  // request ids
 };
 
 struct HistoryLayout {
   Box plot;
   float band_y = 0, lane_y = 0, lane_step = 58, value_y = 0;
   double from = 0, to = 1;
-  std::size_t lanes = 0;  // how many fit
+  std::size_t lanes = 0;  // the number of client rows that fit
   float x_of(sim::Instant at) const;
 };
 HistoryLayout layout_history(const HistoryInput& input);

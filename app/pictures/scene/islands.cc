@@ -75,8 +75,8 @@ std::vector<std::vector<NodeId>> islands_of(const sim::ClusterView& view) {
 
 namespace {
 
-// Orders the nodes for the slots. They keep their order around the ring, rotated so that they move
-// as little as possible.
+// Assigns the nodes to `slots`. They keep their order around the ring, rotated so that they move as
+// little as possible.
 std::vector<NodeId> turned(std::vector<NodeId> nodes, const std::vector<Point>& slots,
                            const std::map<NodeId, Point>& places) {
   const std::size_t n = nodes.size();
@@ -140,7 +140,7 @@ std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups
                                   const IslandRoom& room, std::map<NodeId, Point>& places) {
   std::vector<Island> out;
   for (const auto& nodes : groups) out.push_back({nodes, {}});
-  // Keep their left-to-right order from the ring.
+  // Keep the islands in the left-to-right order that their nodes have in the ring.
   const auto middle = [&](const Island& island) {
     float sum = 0;
     for (const NodeId node : island.nodes) sum += places.at(node).x;
@@ -153,7 +153,7 @@ std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups
   // With two islands on a wide stage, each caption gets one side of the picture.
   const bool beside = !room.small && out.size() == 2 && room.stage.w > 1250;
   const float margin = beside ? 280 : 10, foot = beside ? 0 : 42;
-  // With many islands, the water between them gets narrow.
+  // With many islands, the gaps between them get narrow.
   const auto count = static_cast<float>(out.size());
   const float water = std::clamp((room.stage.w - 2 * margin - 2 * shore * count) / (count - 1),
                                  4.0f, room.small ? 44.0f : 120.0f);

@@ -23,7 +23,7 @@ struct Island {
 };
 
 struct IslandRoom {
-  Box stage;       // without the controls above and the narration below
+  Box stage;       // the area between the controls above and the narration below
   float node = 0;  // a node's radius, including its rings
   bool small = false;
 };
@@ -34,7 +34,7 @@ std::vector<Island> place_islands(const std::vector<std::vector<raft::NodeId>>& 
 // Whether a group of nodes can elect a leader and commit. It needs a majority of each
 // configuration.
 struct Strength {
-  // Running voters in the group, and all voters. The last two count the outgoing configuration.
+  // `here` of `of` voters run in this group. The `_too` fields count the outgoing configuration.
   std::size_t here = 0, of = 0, here_too = 0, of_too = 0;
   bool majority = false;
 };

@@ -10,9 +10,9 @@
 namespace scene {
 
 enum class Leadership : std::uint8_t {
-  kUnknown,     // a trace names no role
-  kNobody,      //
-  kSeveral,     // a lesson asks which of them counts
+  kUnknown,  // the trace reports no roles
+  kNobody,
+  kSeveral,     // several leaders, and a lesson asks which one is current
   kOlderTerm,   // some node is in a newer term than the leader
   kNoMajority,  // the leader reaches too few voters to commit
   kLeads,

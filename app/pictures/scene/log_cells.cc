@@ -101,7 +101,7 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
   const float r = std::max(2.0f, std::round(box.h * 0.14f));
   const float mid_x = box.x + box.w / 2, mid_y = box.y + box.h / 2;
   if (cell.state == CellState::kMissing || cell.state == CellState::kCompacted) {
-    const bool narrow = box.w <= box.h;  // one dot is enough there
+    const bool narrow = box.w <= box.h;  // a narrow cell gets one dot instead of three
     for (int k = -1; k <= 1; ++k) {
       if (narrow && k != 0) continue;
       list.circle(mid_x + static_cast<float>(k) * box.h * 0.3f, mid_y, 1.5f * pen.t.line,

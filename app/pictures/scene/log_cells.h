@@ -31,7 +31,7 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size);
 // Draws the block for a snapshot that covers the entries up to `index`.
 void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term term, float size,
                          bool tight);
-// The number, or a dash if a trace omits it, or a question mark if a lesson hides it.
+// Returns the number as text, a dash if a trace omits it, or a question mark if a lesson hides it.
 std::string figure_text(std::uint64_t value, sim::Untold untold);
 // At most four characters for values below a billion: 9999, 10k, 1M.
 std::string short_count(std::uint64_t value);
@@ -49,7 +49,7 @@ void draw_strip(const Pen& pen, float x, float y, const sim::NodeView& node,
 
 enum class DiskLook : std::uint8_t { kOk, kFull, kError, kLies };
 DiskLook disk_look(const sim::NodeView& node);
-// x, y: top left.
+// `x` and `y` give the top left corner.
 void draw_cylinder(const Pen& pen, float x, float y, float w, float h, DiskLook look, float level);
 
 }  // namespace scene

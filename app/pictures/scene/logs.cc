@@ -25,7 +25,7 @@ const sim::NodeView* marking_leader(const sim::ClusterView& view, raft::NodeId s
 }
 
 struct TermSpan {
-  float from = 0, to = 0;  // shares of the bar
+  float from = 0, to = 0;  // positions along the bar, from 0 to 1
   raft::Term term;
 };
 
@@ -135,7 +135,7 @@ LogsLayout layout_logs(const sim::ClusterView& view, Box panel, bool small) {
   g.column = small ? 21 : 50;
   if (last >= 1000) g.column = std::max(g.column, small ? 30.0f : 50.0f);  // room for the index
   if (last >= 100000) g.column = std::max(g.column, small ? 46.0f : 58.0f);
-  // A narrow panel shows only the cells. The inspector has the numbers, too.
+  // A narrow panel shows only the cells. The user can find the indexes in the inspector.
   g.figures = panel.w > (small ? 430.0f : 520.0f);
   const float figures =
       g.figures ? beyond + first_number + 2 * g.number_step + pad - (small ? 8 : 12) : pad;
@@ -207,7 +207,7 @@ struct Drawing {
   void draw_figures(const sim::NodeView& node, float mid) const;
 };
 
-// The column under the mouse, and those that a lesson points at.
+// Highlights the column under the mouse, and those that a lesson points at.
 void Drawing::draw_columns() const {
   const Box& panel = input.panel;
   if (hovered()) {
@@ -364,7 +364,7 @@ void build_logs(const sim::ClusterView& view, const LogsInput& input, const Them
       list.rect({panel.x + 8, y - 8, panel.w - 16, g.step - 2}, 6,
                 {.fill = theme.select.faded(0.55f)});
     }
-    constexpr float kFullHeight = 28;  // names keep their size in low rows
+    constexpr float kFullHeight = 28;  // pass a fixed height, so that names never shrink
     draw_row_name(drawing.pen, {g.left, mid}, node, input.small, kFullHeight, false);
     const bool down = node.state == sim::NodeState::kDown;
     if (down) list.push_alpha(0.5f);

@@ -43,7 +43,7 @@ struct LogsLayout {
   bool figures = true;  // there is room for durable, commit and applied
   float gap = 2;
   float left = 0;  // where the names begin
-  Box bar;         // shows the whole log when it is longer than the panel
+  Box bar;         // an overview of the whole log, shown if the log does not fit
 };
 LogsLayout layout_logs(const sim::ClusterView& view, Box panel, bool small);
 

@@ -18,14 +18,14 @@ struct NodeGlyph {
   sim::RoleName role = sim::RoleName::kFollower;
   sim::NodeState state = sim::NodeState::kUp;
   std::optional<float> timer;  // share of the election timeout that has passed; leaders have none
-  float r = 40;                // of the disc
+  float r = 40;                // the radius of the disc
   bool in_vain = false;        // a leader without a majority
   bool selected = false;
-  bool hovered = false;  // or selected with the keyboard
+  bool hovered = false;  // also set if it is selected with the keyboard
 };
 void draw_node(const Pen& pen, float x, float y, const NodeGlyph& glyph);
 
-// A disc in the term's colour; term 0 is hollow.
+// Draws a disc in the term's colour. Term 0 is hollow.
 void draw_term_disc(const Pen& pen, float x, float y, float r, raft::Term term, float hollow_width);
 // The disc with the term's number in it.
 void draw_term_badge(const Pen& pen, float x, float y, float r, raft::Term term,

@@ -17,9 +17,9 @@ namespace {
 using sim::NodeState;
 using sim::RoleName;
 
-constexpr std::size_t kFew = 5;  // more nodes have cards only at the sides
+constexpr std::size_t kFew = 5;  // with more nodes, cards lie only at the sides
 
-// A stage narrower than this is on a phone held upright.
+// A narrower stage is taken to be a phone held upright.
 constexpr float kNarrowStage = 520;
 
 float distance_to_segment(Point p, Point a, Point b) {
@@ -121,7 +121,7 @@ void draw_waiting_count(const RingContext& c, NodeId node, std::size_t requests)
   if (place == c.layout.places.end() || inner_card(c, node)) return;
   const RingLayout& g = c.layout;
   const Point p = place->second;
-  if (!g.islands.empty()) return;  // the island's caption shows it
+  if (!g.islands.empty()) return;  // the island's caption shows the count
   if (g.below) {
     c.list.text(p.x, p.y + g.r + g.rim + g.cell_h + 26, waiting_words(requests),
                 {.size = 13, .color = c.t.ink2, .anchor = Anchor::kMiddle});
@@ -169,7 +169,7 @@ void draw_waiting(const RingContext& c) {
               (left ? w : 0),
           p.y - (c.input.small ? 58 : 72) - h, w, h};
   if (p.y > g.centre.y) {
-    // Another card lies above a low node. Put the box beside the node's card, or show only a count.
+    // In the lower half, the box would cover the card above. Move it aside, or show only a count.
     const float outer = g.r + g.card_gap + g.card_width() + 24;
     box.x = left ? p.x - outer - w : p.x + outer;
     box.y = p.y - h / 2 + 6;
@@ -331,8 +331,8 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
     g.cells = 4;
     room = (stage.w / 2 - g.card_width() / 2 - 10) / widest;
   }
-  // Leave room for the crown above, and for the rim and the narration below. On a narrow stage, the
-  // controls also reach over the top node.
+  // Leave room for the crown above, and for the node's rings and the narration below. On a narrow
+  // stage, the top node also has to stay below the controls.
   const bool under_controls = story && !g.below && stage.w < 620;
   const float above = 1.95f * g.r +
                       (g.below ? 30.0f
@@ -362,7 +362,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
   }
   if (story) {
     const auto groups = islands_of(view);
-    // Below the stage's controls, and above the narration.
+    // The islands lie below the stage's controls and above the narration.
     const float head = small ? 50 : 56, foot = small ? 44 : 62;
     const Box land{stage.x, stage.y + head, stage.w, stage.h - head - foot};
     if (groups.size() > 1) {
@@ -437,7 +437,7 @@ Point client_place(const RingContext& c, NodeId node) {
   const float side = on_left(c, node) || top ? -1.0f : 1.0f;
   const float k = c.layout.r / 40;
   if (top) return {p.x - 132 * k, p.y - 4 * k};
-  // From above, between crown and card.
+  // Place the client above the node, between the crown and the card.
   return {p.x + side * 56 * k, p.y - 106 * k};
 }
 
@@ -469,7 +469,7 @@ void build_ring(const sim::ClusterView& view, const RingInput& input, const Them
   }
   draw_nodes(c);
   const std::uint64_t last = last_index(view);
-  // All strips show the same, newest indexes.
+  // The log strips in all cards show the same indexes, the newest ones.
   const std::uint64_t first = last > layout.cells ? last - layout.cells + 1 : 1;
   const sim::NodeView* leader = view.node(view.leader);
   for (const sim::NodeView& node : view.nodes) draw_card(c, node, leader, first);

@@ -47,17 +47,17 @@ struct RingInput {
   std::map<NodeId, float> tick_share;
   Told told;
   bool labels = true;
-  bool jumps = false;             // reduced motion: messages go in ten steps, arcs by whole ticks
+  bool jumps = false;             // reduced motion: messages and timers move in steps
   std::vector<NodeId> broken;     // the nodes involved in a violation
   std::vector<NodeId> differing;  // nodes that differ from another run
-  NodeId differs_first;           // the one where the runs first differ
+  NodeId differs_first;           // the node where the runs first differ
 };
 
 // An area for the mouse: a disc, or a lane of some width.
 struct HitRegion {
   Target target;
   bool is_lane = false;
-  Point a, b;       // a: centre of a disc
+  Point a, b;       // the ends of a lane; a disc has its centre at `a`
   float reach = 0;  // radius, or half the width
 };
 // Returns the target of the last region that contains the point, because that one lies on top.
@@ -70,10 +70,10 @@ struct RingLayout {
   float rx = 0, ry = 0;
   std::map<NodeId, Point> places;
   std::vector<Island> islands;  // only in the story view of a partitioned network
-  std::uint64_t cells = 8;      // of the strip in a card
+  std::uint64_t cells = 8;      // the number of log entries that a card shows
   bool figures = true;          // there is room for commit and applied in a card
   bool below = false;           // cards lie below their nodes, because the stage is narrow and high
-  // Wide enough for the strip and for the longest role.
+  // A card is wide enough for its log entries and for the longest role name.
   float card_width() const {
     const float strip = static_cast<float>(cells) * (cell_w + 2) - 2;
     return strip > 92 ? strip : 92;
@@ -82,7 +82,7 @@ struct RingLayout {
 // Fits the ring between the stage's controls and the narration. RingInput explains the flags.
 RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool story = false);
 
-// A lane between two nodes, shifted to the right of its direction and cut at their rims.
+// The path of messages from one node's outer ring to another's, shifted to the right.
 struct Lane {
   Point from, to;
   Point at(float share) const {

@@ -92,7 +92,7 @@ void draw_inner_card(const RingContext& c, const sim::NodeView& node) {
   c.list.rect({p.x - w / 2 - 3, y - 13, w + 6, 17}, 4, {.fill = c.t.canvas.faded(0.86f)});
   c.list.text(p.x, y, role, title);
   if (node.state == NodeState::kDown || node.state == NodeState::kHalted) return;
-  if (!c.layout.figures) return;  // in a narrow ring its neighbours are in the way
+  if (!c.layout.figures) return;  // in a narrow ring, the indexes would cover a neighbour
   draw_indexes(c, node, {p.x, y + 17}, " ", Anchor::kMiddle);
 }
 
@@ -102,7 +102,7 @@ bool has_inbox(const RingContext& c, NodeId node) {
   });
 }
 
-// Draws the role and the strip below the node.
+// Draws the role and the newest log entries below the node.
 void draw_card_below(const RingContext& c, const sim::NodeView& node, const sim::NodeView* leader,
                      std::uint64_t first) {
   const RingLayout& g = c.layout;
@@ -144,8 +144,8 @@ void draw_story_card(const RingContext& c, const sim::NodeView& node) {
     const bool told = members != nullptr && !members->voters.empty();
     const std::size_t of = told ? members->voters.size() : c.view.nodes.size();
     const std::uint64_t votes = node.votes_arrived;
-    // Show the count only if it is a majority; a trace may omit votes. It is also misleading after
-    // a change of members, or once a node has moved on to a later term.
+    // Show the vote count only if it is a majority, because a trace may omit votes. Also hide it
+    // after a change of members, or once a node has moved on to a later term.
     const bool covered =
         std::any_of(c.view.nodes.begin(), c.view.nodes.end(),
                     [](const sim::NodeView& one) { return one.unknown.vote.is_covered(); });
@@ -202,7 +202,7 @@ void draw_yours(const RingContext& c, NodeId node) {
   c.list.text(p.x, y + 4.6f, word, style);
 }
 
-// Draws the role, disk, strip and indexes on the outer side of the node.
+// Draws the role, disk, newest log entries and indexes on the outer side of the node.
 void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeView* leader,
                std::uint64_t first) {
   if (!c.layout.islands.empty()) return draw_island_card(c, node);
@@ -234,7 +234,7 @@ void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeV
     if (node.pending_epochs > 0)
       list.arc(disk_x - 31, y - 5, 5, 20, 280, c.pen().rounded(c.t.ink, 2.2f));
   }
-  // The inbox takes the place of the strip and the indexes.
+  // If the node has an inbox, it replaces the log entries and the indexes.
   if (c.input.inbox && has_inbox(c, node.id)) return;
   draw_strip(c.pen(), x0, y + 10, node, leader, first, g.cells, g.cell_w, g.cell_h);
   const float base = y + g.cell_h + 28;

@@ -29,14 +29,14 @@ class LabelPlaces {
       const float r = c.layout.r + 10;
       taken_.push_back({p.x - r, p.y - r, 2 * r, 2 * r});
       const sim::NodeView* view = c.view.node(node);
-      if (view != nullptr && view->role == sim::RoleName::kLeader)  // its crown
+      if (view != nullptr && view->role == sim::RoleName::kLeader)  // reserve its crown
         taken_.push_back({p.x - 0.6f * c.layout.r, p.y - 2 * c.layout.r, 1.2f * c.layout.r, r});
       const auto inside = view == nullptr ? std::nullopt : inner_words(c, *view);
       if (inside) {
         taken_.push_back(*inside);
         continue;
       }
-      // The card on the outer side.
+      // Reserve the card on the node's outer side.
       const float w = c.layout.card_width() + c.layout.card_gap;
       taken_.push_back(
           {on_left(c, node) ? p.x - c.layout.r - w : p.x + c.layout.r, p.y - 36, w, 84});
@@ -84,7 +84,7 @@ class LabelPlaces {
   void put(const Box& box, const std::string& words, const Style& style) {
     c_.list.rect({box.x - 3, box.y, box.w + 6, box.h}, 4, {.fill = c_.t.canvas.faded(0.86f)});
     c_.list.text(box.x, box.y + 13, words, style);
-    // Reserve its background, and a gap to the next label.
+    // Reserve the label's background, and a gap to the next label.
     labels_.push_back({box.x - 5, box.y - 2, box.w + 10, box.h + 4});
     taken_.push_back(labels_.back());
   }
@@ -125,7 +125,7 @@ std::optional<Lane> way_of(const RingContext& c, const sim::Endpoint& from,
   const auto p = place(from, to.node), q = place(to, from.node);
   if (!p || !q || from == to) return std::nullopt;
   Lane way = lane(*p, *q, c.layout.r + c.layout.rim, c.layout.lane_offset);
-  // A client has no rim.
+  // A client is only a point, so the lane extends all the way to it.
   if (from.client != 0)
     way = {*p, lane(*p, *q, c.layout.r + c.layout.rim + (c.input.small ? 12.0f : 22.0f), 0).to};
   if (to.client != 0) way = {lane(*p, *q, c.layout.r + c.layout.rim + 10, 0).from, *q};
@@ -151,11 +151,11 @@ bool draw_departed(const RingContext& c, const MessageView& message) {
 }
 
 void draw_held(const RingContext& c) {
-  // Messages that wait for their sender's disk stand near the sender, held ones near the receiver.
+  // Draw a message near its sender if it waits for the disk, and near its receiver if it is held.
   std::map<std::tuple<sim::Endpoint, sim::Endpoint, bool>, std::vector<const MessageView*>> queues;
   for (const MessageView& message : c.view.messages) {
     if (message.due) continue;
-    // The inbox view lists messages for a node beside it.
+    // The inbox view lists these messages beside their receiver instead.
     if (c.input.inbox && message.to.client == 0 && !message.unwritten) continue;
     if (draw_departed(c, message)) continue;
     queues[{message.from, message.to, message.unwritten}].push_back(&message);
@@ -174,7 +174,7 @@ void draw_held(const RingContext& c) {
       const Point at = way->at(share);
       return Box{at.x - w / 2, at.y - r - 7, w, 2 * r + 14};
     };
-    // Where two queues meet at a node, the later one stands further out.
+    // If two queues would overlap, move the later one away from the node.
     const auto is_taken = [&](float share) { return overlaps_any(box_at(share), pills); };
     while (std::abs(place - begin) < 0.5f && is_taken(place)) place += step_on;
     if (is_taken(place)) place = begin;
@@ -276,7 +276,7 @@ void draw_wall(const RingContext& c) {
   std::vector<Point> ends;
   for (std::size_t i = 0; i < n; ++i) {
     if (!parted(c.view, c.view.nodes[i].id, c.view.nodes[(i + 1) % n].id)) continue;
-    // Outwards between the two.
+    // The wall runs from the centre outwards, between these two neighbours.
     const Point a = c.layout.places.at(c.view.nodes[i].id);
     const Point b = c.layout.places.at(c.view.nodes[(i + 1) % n].id);
     Point to{(a.x + b.x) / 2 - c.layout.centre.x, (a.y + b.y) / 2 - c.layout.centre.y};
@@ -292,7 +292,7 @@ void draw_wall(const RingContext& c) {
   }
   std::string text = "partition";
   for (const auto& group : c.view.partition) text += " {" + words::names(group) + "}";
-  // Below the controls of the stage, left of the node on top.
+  // Put the text below the stage's controls, left of the top node.
   const float left = c.input.stage.x + (c.input.small ? 16.0f : 24.0f);
   const float room = c.layout.centre.x - 1.6f * c.layout.r - left;
   const float y = c.input.stage.y + (c.input.small ? 60.0f : 68.0f);
@@ -307,8 +307,8 @@ bool all_links_wait(const RingContext& c) {
 
 void draw_links(const RingContext& c) {
   const float rim = c.layout.r + c.layout.rim;
-  std::vector<std::pair<Point, std::string>> shares;  // of loss
-  // In the inbox view everything waits anyway.
+  std::vector<std::pair<Point, std::string>> shares;  // loss rates, with their positions
+  // If all links are held, none of them gets a pause sign.
   const bool all_wait = c.input.all_held || (c.input.inbox && all_links_wait(c));
   for (std::size_t i = 0; i < c.view.nodes.size(); ++i) {
     for (std::size_t j = i + 1; j < c.view.nodes.size(); ++j) {
@@ -318,7 +318,7 @@ void draw_links(const RingContext& c) {
       const sim::LinkView* there = link_of(c.view, a, b);
       const bool lossy = there != nullptr && there->quality.loss.numerator > 0;
       if (parted(c.view, a, b) && !c.layout.islands.empty()) {
-        // There is water between islands, and no line.
+        // Draw no line between islands.
       } else if (parted(c.view, a, b)) {
         c.list.line(mesh.at(0), mesh.at(0.3f), {.stroke = color});
         c.list.line(mesh.at(0.7f), mesh.at(1), {.stroke = color});
@@ -367,7 +367,7 @@ bool is_client(const sim::Endpoint& end) { return end.client != 0; }
 struct Road {
   Lane way;
   std::size_t messages = 0;
-  Color color;           // of the last message
+  Color color;           // the colour of the last message
   bool crowded = false;  // the messages would overlap, so they are small and have no trails
 };
 
@@ -388,7 +388,7 @@ class Traffic {
   explicit Traffic(const RingContext& c) : c_(c) {
     flying_.reserve(c.view.messages.size());
     for (const MessageView& message : c.view.messages) {
-      // In the inbox view only what goes to clients flies.
+      // In the inbox view, only messages to clients are drawn in flight.
       if (!message.due || (c.input.inbox && !is_client(message.to))) continue;
       if (message.type == "heartbeat-reply" && !c.input.show_heartbeat_replies) continue;
       const auto road = road_of(message);
@@ -536,7 +536,7 @@ std::vector<Point> draw_broken(const RingContext& c, std::vector<Label>& labels)
     draw_message(c.pen(), p.x, p.y, glyph);
     c.list.pop_alpha();
     broken.push_back(p);
-    if (at_water(c, lost)) continue;  // the water shows the reason
+    if (at_water(c, lost)) continue;  // no label: the gap between the islands shows why
     const std::string why = words::loss_words(lost.why).text();
     labels.push_back({p,
                       lost.why == sim::Loss::kOnTheWay ? tr("m{1} {2}", lost.id, why)

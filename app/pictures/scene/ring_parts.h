@@ -1,4 +1,4 @@
-// What the files of the ring view share.
+// Declarations that the source files of the ring view share.
 #pragma once
 
 #include "app/pictures/scene/ring.h"
@@ -27,7 +27,7 @@ std::vector<Point> outline_of(const RingLayout& layout, const std::vector<NodeId
 const sim::LinkView* link_of(const sim::ClusterView& view, NodeId from, NodeId to);
 // The baseline of the first line of text beside the node.
 float card_baseline(const RingContext& c, NodeId node);
-// "2 requests wait".
+// Returns a text such as "2 requests wait".
 std::string waiting_words(std::size_t requests);
 bool on_left(const RingContext& c, NodeId node);
 // True if the node's card can reach down to `y` without covering the next node.
@@ -36,7 +36,7 @@ bool has_room_down_to(const RingContext& c, NodeId node, float y);
 bool crowded(const RingContext& c);
 // True if this node's card lies inside the ring.
 bool inner_card(const RingContext& c, NodeId node);
-// The strips show the indexes from `first` on.
+// The card shows the log entries from index `first` on.
 void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeView* leader,
                std::uint64_t first);
 // The box of a card that lies inside the ring or below its node; nullopt for a card at the side.

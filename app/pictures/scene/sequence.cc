@@ -18,8 +18,8 @@ using sim::FactKind;
 constexpr std::size_t kMostArrows = 4000;  // nobody can follow more than this
 constexpr float kDim = 0.3f, kDimLabel = 0.55f;
 constexpr float kCell = 24;          // the cell size of the grid that finds free places
-constexpr float kMostRadius = 12;    // of a sign in that grid
-constexpr float kRoomForWords = 44;  // between two lines
+constexpr float kMostRadius = 12;    // the largest radius of a sign in that grid
+constexpr float kRoomForWords = 44;  // labels need this distance between two nodes' lines
 constexpr float kRoomForArrow = 6;   // height for each arrow that is in flight at once
 constexpr float kRoomForSign = 45;   // the side of the square that a sign needs
 
@@ -33,11 +33,11 @@ std::vector<LineState>::const_iterator state_after(const std::vector<LineState>&
 struct Seen {
   const Arrow* arrow;
   Point from, to;
-  bool thin = false;  // one of a crowd
+  bool thin = false;  // true if too many arrows are in flight at once
 };
 
-// Makes arrows thin and omits their signs where too many are in flight at once. It decides for each
-// tick of sending, so that old arrows keep their look while the picture scrolls.
+// Makes arrows thin and omits their signs where too many are in flight at once. It decides once for
+// all arrows sent in a tick, so that old arrows keep their look while the picture scrolls.
 class Crowd {
  public:
   // There is room for `at_once` arrows in flight, and for `sent` signs in each tick.
@@ -71,8 +71,8 @@ class Crowd {
   float most_at_once_, most_sent_;
   sim::Instant now_;
   std::uint64_t tick_ = 0;
-  float sent_ = 0, at_once_ = 0;   // in this tick: the arrows, and their total flight time
-  float ended_ = 0, flights_ = 0;  // the same for all arrows that have ended
+  float sent_ = 0, at_once_ = 0;   // arrows sent in this tick, and their total flight time
+  float ended_ = 0, flights_ = 0;  // arrows that have ended, and their total flight time
   std::size_t next_ = 0;           // the index in `seen_` of this tick's first arrow
 };
 
@@ -113,7 +113,7 @@ class Picture {
 
  private:
   Pen pen() const { return {list_, t_}; }
-  // Units per tick.
+  // Returns the width of a tick in scene units.
   float zoom() const { return g_.plot.w / static_cast<float>(g_.ticks); }
   bool has_room_for_words() const { return g_.step >= kRoomForWords; }
   float x(sim::Instant at) const { return g_.x_of(in_.axis->place_of(at)); }
@@ -175,7 +175,7 @@ class Picture {
     const Style style{.size = 13, .color = t_.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle};
     float end = -1e9f;
     for (std::uint64_t at = first, n = 0; at <= to_.millis && n < 400; at += whole, ++n) {
-      // Skip the ticks inside a fold, which has no room for labels.
+      // Skip the ticks where the axis is folded (compressed), because no label fits there.
       const TimeAxis::Fold* inside = nullptr;
       for (const TimeAxis::Fold& fold : in_.axis->folds()) {
         if (at > fold.from.millis && at < fold.to.millis) inside = &fold;
@@ -242,7 +242,7 @@ class Picture {
     }
   }
 
-  // Where an arrow begins and ends; a client stands above the line it talks to.
+  // Returns the ends of an arrow. A client is placed above the line of the node it talks to.
   std::optional<std::pair<Point, Point>> ends_of(const Arrow& arrow) const {
     const float *from = row(arrow.from), *to = row(arrow.to);
     if (from == nullptr && to == nullptr) return std::nullopt;
@@ -252,7 +252,7 @@ class Picture {
     const Point a{x(arrow.sent), ya};
     Point b{x(arrow.ended), yb};
     if (arrow.end == 0) {
-      // It is in flight, or its end is unknown. Draw at most half a tick of its way.
+      // The message is in flight, or its end is unknown. Draw at most half a tick of its way.
       const std::uint64_t since =
           in_.now > arrow.sent ? std::min<std::uint64_t>((in_.now - arrow.sent).millis, 500) : 0;
       b.x = x({arrow.sent.millis + since});
@@ -461,7 +461,7 @@ class Picture {
       case FactKind::kConfig:
         return 22;
       case FactKind::kDurable:
-        return 130;  // it comes a tenth of a tick after its append
+        return 130;  // a sync is drawn only a tenth of a tick after its append
       default:
         return 56;
     }
@@ -632,7 +632,7 @@ class Picture {
                {.stroke = t_.accent.faded(0.7f), .width = 1.6f * t_.line});
   }
 
-  // Draws each node at the left, in its state at the right edge of the picture.
+  // Draws each node at the left, in the state that it has at the last visible time.
   void draw_nodes() {
     const float cx = in_.stage.x + (in_.small ? 26.0f : 38.0f);
     const sim::Instant edge =
@@ -668,17 +668,17 @@ class Picture {
   SequenceLayout g_;
   std::vector<std::pair<NodeId, float>> rows_;
   sim::Instant from_, to_;
-  std::vector<Seen> seen_;  // drawn, in order of sending
-  std::vector<Box> taken_;  // by labels
-  // The grid of placed signs and labels. Each cell has a linked list of each, newest first. A link
-  // is an index plus 1, and 0 ends the list.
+  std::vector<Seen> seen_;  // the visible arrows, in order of sending
+  std::vector<Box> taken_;  // the boxes of the labels
+  // A grid for finding free places. Each cell has one linked list of signs and one of labels,
+  // newest first. A link is an index plus 1, and 0 ends the list.
   struct Placed {
     Point at;
     float r;
     std::uint32_t before;
   };
   struct Spot {
-    std::uint32_t words;  // in taken_
+    std::uint32_t words;  // an index into taken_
     std::uint32_t before;
   };
   struct Cell {

@@ -20,7 +20,7 @@ struct SequenceInput {
   const std::deque<sim::Fact>* facts = nullptr;  // never null; what the model was made from
   const TimeAxis* axis = nullptr;                // never null
   std::vector<NodeId> nodes;                     // the rows, from the top
-  double left = 0;                               // place on the axis at the left edge
+  double left = 0;                               // the axis position at the left edge
   double ticks = 16;                             // the length of axis that is shown, above 0
   sim::Instant now;
   Target selected, hovered;
@@ -33,10 +33,10 @@ struct SequenceInput {
 };
 
 struct SequenceLayout {
-  Box plot;        // lines and arrows
+  Box plot;        // the area for lines and arrows
   float row0 = 0;  // y of the first line
-  float step = 0;  // from line to line
-  float r = 18;    // of the discs at the left
+  float step = 0;  // the distance between two lines
+  float r = 18;    // the radius of the nodes at the left
   double left = 0, ticks = 1;
 
   // Convert places on the axis to scene units, and back.

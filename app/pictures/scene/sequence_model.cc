@@ -9,7 +9,7 @@ namespace {
 
 using sim::FactKind;
 
-// A quiet span is folded if more than kQuiet remains after leaving kRim unfolded at each end.
+// A quiet span is folded (compressed) except for kRim at each end, if more than kQuiet remains.
 constexpr std::uint64_t kQuiet = 4000, kRim = 1000;  // thousandths of a tick
 
 bool is_folded(sim::Instant from, sim::Instant to) {

@@ -27,16 +27,16 @@ struct LineState {
 // A message from its send to its end.
 struct Arrow {
   std::uint64_t message = 0;
-  std::uint64_t send = 0;  // fact
-  std::uint64_t end = 0;   // fact; 0: unknown, or still in flight
-  NodeId from, to;         // clients have none
+  std::uint64_t send = 0;  // the id of the send fact
+  std::uint64_t end = 0;   // the id of the receive or drop fact; 0: unknown or in flight
+  NodeId from, to;         // 0 for a client
   raft::Term term;         // the message's term
   sim::Instant sent, ended;
   bool lost = false;
-  bool heartbeat = false;  // or its answer
+  bool heartbeat = false;  // also true for a heartbeat's reply
   bool answer = false;
   // The contents of its sign, taken from the send fact.
-  std::string_view type;  // as sim::Fact::message_type
+  std::string_view type;  // the same as sim::Fact::message_type
   Answer says = Answer::kRequest;
   std::string label;
   MessageGlyph glyph(float r) const;
@@ -56,11 +56,11 @@ class SequenceModel {
   void update(const std::deque<sim::Fact>& facts);
 
   const std::map<NodeId, std::vector<LineState>>& lines() const { return lines_; }
-  std::span<const Arrow> arrows() const {  // by sent
+  std::span<const Arrow> arrows() const {  // sorted by send time
     return std::span(arrows_).subspan(arrows_old_);
   }
-  const std::deque<Mark>& marks() const { return marks_; }        // by instant
-  const std::deque<Mark>& commands() const { return commands_; }  // by instant
+  const std::deque<Mark>& marks() const { return marks_; }        // sorted by time
+  const std::deque<Mark>& commands() const { return commands_; }  // sorted by time
   // Instants at which something besides heartbeats happened, ascending.
   const std::deque<sim::Instant>& busy() const { return busy_; }
   // Pairs of neighbours in busy() that are far enough apart for the axis to fold, ascending.
@@ -82,7 +82,7 @@ class SequenceModel {
   std::vector<Arrow> arrows_;
   std::size_t arrows_old_ = 0;
   std::uint64_t arrows_gone_ = 0;                  // the number of arrows erased so far
-  std::map<std::uint64_t, std::uint64_t> flying_;  // message to the number of its arrow
+  std::map<std::uint64_t, std::uint64_t> flying_;  // by message id: its arrow's number
   std::deque<Mark> marks_, commands_;
   std::deque<sim::Instant> busy_;
   std::deque<Gap> gaps_;
@@ -97,7 +97,7 @@ class TimeAxis {
  public:
   struct Fold {
     sim::Instant from, to;
-    double place = 0;  // of `from`
+    double place = 0;  // the axis position of `from`
   };
   TimeAxis() = default;
   TimeAxis(const SequenceModel& model, sim::Instant now, bool fold);

@@ -10,7 +10,7 @@ namespace {
 
 constexpr float kAgreed = 0.64f;      // relative width of a column on which all nodes agree
 constexpr float kWidest = 330;        // a wider card would show nothing more
-constexpr std::uint64_t kNewest = 5;  // this many of the newest entries fold last
+constexpr std::uint64_t kNewest = 5;  // this many new entries are folded only if they must be
 constexpr std::size_t kMostBlocks = 4;
 constexpr float kLeastBlock = 64;
 
@@ -43,7 +43,7 @@ std::vector<StoryColumn> blocks(const sim::NodeView& node, std::uint64_t end) {
   const std::uint64_t compacted = node.first.value > 1 ? std::min(end, node.first.value - 1) : 0;
   while (last > compacted && out.size() + 1 < kMostBlocks) {
     const raft::Term term = term_at(node, last);
-    std::uint64_t low = compacted, high = last;  // an older term ends at `low`
+    std::uint64_t low = compacted, high = last;  // the term starts in (low, high]
     while (high - low > 1) {
       const std::uint64_t mid = low + (high - low) / 2;
       (term_at(node, mid) < term ? low : high) = mid;
@@ -64,7 +64,7 @@ float block_width(const StoryColumn& block) {
 
 }  // namespace
 
-// Equal terms at an index mean equal logs up to there.
+// Log Matching (§5.3): logs with the same term at an index are equal up to that index.
 bool agree_on(const sim::ClusterView& view, const StoryColumn& column) {
   const sim::NodeView* longest = longest_log(view);
   return longest != nullptr &&

@@ -11,7 +11,7 @@ namespace scene {
 
 struct ColumnRoom {
   float width = 0;   // for all columns
-  float least = 84;  // the narrowest card that can hold text
+  float least = 84;  // the smallest width at which a card holds text
 };
 // Returns the columns from left to right, starting at x = 0.
 std::vector<StoryColumn> story_columns(const sim::ClusterView& view,

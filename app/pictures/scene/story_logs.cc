@@ -20,8 +20,8 @@ using words::tr;
 
 namespace {
 
-constexpr float kPeek = 17;   // how far a replaced card sticks out below its successor
-constexpr float kWater = 20;  // between islands
+constexpr float kPeek = 17;   // how far a replaced card sticks out below the new one
+constexpr float kWater = 20;  // the gap between the rows of two islands
 constexpr float kNotes = 160;
 
 // How safe an entry is on a node. kHeld means that it is unknown whether the disk has it.
@@ -178,7 +178,7 @@ void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safe
   const std::string number = std::to_string(term.value);
   const float size = std::min(13.0f, box.h * 0.45f);
   const Style small{.size = size, .color = ink, .face = Face::kMono, .weight = 600};
-  if (box.h < 15) return;  // too low for text
+  if (box.h < 15) return;  // no room for text
   const float base = box.y + box.h / 2;
   const float edge = list.width(number, small) + 9;
   if (box.w < edge + 26) {
@@ -205,7 +205,7 @@ void StoryDrawing::piece(const StoryPiece& piece, Box box) {
   const float mid = box.y + box.h / 2;
   if (list.width(number, small) + 8 < box.w) list.text(box.x + 5, mid + 4.5f, number, small);
   if (piece.cell.state != CellState::kConflict) return;
-  // Without a leader, a conflict is always one with a committed entry.
+  // If there is no leader, the conflicting entry differs from a committed one.
   const sim::NodeView* leader = view.node(view.leader);
   if (leader != nullptr && leader->commit.value < piece.last) return;
   contradicted = true;
@@ -377,7 +377,7 @@ void StoryDrawing::legend() {
     std::string words, brief;
     std::function<void(float)> draw;
   };
-  // The samples are grey, and stand for an entry of any term.
+  // The legend draws its samples in grey, because they represent any term.
   const std::set<Safety> marks = seen;  // a copy, because drawing a sample adds to `seen`
   const auto sample = [&](Safety safety) {
     return [this, mid, safety](float x) { ground({x, mid - 8, 26, 16}, {}, safety); };
@@ -433,7 +433,7 @@ float figure_width(const sim::ClusterView& view, const StoryLogsInput& input) {
   return std::max(head, 9 * letters + 10);
 }
 
-// The groups of rows, from the top.
+// Returns the nodes in groups of rows, from the top.
 std::vector<std::vector<raft::NodeId>> groups_of(const sim::ClusterView& view,
                                                  const StoryLogsInput& input) {
   std::size_t grouped_nodes = 0;
@@ -467,7 +467,7 @@ StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput
 
   const auto groups = groups_of(view, input);
   const auto rows = static_cast<float>(std::max<std::size_t>(1, view.nodes.size()));
-  // If the panel is low, the rows take the room of the legend and of the gaps.
+  // If the panel is low, omit the legend and narrow the gaps to make room for the rows.
   const bool crowded = panel.h < 26 * rows + 70;
   const float water = crowded ? 8 : kWater;
   if (input.legend && !crowded) {

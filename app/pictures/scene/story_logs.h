@@ -41,7 +41,7 @@ struct StoryLogsInput {
 // Entries `first` to `last`: one, or a folded block of one term.
 struct StoryColumn {
   std::uint64_t first = 0, last = 0;
-  raft::Term term;  // of a block; 0: of several terms
+  raft::Term term;  // a block's term; 0 if it has several
   bool folded = false;
   float x = 0, w = 0;
 };

@@ -19,7 +19,7 @@ void draw_hatching(const Pen& pen, Box box) {
   if (box.w <= 0) return;
   pen.list.rect(box, 0, {.fill = pen.t.panel});
   pen.list.push_clip(box);
-  // The lines are fixed to the place, so that they do not move when the box grows.
+  // Align the lines to a fixed grid, so that they do not move when the box grows.
   const float first = std::floor(box.x / 6) * 6;
   for (float x = first; x < box.right() + box.h; x += 6) {
     pen.list.line({x - box.h, box.bottom()}, {x, box.y},
@@ -62,7 +62,7 @@ void draw_mark(const Pen& pen, float x, float y, TapeMark mark) {
       draw_icon(pen, Icon::kHeal, x, cy, pen.t.ink);
       break;
     case TapeMark::kBookmark:
-      // A ribbon with a notch: two halves, since filled paths are convex.
+      // Draw a ribbon with a notch in two halves, because filled paths must be convex.
       for (const float side : {-4.5f, 4.5f}) {
         list.path({{x, cy - 6.5f}, {x + side, cy - 6.5f}, {x + side, cy + 6.5f}, {x, cy + 2.5f}},
                   true, {.fill = pen.t.ink});
@@ -76,7 +76,7 @@ void draw_mark(const Pen& pen, float x, float y, TapeMark mark) {
   }
 }
 
-// Round steps of the axis: 1, 2, 5 times a power of ten, at least 70 units apart.
+// Returns the step of the axis: 1, 2 or 5 times a power of ten, and at least 70 units wide.
 std::uint64_t axis_step(const TapeScale& scale) {
   std::uint64_t step = 1000;
   for (int i = 0; i < 40; ++i) {
@@ -148,7 +148,7 @@ void draw_kept(const Pen& pen, const TapeInput& input, std::size_t i, float lane
   pen.list.rect({box.x + bend, cy - 6, std::max(2.0f, box.w - bend), 12}, 3, {.fill = faded});
 }
 
-// Hatches the times without a leader up to `end`. It reaches under the bands' round corners.
+// Hatches the times without a leader, up to `end`. The hatching extends under the bands' corners.
 void draw_gaps(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y, float tip,
                float end) {
   float free = scale.x0;

@@ -1,4 +1,4 @@
-// The tape shows the whole run as one band: which node led when, and what happened to the cluster.
+// The tape is the timeline of the whole run: which node led when, and what happened to the cluster.
 #pragma once
 
 #include <optional>
@@ -45,7 +45,7 @@ inline constexpr float kKeptLane = 18;  // the height of a lane, with the gap to
 
 struct TapeInput {
   Box box;                      // includes the axis, and the label at the left
-  std::string name;             // of the branch; empty: the only run there is
+  std::string name;             // the branch's name; empty if there is only one branch
   std::vector<TapeBand> bands;  // in the gaps between them there is no leader
   std::vector<TapeEvent> events;
   sim::Instant now;
@@ -65,10 +65,10 @@ struct TapeScale {
 };
 TapeScale tape_scale(const TapeInput& input);
 
-// The area of the lane of kept[i] for the mouse. It is a little larger than the visible lane.
+// Returns the clickable area of the lane of kept[i]. It is a little larger than the visible lane.
 Box kept_lane(const TapeInput& input, std::size_t i);
 
-// The area of its name at the left.
+// Returns the area of that branch's name at the left.
 Box kept_name(const TapeInput& input, std::size_t i);
 
 void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list);

@@ -16,7 +16,7 @@ struct Target {
   NodeId node{};  // for a fact: where it happened; 0: at a client or on the network
   std::uint64_t fact = 0;
   std::uint64_t message = 0;  // for a fact: the message that it is about
-  NodeId from{}, to{};        // of a link, directed
+  NodeId from{}, to{};        // the sender and the receiver of a link
   bool operator==(const Target&) const = default;
 
   static Target of_node(NodeId id) { return {.kind = Kind::kNode, .node = id}; }

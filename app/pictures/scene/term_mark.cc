@@ -8,8 +8,8 @@
 namespace scene {
 namespace {
 
-// Unit vectors along the lines. None is level or upright, since such lines already mean "struck
-// out" and "next entry". Falling ones come first: rising red lines mean a conflict.
+// The directions of hatching, as unit vectors. None is horizontal or vertical, because those lines
+// mean "struck out" and "next entry". Falling lines come first, as rising ones mark a conflict.
 constexpr std::array<Point, 4> kDirections = {
     {{0.707f, 0.707f}, {0.707f, -0.707f}, {0.342f, 0.940f}, {0.342f, -0.940f}}};
 
@@ -22,7 +22,7 @@ std::span<const Point> directions_of(const Theme& theme, raft::Term term) {
   return patterns[(round - 1) % patterns.size()];
 }
 
-// The lines must not make a text on them harder to read: under dark ink they are light.
+// Text on the hatching must stay readable, so the lines are light if the text is dark.
 Paint paint_of(const Pen& pen, raft::Term term, TermGround ground) {
   constexpr float kWidth = 1.8f;
   if (ground == TermGround::kOutlined)
@@ -31,10 +31,10 @@ Paint paint_of(const Pen& pen, raft::Term term, TermGround ground) {
   return {.stroke = pen.t.on_term(term).g < 128 ? kLight : kDark, .width = kWidth};
 }
 
-// Lines that cross an outline would make it look dashed.
+// The hatching keeps this distance from an outline, which would otherwise look dashed.
 float edge_of(const Pen& pen) { return pen.t.outlined ? 1.2f * pen.t.line : 0; }
 
-// At least two lines cross the smallest shape.
+// The gap between lines. It is small enough for two lines to cross the smallest shape.
 float gap_for(float size) { return std::clamp(size / 3, 4.0f, 9.0f); }
 
 // The part of a line that lies inside a shape, as distances along it.
@@ -42,8 +42,8 @@ struct Stretch {
   float from = 0, to = 0;
 };
 
-// Parallel lines up to `reach` on both sides of the centre. `inside` gets a point on a line,
-// relative to the centre, and the line's direction.
+// Draws parallel lines up to `reach` on both sides of the centre. `inside` clips each line. It gets
+// a point on the line, relative to the centre, and the line's direction.
 template <class Inside>
 void draw_lines(const Pen& pen, Point centre, Point along, float reach, float gap, Paint paint,
                 const Inside& inside) {
@@ -61,7 +61,7 @@ void draw_lines(const Pen& pen, Point centre, Point along, float reach, float ga
   }
 }
 
-// Where `start + step * distance` stays within `half` of 0. REQUIRES: step != 0.
+// Returns the distances d for which |start + step * d| <= half. REQUIRES: step != 0.
 Stretch within(float start, float step, float half) {
   const float a = (-half - start) / step, b = (half - start) / step;
   return {std::min(a, b), std::max(a, b)};
@@ -70,7 +70,7 @@ Stretch within(float start, float step, float half) {
 }  // namespace
 
 void hatch_term(const Pen& pen, Box box, raft::Term term, TermGround ground) {
-  const float margin = std::max(1.0f, edge_of(pen));  // clear of round corners, too
+  const float margin = std::max(1.0f, edge_of(pen));  // also avoids the round corners
   const float half_w = box.w / 2 - margin, half_h = box.h / 2 - margin;
   if (half_w <= 0 || half_h <= 0) return;
   for (const Point direction : directions_of(pen.t, term)) {

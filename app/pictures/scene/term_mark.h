@@ -1,5 +1,5 @@
-// There are eight colours for terms. From term 9 on a shape is also hatched, in another direction
-// for each further round of the colours, so that terms of one colour look different.
+// Terms cycle through eight colours. From term 9 on, shapes are also hatched, in a different
+// direction for each cycle. This way, two terms with the same colour still look different.
 #pragma once
 
 #include "app/pictures/scene/glyphs.h"
@@ -9,7 +9,7 @@ namespace scene {
 // What the hatching is drawn on.
 enum class TermGround : std::uint8_t { kFilled, kOutlined };
 
-// Both draw nothing up to term 8.
+// Both overloads draw nothing for terms up to 8.
 void hatch_term(const Pen& pen, Box box, raft::Term term, TermGround ground);
 void hatch_term(const Pen& pen, Point centre, float r, raft::Term term, TermGround ground);
 

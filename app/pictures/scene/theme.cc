@@ -11,9 +11,8 @@ constexpr Color hex(std::uint32_t rgb) {
 constexpr Color kNight = hex(0x0B0F15);
 constexpr Color kWhite = hex(0xFFFFFF);
 
-// The term colours maximise their smallest distance under normal vision and the three kinds of
-// colour blindness. Neighbours in the cycle count more. The first six have different names; the
-// second blue comes seventh.
+// The term colours are as distinct as possible for normal vision and for three kinds of colour
+// blindness, especially for consecutive terms. The first six also have distinct colour names.
 constexpr std::array<Color, 8> kDarkTerms = {hex(0x3FC3FE), hex(0xB761C0), hex(0xFD9565),
                                              hex(0x93D9DD), hex(0x549507), hex(0xDDD698),
                                              hex(0x5196FF), hex(0xC792A5)};

@@ -14,7 +14,7 @@ namespace scene {
 struct Theme {
   std::string_view name;
   float line = 1;         // factor on the widths of lines
-  float zoom = 1;         // factor on all sizes, so that a lecture hall can read them
+  float zoom = 1;         // factor on all sizes, for example for a lecture hall
   bool outlined = false;  // filled shapes have a thin edge, so that pale terms keep their contrast
   Color canvas, panel, raised, sunken, select;
   Color divider, mesh, control;
@@ -24,8 +24,7 @@ struct Theme {
   std::array<Color, 8> terms;
   std::array<Color, 8> on_terms;
 
-  // Terms go round a cycle of eight (term_mark.h tells the rounds apart); term 0 is `control`,
-  // drawn hollow.
+  // Terms cycle through eight colours (see term_mark.h). Term 0 is grey and drawn hollow.
   Color term(raft::Term t) const { return t.value == 0 ? control : terms[(t.value - 1) % 8]; }
   Color on_term(raft::Term t) const { return t.value == 0 ? ink : on_terms[(t.value - 1) % 8]; }
 };
