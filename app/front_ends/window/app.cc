@@ -12,8 +12,8 @@
 namespace ui {
 namespace {
 
-// Adapts the selected pages to the layout, and replaces pages that the layout lacks. In a tabbed
-// layout, the faults count as open while their page is visible.
+// If the layout lacks the selected page, selects another one. In a tabbed layout, the faults pane
+// counts as open while its tab is shown.
 void turn_pages(const Layout& layout, bool program, UiState& state) {
   state.tabbed = layout.tabbed;
   if (!program && state.page == Page::kProgram) state.page = Page::kInspector;
@@ -84,9 +84,9 @@ void App::begin_first_start() {
   state_.playing = true;
   state_.welcome_open = !look_.settings().welcomed;
   if (state_.welcome_open) guide_.find_lessons();
-  look_.expect_drawn("中文");  // shown on the welcome card
+  look_.expect_drawn("中文");  // the welcome card shows this word
   state_.pane_open = false;
-  state_.lower_page = Page::kEvents;  // lists the run's key moments
+  state_.lower_page = Page::kEvents;  // this page lists the run's key moments
 }
 
 Status App::open_file(const std::string& path, const session::Target& at, const std::string& core) {
@@ -180,7 +180,7 @@ void App::frame(double seconds) {
 }
 
 Status App::complete_frame(float width, float height, const std::function<void()>& loaded) {
-  // Letters are narrower than boxes, so a redraw may fit more text and need more characters.
+  // A missing character shows as a wide box. Once it is loaded, more text may fit and be missing.
   constexpr int kTries = 3;
   for (int i = 0; i < kTries && look_.waits(); ++i) {
     RAFT_TRY(prepare(width, height));
@@ -201,7 +201,6 @@ void App::draw_panels() {
   playback_.lay_tape();
   if (state_.demo.on || state_.presenter.wall) playback_.tell_demo();
   const explain::ChecksView checks = run.checks(state_.history_check);
-  // While a lesson step points to a page, a violation must not switch to the checks page.
   LessonRun* const lesson = guide_.lesson();
   const bool elsewhere = lesson != nullptr && !lesson->away && lesson->focused_page().has_value();
   notice_violations(checks, elsewhere, state_);

@@ -41,11 +41,11 @@ class App {
   // Advances time and draws one frame into ImGui. `seconds` is the time since the last frame.
   // REQUIRES: prepare().
   void frame(double seconds);
-  // Call after frame(). Draws it again while it uses characters that are not loaded, such as pasted
-  // Chinese, which would appear as boxes. Calls `loaded` after each rebuild of the font atlas.
+  // Call after frame(). If the frame needs characters that the fonts lack, such as pasted Chinese,
+  // loads them and draws it again. Calls `loaded` after each rebuild of the font atlas.
   Status complete_frame(float width, float height, const std::function<void()>& loaded);
-  // Sets the callback that shows the screen of draw_waiting() and returns whether to keep waiting.
-  // Without this callback the user cannot cancel a wait.
+  // Sets the callback that displays the waiting screen and returns whether to keep waiting. Without
+  // this callback the user cannot cancel a wait.
   void set_display(Wait shows) { shows_ = std::move(shows); }
   // Draws the screen that replaces normal frames while the window waits for the user's program.
   void draw_waiting(const Waiting& waiting);

@@ -40,7 +40,7 @@ void choose_by_digit(App& app) {
     if (app.view().node(node) == nullptr) continue;
     state.selected = scene::Target::of_node(node);
     state.keyboard_focus = true;
-    if (app.puzzling().puzzle() != nullptr) continue;  // the pane would hide the puzzle
+    if (app.puzzling().puzzle() != nullptr) continue;  // the inspector would hide the puzzle
     state.pane_open = true;
     state.page = Page::kInspector;
   }
@@ -104,7 +104,7 @@ void App::handle_keys() {
                            state_.inbox && !state_.playing, playback_.comparison() != nullptr,
                            state_.presenter.notes};
     if (action_of_key(row.code, row.control, scopes) != row.action) continue;
-    // Enter presses what has the focus.
+    // Enter is not a shortcut while a field, a menu or a widget has the focus.
     if (row.code == key::kEnter && (typing || gui_.menu_open || !gui_.focus.empty())) continue;
     gui_.close_menus = true;
     // Ctrl+Shift+Z also means redo.

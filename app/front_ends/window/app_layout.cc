@@ -8,7 +8,7 @@ namespace ui {
 
 namespace {
 
-// The layout of demo mode: ring, logs and caption, with the tape below.
+// The layout of demo mode: ring, logs and caption, with the timeline below.
 Layout demo_layout(Layout l, const LayoutWishes& wishes) {
   const float w = l.w, h = l.h;
   const float tape_h = 68, caption_h = std::min(108.0f, h * 0.2f), head_h = 50;
@@ -49,7 +49,7 @@ Layout notes_layout(Layout l, const scene::Box& body) {
 
 Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   constexpr float kHead = 44, kRail = 52, kFaults = 312, kLesson = 448, kEm = 16;
-  constexpr float kLeastStage = 270;  // cards overlap in a lower stage
+  constexpr float kLeastStage = 270;  // in a shorter stage, the nodes' cards overlap
   constexpr float kBeside = 1080;     // width for ring and sequence side by side
   constexpr float kStacked = 470;     // height for ring and sequence one above the other
   Layout l;
@@ -66,7 +66,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
     l.quick_above = kQuickRow;
   const float time_h = (l.small ? 126.0f : 140.0f) + l.quick_above +
                        static_cast<float>(wishes.lanes) * scene::kKeptLane;
-  // In a small window, take the height for that row from the logs' legend, not from the ring.
+  // In a small window, the quick actions take their height from the logs, not from the ring.
   float logs_h = l.small ? 222 - l.quick_above : wishes.story ? 312 : 276;
   l.header = {0, 0, w, kHead};
   const float time_y = std::max(kHead, h - time_h);
@@ -105,7 +105,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   if (wishes.compare) logs_h = std::min(logs_h, body_h);
   const float logs_y = l.logs_aside ? time_y : time_y - logs_h;
   l.stage = {left, kHead, stage_w, std::max(1.0f, logs_y - kHead)};
-  // On a short phone the caption would leave the pane only its tabs.
+  // On a short phone, a caption would leave no room for the pane's content.
   constexpr float kShortPhone = 560;
   const bool pane_first = instead || wishes.compare || (wishes.page && body_h < kShortPhone);
   if (l.narrow && is_upright(w, h) && !pane_first) {

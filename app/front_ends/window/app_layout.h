@@ -1,6 +1,6 @@
-// The positions of all parts of the window, in units (1/16 em). Below a width of 70 em the side
-// panes become tabs. Below 45 em the tabs also replace the logs. The stage always stays high enough
-// for a readable ring; if necessary, the logs become a page of the pane.
+// The positions of all parts of the window, in units of 1/16 em. The stage is the central area with
+// the ring of nodes, and the tape is the timeline below it. Below a width of 70 em the side panes
+// become tabs, and below 45 em these tabs also replace the logs.
 #pragma once
 
 #include "app/pictures/scene/tape.h"
@@ -9,25 +9,25 @@ namespace ui {
 
 struct Layout {
   float w = 0, h = 0;
-  bool small = false;       // use compact sizes: the window is below 70 em wide, or low
-  bool tabbed = false;      // below 70 em: side panes are pages of the right pane
-  bool narrow = false;      // below 45 em: the pages replace the logs
-  bool logs_aside = false;  // the stage needs the height: the logs are a page of the pane
+  bool small = false;       // use compact sizes, because the window is tabbed or short
+  bool tabbed = false;      // narrower than 70 em: side panes are tabs of the right pane
+  bool narrow = false;      // narrower than 45 em: those tabs replace the logs
+  bool logs_aside = false;  // the logs are a tab of the pane, to leave height for the stage
   bool beside = false;      // ring and sequence fit side by side
   bool stacked = false;     // ring and sequence fit only one above the other
   scene::Box header, rail, faults, lesson, lesson_bar, stage, logs, pane, time;
   // The quick actions (Write, Crash, ...) are beside the console, or in their own row above it.
   bool quick_beside = false;
-  float quick_above = 0;  // height of that row
-  scene::Box notes;       // lecturer's notes: fills the area between header and time
-  scene::Box console;     // in demo mode, while the user types
+  float quick_above = 0;  // height of their own row; 0 if there is none
+  scene::Box notes;       // the lecturer's notes, between `header` and `time`
+  scene::Box console;     // used in demo mode, while the user types
   scene::Box caption;     // the latest event in large type, in demo mode and on an upright phone
   bool has_pane = false, has_rail = false, has_faults = false, has_logs = false, has_lesson = false,
        has_lesson_bar = false, has_caption = false;
 };
 
-// From this window width on, a lesson gets its own pane on the left. In a narrower window it takes
-// the place of the right pane while that pane is closed.
+// In a window at least this wide, a lesson gets its own pane on the left. In a narrower window the
+// lesson takes the place of the right pane while that pane is closed.
 inline constexpr float kLessonBesideFrom = 1440;
 
 struct LayoutWishes {
@@ -36,7 +36,7 @@ struct LayoutWishes {
   bool story = false;  // the logs hide details, and use taller cards
   bool faults = false;
   bool lesson = false;
-  bool page = false;      // the user has chosen something to see in the pane
+  bool page = false;      // the user has selected something that the right pane shows
   std::size_t lanes = 0;  // number of other branches shown below the tape
   bool both = false;      // show ring and sequence together
   bool demo = false;      // show only stage, caption and tape
@@ -45,7 +45,7 @@ struct LayoutWishes {
   bool charts = false;    // the stage shows the charts
   bool quick = false;     // show the quick actions
   bool notes = false;     // show the lecturer's notes; the class sees a second window
-  bool compare = false;   // two branches are compared; a small window hides the pane for them
+  bool compare = false;   // two branches are compared; a small window then hides the pane
   // The sizes that the user dragged, or 0 for the defaults. The layout clamps them to fit the
   // window.
   float pane_width = 0, logs_height = 0;

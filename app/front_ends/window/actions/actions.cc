@@ -19,7 +19,7 @@
 namespace ui {
 namespace {
 
-// --- The longer effects of actions on the window.
+// --- Actions on the window that are too long to write inside the table.
 
 void open_dialog(App& app, Dialog dialog) {
   app.files().stay();
@@ -106,7 +106,7 @@ void ask_for_core(App& app) {
   open_dialog(app, Dialog::kOwnCore);
 }
 
-// Never start a command from a recording unseen. Show it to the user in the dialog first.
+// A recording may name any program, so the user must confirm it in the dialog before it starts.
 void build_again(App& app) {
   if (!app.cores().runs()) return ask_for_core(app);
   app.cores().build_again();
@@ -132,8 +132,8 @@ session::Landmark page_landmark(App& app) {
   return app.state().demo.on && own ? session::Landmark::kBookmark : session::Landmark::kMoment;
 }
 
-// Returns true if Page Down should open the next scene, because this one has no file or is at its
-// end.
+// Returns true if Page Down should open the lecture's next scene, because the current scene has no
+// file or has ended.
 bool scene_is_over(App& app) {
   const Lecture& lecture = app.lecture();
   if (lecture.at_last_scene()) return false;
@@ -163,7 +163,7 @@ void next_bookmark(App& app) {
   if (scene_is_over(app))
     return show_error(app.state(), app.lecture().go_to(app.lecture().scene() + 1));
   if (app.guide().lesson() != nullptr) return app.guide().next();
-  // A presentation clicker has only two keys, so after the last moment its forward key plays and
+  // A presentation clicker has only two keys, so after the last landmark its forward key plays and
   // pauses.
   if (app.state().demo.on && !app.playback().has_next(page_landmark(app))) {
     app.state().playing = !app.state().playing;
@@ -363,7 +363,7 @@ std::string why_nothing_begun(App& app) {
 }
 
 std::string why_nothing_to_ask(App& app) {
-  // The action also ends a round, so it stays enabled at the last question.
+  // This action also ends a round of questions, so it stays enabled at the last question.
   const bool some = app.learning().round() != nullptr || !app.learning().to_ask_again().empty();
   return some ? "" : tr("No questions are due today");
 }

@@ -160,11 +160,11 @@ inline constexpr int kHome = 268, kEnd = 269, kF1 = 290, kF2 = 291, kF3 = 292, k
 inline constexpr int kFirstModifier = 340, kLastModifier = 347;
 }  // namespace key
 
-// The situation in which a shortcut applies. Some keys have another meaning while a message is
-// selected, in the inbox, while two branches are compared, or while the lecturer's notes are open.
+// The situation in which a shortcut applies. Some keys change their meaning when a message is
+// selected, the inbox is shown, two branches are compared, or the lecturer's notes are open.
 enum class KeyScope : std::uint8_t { kAlways, kMessage, kInbox, kCompare, kLecture };
 
-// What an action needs from the shown run. A trace supports neither acting nor saving.
+// What the shown run must support for an action. A trace supports neither commands nor saving.
 enum class Needs : std::uint8_t { kNothing, kActing, kSaving };
 
 // In all of these structs, `why_off` returns why the action is disabled, or an empty string if it
@@ -172,7 +172,7 @@ enum class Needs : std::uint8_t { kNothing, kActing, kSaving };
 struct OnWindow {
   void (*act)(App& app);
   std::string (*why_off)(App& app) = nullptr;
-  bool (*on)(const UiState& state) = nullptr;  // true: its menu item has a check mark
+  bool (*on)(const UiState& state) = nullptr;  // returns true if the menu item is checked
   Needs needs = Needs::kNothing;
 };
 struct OnCluster {
@@ -190,7 +190,7 @@ struct OnNode {
   // with an empty log.
   std::optional<sim::Command> (*command)(const sim::NodeView& node, const sim::ClusterView& view);
   std::string (*why_off)(const sim::NodeView& node, const sim::ClusterView& view) = nullptr;
-  // For an action that toggles: the labels of the reverse action, and a test for when they apply.
+  // For a toggle: the labels of the reverse action, and a test for whether to show them.
   NodeWords back = {};
   bool (*goes_back)(const sim::NodeView& node) = nullptr;
   bool any_node = false;  // works whichever node is selected
@@ -228,7 +228,7 @@ void name_key(int code, std::string keys);
 struct KeyScopes {
   bool message = false, inbox = false, compare = false, lecture = false;
 };
-// Returns the action that the key triggers, if any. A later scope wins over an earlier one.
+// Returns the action that the key triggers, if any. If several match, the highest KeyScope wins.
 std::optional<Action> action_of_key(int code, bool control, const KeyScopes& scopes = {});
 
 }  // namespace ui

@@ -8,8 +8,8 @@
 namespace ui {
 
 struct Completion {
-  std::string usage;                    // of the typed command; empty if unknown
-  std::string what;                     // what that command does
+  std::string usage;                    // the typed command's syntax; empty if unknown
+  std::string what;                     // the typed command's description
   std::size_t start = 0;                // offset of the word being typed
   std::vector<std::string> candidates;  // matching words, in the order of the help table
 };

@@ -52,11 +52,11 @@ Status Exporting::begin() {
   } else {
     RAFT_TRY_ASSIGN(options.from, target_of(state.from, "From"));
     RAFT_TRY_ASSIGN(options.to, target_of(state.to, "To"));
-    // A page with the whole run opens at the current position.
+    // An HTML page of the whole run opens at the current position.
     if (state.format == exporter::Format::kHtml && !options.from && !options.to)
       options.at = session::AtPosition{session_.position()};
   }
-  // PDFs are for printing, and pages follow the reader's preference, so neither uses the window's
+  // PDFs are for printing and HTML pages follow the browser's theme, so neither uses the window's
   // theme.
   if (state.format != exporter::Format::kPdf && !exporter::is_page(state.format))
     options.theme = state_.theme;

@@ -18,8 +18,8 @@ using Clock = std::chrono::steady_clock;
 // The waiting screen appears only if an answer takes longer than this.
 constexpr std::chrono::milliseconds kSoon{500};
 
-// Checks that the program can be started, before we give up the current run for it. Does not check
-// its answers.
+// Checks that the program starts, before the current run is discarded. Does not check the program's
+// answers.
 Status try_to_start(const std::string& command) {
   RAFT_TRY_ASSIGN(const std::vector<std::string> words, own::split_command(command));
   const auto process = own::Process::start(words);

@@ -1,5 +1,5 @@
-// Manages nodes that run the user's own program: starts it, continues a recording with it, replays
-// into a new build, and waits for it. A program starts only when the user asks for that.
+// Manages the user's own Raft program, which the nodes can run instead of the built-in core. A
+// program starts only when the user asks for that.
 #pragma once
 
 #include <cstdint>
@@ -32,11 +32,11 @@ class OwnCores {
   // of a second.
   OwnCores(session::Session& session, UiState& state, Files& files, Wait wait);
 
-  // there(): the run uses a program. runs(): that program is also allowed to run.
+  // there() is true if the run uses a program. runs() is true if the user has also allowed it.
   bool there() const;
   bool runs() const;
 
-  // Handles the dialog's start button. Starts a new run with the same seed and number of nodes.
+  // Handles the dialog's start button by starting a new run with the same seed and number of nodes.
   // With `go_on`, continues the current run from the end of its recording instead. Errors explain
   // what is wrong with the command and how to fix it.
   Status begin(const std::string& command, bool go_on);
@@ -44,7 +44,7 @@ class OwnCores {
   Status start(const std::string& command, std::uint64_t seed, std::uint64_t nodes);
   // Lets a run that was recorded with a program continue with `command`.
   Status allow(const std::string& command);
-  // Replays the run into the current build of the program, up to again_at(). Errors appear in the
+  // Replays the run with the current build of the program, up to again_at(). Errors appear in the
   // console's line. REQUIRES: runs(), which ensures that the user has seen the command.
   void build_again();
 
@@ -63,11 +63,11 @@ class OwnCores {
   std::weak_ptr<own::Program> followed_;
 };
 
-// Returns how far to replay into a new build: to the first difference or the current position,
-// whichever comes first.
+// Returns where a replay with a new build stops: at the first difference from the recording or at
+// the current position, whichever comes first.
 sim::Position again_at(const session::Session& session);
 
-// Fails with the first node's reason if all nodes have halted.
+// If all nodes have halted, fails with the reason why the first node halted.
 Status check_program(session::Session& started);
 
 // Returns true if the run needs a program that the user has not allowed to run.

@@ -26,7 +26,7 @@ struct GoToPosition {
   sim::Position at;
 };
 struct GoToLine {
-  std::uint64_t line = 0;  // in a trace
+  std::uint64_t line = 0;  // the line to go to, if a trace is shown
 };
 struct OpenBranch {
   std::size_t number = 0;
@@ -57,7 +57,7 @@ struct StartRun {
 struct OpenFile {
   std::string path;
 };
-// Writes the run, the export or the answers, as DialogState::writing says.
+// Writes the run, the export or the answers, depending on DialogState::writing.
 struct SaveFile {
   std::string path;
   bool may_overwrite = false;
@@ -91,7 +91,6 @@ struct HandIn {
 };
 struct ForgetLearnt {};
 
-// Goes to a scene of the lecture.
 struct GoToScene {
   std::size_t scene = 0;
 };

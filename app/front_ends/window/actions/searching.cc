@@ -84,7 +84,7 @@ void Searching::follow() {
                      ? tr("Nothing found in {1} states; the memory limit was reached.", states)
                      : tr("Nothing found in {1} states: that is all that can happen.", states);
   } else {
-    // The schedule opens at its end, and the tape shows the steps that led there.
+    // The found schedule opens at its end, and the timeline shows the steps that led there.
     files_.leave(
         [this, text = done->scenario()] { return files_.play_scenario(text, tr("the schedule")); });
   }

@@ -17,7 +17,7 @@ using words::tr;
 
 namespace {
 
-// The number of frames that the pane's heights need to settle.
+// The number of frames until the pane's layout is stable.
 constexpr int kComesToRest = 4;
 
 }  // namespace
@@ -50,7 +50,7 @@ void Guide::toggle_list() {
   state_.welcome_open = false;
   if (!state_.lessons_open) return;
   find_lessons();
-  state_.faults_open = false;  // the list and the faults share one place
+  state_.faults_open = false;  // the list appears where the faults pane is
 }
 
 void Guide::find_lessons() {
@@ -92,15 +92,15 @@ void Guide::go_on(const sim::Position& from, bool reached, const Step& step) {
   show_movement(from, movement);
 }
 
-// The blocks have already run. Goes back to where they began, and replays them slowly enough to
+// The lesson's commands have already run. Goes back to `from`, and replays them slowly enough to
 // watch.
 void Guide::show_movement(const sim::Position& from, LessonRun::Movement movement) {
   const lesson::Walkthrough& walk = lesson()->walk();
   explain::Pace pace(session_.facts(), from, session_.position());
-  // The seek fails for a run whose disks are real files, because it cannot go back.
+  // The seek fails if the run's disks are real files, because such a run cannot go back.
   if (pace.seconds() == 0 || !session_.seek(session::AtPosition{from})) return;
   if (movement.same_step) {
-    // Hide the text after the block for now, because it describes the outcome.
+    // Hide the text after the commands during the animation, because it describes their outcome.
     const std::vector<lesson::Part>& parts = walk.shown_step().parts;
     while (movement.parts < walk.shown_parts() &&
            !std::holds_alternative<lesson::Commands>(parts[movement.parts]))
@@ -138,7 +138,7 @@ void Guide::arrive() {
   state_.stale = true;
 }
 
-// Updates the window after a call to the walkthrough, which has moved the run and may have failed.
+// Updates the window after the lesson has moved the run. `done` is the result of that move.
 // `own_run` is true if the learner had no part in the run.
 void Guide::after(const Status& done, bool own_run) {
   LessonRun& run = *lesson();
@@ -188,7 +188,7 @@ void Guide::stop_at_goal() {
   stop_ = scenario::print(goal);
 }
 
-// Brings the node, log entry or page that the lesson's focus names into view.
+// Shows the node, log entry or page that the lesson asks the learner to look at.
 void Guide::turn_to_focus() {
   const lesson::Focus* focus = lesson()->walk().focus();
   const std::size_t line = focus ? focus->line : 0;
@@ -275,7 +275,7 @@ Status Guide::read_again() {
   return ok();
 }
 
-// A hidden lesson must not advance. If the pane hides it, closes the pane and returns true.
+// If the right pane hides the lesson, closes it and returns true. The lesson must then not advance.
 bool Guide::comes_back() { return shares_pane() && std::exchange(state_.pane_open, false); }
 
 void Guide::pass_to(std::size_t step) {
@@ -308,7 +308,7 @@ void Guide::next() {
   if (walk.step() < walk.reached_step()) return after(walk.next(session_));
   if (!walk.at_last_step())
     return go_on(from, false, [this](auto& way) { return way.next(session_); });
-  // One key press too many must not close the summary.
+  // Stay here, so that an extra key press does not close the summary.
   state_.notice = lesson()->next_path().empty()
                       ? tr("This was the last step")
                       : tr("This was the last step; “Next lesson” opens the one that follows");
@@ -356,7 +356,7 @@ void Guide::answer(std::size_t choice) {
   lesson::Walkthrough& walk = lesson()->walk();
   if (lesson()->movement) return next();
   if (walk.asked() != nullptr) {
-    const sim::Position from = walk.here().at;  // copy it, because answering changes it
+    const sim::Position from = walk.here().at;  // a copy, because answering moves the position
     return go_on(from, false, [this, choice](auto& way) { return way.answer(session_, choice); });
   }
   walk.answer_again(choice);

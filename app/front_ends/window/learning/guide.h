@@ -69,8 +69,8 @@ class Guide {
  private:
   bool comes_back();
   void expect(const std::string& path);
-  // go_on() calls `step`, which plays blocks starting at `from`, and then animates the result.
-  // `reached` is true if the learner has just reached the goal.
+  // go_on() calls `step` to run the lesson's commands, and then animates the run starting at
+  // `from`. `reached` is true if the learner has just reached the goal.
   using Step = std::function<Status(lesson::Walkthrough&)>;
   void go_on(const sim::Position& from, bool reached, const Step& step);
   void show_movement(const sim::Position& from, LessonRun::Movement movement);
@@ -94,7 +94,7 @@ class Guide {
   bool moves_ = false;
   bool lecture_ = false;
   bool clean_ = true;         // the learner has no unsaved changes
-  bool step_clean_ = true;    // `clean_` when the lesson last advanced
+  bool step_clean_ = true;    // the value of `clean_` when the lesson last advanced
   lesson::Moment looked_at_;  // the moment at which the goal was last checked
 };
 

@@ -9,18 +9,18 @@
 namespace ui {
 
 struct Hands {
-  // From 0 to 1.
+  // Returns the fraction of all hands that chose this answer, from 0 to 1.
   float share(std::size_t answer) const {
     return all == 0 ? 0 : static_cast<float>(of[answer]) / static_cast<float>(all);
   }
 
-  std::vector<std::uint64_t> of;  // by answer
+  std::vector<std::uint64_t> of;  // the count for each answer
   std::uint64_t all = 0;
 };
 
 inline std::string answer_letter(std::size_t answer) { return {static_cast<char>('A' + answer)}; }
 
-// The numbers belong to the answers in their order. A letter before a number names its answer.
+// Parses one count per answer, in order. A letter before a count says which answer it is for.
 inline Hands count_hands(std::string_view typed, std::size_t answers) {
   constexpr std::uint64_t kMost = 100000;
   Hands out{std::vector<std::uint64_t>(answers), 0};

@@ -235,7 +235,7 @@ Status Learning::lead_to(const AskedAgain& question) {
       return one.predict == walk.asked() && one.marks == question.marks;
     });
   }));
-  // Scroll to the question, not to the top of its step. The heights need a few frames to settle.
+  // Scroll to the question, not to the top of its step. The layout needs a few frames to settle.
   LessonRun& run = *guide_.lesson();
   run.to_top = false;
   run.to_end = 6;

@@ -34,7 +34,7 @@ struct AskedAgain {
 
 // The learner's progress in one lesson of the list.
 struct LessonStanding {
-  std::uint64_t step = 0, steps = 0;  // 0: not started
+  std::uint64_t step = 0, steps = 0;  // the step reached (0 if not started), and the total
   bool finished = false;
   std::uint64_t right = 0, questions = 0;
 };
@@ -42,7 +42,7 @@ struct LessonStanding {
 // The lesson to suggest next.
 struct NextLesson {
   std::string path, title, goal;
-  std::uint64_t step = 0, steps = 0;  // where to continue; 0: not started
+  std::uint64_t step = 0, steps = 0;  // the step to continue at (0 if not started), and the total
 };
 
 // A round of questions that are asked again, one after the other.
@@ -116,8 +116,8 @@ class Learning {
   progress::Memory memory_;
   std::chrono::steady_clock::time_point refreshed_;
   Seen seen_;
-  std::map<std::string, std::size_t> answers_;   // the open lesson's answers, by marks
-  std::map<std::string, Catalogued> catalogue_;  // by path
+  std::map<std::string, std::size_t> answers_;   // the open lesson's answers, by question id
+  std::map<std::string, Catalogued> catalogue_;  // keyed by the lesson's path
   std::vector<AskedAgain> again_;
   std::uint64_t again_version_ = 0;
   progress::Seconds again_at_ = 0;

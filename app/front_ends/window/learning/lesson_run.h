@@ -33,7 +33,7 @@ class LessonRun {
   lesson::Walkthrough& walk() { return walk_; }
   const lesson::Walkthrough& walk() const { return walk_; }
   const std::string& path() const { return path_; }
-  // "Lesson 3" if the file has a number.
+  // Returns a label such as "Lesson 3", if the file has a number.
   std::string number() const;
   // The next lesson in the same folder, or an empty string.
   const std::string& next_path() const { return next_path_; }
@@ -42,7 +42,8 @@ class LessonRun {
   // such translation.
   bool speak(words::Language language);
 
-  // Starts recording which events belong to hidden blocks. `session` must outlive this object.
+  // Starts recording which events belong to the lesson's hidden command blocks. `session` must
+  // outlive this object.
   void watch_blocks(session::Session& session);
   // Set while the lesson's commands are animated. Their outcome is already known, but stays hidden
   // until the animation ends.
@@ -63,9 +64,9 @@ class LessonRun {
   // Returns the shown step's open question, or else its last question if the outcome is shown.
   // Returns null otherwise.
   const lesson::Predict* question() const;
-  // Returns the last page that the shown step's focus names.
+  // Returns the last page that the shown step asks the learner to look at.
   std::optional<Page> focused_page() const;
-  // Whether the event is part of a block that is hidden until the lesson ends.
+  // Returns true if the event belongs to a command block that is hidden until the lesson ends.
   bool hides(std::uint64_t event) const;
   bool hides_mistakes() const;
 
@@ -74,17 +75,17 @@ class LessonRun {
   void read_again_later();  // ignores the file until it changes again
 
   // --- The state of the lesson pane.
-  std::string error;         // the error of a failed block; empty: none
-  bool own_run = false;      // the failed run had no learner input, so the file is wrong
-  bool hint_shown = false;   // for this step
-  bool lines_shown = false;  // blocks show all their lines
+  std::string error;         // the error of a failed command block, if any
+  bool own_run = false;      // it failed without learner input, so the lesson file is wrong
+  bool hint_shown = false;   // this step's hint is shown
+  bool lines_shown = false;  // command blocks show all their lines
   bool to_top = true;        // scroll to the top in the next frame
   int to_end = 0;            // frames left for scrolling to the newest part
   std::size_t new_from = 0;  // the first part that is new or was just answered
-  bool fresh = true;         // not drawn yet
-  std::size_t shown_step = 0, shown_parts = 0;  // as of the last update
+  bool fresh = true;         // the lesson has not been drawn yet
+  std::size_t shown_step = 0, shown_parts = 0;  // the values at the last update
   const lesson::Predict* shown_asked = nullptr;
-  std::size_t focus_line = 0;  // line of the focus that was last applied; 0: none
+  std::size_t focus_line = 0;  // the file line of the last applied lesson::Focus; 0: none
   float spare = 0;             // unused pane height; negative if it scrolls
   bool away = false;           // the session has left the lesson's position
   bool moves = false;          // time is running automatically

@@ -13,7 +13,7 @@ std::optional<explain::Pace> MissingTime::look(session::Session& session,
                                                const lesson::Step& step) {
   // Looking ahead would make calls to the user's program that the real run may never make.
   const bool own_core = session.cluster().config().program != nullptr;
-  // In the past, recorded commands lie ahead, so time is not the only thing that would act.
+  // After going back in time, recorded commands would run too, so a look-ahead would be wrong.
   if (own_core || session.in_past()) return std::nullopt;
   // Never interrupt the first look-ahead. It finds out what happens if the learner does nothing.
   if (work_ != session.work() && (ahead_ == nullptr || begun_)) {

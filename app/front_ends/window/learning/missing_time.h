@@ -13,20 +13,20 @@
 
 namespace ui {
 
-// True if the step has no model answer, or one that only lets time pass.
+// Returns true if the step has no model answer, or if that answer only lets time pass.
 bool task_is_to_wait(const lesson::Step& step);
 
 class MissingTime {
  public:
-  // Call once per frame while the step waits for its goal. Returns the movement to the goal once it
-  // is known that time alone leads there.
+  // Call once per frame while the step waits for its goal. Simulates ahead, and returns an
+  // animation up to the goal if time alone leads there.
   std::optional<explain::Pace> look(session::Session& session, const lesson::Step& step);
   // Returns true while the look-ahead is still running.
   bool busy() const { return ahead_ != nullptr; }
 
  private:
   std::unique_ptr<lesson::TimeAlone> ahead_;  // the running look-ahead, if any
-  std::optional<std::uint64_t> work_;         // Session::work() when it started
+  std::optional<std::uint64_t> work_;         // Session::work() when that look-ahead started
   bool begun_ = false;                        // the first look-ahead, without the learner, is done
   std::optional<sim::Instant> anyway_;  // when the goal is reached if the learner does nothing
 };

@@ -19,12 +19,12 @@ class PuzzleRun {
 
   const puzzle::Game& game() const { return game_; }
   const std::string& path() const { return path_; }
-  // "Puzzle 3" if the file has a number.
+  // Returns a label such as "Puzzle 3", if the file has a number.
   std::string number() const;
   // The next puzzle in the same folder, or an empty string.
   const std::string& next_path() const { return next_path_; }
 
-  // Makes the command a move, or fails if the puzzle does not allow it.
+  // Plays the command as a move, or fails if the puzzle does not allow it.
   Status act(session::Session& session, const sim::Command& command);
   bool step_back(session::Session& session) { return game_.step_back(session); }
   // Call once per frame. Follows jumps in the run, and collects the result of the background
@@ -41,7 +41,7 @@ class PuzzleRun {
   bool hides_mistakes() const { return !game_.solved(); }
 
   // --- The state of the puzzle pane.
-  std::size_t hints = 0;  // number shown; an extra last hint shows the distance to the goal
+  std::size_t hints = 0;  // hints shown; an extra last hint gives the distance to the goal
   bool to_top = true;     // scroll to the top in the next frame
   double moved_at = -1;   // window time in seconds of the last click on a row
   Departures departures;

@@ -63,7 +63,7 @@ void Puzzling::toggle_list() {
   state_.lessons_open = state_.welcome_open = false;
   if (!state_.puzzles_open) return;
   find_puzzles();
-  state_.faults_open = false;  // the list and the faults share one place
+  state_.faults_open = false;  // the list appears where the faults pane is
 }
 
 void Puzzling::follow() {

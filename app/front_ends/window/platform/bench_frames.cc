@@ -120,7 +120,7 @@ constexpr std::array kTableNodes = {"Basic",
 class Demo {
  public:
   // With `open`, the demo fills the display and has all tree nodes open. Otherwise it has its
-  // default size and only its sections open; fully closed, it would draw almost nothing.
+  // default size, with only its sections open so that it still draws something.
   explicit Demo(bool open) {
     imgui::build(*ImGui::GetIO().Fonts, 0, '?');
     frame();
@@ -297,8 +297,8 @@ Result<std::unique_ptr<Ours>> trace_window(const std::string& path) {
   return window;
 }
 
-// Compares a long log with two short ones. The first has the same number of appends, so its window
-// shows as much. The second has a single append, so its window shows less.
+// Compares a long log with two short ones. The first has as many appends as the long log, so the
+// window draws as much for it. The second has a single append, so the window draws less.
 Status bench_logs(const BenchEmit& emit) {
   const std::string folder = std::filesystem::temp_directory_path().string() + "/raftarium-bench-" +
                              std::to_string(::getpid());

@@ -14,8 +14,8 @@ void connect(Outside outside);
 const char* get();
 void set(const char* text);
 
-// While an InField exists, copying converts stand-ins (stand_ins.h) to the real characters, and
-// pasting converts them the other way.
+// While an InField exists, copying restores the characters that a text field holds as substitutes
+// (see stand_ins.h), and pasting substitutes them again.
 class InField {
  public:
   InField();

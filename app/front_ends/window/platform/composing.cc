@@ -13,7 +13,7 @@ void Composing::key(const Keyboard::Event& event, bool taken, std::uint64_t time
   std::deque<Waiting>& waiting = waiting_[event.scancode];
   if (event.down && event.action == kFirstPress) told_.erase(event.scancode);
   if (event.down && taken) {
-    constexpr std::size_t kMost = 100;  // keys used for composing never come back
+    constexpr std::size_t kMost = 100;  // a limit, because keys that compose text never come back
     if (waiting.size() == kMost) waiting.pop_front();
     waiting.push_back({time, event, std::nullopt});
     return;
@@ -22,7 +22,7 @@ void Composing::key(const Keyboard::Event& event, bool taken, std::uint64_t time
     waiting.clear();
     return hand_on(event);
   }
-  // Remember the release, because its press may still be given back.
+  // Remember the release, because the input method may still give back the press.
   if (!waiting.empty()) waiting.back().release = event;
   if (down_.count(event.scancode) != 0) hand_on(event);
 }
@@ -37,11 +37,11 @@ void Composing::given_back(int scancode, std::uint64_t time) {
   // The window repeats held keys by itself, so drop a repeat that arrives after the release.
   const bool late = waited.press.action != kFirstPress && told_.count(scancode) != 0 &&
                     down_.count(scancode) == 0;
-  // Also drop a modifier that is already released. Keys pressed with it carry it in their `mods`.
+  // Also drop a modifier that is already released. Other keys still have its bit in their `mods`.
   if (late || (modifier_of(waited.press.code) != 0 && waited.release)) return;
   hand_on(waited.press);
   if (!waited.release) return;
-  // Ctrl may have been released since. With the old modifiers, the window would see it as still
+  // Use the current modifiers. With the old ones, the window could see a released Ctrl as still
   // down.
   Keyboard::Event release = *waited.release;
   release.mods = held_modifiers();

@@ -84,7 +84,7 @@ void GlFrame::draw_waiting(ImVec2 size, const Waiting& waiting) {
   ImGui_ImplOpenGL3_NewFrame();
   ImGui::GetIO().DisplaySize = size;
   app_.draw_waiting(waiting);
-  // The program's name may have characters that are not loaded yet.
+  // The name of the user's program may have characters that are not loaded yet.
   if (app_.look().waits() && app_.prepare(size.x, size.y)) {
     follow_atlas();
     app_.draw_waiting(waiting);

@@ -40,10 +40,10 @@ std::uint64_t x_window_of(GLFWwindow* window);
 // REQUIRES: called from GLFW's key callback, with that callback's arguments.
 x_keyboard::AtHand key_at_hand(int place, int scancode);
 
-// Updates the shortcuts shown for / - , and + to match the user's keyboard layout.
+// Updates the shortcuts shown for '/', '-', ',' and '+' to match the user's keyboard layout.
 void name_signs();
 
-// Gives the pointer the shape that ImGui asks for. GLFW destroys the shapes when it ends.
+// Gives the pointer the shape that ImGui asks for. glfwTerminate() destroys the shapes.
 class Cursors {
  public:
   void follow(GLFWwindow* window);

@@ -28,7 +28,7 @@
 namespace ui {
 namespace {
 
-constexpr int kCannot = 2;  // exit code: no display, no file
+constexpr int kCannot = 2;  // exit code if the window or the file cannot be opened
 
 int fail(const std::string& sentence) {
   std::fprintf(stderr, "raftarium: %s\n", scenario::printable(sentence).c_str());
@@ -136,15 +136,15 @@ bool show_waiting(GLFWwindow* window, Listener& listener, GlFrame& frame, const 
   return !listener.gave_up && glfwWindowShouldClose(window) == GLFW_FALSE;
 }
 
-// Returns true if a text field has the keyboard or is about to get it. ImGui's WantTextInput alone
-// is not enough, because it turns false one frame late.
+// Returns true if a text field has the focus or is about to get it. ImGui's WantTextInput alone is
+// not enough, because it turns false one frame late.
 bool is_typing(const UiState& state) {
   return (ImGui::GetIO().WantTextInput && ImGui::IsAnyItemActive()) || state.console.focus ||
          state.console.awaited || state.dialog.fresh;
 }
 
-// The window may have moved to another screen. Under Wayland its scale is known only once it is
-// shown.
+// Updates the scale, because the window may have moved to another screen. Under Wayland the scale
+// is known only once the window is shown.
 void follow_scale(GLFWwindow* window, App& app) {
   float scale = 1;
   glfwGetWindowContentScale(window, &scale, nullptr);
@@ -253,7 +253,7 @@ Size fit_to_screen(const Settings& kept) {
   glfwGetMonitorContentScale(monitor, &scale, nullptr);
   int x = 0, y = 0, w = 0, h = 0;
   glfwGetMonitorWorkarea(monitor, &x, &y, &w, &h);
-  // Wayland reports the screen in pixels, but wants the window in its larger units, as macOS does.
+  // Wayland reports the screen's size in pixels, but expects the window's size in scaled units.
   if (is_wayland()) {
     w = static_cast<int>(static_cast<float>(w) / scale);
     h = static_cast<int>(static_cast<float>(h) / scale);

@@ -133,7 +133,7 @@ void add_wheel(ImVec2 by) {
 void focus_next_field() {
   ImGui::SetKeyboardFocusHere();
 #if IMGUI_VERSION_NUM >= 18990 && IMGUI_VERSION_NUM < 19100
-  // Some of these versions look for the field only in the window that was clicked last.
+  // Some ImGui versions look for the field only in the window that was clicked last.
   ImGuiContext& context = *ImGui::GetCurrentContext();
   context.NavFocusScopeId = context.CurrentFocusScopeId;
 #endif

@@ -1,5 +1,5 @@
-// The window is written against Dear ImGui 1.92. Where older versions, down to Debian 12's 1.86,
-// need other calls, they are made here. No other file asks for ImGui's version.
+// The window is written for Dear ImGui 1.92. This file hides the differences in older versions,
+// back to Debian 12's 1.86. No other file checks ImGui's version.
 #pragma once
 
 #include <imgui.h>
@@ -14,7 +14,7 @@ using ImFontBaked = ImFont;  // before 1.92, a font has only one size
 
 namespace ui::imgui {
 
-// Creates an ImGui context and makes it current. When it ends, the earlier one is current again.
+// Creates an ImGui context and makes it current. The destructor restores the previous context.
 class Context {
  public:
   Context() { use(); }

@@ -10,7 +10,7 @@
 namespace ui {
 namespace {
 
-constexpr int kLastPrinting = 255;  // printing keys have their US character as code
+constexpr int kLastPrinting = 255;  // a printing key's code is its character on a US keyboard
 
 bool is_letter(int code) { return code >= 'A' && code <= 'Z'; }
 bool is_figure(int code) { return code >= '0' && code <= '9'; }
@@ -41,7 +41,7 @@ bool opens_field(const Keyboard::Event& event) {
 
 int modifier_of(int code) {
   if (code < key::kFirstModifier || code > key::kLastModifier) return 0;
-  // Left and right Shift, Ctrl, Alt and Super, in the order of their bits.
+  // The codes run Shift, Ctrl, Alt, Super, in the order of their bits: left keys, then right keys.
   return 1 << ((code - key::kFirstModifier) % 4);
 }
 
@@ -55,8 +55,8 @@ int meant_key(int place, const KeyGives& gives) {
 }
 
 void Keyboard::add(Event event) {
-  // ImGui repeats held keys by itself. A queued repeat would delay the release, for example that of
-  // Enter while the console waits to get the focus back.
+  // Drop repeats, because ImGui repeats held keys by itself. A queued repeat would also delay the
+  // key's release.
   if (event.down && event.repeated() && event.code >= key::kEscape) return;
   // Alt+F is for a menu and Super+L is for the desktop. They must not act as plain F and L.
   const bool others = (event.mods & (mod::kAlt | mod::kSuper)) != 0;
@@ -88,7 +88,7 @@ bool Keyboard::leads_to_text() const {
 void Keyboard::feed(const UiState& state, bool typing,
                     const std::function<void(const Event&)>& take) {
   const bool asked = state.console.focus || state.console.awaited || state.dialog.fresh;
-  // Check this during `rest_` too: after Enter, the console asks to focus its field again.
+  // Check this during `rest_` too, because the console asks for the focus again after Enter.
   if (asked && !asked_) hold_ = 8;
   if (!asked) hold_ = std::min(hold_, typing ? 0 : 2);
   asked_ = asked;
@@ -108,7 +108,7 @@ void Keyboard::feed(const UiState& state, bool typing,
     if (event.character) {
       events_.pop_front();
       event.value = for_field(event.value);
-      // The character of a shortcut is not text.
+      // Skip the character that a shortcut key produced.
       if (!skip_) take(event);
       skip_ = false;
       continue;
@@ -130,7 +130,7 @@ void Keyboard::feed(const UiState& state, bool typing,
     skip_ = prints && (!typing || held_on);
     // Esc and Enter may end the typing, which changes the meaning of the keys that follow.
     const bool leaves = event.code == key::kEscape || event.code == key::kEnter;
-    if (leaves) rest_ = 2;                         // frames until ImGui reports it
+    if (leaves) rest_ = 2;                         // frames until ImGui reports the change
     if (!typing && opens_field(event)) hold_ = 2;  // frames until the field exists
     if (leaves || (!typing && !modifier)) {
       drop_character();

@@ -1,7 +1,6 @@
-// Queues keys and characters in order, and gives each frame only as many as it can handle. ImGui
-// 1.86 reads keys once per frame. Without the queue it would lose a key pressed and released
-// between two frames, and text typed right after a shortcut would miss the field that the shortcut
-// opens.
+// Queues keys and characters, and passes only as many to each frame as ImGui can handle. ImGui 1.86
+// reads keys once per frame, so it would lose a key that is pressed and released between two
+// frames. Also, text typed right after a shortcut would miss the field that the shortcut opens.
 #pragma once
 
 #include <deque>
@@ -16,20 +15,20 @@ namespace ui {
 namespace mod {
 inline constexpr int kShift = 1, kControl = 2, kAlt = 4, kSuper = 8;
 }
-// The bit that a key sets in `mods`, or 0 if it is no modifier.
+// Returns the bit that a key sets in `mods`, or 0 if the key is not a modifier.
 int modifier_of(int code);
 
-// What a key produces in the user's keyboard layout. Shift and AltGr count; Ctrl is ignored.
+// What a key produces in the user's keyboard layout, with Shift and AltGr but without Ctrl.
 struct KeyGives {
   int named = 0;      // code of a non-printing key such as Esc; 0 for a printing key
   char sign = 0;      // the ASCII character; 0 for other characters and dead keys
   bool latin = true;  // the layout has Latin letters
 };
 // Maps a physical key to a key code of the action table, or to 0 if there is none. `place` is
-// GLFW's code for the key's position on a US keyboard, or -1 if GLFW has none.
-// A shortcut follows the character that the key prints: a French `a` is at the position of the US
-// `q`, and a German `/` is Shift+7. Layouts without Latin letters, such as Russian and Hebrew, use
-// the US positions instead. So do digits in layouts where they need Shift.
+// GLFW's code for the key's position on a US keyboard, or -1 if GLFW has none. A shortcut follows
+// the character that the key prints: a French `a` is at the position of the US `q`, and a German
+// `/` is Shift+7. Layouts without Latin letters, such as Russian and Hebrew, use the US positions
+// instead. Digits that need Shift also use the US positions.
 int meant_key(int place, const KeyGives& gives);
 
 class Keyboard {
@@ -37,10 +36,10 @@ class Keyboard {
   struct Event {
     bool character = false;
     bool down = false;           // the key is pressed or held
-    int code = 0, scancode = 0;  // for a key
+    int code = 0, scancode = 0;  // set if the event is a key
     int action = 0, mods = 0;    // as the window system reports them
-    unsigned int value = 0;      // for a character
-    bool click = false;          // a mouse button, not a key or character
+    unsigned int value = 0;      // the code point, if the event is a character
+    bool click = false;          // the event is a mouse button
 
     bool is_release() const { return !character && !click && !down; }
     bool repeated() const { return action == 2; }  // GLFW_REPEAT
@@ -53,7 +52,7 @@ class Keyboard {
   // whatever the click selects.
   void add_click() { events_.push_back({.click = true}); }
   bool waiting() const { return !events_.empty(); }
-  // Returns true if a field is about to get the keyboard, or a queued key will open one. The keys
+  // Returns true if a text field is about to get the focus, or a queued key will open one. The keys
   // that follow are then text.
   bool leads_to_text() const;
 
@@ -66,10 +65,10 @@ class Keyboard {
   void drop_character();
 
   std::deque<Event> events_;
-  std::map<int, int> held_;  // scancode to the key code at the press; the release reuses it
+  std::map<int, int> held_;  // the key code of each held scancode, reused for its release
   bool skip_ = false;        // skip the next character, which a shortcut produced
   int shortcut_ = 0;         // scancode of the last shortcut; holding it must not type text
-  int hold_ = 0;             // frames to wait for a field that is about to take the keyboard
+  int hold_ = 0;             // frames to wait for a field that is about to get the focus
   int rest_ = 0;             // frames to wait after a click, Enter or Esc
   bool asked_ = false;
 };

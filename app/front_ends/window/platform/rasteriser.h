@@ -8,7 +8,7 @@
 
 namespace ui {
 
-// RGBA, eight bits each, rows from the top.
+// RGBA pixels with eight bits per channel. The top row comes first.
 struct Image {
   int width = 0, height = 0;
   std::vector<std::uint8_t> rgba;

@@ -33,7 +33,7 @@ SecondWindow::~SecondWindow() { close(); }
 
 void SecondWindow::open() {
   constexpr int kWidth = 1280, kHeight = 720;
-  // The window must not take the focus from the notes, or minimise itself when they have the focus.
+  // This window must not take the focus from the main window, or minimise when it loses the focus.
   glfwWindowHint(GLFW_FOCUS_ON_SHOW, GLFW_FALSE);
   glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);
   window_ = glfwCreateWindow(kWidth, kHeight, "Raftarium", nullptr, first_);

@@ -1,4 +1,4 @@
-// The window for the class. It shows only the picture, on the second screen if there is one.
+// The second window, which the class sees in a lecture. It opens on another screen if there is one.
 #pragma once
 
 struct GLFWwindow;

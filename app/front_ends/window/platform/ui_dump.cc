@@ -45,7 +45,7 @@ void UiDump::write(App& app) {
   }
   json += "},\n\"state\":" + session::state_json(app.session(), {.log_tail = 20}) + "}\n";
 
-  // The reader must never see half a file.
+  // Write to another file and rename it, so that a reader never sees half a file.
   const std::string next = path_ + ".next";
   std::FILE* file = std::fopen(next.c_str(), "w");
   if (file == nullptr) return;

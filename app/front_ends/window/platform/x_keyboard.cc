@@ -87,8 +87,8 @@ char sign_of(KeySym symbol) {
   return symbol >= XK_space && symbol <= XK_asciitilde ? static_cast<char>(symbol) : '\0';
 }
 
-// Calls `take(scancode, level, symbol)` for what each key gives alone, with Shift, with AltGr and
-// with both, until it returns true.
+// Calls `take(scancode, level, symbol)` for each key, until it returns true. The levels are the key
+// alone, with Shift, with AltGr, and with both.
 template <class Take>
 void through_keys(Display* display, int group, int levels, Take take) {
   int first = 0, last = 0;
@@ -120,7 +120,7 @@ std::optional<int> meant_group(Display* display, int on) {
   return std::nullopt;
 }
 
-// Returns the key's label, or an empty string if it is unknown. `on` is the active group, the only
+// Returns the key's label, or an empty string if it is unknown. `on` is the active layout, the only
 // one that GLFW knows.
 std::string name_on_key(Display* display, int scancode, int group, int on) {
   const KeySym symbol = XkbKeycodeToKeysym(display, static_cast<KeyCode>(scancode), group, 0);
@@ -175,8 +175,8 @@ void set_typing(bool typing) {
   if (w.typing == typing) return;
   w.typing = typing;
   if (typing || w.context == nullptr) return;
-  // Discard a half-composed word when the field loses the keyboard. Leave the input method focused:
-  // refocusing is slow, and it would miss the first letters in the next field.
+  // Discard a half-composed word when the field loses the focus. Keep the input method focused,
+  // because refocusing is so slow that it would miss the first letters in the next field.
   char* const rest = XmbResetIC(w.context);
   if (rest != nullptr) XFree(rest);
 }

@@ -20,17 +20,17 @@ bool listens();
 
 struct AtHand {
   KeyGives gives;
-  bool taken = false;      // the input method has it, and may give it back
+  bool taken = false;      // the input method took the key, and may give it back
   std::uint64_t time = 0;  // X's timestamp of the key event
 };
 // Returns the key that GLFW is reporting. REQUIRES: listens(), and called from GLFW's key callback.
 AtHand key_at_hand();
-// `heard` gets the scancode and the time of each press that the input method gives back, before its
-// characters.
+// Calls `heard` for each key press that the input method gives back, before the characters of that
+// press are reported.
 void on_given_back(std::function<void(int scancode, std::uint64_t time)> heard);
 
-// Keys go to the input method only while the user types in a field. Otherwise H would start a word
-// instead of healing the network.
+// Sets whether the user is typing in a field. Only then do keys go to the input method, so that a
+// shortcut such as H does not start composing a word.
 void set_typing(bool typing);
 // Sets where the input method shows its candidates, in window pixels.
 void set_caret(int x, int y);

@@ -19,8 +19,7 @@ class Changes {
   void unmark() { changed_.clear(); }
   // Drops all remembered state. Call it after a jump in time.
   void forget();
-  // Call once per frame. Timers count whole ticks; this interpolates so that their arcs move
-  // smoothly.
+  // Call once per frame. Interpolates the timers between ticks, so that their arcs move smoothly.
   void follow_ticks(const sim::ClusterView& view);
 
   const std::vector<scene::LogsInput::Changed>& changed() const { return changed_; }

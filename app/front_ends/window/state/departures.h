@@ -1,5 +1,5 @@
-// Animates newly sent messages from the sender to the place where they wait. This shows the user
-// which node replies to which message.
+// Animates each new message from its sender to its place in the picture. This shows the user which
+// node replies to which message.
 #pragma once
 
 #include <cstdint>

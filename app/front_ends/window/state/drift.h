@@ -1,4 +1,4 @@
-// Moves nodes smoothly to their islands when the network is partitioned, so that the user sees
+// When the network is partitioned, moves the nodes smoothly into groups, so that the user sees
 // which nodes were separated.
 #pragma once
 

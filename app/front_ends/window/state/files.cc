@@ -226,8 +226,8 @@ void Files::pulse() {
   if (journal_ == nullptr) return;
   const auto now = std::chrono::steady_clock::now();
   const bool due = now - pulsed_ >= std::chrono::seconds(1);
-  // Write the position to the journal before it is drawn. After a journal error (a full disk, say)
-  // retry only once a second, because each retry writes everything.
+  // Write the position to the journal before drawing it. After a journal error, such as a full
+  // disk, retry only once a second, because each retry writes everything.
   const sim::Position at = session_.position();
   if (due || (at != kept_ && journal_->problem().empty())) {
     kept_ = at;

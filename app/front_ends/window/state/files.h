@@ -45,7 +45,7 @@ class Files {
   // Opens a trace from any Raft implementation. The session stays in memory while the trace is
   // shown.
   Status open_trace(const std::string& path, const session::Target& at);
-  // Runs an interaction file on bare cores and shows the result as a trace.
+  // Runs one of etcd's interaction files on Raft cores alone, and shows the result as a trace.
   Status open_interaction(const std::string& path, const session::Target& at);
   // Saves a recording, or a lesson if `path` ends in .md.
   Status save(const std::string& path);

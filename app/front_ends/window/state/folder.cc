@@ -24,7 +24,7 @@ std::string head_of(const fs::path& path) {
   return text ? *text : "";
 }
 
-// An interaction file has a line of dashes after its first command, close to the start.
+// In etcd's interaction files, a line of dashes follows the first command.
 bool drives_cores(const fs::path& path) {
   return head_of(path).find("\n----") != std::string::npos;
 }

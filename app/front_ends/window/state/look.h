@@ -47,7 +47,7 @@ class Look {
   // adopt() applies saved settings, and settings() returns the ones to save.
   void adopt(const Settings& settings);
   Settings settings() const;
-  // Sets the language for this start only, without changing the saved setting.
+  // Sets the language until the program exits, without changing the saved setting.
   void lend_language(words::Language language);
   // Returns why Chinese is unavailable, or an empty string if it is available.
   std::string why_no_chinese();

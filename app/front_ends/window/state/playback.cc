@@ -140,7 +140,7 @@ void Playback::pass(double seconds) {
   ask_for_program();
 }
 
-// At the end of a recording, only the user's program could continue. Asks the user to start it.
+// If the recording has ended and only the user's program can continue it, asks to start that.
 void Playback::ask_for_program() {
   if (ends_here(run().session())) state_.core.asked = true;
 }

@@ -53,8 +53,8 @@ class Playback {
   void follow();
   bool busy() const;
   void lay_tape();
-  // Updates the title and note for demo mode: the last bookmark, and the last note since the last
-  // narrated event.
+  // Updates demo mode's title (the last bookmark) and note (the last `say`, unless a newer event
+  // has been narrated).
   void tell_demo();
 
   // --- Steps. Errors appear as a notice in the console's line.
@@ -63,16 +63,16 @@ class Playback {
   void event_back();
   void tick_back();
   void go_to(const session::Target& target);
-  // `none` is the notice to show if there is no such landmark. It is passed to tr().
+  // If there is no such landmark, shows tr(none) as a notice.
   void go_to_next(session::Landmark kind, const char* none);
   // Like go_to_next(), but plays the last few ticks so that the user sees what leads to the
   // landmark.
   void walk_to_next(session::Landmark kind, const char* none);
   void go_to_previous(session::Landmark kind, const char* none);
   bool has_next(session::Landmark kind) { return run().landmark(kind, true).has_value(); }
-  // Plays the session's run to the end of `pace`, slowly enough to follow. Space pauses and
-  // resumes; a manual step or jump cancels the movement. If `rest` > 0, the movement starts by
-  // itself after that many seconds, or earlier on Space.
+  // Starts a "movement", which plays the session's run to the end of `pace` slowly enough to
+  // follow. Space pauses and resumes it, and a manual step or jump cancels it. If `rest` > 0, the
+  // movement starts after that many seconds, or earlier on Space.
   void move(explain::Pace pace, double rest = 0);
   bool moves() const { return pace_.has_value(); }
   // Jumps to the end of the movement.
@@ -96,7 +96,7 @@ class Playback {
   void open_next_branch();
   explain::Comparison* comparison() { return compare_.get(); }
   void compare_with(std::size_t number);
-  // Compares with the next branch. After the last branch, ends the comparison.
+  // Shows the next branch in the comparison, or ends the comparison after the last branch.
   void compare_with_next();
   void end_comparison() { compare_.reset(); }
   void go_to_first_difference();
@@ -123,11 +123,11 @@ class Playback {
   };
   std::optional<Walk> walk_;
   std::optional<explain::Pace> pace_;  // the movement in progress, if any
-  double moved_ = 0;                   // seconds since it started; negative before its start
+  double moved_ = 0;                   // seconds into the movement; negative before it starts
   bool by_itself_ = false;             // the movement starts without Space
   double backlog_ = 0;                 // thousandths of a tick still to simulate
   std::unique_ptr<explain::Comparison> compare_;
-  bool compare_there_ = false;  // the comparison has caught up
+  bool compare_there_ = false;  // the other branch has reached the shown time
 };
 
 }  // namespace ui

@@ -30,7 +30,7 @@ class Run : public ShownRun {
   // Returns true if the clients' history was found not to be linearizable.
   virtual bool found_unordered() const { return false; }
   virtual std::vector<session::Mark> marks() const { return {}; }
-  // Data for the tape: the end of this branch, and the other branches.
+  // Data for the timeline: the end of this branch, and the other branches.
   struct Futures {
     sim::Instant tip;
     std::optional<sim::Instant> known;
@@ -96,14 +96,14 @@ class SessionRun final : public Run {
   bool hides(std::uint64_t event) const override;
   session::Session& session_;
   mutable explain::Forecasts forecasts_;
-  // A cached view with the covered parts removed, and the covers and moment that it was made for.
+  // The cached view without the parts that a lesson hides, and the inputs that it was built from.
   struct Covered {
     lesson::Covers covers;
     sim::Cluster::Moment at;
     sim::ClusterView view;
   };
   Covered covered_;
-  mutable std::vector<session::Milestone> milestones_;  // excludes the covered ones
+  mutable std::vector<session::Milestone> milestones_;  // without the hidden ones
   mutable lesson::Covers told_;
   mutable std::uint64_t telling_ = 0;
 };

@@ -62,9 +62,9 @@ const sim::ClusterView& SessionRun::view() {
   const sim::ClusterView& whole = session_.view();
   const lesson::Covers now = covers();
   if (!now.any()) return whole;
-  // Rebuild the covered view only when needed, because callers may still hold references into it.
+  // Rebuild the cached view only when needed, because callers may still hold references into it.
   const sim::Cluster::Moment moment = session_.cluster().moment();
-  // Time may pass without an event.
+  // Compare the position too, because time may pass without an event.
   const bool same = covered_.at == moment && covered_.view.position == whole.position;
   if (!same || covered_.covers != now) covered_ = {now, moment, now.seen(whole)};
   return covered_.view;
@@ -101,7 +101,7 @@ RunWords SessionRun::speech() const {
           tr_later("{1} is broken; the run goes on")};
 }
 
-// Also continues the linearizability check, within a time budget per frame.
+// As a side effect, continues the linearizability check within a time budget per frame.
 explain::ChecksView SessionRun::checks(const std::optional<explain::HistoryCheck>& asked) const {
   if (covers().hides(lesson::Coverable::kChecks)) {
     explain::ChecksView covered;

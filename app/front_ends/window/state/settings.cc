@@ -23,8 +23,8 @@ constexpr std::string_view kSettingsFile = "/raftarium/settings.ini";
 bool read_number(std::string_view text, int low, int high, int& out) {
   int value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  // 0 is always allowed and means the default.
   if (error != std::errc() || end != text.data() + text.size()) return false;
+  // 0 is always allowed and means the default.
   if (value != 0 && (value < low || value > high)) return false;
   out = value;
   return true;
@@ -65,7 +65,7 @@ bool read_value(std::string_view section, std::string_view key, std::string_view
   return true;  // an unknown key may come from a newer version
 }
 
-// A folder name may contain any bytes. Text after a line break would be read back as settings.
+// A folder name may contain a line break, and the text after it would be read back as settings.
 bool is_one_line(std::string_view text) {
   for (std::size_t at = 0; at < text.size();) {
     const characters::Character one = characters::character_at(text, at);

@@ -54,8 +54,8 @@ class ShownRun {
   // Returns the sentence shown below the stage.
   scene::Told told(const sim::Position& now) const;
   virtual RunWords speech() const = 0;
-  // Returns the parts that a lesson hides until its question is answered. View, checks and words
-  // already omit them. Panels need this only for data from other sources.
+  // Returns the parts that a lesson hides until its question is answered. view(), checks() and
+  // words() already omit them, so panels need this only for data from other sources.
   virtual lesson::Covers covers() const { return {}; }
   // Returns a number that changes whenever covers() does. Cached texts must then be rebuilt.
   virtual std::uint64_t telling() const { return 0; }
@@ -65,7 +65,7 @@ class ShownRun {
   virtual std::string why_untold(Part part) const = 0;
 
   // Returns the session, or null for a trace. Panels only read branches, breakpoints and rules from
-  // it; changes go through the outbox.
+  // it. To change it, they send a request (requests.h).
   virtual session::Session* session() const { return nullptr; }
 
   // Returns the name of the trace file, or an empty string for a simulated run.
@@ -79,7 +79,7 @@ class ShownRun {
   virtual std::optional<std::uint64_t> line_of(const check::Violation&) const { return {}; }
 
  protected:
-  // Returns true if a lesson hides this event until its end.
+  // Returns true if this event stays hidden until the lesson ends.
   virtual bool hides(std::uint64_t /*event*/) const { return false; }
 };
 

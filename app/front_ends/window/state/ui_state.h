@@ -24,7 +24,7 @@
 
 namespace ui {
 
-// How many steps the tour of the window has.
+// Returns the number of steps in the guided tour of the window.
 std::size_t tour_steps();
 
 enum class Dialog : std::uint8_t {
@@ -45,7 +45,7 @@ enum class Dialog : std::uint8_t {
   kHandIn
 };
 
-// Speeds of play, relative to ten ticks a second.
+// A playback speed, as a multiple of ten ticks per second.
 struct Speed {
   const char* label;
   double factor;
@@ -72,11 +72,11 @@ struct ConsoleState {
   std::string error;  // why the last line failed
   std::string echo;   // the scenario line of the last action
   std::vector<std::string> history;
-  std::size_t recalled = 0;             // index in `history`; its size means the new line
-  bool focus = false;                   // take the keyboard in the next frame
-  bool awaited = false;                 // the field asked for the keyboard and does not have it yet
+  std::size_t recalled = 0;             // index in `history`; history.size() for a new line
+  bool focus = false;                   // take the keyboard focus in the next frame
+  bool awaited = false;                 // the field asked for the focus and does not have it yet
   std::optional<std::size_t> caret_to;  // move the caret there in the next frame
-  bool select_all = false;              // a line has failed: what is typed next replaces it
+  bool select_all = false;              // select the failed line, so that typing replaces it
   std::size_t caret = 0;
   std::size_t nodes = 0;           // the cluster's size, for completion
   std::optional<std::string> put;  // replaces the field's text in the next frame
@@ -84,30 +84,30 @@ struct ConsoleState {
 };
 
 struct LogsState {
-  bool follow = true;                 // the tail stays in sight
+  bool follow = true;                 // keep the newest entries in view
   double first = 1;                   // leftmost index while not following
   std::optional<std::uint64_t> show;  // scroll to this index in the next frame
-  bool wanted = false;                // if the logs are a page of the pane, show it
+  bool wanted = false;                // if the logs are a tab of the pane, switch to it
   bool dragging_bar = false;
 };
 
 enum class StageView : std::uint8_t { kRing, kSequence, kBoth, kHistory };
 
 struct SequenceState {
-  float zoom = 84;     // units a tick
+  float zoom = 84;     // layout units per tick
   double left = 0;     // the time at the left edge
-  bool follow = true;  // the present stays in sight
-  bool fold = true;    // quiet spans are folded
+  bool follow = true;  // keep the current time in view
+  bool fold = true;    // collapse spans that have only heartbeats
   bool dragged = false;
   std::uint64_t shown = 0;         // the selected fact, once the view has scrolled to it
-  std::vector<std::uint64_t> lit;  // that fact and its causes, ascending
+  std::vector<std::uint64_t> lit;  // ids of that fact and its causes, ascending
 };
 
-// Lanes and charts share one span of time.
+// The history view. Its lanes of client requests and its charts show the same span of time.
 struct HistoryState {
   double left = 0, ticks = 24;
-  bool follow = true;     // the present stays in sight
-  bool charts = false;    // show charts, not lanes, if only one fits
+  bool follow = true;     // keep the current time in view
+  bool charts = false;    // if lanes and charts do not both fit, show the charts
   bool terms = false;     // show the chart of terms alone
   std::size_t chart = 0;  // the first chart shown, if not all fit
   bool dragged = false;
@@ -142,10 +142,10 @@ struct CoreState {
   std::string command;
   std::string started;               // last started command; saved in the settings
   bool go_on = true;                 // dialog option: continue the current run
-  bool asked = false;                // the last request needs the program, which is not running
+  bool asked = false;                // the last action needs the program, which is not running
   bool closed = false;               // the user closed the note about the first difference
   std::string find;                  // search text for the program's output
-  std::uint64_t shown = 0;           // the event at which the list was last shown
+  std::uint64_t shown = 0;           // the event at which that output was last drawn
   std::set<std::uint64_t> unfolded;  // events whose lines are all shown
 };
 
@@ -154,34 +154,34 @@ enum class Writing : std::uint8_t { kRun, kExport, kAnswers };
 
 struct DialogState {
   Dialog open = Dialog::kNone;
-  bool fresh = false;  // opened in this frame
+  bool fresh = false;  // the dialog was opened in this frame
   std::string path;    // the text field: a path, a search, a name or a predicate
-  int chosen = 0;      // the row of the list; -1: none
-  int first = 0;       // the first row in sight
+  int chosen = 0;      // the selected row of the list; -1: none
+  int first = 0;       // the first visible row
   float scroll = 0;    // how far the dialog is scrolled
-  float body_height = 0, foot_height = 0;  // in the last frame
+  float body_height = 0, foot_height = 0;  // as measured in the last frame
   std::string seed = "1", nodes = "5";
-  std::string name;       // the learner's name, for handing in
+  std::string name;       // the learner's name, for the file of answers
   std::string overwrite;  // the existing file that the user was warned about
-  bool sure = false;      // the next click on Forget really forgets
+  bool sure = false;      // the user has clicked Forget once; a second click confirms
   std::string error;
-  // The file dialog.
-  bool on_desktop = false;  // the desktop's own dialog is open instead of the list
+  // --- The file dialog.
+  bool on_desktop = false;  // the desktop's file dialog is open instead of ours
   Writing writing = Writing::kRun;
-  std::string ending;    // added to a name without one; starts with a dot
-  std::string proposed;  // the folder that the dialog itself has put into the path
+  std::string ending;    // extension, with its dot, for a name that has none
+  std::string proposed;  // the folder that the dialog prefilled in `path`
   // The cached listing of the path's folder.
   bool listed = false;
   std::string folder;
   std::vector<FolderEntry> entries;
-  bool select_name = false;  // select the name when the field gets the keyboard
+  bool select_name = false;  // select the file name when the field gets the focus
 };
 
 inline constexpr double kLargestScale = 3;
 
 struct UiState {
   const scene::Theme* theme = &scene::dark_theme();
-  double scale = 1;             // as chosen
+  double scale = 1;             // the scale that the user chose
   double room = kLargestScale;  // the largest scale that fits the window
   words::Language language = words::Language::kEnglish;
   scene::Target selected, hovered;
@@ -193,12 +193,12 @@ struct UiState {
   bool reduced_motion = false;
   float pane_width = 0, logs_height = 0;  // dragged sizes in units; 0: the default
   std::optional<std::size_t> tour;        // the step of the tour that is shown
-  bool slowed = false;                    // simulation cannot keep pace
+  bool slowed = false;                    // the simulation is slower than the chosen speed
   bool faults_open = false;
-  bool mistakes_open = false;  // the faults page shows the switches for mistakes
+  bool mistakes_open = false;  // the faults page lists the deliberate Raft bugs
   bool pane_open = true;
-  bool details = false;   // show every mark and figure, not only the story
-  bool legend = true;     // explains the marks of the logs
+  bool details = false;   // show every mark and number, not only the main ones
+  bool legend = true;     // show the legend of the logs
   bool logs_open = true;  // show the logs below the stage
   bool welcome_open = false;
   bool lessons_open = false;  // the list of lessons replaces the lesson
@@ -206,8 +206,8 @@ struct UiState {
   bool heartbeat_replies = false;
   struct Demo {
     bool on = false;
-    std::string title;              // the last bookmark
-    std::size_t place = 0, of = 0;  // it is bookmark number `place` of `of`
+    std::string title;              // the name of the last bookmark
+    std::size_t place = 0, of = 0;  // that bookmark's number, and the total
     std::string note;               // the last `say`, until a newer event is narrated
     double console = 0;             // seconds until the console hides again
   };
@@ -218,14 +218,14 @@ struct UiState {
     bool wall = false;    // the second window is requested or open
     bool frozen = false;  // the second window keeps its picture
     bool black = false;   // the second window shows nothing
-    ImVec2 size{0, 0};    // its size in pixels; 0: it is not open
+    ImVec2 size{0, 0};    // the second window's size in pixels; 0 while it is closed
     std::string hands;    // how many raised their hands for each answer, as typed
     bool bars = false;    // the class sees those counts as bars
   };
   Presenter presenter;
   bool inbox = false;              // while time is stopped, messages wait beside their receivers
   Page page = Page::kInspector;    // the open page in a narrow window
-  Page lower_page = Page::kStore;  // the page below the inspector in a wide one
+  Page lower_page = Page::kStore;  // the page below the inspector in a wide window
   ImVec2 menu_at{0, 0};
   NodePage menu_page = NodePage::kFirst;  // the open page of a node's menu
   bool menu_turns = false;                // the menu is switching to another page
@@ -242,18 +242,18 @@ struct UiState {
   check::Property check_chosen = check::Property::kElectionSafety;
   bool checks_all = false;          // also list the properties that hold
   std::size_t unexpected_seen = 0;  // violations that have already raised the alarm
-  double alarm = 0;                 // seconds for which the window's frame still pulses
-  bool inspector_folded = false;    // in a wide window, show only its title
+  double alarm = 0;                 // seconds left for the window's border to pulse
+  bool inspector_folded = false;    // in a wide window, show only the inspector's title
   std::optional<explain::HistoryCheck> history_check;
   explain::EventFilter event_filter;
-  std::string folder;            // where a file was last opened or written; empty: the current one
+  std::string folder;            // where a file was last opened or written; empty if none
   bool desktop_chooses = false;  // the desktop has its own file dialog
-  std::string file;              // where the run was saved or opened from; empty: nowhere
+  std::string file;              // the file that the run was saved to or opened from, if any
   scene::Told told;              // the sentence below the stage; it stays until a new one comes
   std::string notice;            // a message for the user, shown in the console
   bool quit = false;
   bool stale = true;    // something has changed that needs another frame
-  bool tabbed = false;  // the last frame had the narrow layout
+  bool tabbed = false;  // the last frame showed the side panes as tabs
 
   // Returns kNoNode unless a node is selected.
   raft::NodeId selected_node() const {
@@ -264,15 +264,15 @@ struct UiState {
 // Selects the target, and opens its context menu at the mouse.
 void open_menu_on(UiState& state, const scene::Target& target);
 
-// Opens the dialog without an old error.
+// Opens the dialog, and clears any previous error.
 void show_dialog(UiState& state, Dialog dialog);
 // Shows the error, if there is one, in the console's line.
 void show_error(UiState& state, const Status& done);
 
-// Finds "ring", "sequence", "both" or "history".
+// Returns the view named "ring", "sequence", "both" or "history".
 std::optional<StageView> stage_named(std::string_view name);
-// Shows only the panels in the comma-separated `list`: ring, sequence, both or history for the
-// stage, logs, faults, and a page of the right pane. The error names an unknown panel.
+// Shows only the panels in the comma-separated `list`. It may name a view of the stage (see
+// stage_named()), "logs", "faults", and a page of the right pane. Fails on an unknown name.
 Status show_panels(UiState& state, std::string_view list);
 
 // Resets the state that must not carry over to the next run.

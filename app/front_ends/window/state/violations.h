@@ -14,8 +14,8 @@ struct UiState;
 
 // Checks whether the clients' history is linearizable, and marks the result in the history view.
 void check_history(session::Session& session, UiState& state);
-// On a new unexpected violation, opens the checks page and makes the window's border pulse. If
-// `elsewhere` is true, the page stays closed because the user should look at something else.
+// On a new unexpected violation, makes the window's border pulse and opens the checks page. If
+// `elsewhere` is true, a lesson points to another page, so the checks page stays closed.
 void notice_violations(const explain::ChecksView& checks, bool elsewhere, UiState& state);
 
 }  // namespace ui
