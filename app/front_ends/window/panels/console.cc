@@ -161,7 +161,7 @@ void draw_console(PanelContext& c, Surface& s, const scene::Box& box) {
                   ImGuiInputTextFlags_CallbackCompletion;
   const bool entered = input(s, "console", field, console.text, options);
   if (entered) c.out.emplace_back(RunLines{{console.text}});
-  // Keep the keyboard for the next line, except in demo mode, where the console hides the result.
+  // Keep the focus for the next line, except in demo mode, where the console hides the result.
   console.focus = entered && !c.state.demo.on;
   if (options.focus) console.awaited = true;
   if (active) console.awaited = false;

@@ -1,5 +1,5 @@
-// Demo mode for a lecture hall: a large ring, a caption and the tape. A clicker's keys go from
-// bookmark to bookmark.
+// Demo mode for a lecture hall: a large ring, a caption and the tape (the run's timeline). A
+// presenter's remote steps through the bookmarks.
 #include <algorithm>
 
 #include "app/front_ends/window/learning/lecture.h"
@@ -34,7 +34,7 @@ std::string words_before_term(const sim::ClusterView& view) {
   return tr("{1} leads term", leader);
 }
 
-// The last bookmark or the lesson at the left, the leader at the right.
+// Draws the last bookmark's or the lesson's title at the left, and the leader at the right.
 void draw_head(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
   UiState::Demo demo = c.state.demo;
@@ -104,7 +104,7 @@ void draw_tape(PanelContext& c) {
   s.list().text_within(24, 62, c.state.notice, room, style);
 }
 
-// The console over the picture; the second window shows what is typed in the first.
+// Draws the console over the picture. The second window shows what is typed in the first.
 void draw_typed(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
   Pane s(c.gui, "###demo_console", c.layout.console, t.canvas);
@@ -134,7 +134,7 @@ void draw_caption(PanelContext& c) {
   std::string second = said ? told.what.text() : told.why.text();
   if (said && !told.why.empty()) second += "; " + told.why.text();
   if (first.empty()) return;
-  // Beside the picture there is room for whole sentences.
+  // A caption beside the picture is high enough for whole sentences.
   const bool high = s.h() > 200;
   const std::size_t most = high ? 6 : 2;
   const float room = s.w() - 48;

@@ -155,7 +155,7 @@ void draw_header(PanelContext& c) {
            s.list().width(fact.value, with_face(value, fact.value)) + gap;
     return w;
   };
-  // Drop what does not fit: first the commit index, then the second leader.
+  // Drop what does not fit: first the commit index, then the older leaders.
   while (!facts.empty() && total() > right - x - 8) facts.pop_back();
   float at = std::max(x + 8, s.w() / 2 - total() / 2 + (dense ? 0.0f : 40.0f));
   at = std::min(at, std::max(x + 8, right - total() - 8));

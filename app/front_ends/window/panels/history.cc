@@ -1,4 +1,4 @@
-// The clients' operations as lanes, and charts of the run, in the place of the ring.
+// The history view: the clients' operations on a time axis, and charts of the run.
 #include "app/pictures/scene/history.h"
 
 #include <algorithm>
@@ -97,7 +97,7 @@ std::optional<std::optional<std::string>> value_after(const sim::RequestView& re
 
 void fill_lanes(PanelContext& c, scene::HistoryInput& input) {
   std::map<std::uint64_t, scene::HistoryLane> lanes;
-  std::map<raft::Index, scene::HistoryValue> values;  // by the entry that wrote them
+  std::map<raft::Index, scene::HistoryValue> values;  // by the index of the write
   const sim::Requests& requests = c.view.requests;
   for (std::size_t i = 0; i < requests.size(); ++i) {
     const sim::RequestView& request = requests[i];
@@ -196,7 +196,7 @@ void draw_lanes(PanelContext& c, Surface& s, const Box& box) {
   fill_lanes(c, input);
   const Touch touch = s.touch("history", box, true, false);
   std::vector<scene::HistoryHit> hits;
-  // Use the hovered bar of the last frame. Finding it first would cost as much as drawing.
+  // Use the previous frame's hovered bar. Finding the current one would cost as much as drawing.
   input.hovered = state.hovered;
   scene::build_history(input, t, s.list(), hits);
   const scene::Point mouse = s.mouse();
@@ -427,9 +427,9 @@ scene::ChartInput terms_chart(const PanelContext& c, const Box& box) {
 }
 
 constexpr float kChartGap = 36, kLineGap = 14;
-constexpr float kLeastChart = 134;  // five rows of a chart
+constexpr float kLeastChart = 134;  // the height of five chart rows
 
-// A grid with as many columns as stay readable, and its least row height.
+// A grid of charts, with as many columns as stay readable. least() is its minimum height.
 struct ChartGrid {
   std::size_t charts, columns, lines;
   float least() const {
@@ -481,7 +481,7 @@ void draw_chart_page(PanelContext& c, Surface& s, float x, float y, const Box& b
                {.label = more, .tip = {tr("The next charts"), "", ""}}))
       state.chart += each;
   }
-  state.chart = state.chart / each * each % kCharts;  // 1, 2 or 4: pages are equally full
+  state.chart = state.chart / each * each % kCharts;  // `each` is 1, 2 or 4, so pages are full
   draw_charts(c, s, box, chart_grid(box.w, each), state.chart);
 }
 
@@ -498,7 +498,7 @@ void draw_history(PanelContext& c, Surface& s, const Box& box) {
     return;
   }
   HistoryState& state = c.state.history;
-  // If lanes and charts do not both fit, show one of them. The terms then get their own page.
+  // If the operations and the charts do not both fit, show only one. The terms get their own page.
   constexpr float kLanes = 200, kBetween = 24, kHead = 38;
   const ChartGrid all = chart_grid(w, 5);
   const bool both = bottom - top >= std::max(470.0f, all.least() + kLanes + kBetween + kHead);

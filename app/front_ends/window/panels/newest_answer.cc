@@ -87,7 +87,7 @@ std::optional<scene::Box> free_box(const Surface& s, const Taken& taken,
   const scene::Box left{p.x - away - w, low, w, h}, right{p.x + away, low, w, h},
       below{p.x - w / 2, p.y + away, w, h}, above{p.x - w / 2, p.y - away - ring.r - h, w, h};
   const bool inwards = p.x > s.w() / 2;
-  // On the outer side, go above or below the node's label, away from the next node's.
+  // On the ring's outer side, try above or below the node's label, away from the next label.
   scene::Box outer = inwards ? right : left;
   outer.y = p.y < ring.centre.y ? p.y - 22 - h : p.y + 28;
   std::vector<scene::Box> boxes{inwards ? left : right, below, above, outer};
@@ -95,7 +95,7 @@ std::optional<scene::Box> free_box(const Surface& s, const Taken& taken,
     boxes.push_back({p.x + (ring.centre.x - p.x) * share - w / 2,
                      p.y + (ring.centre.y - p.y) * share - h / 2, w, h});
   }
-  // The stage's controls are not in the list, so avoid their corner.
+  // `taken` does not include the stage's controls, so avoid their corner here.
   constexpr scene::Box kControls{0, 0, 290, 88};
   for (const scene::Box& box : boxes) {
     const bool inside =
@@ -145,7 +145,7 @@ void draw_bubble(Surface& s, const std::vector<scene::HitRegion>& hits,
 }  // namespace
 
 void tell_answer(const PanelContext& c, scene::Told& told) {
-  // The end of a request is the only narrated event without a reason.
+  // Of all narrated events, only the end of a request has no `why`.
   if (c.run.session() == nullptr || told.what.empty() || !told.why.empty()) return;
   const auto answer = explain::newest_answer(c.view.requests, c.run.session()->history_known());
   if (!answer || answer->value.empty()) return;
@@ -161,7 +161,7 @@ void tell_answer(const PanelContext& c, scene::Told& told) {
 
 void draw_newest_answer(PanelContext& c, Surface& s, const scene::RingLayout& ring,
                         const std::vector<scene::HitRegion>& hits) {
-  constexpr std::uint64_t kStays = 8000;  // thousandths of a tick
+  constexpr std::uint64_t kStays = 8000;  // how long it shows, in 1/1000 tick
   if (c.run.session() == nullptr || c.state.details) return;
   const std::uint64_t now = c.view.position.at.millis;
   const auto answer = explain::newest_answer(c.view.requests, c.run.session()->history_known(),

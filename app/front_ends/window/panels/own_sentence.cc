@@ -96,7 +96,7 @@ float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
   if (closing.hovered) s.list().rect(close, 5, {.fill = t.raised});
   scene::draw_icon(s.pen(), scene::Icon::kCross, close.x + 14, close.y + 14, t.ink2, 0.7f);
   if (closing.clicked) (c.state.core.asked ? c.state.core.asked : c.state.core.closed) ^= true;
-  // The stage's head already has room above the ring. Add some for the top node's crown.
+  // Leave extra room for the crown that the top node wears as leader.
   return box.h + (small ? 24.0f : 34.0f);
 }
 

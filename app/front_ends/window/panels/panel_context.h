@@ -60,7 +60,7 @@ struct PanelContext {
   Lecture& lecture;
   Learning& learning;                       // the learner's progress
   const std::vector<LessonEntry>& lessons;  // the built-in lessons; loaded on first use
-  // Why an action is off (empty: it is not), and the scenario line it makes.
+  // Why an action is disabled (empty if it is enabled), and its scenario command.
   std::function<std::string(Action)> why_off, line_of;
   Outbox& out;
   PuzzleRun* puzzle = nullptr;                        // null: none is open

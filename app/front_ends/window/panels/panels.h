@@ -28,25 +28,24 @@ void draw_window(PanelContext& c);
 void draw_header(PanelContext& c);
 // The logs as cards that show what was written.
 void draw_story_logs(PanelContext& c, const scene::Box& box);
-// The tip of an entry of a node's log.
+// Shows the tooltip for an entry in a node's log.
 void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId holder,
                    std::uint64_t index);
-// Selects a node whose log was clicked, and opens its inspector.
+// Selects a node whose log was clicked, and opens the right pane.
 void choose_in_logs(PanelContext& c, raft::NodeId node);
 void draw_rail(PanelContext& c);
 void draw_stage(PanelContext& c);
-// The line above the picture, from `x` on: checks, wrong rules and the inbox.
+// Draws the status line above the picture, from `x` on.
 void draw_stage_head(PanelContext& c, Surface& s, float x, float y);
 // A sentence about the user's own core, if there is one. Returns the height used.
 float draw_own_sentence(PanelContext& c, Surface& s, float x, float y);
-// The difference that this sentence reports, or null.
+// The difference from Raft's rules that draw_own_sentence() reports, or null.
 const session::Milestone* told_difference(const PanelContext& c);
 // Stage, logs and pane while two branches are compared.
 void draw_comparison(PanelContext& c);
 void draw_differences(PanelContext& c, Column& page, const explain::Differences& all);
-// The whole window in demo mode.
 void draw_demo(PanelContext& c);
-// What happened last and why, in large letters.
+// Draws the last event and its reason in large letters.
 void draw_caption(PanelContext& c);
 void draw_time(PanelContext& c);
 // The buttons Write, Crash, Partition and Compact. Returns their right edge.
@@ -62,8 +61,8 @@ void tell_answer(const PanelContext& c, scene::Told& told);
 // A bubble with a client's newest answer. It avoids the nodes and messages in `hits`.
 void draw_newest_answer(PanelContext& c, Surface& s, const scene::RingLayout& ring,
                         const std::vector<scene::HitRegion>& hits);
-// Returns true while the user drags a line across the ring, so that the release is no click. `over`
-// is the target under the mouse.
+// Returns true while the user drags a line across the ring. The caller must then not treat the
+// release as a click. `over` is the target under the mouse.
 bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
                     const scene::RingLayout& layout, const scene::Target& over);
 

@@ -87,7 +87,7 @@ float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room) {
   const raft::NodeId chosen = c.state.selected_node();
   const std::array actions = {quick_write(c.view, chosen), quick_crash(c.view, chosen),
                               quick_partition(c.view, chosen), quick_compact(c.view, chosen)};
-  // Each is as wide as its longest label, so that none moves away from under the pointer.
+  // Each button is as wide as its longest label, so the buttons stay put when a label changes.
   const auto widest = [&](const std::string& one, const std::string& other) {
     return std::max(button_width(s, one, ""), button_width(s, other, ""));
   };

@@ -13,7 +13,7 @@
 namespace ui {
 namespace {
 
-constexpr float kFewest = 2.5f, kMost = 900;  // units a tick
+constexpr float kFewest = 2.5f, kMost = 900;  // zoom limits, in units per tick
 
 // Scrolls the chosen fact into sight and highlights its causes.
 void follow_choice(PanelContext& c, SequenceState& state, const scene::TimeAxis& axis,
@@ -32,7 +32,7 @@ void follow_choice(PanelContext& c, SequenceState& state, const scene::TimeAxis&
   state.follow = false;
 }
 
-// The wheel zooms, or moves with Shift; dragging moves. `now`: the present's place on the axis.
+// The wheel zooms. Shift+wheel and dragging pan. `now` is the present's place on the axis.
 void steer(PanelContext& c, Surface& s, const Touch& touch, double now,
            scene::SequenceInput& input) {
   SequenceState& state = c.state.sequence;
@@ -43,14 +43,14 @@ void steer(PanelContext& c, Surface& s, const Touch& touch, double now,
     if (io.KeyShift) {
       state.left -= static_cast<double>(io.MouseWheel) * input.ticks * 0.08;
     } else {
-      // What is under the mouse stays there.
+      // Keep the point under the mouse in place.
       const double at = g.place_at(mouse.x);
       state.zoom = std::clamp(state.zoom * std::pow(1.2f, io.MouseWheel), kFewest, kMost);
       const double ticks = static_cast<double>(g.plot.w / state.zoom);
       state.left = at - static_cast<double>((mouse.x - g.plot.x) / g.plot.w) * ticks;
       input.ticks = ticks;
     }
-    // Zooming while time runs keeps following the present.
+    // While time runs, the view keeps following the present during a zoom.
     state.follow = state.follow && c.state.playing && !io.KeyShift;
     if (state.follow) state.left = now - input.ticks * 0.94;
   }
@@ -67,7 +67,6 @@ void steer(PanelContext& c, Surface& s, const Touch& touch, double now,
   if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) state.dragged = false;
 }
 
-// The tooltip for the target under the mouse.
 void explain(PanelContext& c, Surface& s, const Touch& touch, const scene::Target& over) {
   if (over.kind == scene::Target::Kind::kFact) {
     if (const sim::Fact* fact = scene::find_fact(c.run.facts(), over.fact)) {
@@ -143,7 +142,7 @@ void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
   const Touch touch = s.touch("sequence", box, true, false);
   input.left = state.left;
   steer(c, s, touch, now, input);
-  // Dragging the present back into sight follows it again.
+  // If the user drags the view back to the present, follow the present again.
   const double tail = now - input.ticks * 0.94;
   state.left = bounded(state.left);
   if (!state.follow && touch.held && state.left >= tail - 0.01 && state.left <= tail + 0.3)

@@ -9,7 +9,7 @@ namespace {
 
 using scene::Box;
 
-// Returns true while it is dragged, and sets `along` to its new place. A double click sets -1.
+// Returns true during a drag, and sets `along` to the new position, or to -1 on a double click.
 bool splitter(PanelContext& c, const char* id, const std::string& name, const Box& box,
               bool upright, float& along) {
   const float k = c.gui.k;

@@ -66,7 +66,7 @@ std::string tip_name(const scene::Target& target) {
          std::to_string(target.from.value) + ":" + std::to_string(target.to.value);
 }
 
-// Ring, sequence, or both side by side; above each other where the stage is not wide.
+// The boxes of the ring and the sequence. A narrow stage puts one above the other.
 struct StageBoxes {
   scene::Box ring, sequence;
   bool has_ring = false, has_sequence = false;
@@ -115,7 +115,7 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
   input.tick_share = c.changes.tick_share();
   if (state.stage_view == StageView::kRing && !state.demo.on && !c.gui.picture &&
       !c.layout.has_caption) {
-    // Do not repeat below the ring what is said above it.
+    // Do not narrate an event below the ring if the sentence above the ring reports it.
     const session::Milestone* above = told_difference(c);
     if (above == nullptr || above->at.events != state.told.event) input.told = state.told;
   }
@@ -144,7 +144,7 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
   if (touch.hovered || state.stage_view == StageView::kRing) state.hovered = over;
   if (over.kind != scene::Target::Kind::kNone) s.tip(tip_name(over), touch, tip_of(c.view, over));
   if (touch.clicked) {
-    // In a puzzle a second click lets a message arrive.
+    // In a puzzle, a second click on a message delivers it.
     const bool again = over.kind == scene::Target::Kind::kMessage && over == state.selected;
     if (c.puzzle != nullptr && again) c.out.emplace_back(Action::kDeliver);
     state.selected = over;
@@ -232,7 +232,7 @@ void draw_stage(PanelContext& c) {
   const int at = static_cast<int>(std::find(which.begin(), which.end(), shown) - which.begin());
   const int view = segmented(controls, "view", x, y, views, at, h);
   if (view != at) state.stage_view = which[static_cast<std::size_t>(view)];
-  // Avoid the label of the top node and a candidate's votes.
+  // Show this note only if it covers neither the top node's label nor a candidate's votes.
   const std::string hidden =
       tr(state.heartbeat_replies ? "heartbeat answers shown" : "heartbeat answers hidden");
   const scene::Style hidden_style{.size = 13, .color = s.t().ink3};

@@ -1,4 +1,4 @@
-// The line above the picture: the nodes' core, the properties, wrong rules and the inbox.
+// The status line above the picture: the nodes' core, the checks, wrong rules and inbox mode.
 #include <algorithm>
 #include <cmath>
 #include <set>
@@ -76,8 +76,8 @@ float draw_verdict(PanelContext& c, Surface& s) {
   return box.x;
 }
 
-// Names the wrong rules that are on, in an outline: they may not have broken anything yet. Returns
-// its left edge, or `right` if there are none.
+// Names the wrong rules that are on. The label is only outlined, because they may not have broken
+// anything yet. Returns its left edge, or `right` if there are none.
 float draw_mistakes(PanelContext& c, Surface& s, float right, float y) {
   if (c.lesson != nullptr && c.lesson->hides_mistakes()) return right;
   if (c.puzzle != nullptr && c.puzzle->hides_mistakes()) return right;
@@ -122,7 +122,7 @@ float draw_mistakes(PanelContext& c, Surface& s, float right, float y) {
   return c.layout.small || aside ? right : box.x - 14;
 }
 
-// A banner while the inbox is on. A click turns the inbox off. Returns its left edge.
+// A banner for inbox mode, in which the user picks the next message. Returns its left edge.
 float draw_inbox_banner(PanelContext& c, Surface& s, float right, float y) {
   if (!c.state.inbox || c.state.playing || c.state.stage_view == StageView::kSequence) return right;
   const scene::Theme& t = s.t();
@@ -150,7 +150,7 @@ float draw_inbox_banner(PanelContext& c, Surface& s, float right, float y) {
   return c.layout.small ? right : box.x - 14;
 }
 
-// Names the causal past that is highlighted in the sequence. Esc clears it.
+// Says whose causes the sequence view highlights. Esc clears the highlight.
 void draw_past(PanelContext& c, Surface& s, float right, float y) {
   const scene::Theme& t = s.t();
   if (c.state.stage_view == StageView::kRing || c.state.stage_view == StageView::kHistory ||

@@ -39,7 +39,7 @@ void draw_lines(PanelContext& c, Surface& s, const ShownRun::Lines& place, const
     s.list().text_within(end, box.y + 20, note, box.right() - end, {.size = 13, .color = t.ink3});
 }
 
-// If the run uses the rules of an older model, says so at the bottom.
+// Shows a note at the bottom if the run uses an older version of the simulation's rules.
 void draw_rules(PanelContext& c, Surface& s, float pad) {
   if (c.run.session() == nullptr) return;
   const std::uint64_t rules = session::rules_of(*c.run.session());
@@ -78,7 +78,7 @@ float draw_steps(PanelContext& c, Surface& s, float x, float cy) {
   return x;
 }
 
-// How fast time passes, and whether the simulation keeps pace.
+// Shows how fast time passes, and whether the simulation keeps up.
 float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
   const scene::Theme& t = s.t();
   UiState& state = c.state;
@@ -159,7 +159,7 @@ void draw_kept(PanelContext& c, Surface& s) {
         ""};
     s.tip(name, lane, tip);
     s.tip(name + ".name", words, tip);
-    // The sign lies on top of the name, so its tooltip must be set last.
+    // The compare button lies on top of the name, so set its tooltip last.
     s.tip(name + ".compare", compares,
           {tr("Compare {1}, which is open, with {2}", input.name, branch.name),
            tr("Both side by side, at the same tick. V takes one branch after the other."), ""});

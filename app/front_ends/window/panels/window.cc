@@ -1,4 +1,3 @@
-// Draws every panel of the window.
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/panels/panels.h"

@@ -7,7 +7,7 @@ namespace ui {
 namespace {
 
 constexpr float kBetweenPieces = 8;
-constexpr float kItemReach = 10;  // of its background, at both sides of its text
+constexpr float kItemReach = 10;  // how far an item's background extends at each side
 
 float with_gap(float width) { return width > 0 ? width + length(Gap::kMedium) : 0; }
 
@@ -35,7 +35,7 @@ void fit_widths(const Piece* pieces, std::vector<scene::Point>& sizes, float roo
   for (std::size_t i = 0; i < sizes.size() && excess < 0; ++i) {
     if (pieces[i].stretch == Piece::Stretch::kGrows) sizes[i].x -= excess / growing;
   }
-  // Fixed pieces give way last.
+  // Pieces of fixed width shrink last.
   for (const bool fixed : {false, true}) {
     if (excess <= 0) return;
     std::vector<float*> widths;

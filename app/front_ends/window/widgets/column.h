@@ -43,7 +43,7 @@ class Column {
   const scene::Theme& theme() const { return s_.t(); }
   const Type& type() const { return type_; }
   float width() const { return width_; }
-  // What has been added so far.
+  // The box around everything added so far.
   scene::Box used() const { return {x_, top_, width_, y_ - top_}; }
   // How many more lines of this height fit into the surface, if `reserved` must stay free below.
   std::size_t lines_left(float line, float reserved) const;
@@ -54,9 +54,9 @@ class Column {
   void rule();
   // A section's title, with a remark at the right.
   void heading(const std::string& title, const std::string& aside = "");
-  // Wraps. An empty text adds nothing.
+  // Adds wrapped text. An empty text adds nothing.
   void paragraph(std::string_view text, const scene::Style& style);
-  // The same without a gap around it.
+  // Like paragraph(), but without a gap around it.
   void text(std::string_view text, const scene::Style& style);
 
   // One line without a gap around it. Texts shrink when room is short.
@@ -70,22 +70,22 @@ class Column {
   void row(const std::string& label, const std::string& hint, PieceList controls);
   // A label with a line of controls below it.
   void field(const std::string& label, PieceList controls);
-  // Several of them side by side.
+  // Several labelled fields side by side.
   void fields(const std::vector<std::pair<std::string, Piece>>& fields);
   // A narrower column, with pieces beside its first line.
   void between(PieceList left, const Content& middle, PieceList right = {});
-  // The same, but all three are centred vertically. The content is laid out twice.
+  // Like between(), but centres all three vertically. `middle` runs twice.
   void beside(const Piece& left, const Content& middle, const Piece& right = {});
-  // Adds the content with room around it, and returns the whole box. Negative room at the sides
-  // lets it reach into the margins.
+  // Adds the content with padding, and returns the whole box. If `sides` is negative, the content
+  // extends into the margins.
   scene::Box padded(float sides, Gap ends, const Content& content);
   // Content with a coloured bar at its left.
   void accented(const Content& content);
 
-  // Cards and items paint their background last, so they cannot hold a text field or an image.
+  // Cards and items insert their background afterwards, so they cannot hold a text field or image.
   scene::Box card(const scene::Paint& paint, const Content& content);
-  // A block of a list that the user can point at and click. Buttons inside it come first.
-  // Its background reaches into the margins. Without a name it takes no clicks.
+  // A row of a list that the user can hover and click. Buttons inside it get the click first. Its
+  // background extends into the margins. With an empty name it takes no clicks.
   Touch item(const std::string& name, const ItemOptions& options, const Content& content);
   // An item whose background stays inside the column.
   Touch tile(const std::string& name, const ItemOptions& options, const Content& content);
@@ -103,10 +103,10 @@ class Column {
   scene::Box picture(float height);
 
  private:
-  // Ends the gap, and returns where the next block begins.
+  // Adds the pending gap, and returns the y at which the next block begins.
   float begin();
   Column inner(float left, float right, float down);
-  // Draws a rectangle below all shapes from `first_shape` on.
+  // Draws a rectangle behind all shapes from `first_shape` on.
   void underlay(std::size_t first_shape, const scene::Box& box, const scene::Paint& paint);
   scene::Box place(std::span<const Piece> pieces, const scene::Box& room);
   float width_of(PieceList pieces);

@@ -21,7 +21,7 @@ float top_of(const DialogState& dialog, float window_height) {
   return std::max(kAround, std::min((window_height - kUsualHeight) * kShareAbove, latest));
 }
 
-// Arrows choose, the wheel moves the list, and a row that was just chosen stays in sight.
+// Handles the arrow keys and the wheel, and keeps a newly chosen row in sight.
 void steer_list(DialogState& dialog, const PickList& list, int shown) {
   const int count = static_cast<int>(list.count), before = dialog.chosen;
   const int least = list.optional ? -1 : 0;

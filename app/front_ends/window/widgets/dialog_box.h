@@ -1,5 +1,5 @@
-// The frame of a dialog: a column that is as high as its content, with a row of buttons at its
-// foot. In a low window the content scrolls and the foot stays.
+// The frame of a dialog: a column as high as its content, with a row of buttons at its foot. In a
+// low window, only the content scrolls.
 #pragma once
 
 #include <functional>
@@ -15,8 +15,8 @@ enum class DialogWidth : std::uint16_t { kNarrow = 480, kUsual = 560, kWide = 64
 struct Foot {
   std::string yes{};  // empty: the dialog can only be closed
   Callback on_yes{};
-  bool dangerous = false;  // Enter never presses it
-  bool any_enter = true;   // Enter presses it even when no field or button has the keyboard
+  bool dangerous = false;  // Enter never presses the `yes` button
+  bool any_enter = true;   // Enter presses `yes` even if no field or button has the focus
   std::string no = tr("Cancel");
   Callback on_no{};  // empty: the same as Esc
   Piece left{};
@@ -25,12 +25,12 @@ struct Foot {
 // A list in which one row is chosen, with the arrows or a click (DialogState::chosen).
 struct PickList {
   std::size_t count = 0;
-  std::function<std::string(std::size_t)> name;  // of the row's widget
+  std::function<std::string(std::size_t)> name;  // gives a row's widget name
   Column::EachContent row;
   std::string empty{};       // a remark below the rows, when there are none to choose
-  bool arrows = true;        // false: a field needs them
-  bool optional = false;     // Up in the first row chooses none
-  bool above_field = false;  // it leaves room for one
+  bool arrows = true;        // false: a text field needs the arrow keys
+  bool optional = false;     // Up in the first row clears the choice
+  bool above_field = false;  // leave room for a text field below
 };
 
 class DialogBox : public Column {
@@ -41,11 +41,10 @@ class DialogBox : public Column {
 
   // Returns the row that was clicked.
   std::optional<std::size_t> pick_list(const PickList& list);
-  // The dialog's error, if there is one.
   void error();
   // Up and Down scroll the dialog, as Page Up and Page Down always do.
   void scroll_with_arrows();
-  // Ends the content.
+  // Ends the content and adds the row of buttons.
   void foot(const Foot& foot);
   void foot(const Pieces& pieces);
   Piece close_button(const std::string& label) const;
@@ -56,7 +55,7 @@ class DialogBox : public Column {
   void draw_frame();
 
   PanelContext& c_;
-  scene::Box room_;  // the dialog at its highest
+  scene::Box room_;  // the dialog's largest possible box
   float bottom_;     // of the dialog, or of its content before the foot is added
   bool ended_ = false;
 };

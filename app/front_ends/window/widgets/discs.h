@@ -12,7 +12,7 @@ namespace ui {
 
 class Discs {
  public:
-  // The largest baked radius, and the largest radius drawn from a picture, in pixels. The pictures
+  // The largest radius stored in the atlas, and the largest drawn from it, in pixels. The pictures
   // have two texels per pixel, so they stay sharp at twice their size. ImGui draws larger discs.
   static constexpr float kMost = 20, kStretched = 2 * kMost;
 
@@ -40,7 +40,7 @@ class Discs {
  private:
   std::vector<Disc> discs_;   // sorted by radius
   std::vector<int> rects_;    // ids of their rectangles in the atlas
-  std::vector<int> by_size_;  // radius in 1/8 pixel to index in discs_
+  std::vector<int> by_size_;  // maps a radius in 1/8 pixel to an index in discs_
 };
 
 }  // namespace ui

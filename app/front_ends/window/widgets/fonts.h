@@ -27,7 +27,6 @@ class Fonts final : public scene::TextMeasure {
   // Errors: kNotFound if a font is missing and the system has no replacement.
   static Result<Fonts> load(ImFontAtlas& atlas, float pixels_per_unit,
                             const std::set<std::uint16_t>& more = {}, float also = 0);
-  // Returns the same fonts for another scale.
   Fonts with_scale(float pixels_per_unit) const;
   // Checks that the Chinese font is installed. The error names the package that has it.
   static Status find_han();
@@ -59,7 +58,7 @@ class Fonts final : public scene::TextMeasure {
   // The discs are in the same texture as the fonts.
   const Discs& discs() const { return discs_; }
 
-  // Returns the width in units.
+  // Returns units, not pixels.
   float width(std::string_view text, float size, scene::Face face, int weight) const override;
   float pixels_per_unit() const { return scale_; }
 

@@ -56,7 +56,7 @@ Surface::Surface(Gui& gui) : gui_(gui), list_(*gui.fonts) {
   if (!gui.spare_lists.empty()) {
     scene::DisplayList spare = std::move(gui.spare_lists.back());
     gui.spare_lists.pop_back();
-    // It may have been made for other fonts.
+    // Reuse the list only if it was made for the current fonts.
     if (&spare.measure() == gui.fonts) list_ = std::move(spare);
   }
   const ImVec2 pos = ImGui::GetWindowPos();
@@ -167,7 +167,7 @@ void draw_tooltip(Gui& gui) {
   const double now = ImGui::GetTime();
   const std::string owner = gui.tip ? gui.tip_owner : "";
   if (gui.tip_waiting != owner) {
-    // If a tooltip is already open, the next one shows without delay.
+    // If a tooltip is already open, show the next one at once.
     const bool open = !gui.tip_waiting.empty() && now - gui.tip_since > kTipDelay;
     gui.tip_waiting = owner;
     gui.tip_since = open ? now - 1 : now;
@@ -193,7 +193,7 @@ void draw_tooltip(Gui& gui) {
   const float w = wide + 28, h = 18 + 20 * static_cast<float>(what.size()) + 18 * lines;
   const ImVec2 mouse = ImGui::GetIO().MousePos, display = gui.display;
   const float sw = display.x / gui.k, sh = display.y / gui.k;
-  const bool low = mouse.y / gui.k > sh - 150;  // it would cover the tape there
+  const bool low = mouse.y / gui.k > sh - 150;  // a tip below would cover the timeline
   float x = mouse.x / gui.k + 14, y = mouse.y / gui.k + (low ? -h - 12 : 20);
   // A widget with the keyboard focus gets its tooltip below it, not at the mouse.
   if (!gui.focus.empty() && gui.tip_owner == gui.focus) {

@@ -38,14 +38,14 @@ class WidgetRegistry {
     later_.clear();
   }
   void add(const std::string& name, ImVec2 min, ImVec2 max, bool enabled);
-  // For panels with hundreds of widgets: `fill` runs only if a test asks for one. It does not
+  // For panels with hundreds of widgets. `fill` runs only if a test looks a widget up, and does not
   // replace names that were already added.
   void add_later(std::function<void(Places&)> fill) { later_.push_back(std::move(fill)); }
   std::optional<Place> find(const std::string& name) const;
   const Places& all() const;
 
  private:
-  // Most frames are never asked about, so new entries are sorted into `places_` only on demand.
+  // Most frames have no lookup, so new entries move into `places_` only on demand.
   std::vector<std::pair<std::string, Place>> new_;  // only the first `added_` are valid
   mutable std::size_t added_ = 0;
   mutable Places places_;
@@ -68,7 +68,7 @@ struct Gui {
   const Fonts* fonts = nullptr;
   float k = 1;           // pixels per unit
   ImVec2 display{0, 0};  // this window, in pixels
-  // True while the window for the class is drawn. It takes no input, and starts at `origin`.
+  // True while drawing the window that the class sees. It takes no input and starts at `origin`.
   bool picture = false;
   ImVec2 origin{0, 0};
   WidgetRegistry widgets;
@@ -79,9 +79,9 @@ struct Gui {
   bool press = false;        // Enter was pressed on `focus` in this frame
   bool focus_moved = false;  // if `focus` is a field, it takes the keyboard
   bool menu_open = false;    // a menu was drawn in the last frame
-  bool close_menus = false;  // a key asked to close them
+  bool close_menus = false;  // a key press asked to close the menus
   std::optional<Tip> tip;    // of the widget under the mouse, in this frame
-  std::string tip_owner;     // that widget; a new one restarts the delay
+  std::string tip_owner;     // that widget's name; a change restarts the delay
   std::string tip_waiting;   // `tip_owner` in the last frame
   double tip_since = 0;      // when the hover began, in ImGui's seconds
   // Cleared lists, kept so that the next frame can reuse their memory.
@@ -96,12 +96,12 @@ struct Touch {
   bool clicked = false;
   bool right_clicked = false;
   bool double_clicked = false;
-  bool focused = false;  // by the keyboard
+  bool focused = false;  // has the keyboard focus
 };
 
 class Surface {
  public:
-  // Takes the current ImGui window.
+  // Draws into the current ImGui window.
   explicit Surface(Gui& gui);
   ~Surface();
   Surface(const Surface&) = delete;
@@ -115,7 +115,7 @@ class Surface {
   float h() const { return size_.y / gui_.k; }
   // Converts units to pixels of the screen.
   ImVec2 at(float x, float y) const { return {origin_.x + x * gui_.k, origin_.y + y * gui_.k}; }
-  // Things below `height` count as out of sight from now on.
+  // Makes everything below `height` count as out of sight.
   void set_height(float height) { size_.y = height * gui_.k; }
   scene::Point mouse() const;
   bool visible(const scene::Box& box) const;
@@ -124,15 +124,15 @@ class Surface {
   // it is `focusable`.
   Touch touch(const std::string& name, const scene::Box& box, bool enabled = true,
               bool focusable = true);
-  // Shows `tip` while the widget just touched is hovered.
+  // Shows `tip` if `touch` says that the widget is hovered or focused.
   void tip(const std::string& name, const Touch& touch, const Tip& tip);
   // Gives an area a tooltip. Tab does not stop there.
   void tip(const std::string& name, const scene::Box& box, const Tip& tip);
   // Draws the list and clears it. Call it before an ImGui widget that draws itself.
   void flush();
-  // Draws the list so far, and above it the image.
+  // Flushes the list, then draws the image on top.
   void image(const scene::Box& box, const Image& image);
-  // Sets the height of the content. The window scrolls if it is lower.
+  // Sets the height of the content. The window scrolls if the content is higher.
   void content(float height);
 
  protected:

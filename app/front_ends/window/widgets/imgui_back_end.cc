@@ -373,8 +373,7 @@ class BackEnd {
     }
   }
 
-  // Draws dashes along `points_`. The pattern starts at the first point, so that dashes do not
-  // crawl.
+  // Draws dashes along `points_`. They start at the first point, so they stay put as it grows.
   void dash(const Paint& paint) {
     const float on = paint.dash_on * k_, off = std::max(0.5f, paint.dash_off * k_);
     const float width = thick(paint);
@@ -462,7 +461,7 @@ class BackEnd {
                                                    chars.data() + chars.size());
     const ImDrawList& out = std::as_const(quads_).list();
     const ImVec2 low = out.GetClipRectMin(), high = out.GetClipRectMax();
-    // At least partly scrolled out of view.
+    // Do not record a text that is partly scrolled out of view.
     if (at.y - picked.ascent < low.y || at.y > high.y) return;
     fonts_.watched()->push_back({std::string(chars),
                                  out._OwnerName == nullptr ? "" : out._OwnerName, at.x,

@@ -37,7 +37,6 @@ class Pictures {
   std::vector<std::unique_ptr<const Image>> images_;
 };
 
-// Returns the image's texture id for ImGui.
 ImTextureID texture_of(const Image& image);
 // Returns the image that a command draws, or null if it uses the font atlas or is a callback.
 const Image* image_of(const ImDrawCmd& command);

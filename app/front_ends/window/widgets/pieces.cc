@@ -89,7 +89,7 @@ void Piece::draw(Surface& s, const scene::Box& box, float largest_text) const {
                   : style.anchor == scene::Anchor::kMiddle ? box.x + box.w / 2
                                                            : box.right();
   const float baseline = box.y + box.h / 2 + std::round(0.35f * std::max(style.size, largest_text));
-  // Half a unit more, or rounding would shorten a text that has exactly its width.
+  // Add half a unit, or rounding could shorten a text that fits exactly.
   s.list().text_within(x, baseline, text, box.w + 0.5f, style);
 }
 

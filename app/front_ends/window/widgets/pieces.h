@@ -12,7 +12,7 @@
 
 namespace ui {
 
-// Neighbouring gaps do not add up: the largest wins. There is none before a column's first block.
+// Neighbouring gaps do not add up: the largest wins. A column's first block has no gap above it.
 enum class Gap : std::uint8_t { kNone = 0, kTight = 3, kSmall = 6, kMedium = 12, kLarge = 20 };
 constexpr float length(Gap gap) { return static_cast<float>(gap); }
 // A fraction of the line's width.
@@ -35,7 +35,7 @@ float line_height(const scene::Style& style);
 
 struct Piece {
   using Paint = std::function<void(Surface&, const scene::Box&)>;
-  // What happens to its width when the line is too narrow, or has room left.
+  // How the piece's width changes when the line is too narrow, or has room left.
   enum class Stretch : std::uint8_t { kFixed, kShrinks, kGrows };
 
   bool takes_room() const { return measure || !text.empty(); }
@@ -49,7 +49,7 @@ struct Piece {
   Stretch stretch = Stretch::kFixed;
   std::function<scene::Point(Surface&, float room)> measure{};
   Paint paint{};
-  // The last result of size(), which a layout asks for several times.
+  // size() caches its last result here, with the `room` that it was given.
   mutable scene::Point measured{};
   mutable float measured_in = -1;
 };
@@ -68,7 +68,7 @@ namespace piece {
 // One line that ends in "…" when room is short. A label keeps its width as long as possible.
 Piece text(std::string text, const scene::Style& style);
 Piece label(std::string text, const scene::Style& style);
-// As wide as `sample` at least, so that what follows lines up or stands still.
+// At least as wide as `sample`, so that the following pieces line up or stay put.
 Piece label(std::string text, const scene::Style& style, std::string sample);
 Piece right_aligned(std::string text, scene::Style style, std::string sample = "");
 // Empty space that pushes the following pieces to the right.
@@ -110,7 +110,6 @@ struct Option {
 };
 // It breaks into rows when room is short.
 Piece choice(std::string name, std::vector<Option> options);
-// A choice of two.
 Piece either(std::string name, const char* first, const char* second, bool& is_first);
 Piece input(std::string name, std::string& text, InputOptions options, Callback on_enter = {});
 

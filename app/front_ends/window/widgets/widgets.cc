@@ -246,7 +246,7 @@ std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_
   const auto wide = [&](const std::string& part) {
     return measure.width(part, style.size, style.face, style.weight);
   };
-  // Most texts fit into one line, and have no spaces to drop.
+  // Fast path: most texts fit on one line and have no extra spaces.
   const bool tidy = !clean.empty() && clean.front() != ' ' && clean.back() != ' ' &&
                     clean.find("  ") == std::string::npos;
   if (tidy && wide(clean) <= room) return {clean};

@@ -11,8 +11,7 @@ namespace ui {
 
 enum class ButtonKind : std::uint8_t { kPlain, kPrimary, kQuiet, kDanger, kChosen };
 
-// Switches from the monospaced face to the sans face if the text is not ASCII: only that face has
-// all scripts.
+// Replaces the mono face with sans if the text is not ASCII, because only sans has all scripts.
 scene::Style with_face(scene::Style style, std::string_view text);
 
 struct ButtonOptions {
@@ -27,7 +26,6 @@ struct ButtonOptions {
 bool enter_is_free(const Gui& gui);
 bool button(Surface& s, const std::string& name, const scene::Box& box,
             const ButtonOptions& options);
-// How wide it wants to be.
 float button_width(Surface& s, const std::string& label, const std::string& key);
 
 // Returns the new choice, or `chosen`.
@@ -39,7 +37,7 @@ float segmented_width(Surface& s, const std::vector<std::string>& items);
 bool toggle(Surface& s, const std::string& name, float x, float y, bool on);
 // `value` is from 0 to 1. Returns the new value.
 float slider(Surface& s, const std::string& name, float x, float y, float w, float value);
-// A cap with the key's name; returns its right end.
+// Draws a keyboard key with its name. Returns its right edge.
 float keycap(Surface& s, float x, float y, const std::string& key, scene::Color color);
 float keycap_width(Surface& s, const std::string& key);
 
@@ -76,7 +74,7 @@ struct MenuItem {
   bool enabled = true;
   bool checked = false;
   std::string why_off{};  // tooltip when disabled
-  std::string line{};     // the scenario line it makes, as tooltip
+  std::string line{};     // its scenario command, shown as a tooltip
 };
 // Draws the popup `id` if it is open. Returns the index of the chosen item, or -1.
 int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,

@@ -7,7 +7,7 @@ namespace {
 
 struct DialogInfo {
   Dialog dialog;
-  const char* title;  // null: it depends on the file that is chosen
+  const char* title;  // null: the title depends on the file being chosen
   DialogWidth width;
   void (*draw)(PanelContext& c, DialogBox& box);
 };
@@ -36,7 +36,7 @@ void draw_dialogs(PanelContext& c) {
     if (row.dialog != dialog.open) continue;
     const bool was_fresh = dialog.fresh;
     if (was_fresh) {
-      c.gui.focus.clear();  // it belonged to the previous dialog
+      c.gui.focus.clear();  // the focus was in the previous dialog
       dialog.scroll = 0;
     }
     DialogBox::show(c, row.width, row.title == nullptr ? choosing_title(dialog) : tr(row.title),

@@ -75,7 +75,7 @@ void draw_view_choice(ExportState& state, Column& box) {
   };
   std::vector<piece::Option> options = {option(tr_later("Ring"), View::kRing),
                                         option(tr_later("Sequence"), View::kSequence)};
-  // A page cannot show the sequence.
+  // An HTML page cannot show the sequence view.
   if (state.format == Format::kHtml) {
     options = {option(tr_later("Ring and logs"), View::kRing)};
     options.front().chosen = state.view != View::kLogs;
@@ -101,14 +101,14 @@ void draw_export(PanelContext& c, DialogBox& box) {
     box.fields({{tr("From"), piece::input("export.from", state.from, {.hint = "tick:0"})},
                 {tr("To"), piece::input("export.to", state.to, {.hint = "end"})}});
   }
-  // The desktop's dialog asks for the file after everything else is chosen.
+  // The system's file dialog asks for the file later, so no path field is needed.
   if (c.state.desktop_chooses) {
     box.error();
     return box.foot({.yes = tr("Export…"), .on_yes = c.sends(BrowseFor{Writing::kExport})});
   }
   const auto overwrites = [&] { return !state.overwrite.empty() && state.overwrite == state.path; };
   const std::string before = state.path;
-  // Enter never confirms the loss of a file.
+  // Enter does not start an export that would overwrite a file.
   box.field(tr("File to write"), path_field(c, "export.path", state.path, Writing::kExport, [&] {
               if (!overwrites()) c.out.emplace_back(StartExport{});
             }));

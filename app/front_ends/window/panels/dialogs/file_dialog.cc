@@ -86,7 +86,7 @@ void draw_file_row(Column& row, const FileRow& file) {
             piece::label(file.label == ".." ? "" : tr(kind_name(file.kind)), row.type().faint)});
 }
 
-// Sets the field, which gets the keyboard again.
+// Puts `path` into the field and gives the field the keyboard focus.
 void propose(DialogState& dialog, std::string path) {
   dialog.path = std::move(path);
   dialog.error.clear();
@@ -105,7 +105,7 @@ void take_path(PanelContext& c, const std::string& path) {
                        std::filesystem::is_directory(path, ignored))) {
     dialog.error = saving ? tr("type a name for the file") : tr("choose a file, or type its path");
   } else if (std::filesystem::is_directory(path, ignored)) {
-    // Keep the file's name, unless the name that was typed is this folder's.
+    // Keep the file's name, unless the user typed the folder's name in its place.
     propose(dialog, path.ends_with('/') ? path + name : path + "/");
     dialog.first = 0;
   } else if (saving) {
@@ -130,7 +130,7 @@ std::string draw_file_list(PanelContext& c, DialogBox& box) {
                      .empty = nothing && !saving ? tr("Nothing here can be opened.") : "",
                      .optional = true});
   if (clicked && saving && rows[*clicked].kind != FileKind::kFolder) {
-    propose(dialog, rows[*clicked].path);  // one click must not overwrite it
+    propose(dialog, rows[*clicked].path);  // one click must not overwrite a file
   } else if (clicked) {
     take_path(c, rows[*clicked].path);
   }

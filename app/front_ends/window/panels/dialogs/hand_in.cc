@@ -1,4 +1,4 @@
-// Lesson > Hand in: a file with one's answers.
+// Lesson > Hand in: saves the learner's answers to a file.
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 
 namespace ui {

@@ -1,4 +1,4 @@
-// Session > New run, and the question that comes before a run is left unsaved.
+// Session > New run, and the dialog that asks whether to save the current run.
 #include <charconv>
 
 #include "app/front_ends/window/actions/own_cores.h"

@@ -34,7 +34,7 @@ void draw_size_row(PanelContext& c, Column& box) {
                      c.sends(Action::kNaturalSize))});
 }
 
-// Forgetting takes a second click.
+// The button that erases the learner's progress needs two clicks.
 void draw_progress_row(PanelContext& c, Column& box) {
   const progress::Learnt& learnt = c.learning.memory().learnt();
   bool& sure = c.state.dialog.sure;

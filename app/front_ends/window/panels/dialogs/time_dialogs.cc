@@ -9,7 +9,7 @@ namespace {
 
 std::string branch_story(const session::Session& session, std::size_t number) {
   const session::Branch& branch = session.branch(number);
-  // The open branch may have run on after its last command.
+  // The open branch may have kept running after its last command.
   const sim::Position last =
       number == session.active_branch() ? session.tip() : session::end_position(branch);
   const std::string end = sim::short_text({last.at.millis});

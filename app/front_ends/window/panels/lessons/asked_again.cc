@@ -26,7 +26,7 @@ void draw_asked_again(PanelContext& c, const scene::Box& box) {
   const bool answered = c.learning.answered_now().has_value();
   const std::string text = answered ? when_asked_again(c.learning.memory(), round.question())
                                     : tr("Asked again: {1} of {2}", number, round.questions.size());
-  // The button stays quiet until the learner has answered.
+  // The button has no frame until the learner has answered.
   const ButtonOptions next{
       .label = number == round.questions.size() ? tr("To the lessons") : tr("Next question"),
       .kind = answered ? ButtonKind::kPlain : ButtonKind::kQuiet,

@@ -8,7 +8,7 @@
 
 namespace ui {
 
-// The text styles that this pane has in addition to Type.
+// Text styles that this pane needs beyond those in `Type`.
 struct GuideType {
   explicit GuideType(const PanelContext& c);
 
@@ -42,7 +42,6 @@ void add_guide_head(Column& column, const std::string& number, const std::string
 // The title of a list, and the key that closes it.
 void add_list_head(PanelContext& c, Column& column, const std::string& name,
                    const std::string& title, Action toggle);
-// The number at the left of a list's row.
 Piece list_number(const Column& column, const std::string& number);
 
 }  // namespace ui

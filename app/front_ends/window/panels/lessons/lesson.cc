@@ -51,7 +51,7 @@ class LessonPane {
       if (i == run_.new_from) newest_top = column_.used().bottom();
       add_part(parts[i], i);
     }
-    // In the file, a hint may come after the goal that it helps to reach.
+    // Also show hints that the file lists after the current goal.
     const bool hints = walk_.asked() == nullptr && !run_.movement;
     for (std::size_t i = walk_.shown_parts(); hints && i < parts.size(); ++i) {
       if (const auto* hint = std::get_if<lesson::Hint>(&parts[i])) add_hint(*hint);
@@ -206,7 +206,7 @@ GuideStrip lesson_notice(const char* id, scene::Color background, const std::str
           }};
 }
 
-// A small window cannot show the lesson and the page that it talks about at the same time.
+// Offers the page that a step talks about. A small window cannot show it beside the lesson.
 GuideStrip page_notice(PanelContext& c, Page page) {
   const ButtonOptions options{
       .label = tr(info(page).title),
@@ -218,7 +218,7 @@ GuideStrip page_notice(PanelContext& c, Page page) {
                        }));
 }
 
-// The learner's run has left the lesson's run.
+// Offers the way back when the learner has taken the run away from the lesson's script.
 GuideStrip way_back_notice(const PanelContext& c, const LessonRun& run) {
   const bool task = run.walk().waits() == Waits::kGoal;
   const ButtonOptions options{
@@ -283,7 +283,7 @@ GuideStrip lesson_footer(const PanelContext& c, const LessonRun& run) {
   const bool has_hint = std::any_of(parts.begin(), parts.end(), [](const lesson::Part& part) {
     return std::holds_alternative<lesson::Hint>(part);
   });
-  // The learner answers the question before the hint is offered.
+  // Offer the hint only after the learner has answered the question.
   const bool offered = has_hint && walk.asked() == nullptr && !run.movement;
   return guide_footer(
       c, "###lesson_footer",

@@ -21,7 +21,7 @@ class LessonSliders {
     explicit Slider(const lesson::Slider& from) : work(from), at(from.at) {}
     lesson::SliderWork work;
     std::size_t at;  // the index of the chosen value
-    // The mouse can drag the number in the sentence.
+    // A drag of the number in the sentence.
     struct Drag {
       float x;         // where the drag began
       std::size_t at;  // the chosen value at that time
@@ -32,7 +32,7 @@ class LessonSliders {
   void finish();
 
  private:
-  std::map<std::string, Slider> sliders_;  // by their rules
+  std::map<std::string, Slider> sliders_;  // by lesson::Slider::rules
 };
 
 void add_slider(PanelContext& c, Column& column, LessonRun& run, const lesson::Slider& slider,

@@ -132,7 +132,7 @@ class Notes {
     add(Action::kHealthy, tr("A healthy cluster with its first leader"));
   }
 
-  // The buttons for the class's window.
+  // The buttons for the second window, which the class sees.
   void wall() {
     const Callback open_or_close = c_.sends(Action::kSecondWindow);
     if (presenter_.wall) {
@@ -168,7 +168,7 @@ class Notes {
                       type_.soft);
   }
 
-  // A row that takes the lecture somewhere. The usual way is emphasised.
+  // A row that jumps to another place in the lecture. A `usual` row is highlighted.
   void add_way(const std::string& name, const std::string& text, const std::string& aside,
                bool usual, const Request& request) {
     const auto content = [&](Column& row) {

@@ -84,7 +84,7 @@ class PredictionCard {
   const lesson::Predict& predict_;
   const std::optional<std::size_t> answer_;
   const bool clickable_;
-  const bool open_;     // the learner may still answer, if not now then later
+  const bool open_;     // the learner may still answer, now or later
   const bool decided_;  // the run has shown which answer is right
 };
 

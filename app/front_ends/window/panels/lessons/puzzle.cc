@@ -111,7 +111,7 @@ class PuzzlePane {
   }
 
  private:
-  // Some kinds of moves are limited.
+  // Shows how many moves remain of each kind that is limited.
   void add_moves_left() {
     const puzzle::Left left = game_.left();
     const explore::Bounds& bounds = game_.puzzle().bounds;

@@ -40,7 +40,7 @@ std::vector<WelcomeRow> welcome_rows(PanelContext& c) {
   return rows;
 }
 
-// A small window has no room for the hints.
+// Adds the card's choices. A small window leaves out their hints.
 void add_welcome_rows(PanelContext& c, Column& column) {
   const scene::Theme& t = column.theme();
   const Type& type = column.type();
@@ -82,7 +82,7 @@ void add_welcome_looks(const PanelContext& c, Column& column) {
   column.flow({language_choice(c, "welcome.language"), theme_choice(c, "welcome.theme")});
 }
 
-// Below the ring, the card is low and has two columns if it is wide enough.
+// When the card is below the ring, it is low and uses two columns if they fit.
 void add_welcome(PanelContext& c, Column& column) {
   if (c.layout.tabbed && !c.layout.narrow) {
     return column.grid(2, 2, Cell::kText, [&](Column& cell, std::size_t i) {

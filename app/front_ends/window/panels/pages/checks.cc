@@ -38,7 +38,7 @@ void draw_broken_check(PanelContext& c, Column& page, const CheckRow& row) {
   if (touch.clicked) c.state.check_chosen = row.property;
 }
 
-// The broken properties in the order in which they broke, and a row that unfolds the others.
+// Lists the broken properties in the order they broke, then a row that shows the other ones.
 void draw_broken_checks(PanelContext& c, Column& page) {
   std::vector<const CheckRow*> rows;
   for (const CheckRow& row : c.checks.rows) {
@@ -107,7 +107,7 @@ void draw_two_majorities(const PanelContext& c, Column& page, const check::Viola
   page.flow({drawing::vote_matrix(c.view, elected->term, one, other)});
 }
 
-// One of the facts that show a violation. A click chooses it, or its node if it is not kept.
+// Shows one fact that proves a violation. A click selects it, or its node if the fact is gone.
 void draw_evidence(PanelContext& c, Column& page, const char* name, const check::FactNote& note) {
   if (note.text.empty()) return;
   const sim::Fact* fact = scene::find_fact(c.run.facts(), note.id);
@@ -129,7 +129,7 @@ void draw_evidence(PanelContext& c, Column& page, const char* name, const check:
   }
 }
 
-// The causes of both facts as one list.
+// Shows the causes of the violation's two facts in one list.
 void draw_violation_causes(PanelContext& c, Column& page, const check::Violation& violation) {
   constexpr std::size_t kMostOfLater = 12, kMostOfEarlier = 6;
   auto chain = explain::causes_of(c.run.facts(), violation.later.id, kMostOfLater);

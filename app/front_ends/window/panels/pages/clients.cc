@@ -29,7 +29,7 @@ std::string asked_words(const sim::RequestView& request, const Answer& answer) {
   return words;
 }
 
-// A brief answer leaves the reason for its verdict to the tooltip.
+// If `brief`, only the tooltip has the reason for the verdict.
 void draw_answer(Column& item, const sim::RequestView& request, const Answer& answer, bool brief) {
   const Type& type = item.type();
   const scene::Color color = color_of(item.theme(), answer.verdict);

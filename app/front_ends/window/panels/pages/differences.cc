@@ -46,7 +46,7 @@ void draw_first_card(Column& page, const explain::Comparison::First& first) {
   });
 }
 
-// A line of the table. Each value gets a quarter of the width, so the columns stand still.
+// A line of the table. Each value gets a quarter of the width, so the columns do not move.
 void draw_values(Column& page, const Piece& what, const std::string& a, const std::string& b,
                  const scene::Style& style) {
   const scene::Point size{page.width() / 4, line_height(style)};

@@ -147,7 +147,7 @@ SyncedState synced_state(const PanelContext& c, const sim::NodeView& node) {
     return fact.kind == sim::FactKind::kDurable && fact.node == node.id;
   });
   if (sync != end) return {sync->durable_term, sync->durable_vote, sync->durable_applied};
-  // Nothing is durable on a new disk. The boot itself makes one fact for each node.
+  // Nothing is durable on a new disk. Starting the cluster adds one fact for each node.
   const bool since_boot = facts.empty() || facts.front().id <= c.view.config.nodes + 1;
   if (since_boot && node.durable.value == 0) return {};
   return {node.term, node.vote, node.applied};
@@ -164,7 +164,7 @@ void draw_crash_now(const PanelContext& c, Column& page, const sim::NodeView& no
   const auto say = [&](const std::string& word, const std::string& text, bool danger = false) {
     const scene::Style style = bold(danger ? type.error : colored(type.small, type.body.color));
     const Piece above = piece::label(tr("after a crash"), type.small);
-    // The label must stand on the baseline of the small text, so it has a line of its own.
+    // Draw the label on its own, so that its baseline matches the text's first line.
     const Piece label = piece::as_wide_as(above, piece::label(word, style));
     const scene::Box top = page.picture(0);
     Column(page.surface(), {top.x, top.y}, top.w).line({label});
@@ -203,7 +203,7 @@ void draw_log_table(Column& page, const sim::NodeView& node) {
   const Type& type = page.type();
   const std::uint64_t count = entries_in_log(node);
   draw_table_title(page, "log", count_text(count, tr_later("{1} row"), tr_later("{1} rows")));
-  // The samples give each column one width, whatever the style of its cell.
+  // Sample texts fix each column's width, whatever the style of a cell.
   const Piece index_column = piece::label(index_text(node.last), type.code, "00000"),
               term_column = piece::label(std::to_string(node.term.value), type.code, "0000"),
               type_column = piece::label("compact ", type.code);
@@ -262,7 +262,7 @@ void draw_disk(PanelContext& c, Column& page) {
   const sim::NodeView* node = usual_node(c.view, c.state.selected.node);
   if (node == nullptr) return;
   draw_disk_title(c, page, *node);
-  // The disk would give away the term, vote, log or keys that a lesson covers.
+  // The disk would reveal the term, vote, log or keys that a lesson hides.
   if (c.run.covers().any() && node->unknown != sim::Unknown{}) return draw_covered_note(page);
   const auto& faults = node->disk_faults;
   draw_figures(c, page,

@@ -14,7 +14,7 @@
 namespace ui {
 namespace {
 
-// Cuts off the chosen node, or else the largest minority that has the leader in it.
+// Cuts off the chosen node, or else the largest minority that includes the leader.
 std::optional<sim::Partition> split_of(const PanelContext& c) {
   if (c.view.nodes.size() < 2) return std::nullopt;
   if (c.state.selected.kind == scene::Target::Kind::kNode)
@@ -101,7 +101,7 @@ void draw_node_faults(PanelContext& c, Column& page, const sim::NodeView& node) 
                                                             std::move(pause), c.sends(second)))});
 }
 
-// A click on a disk opens the node's menu at its page for disks.
+// A click on a disk opens the disk page of the node's context menu.
 void draw_disk_faults(PanelContext& c, Column& page) {
   page.rule();
   page.heading(tr("Disks"), tr("click for their faults"));
@@ -154,7 +154,7 @@ void draw_faults(PanelContext& c, Column& page) {
                             tr("A node's menu has the other membership changes"), ""}};
   page.flow({piece::at_least(
       Share::kHalf, piece::button("faults.add_node", std::move(add), c.sends(Action::kAddNode)))});
-  // A lesson or a puzzle may ask which rule is wrong.
+  // Do not show the wrong rules if a lesson or puzzle asks the learner to find them.
   if (c.lesson != nullptr && c.lesson->hides_mistakes()) return;
   if (c.puzzle != nullptr && c.puzzle->hides_mistakes()) return;
   draw_mistake_switches(c, page);

@@ -27,7 +27,7 @@ Piece progress_cell(raft::ProgressState state, const Type& type) {
   const std::string word = state == raft::ProgressState::kReplicate ? tr("replicate")
                            : state == raft::ProgressState::kProbe   ? tr("probe")
                                                                     : tr("snapshot");
-  // The sample keeps the columns still when the state changes.
+  // Reserve the width of "replicate", so that the columns do not move when the state changes.
   return piece::joined(
       {drawing::progress_sign(state), piece::label(word, type.small, tr("replicate"))});
 }

@@ -101,7 +101,7 @@ void draw_decisions(PanelContext& c, Column& page, raft::NodeId node) {
   constexpr std::size_t kMost = 12;
   std::vector<explain::Reasoned> decisions = explain::why_list(
       c.run.facts(), node, kMost, [&](const sim::Fact& fact) { return c.run.words(fact); });
-  // Covered decisions all read the same, so one row stands for several.
+  // Decisions that a lesson hides all have the same text, so merge them into one row.
   if (c.run.covers().any()) {
     const auto same = [](const auto& one, const auto& other) {
       return one.what == other.what && one.rule.empty() && other.rule.empty();

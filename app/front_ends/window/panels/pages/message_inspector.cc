@@ -63,7 +63,7 @@ void draw_message_entries(Column& page, const raft::Message& message) {
   if (entries.size() > kMost) page.text(tr("and {1} more", entries.size() - kMost), type.small);
 }
 
-// The direct cause of a message is the fact that it was sent. This shows the cause of that fact.
+// A message's direct cause is always its sending, so this shows what caused the sending.
 void draw_message_cause(const PanelContext& c, Column& page, const sim::MessageView& message) {
   const sim::Fact* cause = scene::find_fact(c.run.facts(), message.cause);
   if (cause == nullptr) return;

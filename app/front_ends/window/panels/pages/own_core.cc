@@ -51,7 +51,7 @@ void draw_try_again(PanelContext& c, Column& page, const session::Session& sessi
   if (pressed || (!enter_is_taken && enter_is_free(c.gui))) c.out.emplace_back(Action::kBuildAgain);
 }
 
-// If there are more than `most` lines, it shows the first two, a button for the rest, and the last.
+// With more than `most` lines, returns the first two, a button for the rest, and the last line.
 Pieces printed_lines(PanelContext& c, const std::string& name, const session::Printed& printed,
                      std::size_t letters, std::size_t most, const scene::Style& style) {
   const std::vector<std::string> lines = explain::lines_within(printed.lines, letters);

@@ -1,4 +1,5 @@
-// The pages of the right pane. A new page needs a file, and here a value, a function and a row.
+// The pages of the right pane. A new page needs its own file, and in this header an enumerator, a
+// draw function and a row in kPages.
 #pragma once
 
 #include <cstddef>
@@ -46,9 +47,9 @@ void draw_events(PanelContext& c, const scene::Box& box);
 enum class Tab : std::uint8_t {
   kAlways,
   kInSmallWindow,  // a wide window shows the page above the tabs
-  kWithLogsAside,  // the logs have no room below the stage
+  kWithLogsAside,  // when the logs have no room below the stage
   kNever,
-  kWithProgram  // the nodes run the user's own program
+  kWithProgram  // when the nodes run the user's own program
 };
 
 struct PageInfo {

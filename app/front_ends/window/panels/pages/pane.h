@@ -16,12 +16,12 @@ void draw_faults_pane(PanelContext& c);
 // Draws a page into a pane that scrolls. `name` names the pane's ImGui window.
 void draw_scrolling(PanelContext& c, std::string_view name, const scene::Box& box, DrawPage draw);
 
-// Returns true if the page "Events" lists only moments. Lessons need the single events.
+// Returns true if the page "Events" lists only turning points. Lessons need every event.
 bool shows_moments(const PanelContext& c);
 void draw_moments(PanelContext& c, Column& page);
 void draw_mistake_switches(PanelContext& c, Column& page);
 
-// The inspector's pages for chosen things other than a node.
+// The inspector's pages for a link, a message and a fact.
 void draw_link_inspector(PanelContext& c, Column& page);
 void draw_message_inspector(PanelContext& c, Column& page);
 void draw_fact_inspector(PanelContext& c, Column& page);
@@ -29,10 +29,10 @@ void draw_fact_inspector(PanelContext& c, Column& page);
 void draw_followers(PanelContext& c, Column& page, const sim::NodeView& node);
 // REQUIRES: `message.wire` is not null.
 void draw_wire_bytes(Column& page, const sim::MessageView& message);
-// The button that switches between sending values and sending bytes.
+// The button that switches the network between passing C++ objects and encoded bytes.
 void draw_wire_choice(PanelContext& c, Column& page, const sim::MessageView& message);
 
-// Takes the place of something that a lesson covers until its question is answered.
+// A placeholder for something that a lesson hides until its question is answered.
 void draw_covered_note(Column& page);
 // If the run has no data for this part, says why and returns true.
 bool draw_why_missing(const PanelContext& c, Column& page, Part part);
@@ -41,9 +41,9 @@ void draw_put_hint(Column& page, const std::string& empty, const std::string& ef
 
 struct Figure {
   std::string label, value;
-  bool changed = false;  // by the last event
+  bool changed = false;  // the last event changed it
 };
-// Four in a row, each with its label above it. Returns the box around them.
+// Draws four figures per row, each below its label. Returns the box around them.
 scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<Figure>& figures,
                         bool large = false);
 // A list of facts. A click chooses one. The facts in `marked` are drawn in the colour of danger.
@@ -51,7 +51,7 @@ scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<F
 void draw_chain(PanelContext& c, Column& page, const std::string& name,
                 const std::vector<const sim::Fact*>& chain,
                 const std::vector<std::uint64_t>& marked);
-// One line for each key in the node's store. `from` stands before the index that wrote the key.
+// Draws a line for each key in the node's store. `from` labels the index that wrote the key.
 void draw_keys(Column& page, const sim::NodeView& node, const std::string& from);
 
 // Translates `one` or `many`, with the count as {1}.

@@ -41,7 +41,7 @@ scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<F
     Piece value =
         piece::text(figure.value, with_face(figure.changed ? changed : plain, figure.value));
     if (figure.changed) value = drawing::underlined(std::move(value));
-    // With a least width, the columns stand still while the values change.
+    // A minimum width keeps the columns in place while the values change.
     rows.back().push_back(piece::at_least(
         Share::kFifth, piece::stacked(piece::text(figure.label, type.faint), std::move(value))));
   }

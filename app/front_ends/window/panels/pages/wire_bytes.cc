@@ -18,7 +18,8 @@ using FieldRows = std::vector<FieldRow>;
 
 constexpr std::size_t kMostEntries = 6;
 
-// The chosen field, known by its first byte. Only this pane needs it, so ImGui's storage keeps it.
+// The chosen field, identified by its first byte. It lives in ImGui's storage, because only this
+// pane needs it.
 class ChosenField {
  public:
   explicit ChosenField(std::uint64_t message) : message_(static_cast<int>(message)) {}
@@ -141,7 +142,7 @@ void draw_wire_bytes(Column& page, const sim::MessageView& message) {
   const std::vector<WireField> fields = explain::wire_fields(*message.wire);
   const FieldRows rows = rows_of(message, fields, chosen);
   if (rows.empty()) return;
-  // The bytes are drawn last, because the mouse on a row below marks them.
+  // Draw the bytes last, because hovering a row below highlights its bytes.
   const ByteDump dump(page, *message.wire, chosen);
   const FieldRow* marked = chosen ? row_at(rows, *chosen) : nullptr;
   const Touch over = s.touch("wire.bytes", dump.box(), true, false);

@@ -46,7 +46,7 @@ void draw_ring_focus(PanelContext& c, Surface& s, const scene::RingLayout& ring)
     } else if (item.kind == lesson::FocusKind::kNode) {
       const scene::Point* at = place(item.node);
       if (at == nullptr) continue;
-      // The highlight lies between the rings that show the role and the node's card.
+      // The highlight lies outside the rings that show the role, and ends before the node's card.
       const float width = 5 * t.line, r = ring.r + ring.card_gap - 4 - width / 2;
       s.list().circle(at->x, at->y, r, {.stroke = t.accent.faded(0.4f), .width = width});
     }

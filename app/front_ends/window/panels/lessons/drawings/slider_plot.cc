@@ -42,7 +42,7 @@ void SliderPlot::draw_bars(Surface& s, const scene::Box& box, std::size_t chosen
     draw_measure(s, {box.x, top, box.w, kMeasureHeight}, i, chosen);
   }
   if (work_.done()) return;
-  // Put this text on the other side than the chosen bar, which has a number above it.
+  // Keep this text away from the chosen bar, which has a number above it.
   const bool left = 2 * chosen > slider_.values.size();
   s.list().text(left ? box.x : box.right(), box.y + 12,
                 tr("{1} of {2} values tried", work_.known(), slider_.values.size()),

@@ -17,18 +17,18 @@ struct FieldRow {
   int depth = 0;
   bool unfolded = false;  // the fields inside it have their own rows
   std::string value;
-  std::size_t folded = 0;  // how many entries the row stands for, if they are left out
+  std::size_t folded = 0;  // the number of left-out entries that this row replaces
   bool has(std::size_t byte) const { return byte >= field.begin && byte < field.end; }
 };
 
 class ByteDump {
  public:
-  // Reserves its room in the column. Of a long message it shows a part that includes `chosen`.
+  // Reserves room in the column. For a long message, only a part around `chosen` is shown.
   ByteDump(Column& column, std::string_view bytes, std::optional<std::size_t> chosen);
 
   const scene::Box& box() const { return box_; }
   std::optional<std::size_t> byte_at(scene::Point p) const;
-  // `marked` is one of the rows, or null.
+  // `marked` points into `rows`, or is null.
   void draw(Surface& s, const std::vector<FieldRow>& rows, const FieldRow* marked) const;
 
  private:

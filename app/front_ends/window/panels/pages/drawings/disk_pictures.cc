@@ -63,7 +63,7 @@ Piece pending_epochs(const sim::NodeView& node) {
     const float step = (room.w + 6) / static_cast<float>(shown);
     for (std::uint64_t i = 0; i < shown; ++i) {
       const scene::Box bar{room.x + step * static_cast<float>(i), room.y, step - 6, room.h};
-      // The first epoch is being synced, so a crash may keep it or lose it.
+      // The oldest batch of writes is being synced, so a crash may keep it or lose it.
       if (i == 0) s.list().rect(bar, 3, {.fill = s.t().term(node.term).faded(0.3f)});
       draw_dashed_outline(s, bar);
     }
@@ -87,7 +87,7 @@ Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader) {
       s.list().text(x + kWide / 2, box.y + 13, std::to_string(i), head);
       scene::CellView cell = scene::cell_view(node, i, leader);
       scene::draw_cell(s.pen(), {x, box.y + 21, kWide, 20}, cell, 13);
-      // A node that restarts takes what it has applied durably as its commit index.
+      // After a restart, a node's commit index is the last index that it applied durably.
       if (cell.state == scene::CellState::kCommitted && i > node.applied.value)
         cell.state = scene::CellState::kDurable;
       if (i > node.durable.value) {

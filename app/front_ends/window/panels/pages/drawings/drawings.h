@@ -1,5 +1,5 @@
-// The pictures on the pages, as pieces. Each has coordinates of its own inside its box. A piece
-// keeps references to its arguments, so draw it in the frame that made it.
+// The pictures on the pages, as pieces. A piece keeps references to its arguments, so draw it in
+// the frame that made it.
 #pragma once
 
 #include <set>
@@ -20,7 +20,7 @@ Piece large_term_badge(const sim::NodeView& node);
 // The term badge, or a dashed circle if the node is down.
 Piece node_sign(const sim::NodeView& node);
 Piece message_sign(const sim::MessageView& message);
-// A question mark if a lesson covers the fact, and an empty circle if `fact` is null.
+// A question mark if a lesson hides the fact, and an empty circle if `fact` is null.
 Piece fact_sign(const PanelContext& c, const sim::Fact* fact, bool large = false);
 // The sign with a line down to the sign of the next row.
 Piece linked(Piece sign);
@@ -32,7 +32,7 @@ Piece undecided();
 Piece step_number(std::size_t number);
 Piece vote_pips(const scene::VotePips& votes);
 Piece folded_arrow();
-// Takes the place of something that a lesson covers.
+// A placeholder for something that a lesson hides.
 Piece cover();
 // The bar before a line that a program printed.
 Piece quote_bar();
@@ -49,11 +49,10 @@ void draw_right_border(Surface& s);
 
 // --- Disks (disk_pictures.cc).
 Piece cylinder(const sim::NodeView& node);
-// The cylinder above the node's name.
 Piece named_cylinder(const sim::NodeView& node);
-// One square for each piece that was being written when the node lost power.
+// One square for each part of a write that was in progress when the node lost power.
 Piece torn_pieces(const sim::NodeView& node);
-// One bar for each epoch that is not durable yet, oldest first.
+// One bar for each epoch (the writes between two syncs) that is not durable yet, oldest first.
 Piece pending_epochs(const sim::NodeView& node);
 // The last entries as they are, and as a crash would leave them. REQUIRES: the log has entries.
 Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader);

@@ -87,7 +87,7 @@ Piece vote_matrix(const sim::ClusterView& view, raft::Term term, const Elected& 
   constexpr float kStep = 26, kLeastNames = 120;
   const float columns = kStep * static_cast<float>(view.nodes.size());
   Piece out;
-  // It is left out if the pane is too narrow.
+  // The table gets no height if the pane is too narrow.
   out.measure = [columns](Surface&, float room) {
     return scene::Point{room, room < kLeastNames + columns ? 0.0f : 84.0f};
   };

@@ -174,7 +174,7 @@ Piece vote_pips(const scene::VotePips& votes) {
   scene::VotePips large = votes;
   large.size = 7;
   large.gap = 9;
-  // The pips begin at the piece and run on to the right.
+  // The row of vote marks starts in this piece and extends beyond its right edge.
   return centred({14, 22}, [large](const Pen& pen, float x, float y) {
     scene::draw_pips(pen, x - large.size, y, large);
   });

@@ -16,7 +16,7 @@ std::string broken_count(const explain::ChecksView& checks) {
   return std::to_string(checks.unexpected > 0 ? checks.unexpected : checks.broken);
 }
 
-// The room after the word "Checks". A small window only marks unexpected violations.
+// The width of the mark after "Checks". A small window only marks unexpected violations.
 float check_mark_room(const PanelContext& c) {
   if (c.layout.tabbed) return c.checks.unexpected > 0 ? 18 : 0;
   if (c.checks.broken == 0) return 20;
@@ -42,7 +42,7 @@ void draw_check_mark(const PanelContext& c, Surface& s, float x, float y) {
   }
 }
 
-// A word, with a line under it if it is chosen. Returns its right end.
+// Draws a tab's title, underlined if the tab is chosen. Returns its right edge.
 float draw_tab(Surface& s, scene::Point at, float size, const PageTab& tab, Page& chosen) {
   const scene::Theme& t = s.t();
   const std::string word = tr(tab.title);
@@ -99,7 +99,7 @@ TabBar::TabBar(PanelContext& c, std::vector<PageTab> all, const scene::Box& room
 }
 
 float TabBar::gap_for(const std::vector<PageTab>& row) const {
-  // The button stands half in the margin.
+  // Half of the button at the right lies in the margin.
   float spare = width_ - 2 * pane_margin(c_.layout) - kTabButton / 2;
   for (const PageTab& tab : row) {
     spare -= c_.gui.fonts->width(tr(tab.title), size_, scene::Face::kSans, 600);

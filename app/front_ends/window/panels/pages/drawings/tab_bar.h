@@ -12,14 +12,12 @@ struct PageTab {
   const char* title;  // in English: it is translated, and is part of the widget's name
 };
 
-// Takes a second row if the tabs would be cramped in one. If `room` is too low for that, the
-// letters get smaller.
+// The tabs use two rows if one is too narrow. If `room` is too low for two, the font shrinks.
 class TabBar {
  public:
   TabBar(PanelContext& c, std::vector<PageTab> all, const scene::Box& room);
 
   float height() const;
-  // A click changes `chosen`.
   void draw(const scene::Box& box, Page& chosen) const;
 
  private:
@@ -28,7 +26,7 @@ class TabBar {
 
   PanelContext& c_;
   float width_;
-  float size_;  // of the letters
+  float size_;  // font size
   std::vector<std::vector<PageTab>> rows_;
 };
 
