@@ -96,6 +96,9 @@ class FilesTest(unittest.TestCase):
         self.assertEqual(ids, list(range(ids[0], ids[0] + len(ids))))
         self.assertEqual([c["command"] for c in run["commands"]][:1], ["campaign n1"])
         self.assertIn("partition", [m["text"] for m in run["marks"] if m["kind"] == "bookmark"])
+        kinds = {milestone["kind"] for milestone in run["milestones"]}
+        self.assertIn("leader", kinds)
+        self.assertNotIn("", kinds)
         part = json.loads(self.export("b.json", "--from", "tick:5", "--to", "bookmark:partition"))
         self.assertEqual(part["state"], case.state(self.recording, "bookmark:partition"))
         self.assertGreater(part["facts"][0]["tick"], 4.9)

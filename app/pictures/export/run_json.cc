@@ -74,7 +74,7 @@ std::string_view milestone_word(session::MilestoneKind kind) {
     case MilestoneKind::kOverwrite:
     case MilestoneKind::kFirstCommit:
     case MilestoneKind::kDifference:
-      break;  // docs/formats.md has no words for these kinds
+      break;  // these kinds are not exported
   }
   return "";
 }
@@ -121,7 +121,7 @@ Result<std::string> run_json(session::Session& session, const Range& range,
     for (const sim::Fact& fact : fresh) facts.add(fact_json(fact, ""));
   }));
   for (const session::Milestone& milestone : session.milestones()) {
-    if (!range.contains(milestone.at)) continue;
+    if (!range.contains(milestone.at) || milestone_word(milestone.kind).empty()) continue;
     milestones.add("{" + position_json(milestone.at) + ",\"kind\":\"" +
                    std::string(milestone_word(milestone.kind)) +
                    "\",\"node\":" + std::to_string(milestone.node.value) + "," +
