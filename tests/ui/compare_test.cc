@@ -121,6 +121,16 @@ TEST(Compare, ClosesByMouseOnAPhone) {
   EXPECT_EQ(h.app().playback().comparison(), nullptr);
 }
 
+TEST(Compare, HasItsButtonsInASmallWindowWithTheLogsClosed) {
+  Harness h(two_futures(), 1024, 768);
+  h.state().logs_open = false;
+  h.key('V');
+  ASSERT_TRUE(found(h));
+  h.frame(2);
+  ASSERT_TRUE(h.click("compare.close"));
+  EXPECT_EQ(h.app().playback().comparison(), nullptr);
+}
+
 TEST(Compare, BFollowsForwardAndBack) {
   Harness h(two_futures());
   h.key('V');

@@ -95,7 +95,9 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
     constexpr float kLogs = 140;
     logs_h = std::clamp(wishes.logs_height, kLogs, std::max(kLogs, body_h - kLeastStage));
   }
-  if (!wishes.logs && !l.narrow) logs_h = 0;
+  // In a small window, a comparison lists its differences beside the logs, so they stay open.
+  const bool logs = wishes.logs || (wishes.compare && l.tabbed);
+  if (!logs && !l.narrow) logs_h = 0;
   const float stage_w = right - left;
   l.beside = stage_w >= kBeside;
   l.stacked = !l.beside && !l.narrow && body_h >= kStacked;
@@ -121,7 +123,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   if (l.narrow) {
     l.has_pane = true;
     l.pane = lower;
-  } else if (!l.logs_aside && wishes.logs) {
+  } else if (!l.logs_aside && logs) {
     l.logs = lower;
     l.has_logs = true;
   }
