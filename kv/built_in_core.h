@@ -1,4 +1,4 @@
-// Presents Raftarium's own core, raft::RawNode, to the server as a kv::Core.
+// Presents the built-in core, raft::RawNode, to the server as a kv::Core.
 #pragma once
 
 #include "kv/core.h"

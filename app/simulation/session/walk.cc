@@ -128,7 +128,7 @@ void Walk::end_here(Branch& branch) const {
   branch.reached = {};
 }
 
-void Walk::compare_digest(const DigestMark& recorded, const std::string& where) {
+void Walk::compare_digest(const DigestMark& recorded, bool at_end) {
   const DigestMark now = digest_here();
   if (recorded.at == now.at && recorded.digest == now.digest) {
     agreed_ = now.at;
@@ -136,14 +136,12 @@ void Walk::compare_digest(const DigestMark& recorded, const std::string& where) 
   }
   const std::string part = sim::fingerprint_difference(now.parts, recorded.parts);
   differs("digest " + now.digest.text() + ", recorded was " + recorded.digest.text() + " at " +
-          where + (part.empty() ? "" : "; the first difference is in " + part));
+          (at_end ? "the end" : position_text(recorded.at)) +
+          (part.empty() ? "" : "; the first difference is in " + part));
 }
 
 void Walk::note_digest() {
-  if (digest_ < line_.digests()) {
-    const DigestMark& recorded = line_.digest(digest_++);
-    return compare_digest(recorded, position_text(recorded.at));
-  }
+  if (digest_ < line_.digests()) return compare_digest(line_.digest(digest_++), false);
   // Record a new digest. Either the recorded run has ended, or the file lacks this digest.
   log_->add(line_.branch(), digest_here());
   digest_ = line_.digests();
@@ -165,7 +163,7 @@ void Walk::note_command() {
 void Walk::check_end() {
   if (!difference_.empty()) return;
   const auto& end = log_->get().branch(line_.branch()).end;
-  if (end && end->at == position()) compare_digest(*end, "the end");
+  if (end && end->at == position()) compare_digest(*end, true);
 }
 
 }  // namespace session

@@ -52,7 +52,7 @@ class Walk {
   void repeat(const RecordedCommand& recorded);
   void pass_digest_instants(sim::Instant at);
   DigestMark digest_here() const;
-  void compare_digest(const DigestMark& recorded, const std::string& where);
+  void compare_digest(const DigestMark& recorded, bool at_end);
   void note_digest();
   void note_command();
   void check_end();

@@ -240,10 +240,11 @@ void Column::accented(const Content& content) {
   s_.list().rect({box.x, box.y, kBar, box.h}, kBar / 2, {.fill = theme().accent});
 }
 
-void Column::underlay(std::size_t first_shape, const scene::Box& box, const scene::Paint& paint) {
+void Column::underlay(std::size_t first_shape, const scene::Box& box, float corner,
+                      const scene::Paint& paint) {
   if (!paint.fill.visible() && !paint.stroke.visible()) return;
   const std::size_t background = s_.list().shapes().size();
-  s_.list().rect(box, 7, paint);
+  s_.list().rect(box, corner, paint);
   s_.list().send_back(background, first_shape);
 }
 
@@ -251,7 +252,7 @@ scene::Box Column::card(const scene::Paint& paint, const Content& content) {
   gap(Gap::kMedium);
   const std::size_t first_shape = s_.list().shapes().size();
   const scene::Box box = padded(length(Gap::kMedium), Gap::kMedium, content);
-  underlay(first_shape, box, paint);
+  underlay(first_shape, box, 7, paint);
   gap(Gap::kMedium);
   return box;
 }
@@ -266,7 +267,7 @@ Touch Column::item(const std::string& name, const ItemOptions& options, const Co
   scene::Paint paint = options.paint;
   if (options.chosen) paint = {.stroke = theme().accent, .width = 1.5f * theme().line};
   if (options.chosen || (touch.hovered && options.enabled)) paint.fill = theme().select;
-  underlay(first_shape, box, paint);
+  underlay(first_shape, box, 6, paint);
   return touch;
 }
 

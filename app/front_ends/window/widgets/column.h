@@ -107,7 +107,8 @@ class Column {
   float begin();
   Column inner(float left, float right, float down);
   // Draws a rectangle behind all shapes from `first_shape` on.
-  void underlay(std::size_t first_shape, const scene::Box& box, const scene::Paint& paint);
+  void underlay(std::size_t first_shape, const scene::Box& box, float corner,
+                const scene::Paint& paint);
   scene::Box place(std::span<const Piece> pieces, const scene::Box& room);
   float width_of(PieceList pieces);
 

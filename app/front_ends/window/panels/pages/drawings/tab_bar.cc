@@ -43,10 +43,9 @@ void draw_check_mark(const PanelContext& c, Surface& s, float x, float y) {
 }
 
 // Draws a tab's title, underlined if the tab is chosen. Returns its right edge.
-float draw_tab(Surface& s, scene::Point at, float size, const PageTab& tab, Page& chosen) {
+float draw_tab(Surface& s, scene::Point at, float size, const PageTab& tab, bool on, Page& chosen) {
   const scene::Theme& t = s.t();
   const std::string word = tr(tab.title);
-  const bool on = tab.page == chosen;
   // Room for the bold word, so that tabs do not move when chosen.
   const float w = s.list().width(word, {.size = size, .weight = 600});
   const Touch touch = s.touch(std::string("tab:") + tab.title, {at.x - 4, at.y - 8, w + 8, 32});
@@ -113,12 +112,13 @@ float TabBar::height() const { return 12 + kTabRowStep * static_cast<float>(rows
 void TabBar::draw(const scene::Box& box, Page& chosen) const {
   Pane s(c_.gui, "###pane_tabs", box, c_.gui.theme->panel);
   const float x = pane_margin(c_.layout);
+  const Page before = chosen;
   float y = 13;
   for (const std::vector<PageTab>& row : rows_) {
     const float gap = gap_for(row);
     float left = x;
     for (const PageTab& tab : row) {
-      left = draw_tab(s, {left, y}, size_, tab, chosen);
+      left = draw_tab(s, {left, y}, size_, tab, tab.page == before, chosen);
       if (tab.page == Page::kChecks) {
         draw_check_mark(c_, s, left, y + 7);
         left += check_mark_room(c_);
