@@ -1,5 +1,5 @@
-// Encodes a core's "conduct" as bytes: all the state that decides its future behaviour. The search
-// uses these bytes to recognise a state that it has already seen.
+// Encodes a core's "conduct" as bytes: all the state that decides its future behaviour. `raftarium
+// explore` uses these bytes to recognise a state that it has already seen.
 #pragma once
 
 #include <cstdint>

@@ -9,8 +9,8 @@
 namespace raft {
 namespace {
 
-// The protobuf encoding of ConfChange and ConfChangeV2 from eraft.proto. It is written by hand,
-// because the core must read these entries but does not link protobuf. wire_test.cc compares both.
+// Protobuf encoding of ConfChange and ConfChangeV2 (eraft.proto). It is written by hand, because
+// the core does not link protobuf. wire_test.cc compares it with the generated code.
 void put_varint(std::string& out, std::uint64_t value) {
   for (; value >= 0x80; value >>= 7) out.push_back(static_cast<char>(value | 0x80));
   out.push_back(static_cast<char>(value));
@@ -37,9 +37,9 @@ std::string encode_single(const ConfChangeSingle& single) {
 
 struct Field {
   std::uint64_t number = 0;
-  bool is_number = false;   // a varint
+  bool is_number = false;   // true if the field is a varint
   std::uint64_t value = 0;  // set if is_number
-  std::string_view bytes;   // if the field is length-delimited
+  std::string_view bytes;   // set if the field is length-delimited
 };
 
 bool take_varint(std::string_view& in, std::uint64_t& value) {

@@ -41,7 +41,7 @@ struct ConfChange {
 
 // Returns the data of an EntryConfChange, which holds one change. REQUIRES: changes.size() == 1.
 std::string encode_conf_change_v1(const ConfChange& change);
-// Returns the data of an EntryConfChangeV2. It is empty for leaving a joint configuration.
+// Returns the data of an EntryConfChangeV2, which is empty if it leaves a joint configuration.
 std::string encode_conf_change_v2(const ConfChange& change);
 // Decodes either form, depending on the entry's type. Errors: kCorruption.
 Result<ConfChange> decode_conf_change(EntryType type, std::string_view data);

@@ -11,9 +11,9 @@ namespace raft {
 
 inline constexpr std::uint64_t kNoLimit = UINT64_MAX;
 
-// `rules` is the version of the behaviour of cores, servers and the simulation. A recorded run
-// keeps the version that it started with. So when a rule changes, the code keeps the old form under
-// a test `rules < N`. Versions below kOldestRules behave like kOldestRules.
+// Config::rules is a version number for the behaviour of cores, servers and the simulation. A
+// recorded run keeps the version that it started with. So when a rule changes, the code keeps the
+// old form under a test `rules < N`. Versions below kOldestRules behave like kOldestRules.
 inline constexpr std::uint64_t kOldestRules = 5;
 inline constexpr std::uint64_t kNewestRules = 7;
 
@@ -60,18 +60,18 @@ struct Config {
   // leader always answers at once, as in etcd.
   bool lease_from_answers = true;
   // Thesis chapter 4: a leader appends a membership change only if no other is pending. In a joint
-  // configuration it accepts only the change that leaves it; outside of one it refuses that change.
-  // A refused change becomes an empty entry. Off: the leader appends every change.
+  // configuration the only valid change is to leave it, and at other times leaving is invalid. A
+  // refused change becomes an empty entry. Off: the leader appends every change.
   bool conf_change_validation = true;
   // A leader steps down when it applies its own removal or demotion. Off: it stays leader, but does
   // not count itself in majorities (thesis 4.2.2).
   bool step_down_on_removal = true;
-  // The leader sends one append per follower and Ready, with all new entries. Off: it sends one per
-  // proposal, as etcd does.
+  // Each Ready has one append per follower, with all new entries. Off: the leader sends one append
+  // per proposal, as etcd does.
   bool coalesce_appends = true;
-  // When a follower refuses a pipelined append, the leader allows only one append in flight to it,
-  // and one more for each acknowledgement. Off: the full limit applies at once, as in etcd. If the
-  // network reorders messages, refusals and resent appends can then multiply without end.
+  // When a follower refuses a pipelined append, the leader lowers the in-flight limit to one
+  // append. Each acknowledgement raises it by one. Off: the limit stays, as in etcd. If the network
+  // reorders messages, refusals and resent appends can then multiply without end.
   bool narrow_on_refusal = true;
   // The core hands out committed entries before they are durable on this node. This is safe only if
   // the caller writes each Ready before it applies it, as etcd's synchronous mode does.
@@ -86,8 +86,8 @@ struct Config {
   bool any_term_resets_timer = false;
   // Ready::messages_after_sync also holds the node's messages to itself: its own vote, and the
   // acknowledgement of its own entries. Once they are durable, the caller passes them to
-  // RawNode::step_own(). persisted() then reports only the one Ready, and the caller may reorder or
-  // skip these reports. Off: persisted() delivers the messages itself.
+  // RawNode::step_own(). A call to persisted() then covers no earlier Ready, and such calls may be
+  // reordered or skipped. Off: persisted() delivers the messages itself.
   bool hand_out_own_messages = false;
   std::uint64_t rules = kNewestRules;  // lower values count as kOldestRules
   MistakeSet mistakes;                 // wrong rules that are switched on

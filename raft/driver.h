@@ -31,7 +31,7 @@ class Driver {
  public:
   struct Pending {
     Write write;
-    ReadyId id;  // the last Ready that waits for this write; its number is 0 if none does
+    ReadyId id;  // the last Ready that waits for this write; id.number is 0 if none does
     std::vector<Message> waiting;  // may be sent once this write is durable
   };
 

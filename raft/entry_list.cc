@@ -102,7 +102,7 @@ void EntryList::compact_through(Index index) {
   }
   groups_.erase(groups_.begin(), groups_.begin() + static_cast<std::ptrdiff_t>(group_of(first)));
   first_ = first;
-  // Free the chunks before the one that holds the first entry. That chunk keeps its old entries.
+  // Free the chunks that lie wholly before first_. A partly compacted chunk stays as it is.
   if (place_of(first_) > 0 && (*groups_[0])[place_of(first_) - 1] != nullptr) {
     Group& group = own_group(0, groups_[0]->size());
     for (std::size_t chunk = place_of(first_); chunk > 0 && group[chunk - 1] != nullptr; --chunk) {

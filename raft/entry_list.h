@@ -61,7 +61,7 @@ class EntryList {
   using Chunk = std::vector<EntryPtr>;
   using Group = std::vector<std::shared_ptr<Chunk>>;
 
-  // Returns the end of the longest range from `first` that fits in `max_bytes`, at most `end`.
+  // Returns the end of the longest part of [first, end) that starts at `first` and fits the limit.
   Index cut(Index first, Index end, std::uint64_t max_bytes) const;
 
   std::size_t group_of(Index index) const {

@@ -13,7 +13,7 @@ struct Membership {
   ProgressMap progress;  // one for each member of `config`, ascending
 };
 
-// Returns the membership after the change. New members start in Probe at `last`, the end of the
+// Returns the membership after the change. New members start in kProbe at `last`, the end of the
 // log. They count as recently active, so that check-quorum does not depose the leader at once.
 // Errors: kInvalidArgument if the change is impossible, such as removing the last voter.
 Result<Membership> apply_change(const Membership& before, const ConfChange& change, Index last);

@@ -43,7 +43,7 @@ class MemoryStorage : public Storage {
  private:
   HardState hard_state_;
   ConfState config_;
-  SnapshotPtr snapshot_;  // null: none yet
+  SnapshotPtr snapshot_;  // null until there is a snapshot
   Term truncated_term_;   // the term of the entry just before the log
   EntryList log_;
 };

@@ -34,7 +34,7 @@ struct ConfState {
 };
 
 struct Snapshot {
-  Index index;  // the last entry that it replaces
+  Index index;  // the last entry that the snapshot covers
   Term term;    // the term of that entry
   ConfState config;
   std::string data;  // opaque to the core
@@ -109,7 +109,7 @@ struct Message {
   Index commit{};
   std::vector<EntryPtr> entries{};
   bool reject = false;
-  Index reject_hint{};     // a refused append: the highest index where the logs may match
+  Index reject_hint{};     // in a refusal: the highest index where the logs may match
   SnapshotPtr snapshot{};  // kSnapshot only
   Context context{};       // kVote: "CampaignTransfer"; heartbeats: the read's number
   bool operator==(const Message&) const = default;
@@ -119,8 +119,8 @@ struct Message {
 // (thesis section 3.10).
 inline constexpr std::string_view kCampaignTransfer = "CampaignTransfer";
 
-// The context of a refused append (kAppendReply) if disk damage has destroyed the entries after
-// reject_hint. The follower may have acknowledged them earlier.
+// A follower puts this context in its refusal of an append if disk damage has destroyed its entries
+// after reject_hint. It may have acknowledged those entries earlier.
 inline constexpr std::string_view kLostEntries = "LostEntries";
 
 // True for replies, which only members may send.

@@ -13,19 +13,19 @@ namespace raft {
 enum class Role : std::uint8_t { kFollower, kPreCandidate, kCandidate, kLeader };
 
 enum class EventKind : std::uint8_t {
-  kTermChanged,       // term: the new one
-  kRoleChanged,       // role, leader: its current leader, peer: whose message caused it (or 0)
+  kTermChanged,       // term: the new term
+  kRoleChanged,       // role; leader: the current leader; peer: who caused the change, or 0
   kVoteGranted,       // this node voted; peer: candidate
   kVoteRefused,       // this node refused; peer: candidate
-  kVoteCounted,       // a reply reached the candidate; peer: voter, granted, votes: so far
+  kVoteCounted,       // a vote arrived; peer: voter; granted: its answer; votes: the count
   kAppended,          // index: first new entry, other_index: last new entry
-  kAppendRefused,     // peer: leader, index and term: previous entry of the message
+  kAppendRefused,     // peer: leader; index, term: the append's prevLogIndex and prevLogTerm
   kTruncated,         // index: first entry removed, term: its term, other_term: the leader's
-  kCommitAdvanced,    // index: new commit index, other_index: old one, members: who has it
+  kCommitAdvanced,    // index: new commit index; other_index: old; members: hold the entry
   kCommitHeld,        // a majority holds `index`, but the leader may not commit it yet
   kDurable,           // entries up to `index` are on disk
-  kProgressChanged,   // leader only; peer, index: match, other_index: next
-  kProgressLowered,   // leader only: peer refused `index`, next is now other_index
+  kProgressChanged,   // leader only; peer; index: its matchIndex; other_index: its nextIndex
+  kProgressLowered,   // leader only; peer refused `index`; other_index: its new nextIndex
   kSnapshotSent,      // leader only; peer, index
   kSnapshotRestored,  // index, term
   kMessageIgnored,    // peer: sender
@@ -40,7 +40,7 @@ enum class EventKind : std::uint8_t {
 // The reason for an event. The comments name the fields of Event that hold the details.
 enum class Reason : std::uint8_t {
   kNone,
-  kElectionTimeout,  // its timer fired
+  kElectionTimeout,  // the election timer fired
   kAskedToCampaign,  // the `campaign` command, or MsgTimeoutNow
   kHigherTermSeen,   // peer, term
   kWonElection,      // votes
@@ -49,18 +49,18 @@ enum class Reason : std::uint8_t {
   kLeaderHeard,
   kQuorumLost,  // the leader has not heard from a majority (check-quorum)
   kRemovedFromConfig,
-  kLogUpToDate,      // granted: term, index: candidate's; other_term, other_index: own
-  kLogOlder,         // refused: term, index: candidate's; other_term, other_index: own
-  kAlreadyVoted,     // refused: voted_for
-  kTermOlder,        // term: the message's, other_term: own
-  kLeaseNotExpired,  // refused: heard from the leader within the election timeout
-  kNotPromotable,    // it may not lead: it is no voter, or a snapshot is pending
+  kLogUpToDate,      // vote granted; the fields are as for kLogOlder
+  kLogOlder,         // candidate's last entry: term, index; voter's: other_term, other_index
+  kAlreadyVoted,     // vote refused: the node has voted for `voted_for`
+  kTermOlder,        // term: the message's term; other_term: the node's term
+  kLeaseNotExpired,  // vote refused: the leader was heard within the election timeout
+  kNotPromotable,    // the node may not lead: it is no voter, or a snapshot is pending
   kPendingConfChange,
-  kPreviousMissing,    // append: own log ends at other_index
-  kPreviousDiffers,    // append: own term at index is other_term
+  kPreviousMissing,    // append refused: the node's log ends at other_index
+  kPreviousDiffers,    // append refused: the node's entry at `index` has other_term
   kAlreadyCommitted,   // the append starts below the commit index
   kHeldByMajority,     // commit: `members` hold the entry
-  kLeaderSaid,         // commit or append: the leader, `peer`, sent it
+  kLeaderSaid,         // the leader, `peer`, sent the entries or the commit index
   kOldTermNotCounted,  // commit held: the entry is of an older term (paper 5.4.2, figure 8)
   kConflict,           // truncation: an entry conflicts with the leader's
   kNoLeader,
@@ -74,7 +74,7 @@ enum class Reason : std::uint8_t {
   kStaleReply,
   kUnknownPeer,
   kInconsistent,  // halted: see Event::text
-  kFormerLease,   // commit held, transfer refused: the old leader's lease may still run
+  kFormerLease,   // a commit or transfer is blocked, as the old leader's lease may still run
   kStillJoint,    // change refused: the joint configuration has to be left first
   kNotJoint,      // change refused: there is no joint configuration to leave
   kDiskStalled,   // stepped down: its disk finished no write for an election timeout
@@ -118,7 +118,7 @@ enum class StepKind : std::uint8_t {
   kUnpromotable,
   kSentVoteRequest,    // message
   kReceivedVoteReply,  // message
-  kCountedVotes,       // message (its type), number: granted, other_number: refused
+  kCountedVotes,       // message: a reply; number: votes granted; other_number: votes refused
   kHigherTerm,         // message
   kLowerTermIgnored,   // message
   kLeaseHolds,         // message: a vote request; number: ticks left
@@ -128,21 +128,21 @@ enum class StepKind : std::uint8_t {
   kAppendRejected,     // message: the append, at the follower
   kRejectionReceived,  // message: the answer, at the leader
   kProgressDecreased,  // peer, progress
-  kSnapshotSent,       // peer, progress, number: its index, other_number: its term
+  kSnapshotSent,       // peer, progress; number, other_number: the snapshot's index and term
   kSnapshotPauses,     // peer, progress
   kSnapshotRecovered,  // peer, progress
   kUnreachable,        // peer, progress
-  kConflictFound,      // number: index, term: own, other_term: the leader's
+  kConflictFound,      // number: index; term: the own entry's; other_term: the leader's entry's
   kUnstableReplaced,   // number: the first index replaced
   kUnstableMissing,    // number: index
-  kUnstableMismatch,   // number: index, term: reported, other_term: own
-  kWriteOfOlderTerm,   // term: reported
+  kUnstableMismatch,   // number: index; term: as written to disk; other_term: as in the log
+  kWriteOfOlderTerm,   // term: the term in which the write began
   kRestoreStarts,      // message: the one that carries the snapshot
   kRestored,           // message; reported once the snapshot is in the log
-  kSnapshotHandled,    // message, flag: it was restored
+  kSnapshotHandled,    // message; flag: true if the snapshot was installed
   kConfigSwitched,
   kAutoLeave,
-  kConfChangeIgnored,  // change, flag: is V1, text: why, number: pending, other_number: applied
+  kConfChangeIgnored,  // change; flag: V1; text: why; number: pending index; other_number: applied
   kNoLeaderForProposal,
   kForgetsLeader,
   kForgetRefused,

@@ -13,7 +13,7 @@ namespace raft {
 // kReplicate it pipelines appends. In kSnapshot it waits until the snapshot has arrived.
 enum class ProgressState : std::uint8_t { kProbe, kReplicate, kSnapshot };
 
-// Limits the appends in flight to one follower (Config::max_inflight_messages, _bytes).
+// The limits Config::max_inflight_messages and max_inflight_bytes, for one follower.
 struct InflightLimits {
   std::uint64_t messages = 256;
   std::uint64_t bytes = 0;  // 0: no limit
@@ -50,7 +50,7 @@ struct Progress {
   // Next entry to send. Invariant: match < next. Entries in (match, next) are in flight.
   Index next{1};
   ProgressState state = ProgressState::kProbe;
-  Index pending_snapshot;        // 0: none
+  Index pending_snapshot;        // the index of the snapshot in flight, or 0
   bool recently_active = false;  // heard from since the last quorum check
   // True while the leader must wait: in kProbe for a reply, in kReplicate for room in `inflights`.
   // Any reply ends the pause, even a heartbeat reply, so a lost append cannot block it forever.
@@ -73,8 +73,8 @@ struct Progress {
   // Records that the follower holds all entries up to `acked`. Returns false if that was known.
   bool maybe_update(Index acked);
   // Records that the follower refused the append that follows entry `rejected`. `probe_at` is the
-  // highest index where the logs may match. Returns false if the refusal is stale: in Probe if
-  // `rejected` is not next - 1, in Replicate if it is at or below match.
+  // highest index where the logs may match. Returns false if the refusal is stale, which means
+  // rejected != next - 1 in kProbe, and rejected <= match in kReplicate.
   bool maybe_decrease_to(Index rejected, Index probe_at);
   // Records that the leader sent an append with `entries` entries and `bytes` bytes of commands.
   void sent_entries(std::uint64_t entries, std::uint64_t bytes, const InflightLimits& limits);

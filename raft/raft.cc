@@ -212,7 +212,7 @@ Status Raft::step(const Message& message) {
 // leader (thesis sections 4.2.3 and 6.2).
 bool Raft::leader_lease_holds() const {
   if (!config_.check_quorum) return false;
-  // A restarted node has forgotten which heartbeat it answered last. So it assumes that a lease is
+  // A restarted node has forgotten when it last answered a heartbeat. So it assumes that a lease is
   // running for one election timeout. etcd does not do this.
   if (restarted_ && config_.lease_from_answers && ticks_ < config_.election_tick) return true;
   return leader_ != kNoNode && timer_.elapsed < config_.election_tick;
@@ -278,8 +278,8 @@ void Raft::handle_older_term(const Message& message) {
         .request = request});
 }
 
-// Refuses a request of an older term. The reply carries only this member's term. Its receiver may
-// lead that term by then, and must not conclude anything about this log from the reply.
+// Refuses a request of an older term. The reply carries only this member's term. The requester may
+// be leader of that term when the reply arrives, and must not learn anything about this log.
 void Raft::reject_older_term(const Message& request) {
   const bool pre_vote = request.type == MessageType::kPreVote;
   const bool vote = pre_vote || request.type == MessageType::kVote;

@@ -41,7 +41,7 @@ class Raft {
   Status campaign();
   Status propose(EntryType type, std::string data);
   Status step(const Message& message);
-  // Handles a message to itself that is now durable (Config::hand_out_own_messages).
+  // Handles a message from this node to itself, once durable (Config::hand_out_own_messages).
   void step_own(const Message& message);
   Status propose_conf_change(const ConfChange& change, bool first_version);
   Result<ConfState> apply_conf_change(const ConfChange& change);
@@ -93,7 +93,7 @@ class Raft {
   // A Ready that the caller has not yet reported as durable.
   struct Outstanding {
     ReadyId id;
-    std::size_t to_self = 0;  // how many messages of to_self_ wait for it
+    std::size_t to_self = 0;  // how many messages in to_self_ wait for this Ready
     bool stores_vote = false;
   };
 
@@ -101,7 +101,7 @@ class Raft {
   bool wrong(Mistake mistake) const { return config_.mistakes.has(mistake); }
 
   // --- raft.cc
-  // Hot paths check this before they build an event, since most cores have no observer.
+  // Hot paths call observed() before they build an event, since most cores have no observer.
   bool observed() const { return observer_ != nullptr; }
   void tell(const Event& event) const;
   void note(Step step) const;
@@ -195,7 +195,7 @@ class Raft {
   void release_held_reads();
   void confirm_reads(NodeId from, std::uint64_t number);
   void answer_read(const Message& request, Index index);
-  // Any single read may ask for kLease, so the leader tracks its lease whatever read_mode says.
+  // True if the leader tracks its lease. It ignores read_mode, since any read may ask for kLease.
   bool lease_from_answers() const { return config_.check_quorum && config_.lease_from_answers; }
   // True if each heartbeat reply of this node is a promise not to help elect another leader.
   bool owes_lease() const {
@@ -220,7 +220,7 @@ class Raft {
   std::uint64_t heartbeat_elapsed_ = 0;
   Votes votes_;
   ProgressMap progress_;
-  Index held_;            // the last index reported as kCommitHeld this term
+  Index held_;            // the last index for which kCommitHeld was reported in this term
   NodeId transferee_;     // the target of a leadership transfer; 0: none
   Index pending_change_;  // a new membership change must wait until this entry is applied
   std::uint64_t uncommitted_bytes_ = 0;  // the size of the commands that are not applied yet

@@ -17,8 +17,8 @@ bool beyond_any_log(const Message& message) {
   return all >> 62 != 0;
 }
 
-// True if the entries could be part of the sender's log: indexes have no gaps, and terms never fall
-// or exceed the message's term.
+// True if the entries could be part of the sender's log: indexes have no gaps, and terms neither
+// decrease nor exceed the message's term.
 bool is_stretch_of_log(const Message& message) {
   Index expected = next_index(message.index);
   Term least = message.log_term;

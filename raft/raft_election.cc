@@ -66,7 +66,7 @@ void Raft::become_follower(Term term, NodeId leader, Reason reason, NodeId becau
   const bool new_term = term != term_;
   // Mistake: clear the vote on stepping down. A vote must hold for the whole term.
   if (wrong(Mistake::kVoteClearedOnStepDown) && before != Role::kFollower) vote_ = kNoNode;
-  // A former leader has no running election timer, so it always resets it.
+  // A former leader has no election timer running, so its timer is always reset.
   reset(term, config_.any_term_resets_timer || before == Role::kLeader || leader != kNoNode);
   leader_ = leader;
   if (new_term) {
@@ -111,8 +111,8 @@ void Raft::become_leader() {
   // The log may hold a membership change that is not applied yet. So allow no new change until the
   // whole log is applied. Mistake: skip this wait.
   if (!wrong(Mistake::kChangeBeforeOwnCommit)) pending_change_ = log_.last_index();
-  // Append an empty entry. A leader commits only entries of its own term by counting replicas, and
-  // this one commits all earlier entries with it (paper section 8, thesis section 6.4).
+  // Append an empty entry. A leader counts replicas only for entries of its own term. Committing
+  // this entry commits all earlier ones too (paper section 8, thesis section 6.4).
   append_own(EntryType::kNormal, {});
   note({.kind = StepKind::kBecameLeader});
   broadcast_append();
@@ -172,9 +172,9 @@ void Raft::start_campaign(Campaign kind, Reason reason) {
   }
 }
 
-// Returns the ticks that are left of the old leader's lease, as far as it relies on this member's
-// last heartbeat reply (thesis section 6.4.1). If the member is made to campaign or vote sooner, it
-// sends this number with its vote. The new leader commits nothing until that time is over.
+// Returns for how many more ticks the old leader may hold a lease based on this member's last
+// heartbeat reply (thesis section 6.4.1). If the member has to campaign or vote within that time,
+// it sends this number with its vote. The new leader commits nothing until the time is over.
 // Otherwise the old leader could answer a lease read that misses new writes.
 std::uint64_t Raft::lease_owed() const {
   if (!owes_lease()) return 0;

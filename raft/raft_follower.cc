@@ -22,7 +22,7 @@ void Raft::follow(const Message& message) {
   } else if (leader_ != message.from) {
     leader_ = message.from;
     // Draw a new timeout for a new leader, so that followers whose timers fired together do not
-    // collide again. etcd keeps the old timeout, and so do cores that imitate it.
+    // collide again. With hand_out_own_messages the core imitates etcd, which keeps the old one.
     if (!config_.hand_out_own_messages) reset_timer();
     set_role(Role::kFollower, Reason::kLeaderHeard, message.from);
   }
@@ -201,8 +201,8 @@ bool Raft::restore(const Message& message) {
   };
   // Mistake: always replace the whole log, and so lose the entries after the snapshot.
   const bool replaces = wrong(Mistake::kSnapshotReplacesLog) && snapshot->index >= log_.applied();
-  // A damaged log may lack committed entries and need a snapshot for them. The snapshot must still
-  // not be older than the state machine.
+  // A damaged log may lack committed entries and need a snapshot for them. Even then, refuse a
+  // snapshot that is older than the state machine.
   const Index needed =
       log_.damaged() ? previous_index(std::max(log_.applied(), Index{1})) : Index{};
   if (snapshot->index <= std::max(log_.held_commit(), needed) && !replaces) {

@@ -106,7 +106,7 @@ void Raft::append_own(EntryType type, std::string data) {
   if (observed()) {
     tell({.kind = EventKind::kAppended, .term = term_, .index = index, .other_index = index});
   }
-  // One acknowledgement to itself covers all entries of the next write.
+  // The leader sends itself one acknowledgement for all entries of the next write.
   if (to_self_.size() > to_self_taken_ && to_self_.back().type == MessageType::kAppendReply) {
     to_self_.back().index = index;
     to_self_.back().term = term_;
@@ -120,8 +120,8 @@ void Raft::append_own(EntryType type, std::string data) {
   }
 }
 
-// A heartbeat's commit index is capped at the follower's match index, since later entries there may
-// conflict. `read` is the number of the read to confirm, or 0.
+// Sends each follower a heartbeat. Its commit index is at most the follower's match index, since
+// the follower's later entries may conflict. `read` is the number of the read to confirm, or 0.
 void Raft::broadcast_heartbeat(std::uint64_t read) {
   if (lease_from_answers()) {
     if (read == 0) read = reads_.next_number();
@@ -179,7 +179,7 @@ void Raft::handle_append_reply(const Message& message, Progress& peer) {
       peer.become_replicate();
       break;
     case ProgressState::kSnapshot:
-      // Resume appends once the follower needs no compacted entry, with or without the snapshot.
+      // Resume appends once the follower needs no compacted entry, even if the snapshot was lost.
       if (next_index(peer.match) >= log_.first_index()) {
         note({.kind = StepKind::kSnapshotRecovered, .peer = message.from, .progress = &peer});
         peer.become_probe();
@@ -227,7 +227,7 @@ void Raft::handle_append_refusal(const Message& message, Progress& peer) {
   }
   Index probe_at = message.reject_hint;
   if (config_.fast_backtracking && message.log_term.value > 0) {
-    // The leader also skips its own entries whose term is higher than the hint's.
+    // Skip back over the leader's entries whose term is higher than the term in the hint.
     probe_at = log_.find_conflict_by_term(message.reject_hint, message.log_term).first;
   }
   if (!peer.maybe_decrease_to(message.index, probe_at)) {

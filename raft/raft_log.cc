@@ -145,7 +145,7 @@ void RaftLog::snapshot_stable(Index index) {
   if (pending_snapshot_ == nullptr || pending_snapshot_->index != index) return;
   pending_snapshot_ = nullptr;
   snapshot_handed_out_ = false;
-  // The caller installs a snapshot before it reports it, and never applies it entry by entry.
+  // The caller has installed the snapshot by now, so its entries count as applied.
   applying_ = std::max(applying_, index);
   applied_ = std::max(applied_, index);
   if (applying_ == applied_) {

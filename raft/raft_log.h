@@ -67,9 +67,9 @@ class RaftLog {
   // Returns the highest index at or below `index` whose term is at most `term`, and that term. Two
   // logs may still match there (thesis section 3.5). An unknown term counts as 0.
   std::pair<Index, Term> find_conflict_by_term(Index index, Term term) const;
-  // True while disk damage has destroyed entries that this member may have acknowledged. Until a
-  // leader sends them again, it must not lead. It also must not vote for a log that is older than
-  // its own was before the damage ("protocol-aware recovery", FAST'18).
+  // True if disk damage has destroyed entries that this member may have acknowledged. Until a
+  // leader sends them again, the member must not lead. It also must not vote for a log that is
+  // older than its own was before the damage ("protocol-aware recovery", FAST'18).
   bool damaged() const { return lost_end_.has_value(); }
   // The last committed entry that the log has. It is below committed() only if the log is damaged.
   Index held_commit() const { return std::min(committed_, last_index()); }
@@ -102,9 +102,9 @@ class RaftLog {
   Stable stable_to(Index index, Term term);
   void snapshot_stable(Index index);
 
-  // These check for and take the next entries to apply: committed, durable and not yet in a Ready.
-  // There are none while a snapshot is being written. `max_bytes` limits the entries that the
-  // caller has received but not yet applied.
+  // The next entries to apply are those that are committed, durable and not yet in a Ready. There
+  // are none while a snapshot is being written. `max_bytes` limits the entries that the caller has
+  // received but not yet applied.
   bool has_next_committed(std::uint64_t max_bytes) const;
   void take_next_committed(std::uint64_t max_bytes, std::vector<EntryPtr>& out);
   // Skips the committed entries that no Ready has carried yet. Only a mistake calls this.
@@ -134,7 +134,7 @@ class RaftLog {
   Index applying_;  // the last entry that a Ready has handed out for applying
   Index applied_;
   std::uint64_t applying_bytes_ = 0;  // the encoded size of the entries (applied_, applying_]
-  // True if the size limit cut the last batch short. The next one waits until the caller applies.
+  // True if the size limit cut the last batch to apply short. The next waits for applied_to().
   bool applying_paused_ = false;
   SnapshotPtr pending_snapshot_;  // not yet durable
   bool snapshot_handed_out_ = false;

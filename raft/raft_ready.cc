@@ -118,12 +118,12 @@ void Raft::persisted(const ReadyId& id) {
     outstanding_.erase(outstanding_.begin());
     durable_term_ = std::max(durable_term_, done.id.term);
     stable(done.id);
-    // The vote, or a candidate's requests, can be sent only after this write. Reset the timer, so
-    // that a slow disk does not shorten the election.
+    // The vote, or a candidate's requests, waited for this write. Reset the election timer, so that
+    // the time spent on a slow disk does not count against the election.
     if (done.stores_vote && done.id.term == term_ && role_ != Role::kLeader && config_.rules >= 7) {
       timer_.elapsed = 0;
     }
-    // Handle the node's own votes and acknowledgements like other messages: ignore older terms.
+    // Handle the node's own votes and acknowledgements. Those of older terms are ignored.
     for (std::size_t i = 0; i < done.to_self; ++i) {
       // Move the message out first, since handling it may grow the list.
       const Message message = std::move(to_self_[i]);

@@ -40,7 +40,7 @@ void Raft::flush_appends() {
 
 bool Raft::append_sendable(const Progress& peer, bool even_if_empty) const {
   if (peer.is_paused()) return false;
-  // The follower needs a snapshot. Send one only if it has answered recently.
+  // The follower needs a snapshot. Send one only if the follower has answered recently.
   if (!log_.knows_term(previous_index(peer.next))) return peer.recently_active;
   // At the in-flight limit, send only empty appends. They reveal whether earlier ones were lost.
   const bool full =

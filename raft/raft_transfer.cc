@@ -26,7 +26,7 @@ void Raft::handle_transfer(NodeId to) {
     return;
   }
   if (ticks_ < may_commit_at_) {
-    // Refuse while the previous leader's lease may be valid. The target would not wait for it.
+    // Refuse while the previous leader's lease may run, since `to` would not wait for its end.
     tell({.kind = EventKind::kMessageIgnored,
           .reason = Reason::kFormerLease,
           .peer = to,

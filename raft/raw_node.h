@@ -40,7 +40,7 @@ struct ReadyId {
   std::uint64_t number = 0;  // counts the Readies, from 1
   Term term;                 // the node's term when the Ready was taken
   // The last entry of the log, or 0 if the whole log was durable. It is set even if this Ready has
-  // no entries, and then covers those of earlier writes.
+  // no entries, and then refers to an entry of an earlier write.
   Index last_index;
   Term last_term;
   Index snapshot_index;  // 0: none
@@ -58,12 +58,12 @@ struct Ready {
   std::optional<SoftState> soft_state;  // only if changed
   std::optional<HardState> hard_state;  // only if changed
   std::vector<ReadState> read_states;
-  std::vector<EntryPtr> entries;  // to store; they replace stored entries from their index on
+  std::vector<EntryPtr> entries;  // to store; they overwrite the log from the first one's index on
   SnapshotPtr snapshot;           // to install before the entries; null: none
   std::vector<EntryPtr> committed_entries;   // to apply; already durable on this node
   std::vector<Message> messages;             // may be sent at once
   std::vector<Message> messages_after_sync;  // must wait for the write of this Ready
-  bool must_sync = false;  // entries, term or vote changed (a snapshot is written in any case)
+  bool must_sync = false;  // entries, term or vote changed; a snapshot alone does not set it
 };
 
 struct Timer {
@@ -132,7 +132,7 @@ class RawNode {
   Status transfer_leader(NodeId to);
   // Makes a follower forget its leader until it hears from it again. The term does not change.
   Status forget_leader();
-  // Handles a message of this node to itself that is now durable (Config::hand_out_own_messages).
+  // Handles a message from this node to itself, once durable (Config::hand_out_own_messages).
   void step_own(const Message& message);
   // Handles a message from another member. Errors: kInvalidArgument for a local or unknown type or
   // for contradictory numbers, kNotFound for a reply from a non-member, kUnavailable for a dropped
@@ -149,9 +149,8 @@ class RawNode {
   Ready ready();
   // The same, but reuses a finished Ready, so that its vectors keep their capacity.
   void ready(Ready& out);
-  // Reports that the write of this Ready and all earlier writes are durable. Report every Ready, in
-  // order; a report also covers all earlier Readies. A Ready with nothing to write is durable as
-  // soon as all earlier ones are.
+  // Reports that the write of this Ready and all earlier writes are durable. Call it for every
+  // Ready, in order. A Ready with nothing to write is durable as soon as all earlier ones are.
   void persisted(const ReadyId& id);
   // Reports that the state machine has applied all entries up to `index`.
   void applied(Index index);

@@ -41,9 +41,9 @@ class ReadQueue {
 };
 
 // Tracks how long a leader can be sure that it still leads. With check-quorum, a member that
-// answers a heartbeat votes for no other node for an election timeout (thesis section 6.4.1). That
-// time counts from when the heartbeat was sent, since it may have arrived at once. All times are
-// the leader's ticks.
+// answers a heartbeat votes for no other node for an election timeout (thesis section 6.4.1). The
+// leader counts that time from sending the heartbeat, the earliest moment at which it can have
+// arrived. All times are the leader's ticks.
 class Lease {
  public:
   // Records that the leader sent a heartbeat with this number to all members.
@@ -61,7 +61,7 @@ class Lease {
     std::uint64_t tick = 0;
   };
   std::vector<Round> rounds_;  // oldest first
-  // For each member, the tick at which the leader sent the newest heartbeat that it answered.
+  // For each member: when the leader sent the newest heartbeat that this member has answered.
   std::vector<std::pair<NodeId, std::uint64_t>> answers_;
 };
 

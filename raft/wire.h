@@ -17,8 +17,7 @@ std::string encode(const ConfState& config);
 std::string encode(const Snapshot& snapshot);
 std::string encode(const Message& message);
 
-// Errors: kCorruption if the bytes are malformed or a field has an impossible value, which it
-// names.
+// Errors: kCorruption if the bytes are malformed or a field is invalid (the error names it).
 Result<Entry> decode_entry(std::string_view bytes);
 Result<HardState> decode_hard_state(std::string_view bytes);
 Result<ConfState> decode_conf_state(std::string_view bytes);

@@ -1,7 +1,7 @@
-// The benchmarks of `raftarium bench`. Each prints JSON lines:
-//   {"peer":"raftarium","case":…,"metric":…,"value":…}
-// `cpu_ns` is the CPU time per unit, which is the figure to compare on a shared machine. `ns` is
-// wall time. docs/performance.md says what each case includes.
+// The benchmarks of `raftarium bench`. Each prints JSON lines, in which `peer` names the program
+// measured: {"peer":"raftarium","case":…,"metric":…,"value":…}. The metric `cpu_ns` is CPU time per
+// unit of work, and `ns` is wall time. On a shared machine, compare `cpu_ns`. docs/performance.md
+// says what each case includes.
 #pragma once
 
 #include <chrono>

@@ -1,5 +1,5 @@
-// Measures the checker of clients' answers, first answer by answer and then all at once. A unit is
-// a request. Half of the requests are reads; the rest are put, cas and append. No answer is wrong.
+// Measures how long checking the clients' answers takes per request, one by one and all at once.
+// Half of the requests are reads; the rest are put, cas and append. No answer is wrong.
 #include <optional>
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
-// Measures bare cores that pass messages in memory. Each write is durable at once. A unit is an
-// entry that all nodes have applied, or one tick of all nodes. The cases have the same names as in
-// the benchmarks of the other Raft libraries that docs/performance.md compares.
+// Measures cores without servers. Messages pass in memory, and each write is durable at once. Times
+// are per entry that all nodes have applied, or per tick of all nodes. The cases have the same
+// names as in the benchmarks of the other Raft libraries that docs/performance.md compares.
 #include <algorithm>
 #include <memory>
 #include <optional>
@@ -62,7 +62,7 @@ class Cores {
     std::unique_ptr<storage::NodeStore> database;  // null if the node uses `memory`
     std::optional<raft::RawNode> core;
     std::vector<raft::Message> inbox;
-    std::uint64_t commands = 0;  // the number of commands that it has applied
+    std::uint64_t commands = 0;  // the number of commands that this node has applied
     std::uint64_t sum = 0;       // stands in for the work of a state machine
   };
   struct Host;
@@ -73,7 +73,7 @@ class Cores {
 
   Variant variant_;
   std::vector<std::unique_ptr<Node>> nodes_;
-  raft::Driver<> driver_;  // serves all nodes, since no write is ever pending
+  raft::Driver<> driver_;  // one driver serves all nodes, since no write is ever pending
   // These two are members only so that their vectors keep their capacity.
   raft::Ready ready_;
   std::vector<raft::Message> delivered_;

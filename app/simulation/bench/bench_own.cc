@@ -1,5 +1,5 @@
-// Measures the cost of a core that is a separate program. `sed` serves as a core that answers each
-// call with an empty object. A unit is a call. It measures the process alone, then as a node.
+// Measures the time per call to a core that is a separate program, first alone and then as a
+// simulated node. `sed` serves as the core, and answers each call with an empty object.
 #include <string>
 
 #include "app/simulation/bench/bench.h"

@@ -87,7 +87,7 @@ Status measure(const Emit& emit, std::uint64_t ticks, const std::string& name) {
 Status run_seek(const Emit& emit) {
   RAFT_TRY(measure(emit, 100'000, "seek/100k"));
   RAFT_TRY(measure(emit, 1'000'000, "seek/1M"));
-  // While no command runs, a recording grows only by its digests.
+  // Without commands, a recording grows only by the digests (hashes) of the run.
   RAFT_TRY_ASSIGN(session::Session idle, session::Session::start({}));
   idle.tick(sim::ticks(1'000));
   const std::size_t before = session::encode_recording(idle.recording()).size();

@@ -1,4 +1,4 @@
-// Measures five simulated nodes. A unit is a tick, which includes the event queue, the network with
+// Measures the time per tick of five simulated nodes. It includes the event queue, the network with
 // its default delays, and the nodes' databases on simulated disks.
 #include <memory>
 

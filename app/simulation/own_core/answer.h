@@ -47,13 +47,13 @@ struct OwnStatus {
 };
 
 struct Answer {
-  std::shared_ptr<const OwnReady> ready;  // null: none
+  std::shared_ptr<const OwnReady> ready;  // null if the answer has no Ready
   std::optional<OwnStatus> status;
   std::string error;
   std::optional<Numbers> numbers;
 };
 
-// Errors: kInvalidArgument. The message continues the sentence "its answer to call 14 (step) …".
+// Errors: kInvalidArgument, with a text that is worded to follow "its answer to call 14 (step)".
 Result<Answer> read_answer(std::string_view line, Numbers numbers);
 
 // The arguments of the `start` call: the node's settings and the durable content of its disk.

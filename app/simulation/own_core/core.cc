@@ -33,7 +33,7 @@ std::unique_ptr<kv::Core> OwnCore::start(std::shared_ptr<Program> program, Votes
     return core;
   }
   if (stored->lost_end) {
-    // The protocol cannot describe a log with a hole.
+    // The `start` call has no way to describe a damaged log.
     core->halted_ = "its log is damaged, and its program cannot be told of that";
     return core;
   }
@@ -75,7 +75,7 @@ void OwnCore::halt(std::string why) {
 }
 
 void OwnCore::note_refusal(const std::string& error) {
-  // Limit the set, since each checkpoint copies it and errors that contain a number may all differ.
+  // Limit the set, since each checkpoint copies it and a program may return ever new error texts.
   constexpr std::size_t kMostRemembered = 64;
   const bool repeated = refusals_.contains(error);
   if (refusals_.size() < kMostRemembered) refusals_.insert(error);
@@ -212,7 +212,7 @@ void OwnCore::report_snapshot(raft::NodeId peer, bool /*delivered*/) {
   snapshots_sent_.erase(peer);
 }
 
-// The program decides for itself whether it leads. On a full disk, its Ready just waits.
+// Does nothing, since the program decides whether it leads. On a full disk, its Ready waits.
 void OwnCore::set_may_lead(bool /*may_lead*/, raft::Reason /*reason*/) {}
 
 // The program gets its options only at its start.
@@ -282,7 +282,7 @@ void OwnCore::persisted(const raft::ReadyId& id) {
   if (to_apply().empty()) advance();
 }
 
-// Skips applied entries, because some programs begin at entry 1 after every start.
+// Skips entries that are applied already. Some programs repeat them from entry 1 after a restart.
 std::vector<raft::EntryPtr> OwnCore::to_apply() const {
   std::vector<raft::EntryPtr> out = open_->committed;
   std::erase_if(out, [this](const raft::EntryPtr& entry) { return entry->index <= applied_; });

@@ -1,9 +1,9 @@
 // Presents the user's program to the server as a consensus core. Every answer is checked before it
 // takes effect. The caller provides the clock, the disk and the network.
 //
-// The program has at most one open Ready, which the server gets in two parts. First come the writes
-// and the messages that wait for them. Once those are durable, the entries to apply follow. Then
-// the program gets `advance`. In the meantime, calls wait here and messages wait at the node
+// The program has at most one unfinished ("open") Ready. The server first gets its writes and the
+// messages that wait for them. Once the writes are durable, it gets the entries to apply. Then the
+// program gets `advance`. Until then, calls wait here and messages wait at the node
 // (takes_calls()).
 #pragma once
 
@@ -23,14 +23,14 @@
 
 namespace own {
 
-// The part of the core that can be copied member by member.
+// The fields of OwnCore that the default copy constructor can copy.
 class OwnState {
  protected:
   // The server's next step for the open Ready.
   enum class Stage : std::uint8_t { kNone, kWrite, kWriting, kApply, kApplying };
 
   std::shared_ptr<Program> program_;
-  const Step* at_ = nullptr;  // the last call of this process
+  const Step* at_ = nullptr;  // the last call to the node's current process
   Numbers numbers_ = Numbers::kTinyKv;
   raft::NodeId id_;
   raft::HardState hard_state_;
@@ -141,7 +141,7 @@ class OwnCore final : public kv::Core, private OwnState {
   std::vector<raft::EntryPtr> to_apply() const;  // returns the open Ready's entries to apply
 
   // --- take_over.cc
-  // Describes what is wrong with an answer, to follow "its answer to … ". Empty if nothing is.
+  // Returns what is wrong with the Ready, worded to follow "its answer to …", or an empty string.
   std::string fault_in(const OwnReady& ready) const;
   void take_over(const Answer& answer, const raft::Message* message);
   // Infers the role from the messages sent, if the program does not report it.

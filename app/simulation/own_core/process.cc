@@ -142,7 +142,7 @@ Process::Reply Process::ask(const std::string& line, const Patience& patience) {
   std::string heard;
   bool writes = true;
   while (true) {
-    // The whole line usually fits in one write.
+    // Write before polling, since the whole line usually fits in one write.
     if (writes) {
       const ssize_t count = os::send_some(in_, rest);
       if (count > 0) rest.remove_prefix(static_cast<std::size_t>(count));

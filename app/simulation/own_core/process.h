@@ -44,7 +44,7 @@ class Process {
   [[maybe_unused]] int in_ = -1;
   [[maybe_unused]] int out_ = -1;
   [[maybe_unused]] int errors_ = -1;
-  std::string printing_;           // the unfinished line of standard error
+  std::string printing_;           // the last line of standard error, until its newline arrives
   std::size_t printed_bytes_ = 0;  // bytes of standard error in the current ask()
 };
 

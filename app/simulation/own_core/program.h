@@ -3,7 +3,7 @@
 //
 // Each call points to the previous call of the same process, so the calls form trees. A repeated
 // call is answered from the tree, so moving through a recorded run starts no process. The first new
-// call starts one and replays the earlier calls to it.
+// call starts a process and replays the earlier calls to it.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +24,7 @@ namespace own {
 struct Step {
   const Step* before = nullptr;  // null for the first call of a process
   std::size_t place = 0;         // its index in Program::steps()
-  std::uint64_t number = 1;      // the position among its process's calls, from 1
+  std::uint64_t number = 1;      // counts the calls to one process, from 1
   std::uint64_t digest = 0;      // covers all calls and answers up to this one
   raft::NodeId node;
   std::string call;                  // a line of JSON
@@ -32,8 +32,8 @@ struct Step {
   std::vector<std::string> printed;  // standard error during the call
   // Why the process ended without an answer, as one clause.
   std::string failure;
-  // A new process was started for this call and answered an earlier call differently. `failure`
-  // names that call. The node can restart from its disk.
+  // True if a new process, replaying the calls before this one, answered one of them differently.
+  // `failure` names that call. The node can restart from its disk.
   bool not_repeated = false;
   std::vector<const Step*> next;
 };
@@ -52,8 +52,8 @@ class Program {
 
   const std::string& command() const { return command_; }
   bool may_run() const { return !words_.empty(); }
-  // Lets new calls run this command. Call it only on the user's explicit request. Errors: the same
-  // as for split_command().
+  // Allows starting `command` for calls that are not recorded. Call it only on the user's explicit
+  // request. Errors: the same as for split_command().
   Status allow(std::string command);
 
   // Makes the call that follows `before`, or the first call of a new process if `before` is null.
@@ -67,17 +67,17 @@ class Program {
   // Adds the next step of a recording. REQUIRES: step.before is null or one of steps().
   void add_known(Step step) { add(std::move(step)); }
 
-  // Sets the function that is called during slow answers. It may be empty.
+  // `patience` is called regularly during the wait for an answer. It may be empty.
   void set_patience(Patience patience) { patience_ = std::move(patience); }
 
  private:
   struct Live {
     Process process;
-    const Step* at = nullptr;  // the last call that it has answered
+    const Step* at = nullptr;  // the last call that the process has answered
   };
   const Step* find(raft::NodeId node, const Step* before, std::string_view call) const;
   const Step* add(Step step);
-  // Returns the node's process after the call `before`. Starts one and replays calls if necessary.
+  // Returns a process that has answered all calls up to `before`. Starts one if necessary.
   Result<Live*> live_at(raft::NodeId node, const Step* before, Step& asked);
 
   std::string command_;

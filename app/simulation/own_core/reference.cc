@@ -19,8 +19,8 @@ raft::Term term_at(const Standing& node, raft::Index index) {
   return term ? *term : raft::Term{};
 }
 
-// Presents the program's log as the reference core's storage. Committed entries count as compacted:
-// they do not matter here, and the core would read them all at its start.
+// Presents the program's log as the reference core's storage. Committed entries are shown as
+// compacted. The comparison does not need them, and the core would read them all at its start.
 class TakenOver : public raft::Storage {
  public:
   explicit TakenOver(const Standing& node)
@@ -163,8 +163,8 @@ std::optional<Expected> expect(const Standing& before, const raft::Message& mess
     std::erase_if(plain.entries,
                   [&before](const raft::EntryPtr& entry) { return entry->index <= before.commit; });
   }
-  // No leader may commit entries that the receiver lacks, and such a heartbeat would halt the
-  // reference core. So commit at most the whole log.
+  // No leader may send a commit index beyond the receiver's log, and such a heartbeat would halt
+  // the reference core. So cap the commit index at the last entry.
   if (message.type == MessageType::kHeartbeat) {
     plain.commit = std::min(plain.commit, before.log->last_index());
   }

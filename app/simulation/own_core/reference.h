@@ -19,8 +19,8 @@ namespace own {
 struct Standing {
   raft::NodeId id;
   raft::Term term;
-  raft::NodeId vote;      // the vote in this term that other nodes know of
-  raft::NodeId own_vote;  // the vote that the program reports; may be unsent
+  raft::NodeId vote;      // the vote that the node has sent in this term
+  raft::NodeId own_vote;  // the vote that the program reports, even if not sent yet
   raft::Role role = raft::Role::kFollower;
   raft::NodeId leader;
   raft::Index commit;
@@ -29,7 +29,7 @@ struct Standing {
   const raft::ConfState* config = nullptr;
 };
 
-// The result of the reference core.
+// What the reference core does with the message.
 struct Expected {
   raft::Index last;  // the last index before the call
   raft::Index commit;
@@ -57,7 +57,7 @@ struct Heard {
   std::map<raft::NodeId, raft::Index> acknowledged;
 };
 
-// Checks that the node may lead and may commit its entries. Returns null if it may.
+// Checks that a leader has a majority for its election and its commits. Returns null if so.
 DifferencePtr check_leader(const Standing& before, const Standing& after, const Heard& heard);
 
 }  // namespace own

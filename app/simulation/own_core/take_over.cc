@@ -239,8 +239,8 @@ bool OwnCore::take_over_log(const OwnReady& ready, const raft::Message* message)
   return from > last || from > applied_;
 }
 
-// Reports a new commit index. A leader's event also lists the nodes that hold the entry, but only
-// if the leader has already written that entry itself.
+// Reports a new commit index. On a leader, the event also lists the nodes that hold the entry, but
+// only if the leader has already written that entry itself.
 void OwnCore::tell_commit(raft::Index before, const Answer& answer,
                           const raft::Message* message) const {
   raft::Event event{.kind = raft::EventKind::kCommitAdvanced};
