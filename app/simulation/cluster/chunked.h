@@ -82,8 +82,8 @@ class Chunked {
   }
   const T& back() const { return (*this)[size_ - 1]; }
 
-  // Returns the element for writing, and copies its part if that is shared. REQUIRES: position <
-  // size().
+  // Returns the element for writing. Copies its chunk first if the chunk is shared. REQUIRES:
+  // position < size().
   T& edit(std::uint64_t position) {
     return own_part(
         own_part(groups_[position / kGroup])[position % kGroup / kChunk])[position % kChunk];
@@ -134,7 +134,7 @@ class SparseTable {
     return found == chunk.end() || found->first != key ? nullptr : &found->second;
   }
 
-  // Returns the value of `key`, and creates it if it is missing. Valid until the table changes.
+  // Returns the value of `key`, created if missing. The reference is valid until the table changes.
   T& at(std::uint64_t key) {
     Group& group = own_part(groups_[key / kGroup]);
     const std::uint64_t number = key % kGroup / kChunk;

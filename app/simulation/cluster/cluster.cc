@@ -199,8 +199,8 @@ void Cluster::State::handle(const QueueItem& item) {
 // ---------------------------------------------------------------- copies
 
 std::uint64_t Cluster::bytes_beyond(const Cluster& before) const {
-  // Measured bytes (docs/performance.md) for the tables of nodes, links and messages, and for the
-  // unshared ends of logs and histories.
+  // The measured size (docs/performance.md) of the tables of nodes, links and messages, plus the
+  // newest parts of logs and histories, which are not shared.
   constexpr std::uint64_t kTables = 130'000;
   constexpr std::uint64_t kPerRow = 120;      // without its key and value
   constexpr std::uint64_t kEntriesAByte = 6;  // a log's pointers cost one byte per 6 entries

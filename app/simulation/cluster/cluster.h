@@ -25,8 +25,8 @@ struct Digest {
   std::string text() const;  // 32 hex digits
 };
 
-// A digest of the whole state, plus two bytes for each part of it. These bytes show which part
-// differs between two states.
+// A digest of the whole state, plus a two-byte hash of each part of the state. The short hashes
+// show which part differs between two states.
 struct Fingerprint {
   Digest digest;
   std::string parts;
@@ -42,7 +42,7 @@ class FactSink {
   virtual void on_fact(const Fact& fact) = 0;
 };
 
-// A `crash at=…` that waits until the node reaches that point. It expires at the deadline.
+// A `crash at=…` command that waits for its crash point. It is cancelled at the deadline.
 struct ArmedTrap {
   Crash crash;
   Instant deadline;
@@ -68,8 +68,8 @@ class Cluster {
   // state and the event count are unchanged.
   Status execute(const Command& command);
 
-  // Makes the message due now, as one event. It may still be lost, or wait at a paused node. A
-  // message that waits for its sender's disk is sent first. Errors: the same as for Deliver.
+  // Delivers the message now, as one event. It may still be lost, or wait at a paused node. If it
+  // waits for its sender's disk, that write finishes first. Errors: the same as for Deliver.
   Status arrive(std::uint64_t message);
 
   // Handles the next item of the queue, as one event.
@@ -100,15 +100,14 @@ class Cluster {
   std::vector<ArmedTrap> traps() const;  // pending crashes, including expired ones
   ClusterView view() const;
   // Like view(), but without configuration, messages, links and requests, so its cost does not grow
-  // with the run. It is cached, and only nodes that changed are updated. Valid until the next
-  // event.
+  // with the run. The result is cached node by node, and is valid until the next event.
   const ClusterView& nodes_view() const;
   // The request with this id; null if there is none. Valid until the cluster's next event.
   const RequestView* request(std::uint64_t id) const;
   std::uint64_t request_count() const;  // also the highest id
   Digest digest() const;
   Fingerprint fingerprint() const;
-  // Estimates the cost of a digest: the number of rows, sessions, messages, clients and links.
+  // Estimates the cost of a digest by counting rows, sessions, messages, clients and links.
   std::uint64_t digest_items() const;
   // Estimates the memory that this cluster does not share with `before`, an earlier state of the
   // run.

@@ -203,7 +203,7 @@ void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
     return lose(message, Loss::kCopyOfEnded);
   }
   // Also drop a copy of an attempt that is still open. The copy could take effect after the
-  // original was refused. Model version 5 proposes the copy.
+  // original was refused. Runs with model version 5 keep the copy.
   if (!slot.open_tries.insert(attempt).second && config.rules >= 6) {
     return lose(message, Loss::kCopyOfOpen);
   }
@@ -251,7 +251,7 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
   RequestView& record = edit_request(open.request);
   if (answer.error == kv::ErrorKind::kNone) {
     record.answered = message.from.node;
-    // A node that answers these reads need not be the leader.
+    // A follower may answer a local read or `read-index`, so those do not reveal the leader.
     const bool by_leader = record.request.read != ReadMode::kLocal &&
                            record.request.operation != Operation::kReadIndex;
     if (by_leader) client.known_leader = message.from.node;

@@ -365,7 +365,7 @@ class Executor {
   }
 
  private:
-  // Returns the node, and resets last_fact so that older facts do not cause what the command does.
+  // Returns the node. Resets last_fact, so that no older fact is named as the command's cause.
   NodeSlot& acting(NodeId id) {
     NodeSlot& slot = state_.node(id);
     slot.last_fact = 0;
@@ -448,7 +448,7 @@ class Executor {
                       raft::node_name(message.to.node) + ", which is paused");
   }
 
-  // Returns all directed links between the two ends. `*` stands for any node.
+  // Returns the directed links from `from` to `to`. The endpoint `*` stands for any node.
   Result<Ends> all_ends(Endpoint from, Endpoint to) const {
     auto expand = [&](Endpoint end) -> std::vector<Endpoint> {
       if (end.client != 0 || end.node != raft::kNoNode) return {end};

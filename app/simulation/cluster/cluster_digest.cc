@@ -171,7 +171,6 @@ void sessions_part(DigestBuilder& out, const NodeSlot& slot) {
   }
 }
 
-// Digests the outgoing and incoming snapshots.
 void snapshots_part(DigestBuilder& out, const NodeSlot& slot) {
   if (!slot.server) return;
   const kv::Server& server = *slot.server;
@@ -327,7 +326,7 @@ void LogDigest::clear() {
 
 Digest LogDigest::sum(const LogView& log, raft::Index first, raft::Index last) {
   if (last < first) return {};
-  const auto end = [this] { return base_.value + sums_.size(); };  // one past the cache
+  const auto end = [this] { return base_.value + sums_.size(); };  // the first uncached index
   // Start over if the last cached entry was replaced, or if all cached entries were compacted.
   const bool known = !sums_.empty() && first >= base_ && first.value < end();
   if (known && last.value + 1 < end()) truncate_from({last.value + 1});
@@ -391,7 +390,7 @@ std::uint64_t Cluster::digest_items() const {
 }
 
 std::string fingerprint_difference(std::string_view a, std::string_view b) {
-  // The time differs in almost every case, so name it only if no other part differs.
+  // The time nearly always differs, so name it only if no other part does.
   std::string time;
   for (std::size_t at = 0; at + 1 < std::min(a.size(), b.size()); at += 2) {
     if (a.substr(at, 2) == b.substr(at, 2)) continue;

@@ -121,11 +121,11 @@ bool Cluster::State::leave_now(std::uint64_t id) {
   return messages.count(id) != 0;
 }
 
-// Sends the messages that waited for the disk. A message's cause is the end of its own write. If it
-// only waited for an older write, its cause is the message that it answers.
+// Sends the messages that waited for the disk. A message's cause is the fact that its write became
+// durable. If it only waited for an older write, its cause is the message that it answers.
 void Cluster::State::send_synced(NodeSlot& slot) {
   for (kv::SyncedMessage& synced : slot.server->take_synced_messages()) {
-    // If a full disk delayed the write, its cause is stored under a later round.
+    // If a full disk delayed the write, the cause is stored under a later Ready round.
     const auto write = slot.round_causes.lower_bound(synced.round);
     RAFT_ASSERT(write != slot.round_causes.end());
     if (!has_node(synced.message.to)) {

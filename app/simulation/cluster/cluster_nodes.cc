@@ -53,7 +53,7 @@ NodeSlot& Cluster::State::add_node(NodeId id) {
 
 Status Cluster::State::boot(NodeSlot& slot) {
   RAFT_TRY(start(slot, true));
-  // Do not skip the syncs of a user's program. It must be notified when its writes are durable.
+  // Do not skip the syncs if the node runs a user's program, which waits to be notified of them.
   if (config.program) return ok();
   slot.disk.complete_all();
   slot.syncs.clear();
@@ -297,7 +297,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
       if (round->last.value > 0) write.entries = entries_of(slot, round->first, round->last);
       write.hard_state = {server.raft().term(), server.raft().vote(), {}};
       if (config.program) {
-        // A user's program may report a newer state than it asked to store.
+        // A user's program may report a newer term or vote than the disk holds, so read the disk.
         if (const auto stored = server.store().initial_state()) {
           write.hard_state = stored->hard_state;
         }
@@ -341,8 +341,8 @@ void Cluster::State::work_off(NodeSlot& slot) {
   }
 }
 
-// Schedules the syncs that a transaction has just requested. They finish in order, the last one
-// after the disk's latency, and never before an older sync.
+// Schedules the syncs that a transaction has just requested. They finish in order, after all older
+// syncs. The disk's latency is divided evenly among them.
 void Cluster::State::schedule_syncs(NodeSlot& slot, std::uint64_t epochs_before,
                                     PendingSync write) {
   // A real file is synced when drain() ends, but the node still waits for the simulated latency.
@@ -430,7 +430,7 @@ void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write) {
   fact.durable_vote = write.hard_state.vote;
   fact.durable_applied = write.applied;
   cause = tell(std::move(fact));
-  // Later rounds that share this write (see schedule_syncs) keep their own cause.
+  // Later Ready rounds that share this write (see schedule_syncs) keep their own causes.
   auto& causes = slot.round_causes;
   causes.erase(causes.begin(), causes.lower_bound(write.caused_round));
   causes[write.caused_round] = cause;
@@ -491,7 +491,7 @@ void Cluster::State::stop(NodeSlot& slot) {
   slot.kept_by_syncs.clear();
   slot.round_causes.clear();
   slot.last_sync_due = {};
-  // The outcome of these attempts is unknown, so late copies must be dropped instead of refused.
+  // The open attempts may still take effect, so late copies of them must be dropped, not refused.
   // Model version 5 serves copies that arrive after a crash.
   if (config.rules >= 6) {
     for (const auto& [ticket, open] : slot.tickets) {

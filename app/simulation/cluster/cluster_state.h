@@ -30,7 +30,7 @@ std::string_view error_name(kv::ErrorKind kind);
 // Each use of random numbers has its own generator, so that an extra draw affects no other use.
 enum class Stream : std::uint64_t { kNetwork = 1, kCore, kTickPhase, kCrash, kWorkload };
 
-// Returns true if only the built-in core has the option. The user's program cannot be given it.
+// True if only the built-in core has the option, so it cannot be set for a user's program.
 bool is_core_option(std::string_view key);
 
 // The order of items that are due at the same instant. Ticks are ordered by node id.
@@ -41,7 +41,7 @@ struct QueueItem {
   Phase phase = Phase::kSync;
   std::uint64_t order = 0;    // a running number, or the node's id for a tick
   std::uint64_t subject = 0;  // the id of a node, message or client
-  std::uint64_t stamp = 0;    // the item is cancelled unless this equals the subject's stamp
+  std::uint64_t stamp = 0;    // the item is cancelled once the subject has another stamp
   auto operator<=>(const QueueItem&) const = default;
 };
 
@@ -74,7 +74,7 @@ struct InFlight {
   bool held = false;
   bool waiting = false;  // it has arrived, but the node is paused or its core is not ready
   bool arrived = false;  // it has arrived, and the network can no longer lose it
-  // Not 0 for a vote request that waits for its sender's disk: the Ready round of that write.
+  // If this vote request waits for its sender's disk, the Ready round of that write; otherwise 0.
   std::uint64_t unwritten_round = 0;
   bool duplicate = false;
   Fate fate = Fate::kArrives;
@@ -105,10 +105,10 @@ struct PendingSync {
   raft::Index first;        // the first entry that the write replaced; 0: none
   raft::Index last;
   std::uint64_t cause = 0;
-  // The Ready round that resulted from `cause`. Later rounds may share this write.
+  // The Ready round that started this write (`cause` led to it). Later rounds may share the write.
   std::uint64_t caused_round = 0;
   std::vector<raft::EntryPtr> entries;  // the entries from `first` to `last`
-  raft::HardState hard_state;           // as the disk holds it after this write
+  raft::HardState hard_state;           // the state on the disk after this write
   raft::Index applied;                  // the applied index after this write
   raft::SnapshotPtr installed;          // the snapshot that replaced log and state, or null
   std::uint64_t chunk = 0;              // the snapshot chunk that the write stored; 0: none
@@ -117,7 +117,7 @@ struct PendingSync {
 
 // A message or a finished write that a paused node handles when it resumes.
 struct Waiting {
-  std::uint64_t message = 0;  // 0 if this item is `write`
+  std::uint64_t message = 0;  // the message's id; 0 if this item is `write`
   PendingSync write;
 };
 
@@ -167,8 +167,8 @@ struct NodeData {
   std::uint64_t sync_stamp = 0;
   std::list<PendingSync> syncs;  // oldest first
   std::uint64_t syncs_done = 0;
-  // Pairs of a pending sync's number and the last log index that its write leaves unchanged. The
-  // indexes ascend, so the front is the minimum over all pending writes.
+  // For pending syncs, the sync's number and the last log index that its write leaves unchanged.
+  // The indexes ascend, so the first pair has the minimum over all pending writes.
   std::deque<std::pair<std::uint64_t, raft::Index>> kept_by_syncs;
   Instant last_sync_due;
   raft::Index durable;           // entries up to here are on the disk
@@ -182,8 +182,8 @@ struct NodeData {
   // The (request, attempt) pairs in `tickets`.
   std::set<std::pair<std::uint64_t, std::uint64_t>> open_tries;
   kv::Ticket next_ticket = 1;
-  // The (request, attempt) pairs that this node refused, or that were open when it stopped. This
-  // models a closed connection, so it survives a crash.
+  // The (request, attempt) pairs that this node refused, or that were open when it stopped. The set
+  // stands for closed connections, so it survives a crash.
   std::set<std::pair<std::uint64_t, std::uint64_t>> over;
   Instant role_since;
   raft::Role last_role = raft::Role::kFollower;
@@ -191,14 +191,14 @@ struct NodeData {
     raft::Term term;
     std::uint16_t voters = 0;  // bit i - 1 stands for node i
   };
-  Votes votes_arrived;  // votes from other nodes, in the latest term that had any
+  Votes votes_arrived;  // the votes that other nodes sent in this node's latest election
   std::map<NodeId, Instant> last_answers;  // when the leader last got a reply from each peer
   std::uint64_t last_fact = 0;             // the core's newest fact in this event
   kv::Core::Votes told_votes;  // the votes that the user's program sent before it last stopped
   std::shared_ptr<const kv::PastState> past;  // kv::Server::past(), kept across restarts
   std::string printed;                        // see NodeView::printed
   std::uint64_t printed_event = 0;
-  // A mistake that the user's program made during boot, before a fact sink could be set.
+  // A mistake that the user's program made during boot, kept until a fact sink can be set.
   std::optional<kv::Note> difference_at_boot;
   // For each Ready round whose messages wait for the disk, the fact that caused the round.
   std::map<std::uint64_t, std::uint64_t> round_causes;
@@ -229,7 +229,7 @@ struct OpenRequest {
   std::uint64_t attempt = 0;
   std::uint64_t timeouts = 0;
   NodeId target;
-  bool backing_off = false;  // the timer is a one-tick pause before a retry, not a timeout
+  bool backing_off = false;  // true if the timer is a one-tick pause before a retry
 };
 
 struct Client {
@@ -237,8 +237,8 @@ struct Client {
   std::uint64_t last_sequence = 0;
   NodeId turn{1};
   NodeId known_leader;
-  // The node at which an attempt timed out. The client avoids it and ignores hints to it, but only
-  // until `silent_until`, because that node may become the leader.
+  // The node at which an attempt timed out. The client avoids this node, even if a reply names it
+  // as leader. That ends at `silent_until`, because the node may really become the leader.
   NodeId silent;
   Instant silent_until;
   std::optional<OpenRequest> open;
@@ -268,7 +268,7 @@ struct ClusterData {
   std::map<std::uint64_t, Client> clients;
   std::uint64_t free_client = 1;  // all clients with a lower id have an open request
   // Each client's highest sequence number in the databases at boot. A new client with the same id
-  // continues after it. Otherwise servers would treat its requests as duplicates.
+  // counts on from that number, or servers would treat its requests as duplicates.
   std::map<std::uint64_t, std::uint64_t> stored_sequences;
   WorkloadOptions workload;
   raft::MistakeSet mistakes;  // for nodes that are created later
@@ -336,13 +336,13 @@ struct Cluster::State : ClusterData {
   }
   std::size_t place(NodeId id) const;
   const NodeOptions& options_of(NodeId id) const { return config.options[id.value - 1]; }
-  // Returns a random generator for a node or client. Each `round` gives different numbers.
+  // Returns a random generator for a node or client. Another `round` gives another sequence.
   raft::Rng rng_of(Stream stream, std::uint64_t owner, std::uint64_t round) const {
     return raft::Rng(config.seed, static_cast<std::uint64_t>(stream) << 32 | owner, round);
   }
   // Inserts a new node with an empty disk. REQUIRES: !has_node(id).
   NodeSlot& add_node(NodeId id);
-  // Starts the node for the first time. Its first writes are durable at once.
+  // Starts the node for the first time. Its initial writes are durable without any delay.
   Status boot(NodeSlot& node);
   raft::ConfState boot_configuration() const;
   raft::Config core_config(const NodeSlot& node) const;
@@ -395,11 +395,11 @@ struct Cluster::State : ClusterData {
   // Returns false if the sender crashed or halted instead.
   bool leave_now(std::uint64_t message);
   InFlight flight_of(NodeId from, raft::Message message, std::uint64_t caused_by) const;
-  // Encodes the message or drops its bytes, depending on the option `wire`.
+  // Encodes the message if the option `wire` is on. Otherwise removes its encoded bytes.
   void put_on_wire(InFlight& message) const;
   // Passes a Raft message to the node's core.
   void receive(NodeSlot& to, const InFlight& message);
-  // Sends snapshot chunks and replies to them, and turns the server's notes into facts.
+  // Sends snapshot chunks and chunk replies. Also turns the server's notes into facts.
   void send_snapshots(NodeSlot& from);
   // Removes the message from those in flight. REQUIRES: it is in flight.
   InFlight take(std::uint64_t id) { return std::move(messages.extract(id).mapped()); }
@@ -412,7 +412,7 @@ struct Cluster::State : ClusterData {
   void measure_links();
 
   // --- Clients
-  // REQUIRES for both: the request exists.
+  // REQUIRES for the next two functions: the request exists.
   const RequestView& request(std::uint64_t id) const { return requests[id - 1]; }
   RequestView& edit_request(std::uint64_t id) { return requests.edit(id - 1); }
   Status call(const Request& request);

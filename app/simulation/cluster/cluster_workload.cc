@@ -94,7 +94,7 @@ void Cluster::State::learn(Client& client, const RequestView& record) {
     seen = record.output;
   } else if (operation == Operation::kDelete) {
     seen = std::nullopt;
-  } else if (operation == Operation::kPut || record.output == "true") {  // or a cas that succeeded
+  } else if (operation == Operation::kPut || record.output == "true") {  // true: a successful cas
     seen = record.request.value;
   }
 }

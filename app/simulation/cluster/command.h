@@ -41,8 +41,7 @@ struct MessageSelector {
   bool operator==(const MessageSelector&) const = default;
 };
 
-// kReadIndex asks a node which index it must have applied before it may serve a read. It has no
-// key.
+// kReadIndex has no key. It asks a node which index must be applied before a read may be served.
 enum class Operation : std::uint8_t { kPut, kGet, kDelete, kCas, kAppend, kScan, kReadIndex };
 // How a read is answered. kDefault uses a read index, in the way that `set read-mode` selects.
 enum class ReadMode : std::uint8_t { kDefault, kIndex, kLog, kLease, kLocal };
@@ -51,7 +50,6 @@ constexpr bool is_read(Operation operation) {
   return operation == Operation::kGet || operation == Operation::kScan;
 }
 
-// One request of one client.
 struct Request {
   Operation operation = Operation::kPut;
   std::string key;
@@ -60,7 +58,7 @@ struct Request {
   ReadMode read = ReadMode::kDefault;  // for get and scan
   NodeId via;                // send once to this node, without retries; 0: the client chooses
   std::uint64_t client = 0;  // 0: the lowest client without an open request
-  // The server checks these three against its own state (kv::Header).
+  // If these three fields are set, the server checks them against its own state (kv::Header).
   std::optional<std::uint64_t> term;
   std::optional<std::uint64_t> conf_version;
   std::optional<NodeId> store;
@@ -74,14 +72,14 @@ std::string describe(const Request& request);
 
 enum class Lose : std::uint8_t { kUnsynced, kNothing, kDisk };
 
-// When a crash happens. A crash waits for its point for at most kTrapPatience.
+// The point at which a node crashes. The crash is cancelled if kTrapPatience passes first.
 enum class CrashPoint : std::uint8_t {
   kNow,
   kBeforeSync,     // the next log transaction is written, but none of it is durable
-  kAfterSync,      // it is durable, but the messages that waited for it are not sent
-  kMidApply,       // an apply transaction is written, not durable
+  kAfterSync,      // that transaction is durable, but its messages are not sent yet
+  kMidApply,       // a transaction that applies entries is written, but not durable
   kSnapshotChunk,  // the nth chunk of an incoming snapshot is written, not durable
-  kIo,             // right before the nth call from now that changes the disk
+  kIo,             // just before the nth disk-changing call, counted from this command
 };
 inline constexpr Duration kTrapPatience = ticks(50);
 

@@ -18,7 +18,7 @@ class Program;
 
 namespace sim {
 
-// Increases whenever the same commands give different digests. Old recordings keep their version.
+// Increases whenever a change to the code alters a run's digests. Recordings keep their version.
 inline constexpr std::uint64_t kModelVersion = raft::kNewestRules;
 inline constexpr std::uint64_t kMaxNodes = 9;
 
@@ -39,7 +39,7 @@ struct NodeOptions {
   bool step_down_on_removal = true;
   bool conf_change_validation = true;
   bool answer_old_terms = false;
-  std::uint64_t log_gc_count = 0;  // a leader compacts above this many applied entries; 0: never
+  std::uint64_t log_gc_count = 0;  // a leader compacts at this many applied entries; 0: never
   std::uint64_t log_gc_bytes = 0;  // the same limit in bytes
   std::uint64_t session_limit = 1000;
   std::uint64_t snapshot_chunk = 65536;  // bytes

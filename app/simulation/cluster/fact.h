@@ -60,7 +60,7 @@ enum class Loss : std::uint8_t {
   kReceiverDown,     //
   kReceiverHalted,   //
   kReceiverCrashed,  // the receiver crashed before it handled the message
-  kCopyOfEnded,      // it is a copy of a request that the receiver has already ended
+  kCopyOfEnded,      // it duplicates a request that has already ended at the receiver
   kCopyOfOpen,       // it duplicates a request that is still open at the receiver
   kByHand,
 };
@@ -69,9 +69,8 @@ struct Ending {
   kv::ErrorKind refusal{};
   bool operator==(const Ending&) const = default;
 };
-// "ok", "refused not-leader".
+// Returns a text such as "ok" or "refused not-leader".
 std::string ending_text(const Ending& ending);
-// The node lost its disk in the crash.
 struct DiskLost {
   bool operator==(const DiskLost&) const = default;
 };
@@ -94,12 +93,12 @@ struct Fact {
   // The entries that were appended (kAppend), applied (kApply) or stored (kDurable). For kStart and
   // kRestart, the whole log as read from the disk.
   std::vector<raft::EntryPtr> entries;
-  std::uint64_t message = 0;      // the message's id, for kSend, kReceive, kDrop and kDuplicate
-  std::string_view message_type;  // its type in scenarios (static storage)
+  std::uint64_t message = 0;      // the id of the message, or of the request for a kRequest
+  std::string_view message_type;  // the message's type name (static storage)
   std::shared_ptr<const raft::Message> content;  // the message; null for client traffic
   Endpoint from, to;                             // the message's sender and receiver
-  std::uint64_t chunk = 0;                       // the snapshot chunk that it carries or answers
-  std::uint64_t chunks = 0;                      // the snapshot's number of chunks; 0 in a reply
+  std::uint64_t chunk = 0;   // the snapshot chunk that the message carries or answers
+  std::uint64_t chunks = 0;  // the snapshot's number of chunks; 0 in a reply
   Detail detail;
   // The line of a kCommand, the description of a kRequest, or the reason for a kCrash or kHalt.
   std::string text;

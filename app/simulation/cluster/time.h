@@ -28,9 +28,9 @@ struct Position {
   bool operator==(const Position&) const = default;
 };
 
-// "12.350", as on the screen.
+// Prints the time with three decimals, as on the screen: "12.350".
 std::string screen_text(Instant at);
-// "12.35", "12": without trailing zeros, as in scenarios.
+// Prints the time without trailing zeros, as in scenarios: "12.35", "12".
 std::string short_text(Duration d);
 
 }  // namespace sim

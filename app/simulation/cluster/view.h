@@ -67,7 +67,7 @@ inline constexpr Duration kHealthyDelay = ticks(2);
 struct ProgressView {
   NodeId node;
   raft::Progress progress;
-  std::optional<Instant> last_answer;  // when its last reply arrived
+  std::optional<Instant> last_answer;  // when the leader last got a reply from this peer
   bool operator==(const ProgressView&) const = default;
 };
 
@@ -90,8 +90,8 @@ class Untold {
   std::uint8_t why_ = 0;
 };
 
-// Says which values of a node must not be shown. In a simulated run only lessons hide values, while
-// a trace of another program may leave them out.
+// Says which values of a node must not be shown, because a lesson hides them or because a trace of
+// another program did not report them.
 struct Unknown {
   Untold term, role, vote, leader, commit, applied, durable, last, disk, store, match,
       majority;  // the number of votes or copies that make a majority
@@ -127,7 +127,7 @@ struct NodeView {
   Ratio clock{1, 1};
   const LogView* log = nullptr;
   const CommittedTerms* committed = nullptr;  // for the whole cluster; null if not tracked
-  bool foretells = true;           // false: do not mark entries that a leader will replace
+  bool foretells = true;           // true: pictures mark entries that a leader will replace
   const kv::Rows* rows = nullptr;  // never null
   std::uint64_t sessions = 0;
   std::vector<ProgressView> progress;         // leaders only: one for each peer, ascending
@@ -141,7 +141,7 @@ struct NodeView {
   std::uint64_t disk_bytes = 0;      // the size of its files
   std::uint64_t pending_epochs = 0;  // syncs that the disk has not finished yet
   Instant disk_busy_until;           // when the last of these syncs will be finished
-  // Counts the 4 KiB blocks that the last power loss interrupted, by their outcome.
+  // Counts what became of the 4 KiB blocks that were being written when the power last failed.
   struct Crashed {
     std::uint64_t stored = 0, lost = 0, torn = 0;
     bool operator==(const Crashed&) const = default;
@@ -150,8 +150,8 @@ struct NodeView {
   std::uint64_t transactions = 0;        // since the node started
   std::vector<std::string> disk_faults;  // as in the commands: "full", "write-error after=2"
   DiskFaultKind disk_fault = DiskFaultKind::kOk;  // the kind of the first of these faults
-  // The nodes with a healthy link to this node; bit i - 1 stands for node i. Such a link is not cut
-  // or held, loses nothing, and has a delay of at most kHealthyDelay.
+  // The nodes with a healthy link to this node; bit i - 1 stands for node i. A healthy link is not
+  // cut or held, loses nothing, and has a delay of at most kHealthyDelay.
   std::uint16_t hears = 0;
   raft::MistakeSet mistakes;  // the deliberate bugs that are switched on
   bool trap = false;          // a `crash at=…` is pending
@@ -174,7 +174,7 @@ struct MessageView {
   std::optional<Instant> due;  // nullopt while it is held or `unwritten`
   bool unwritten = false;      // not sent yet: it waits for its sender's disk
   bool duplicate = false;      // a copy that the network made
-  Fate fate = Fate::kArrives;  // decided at sending, so that pictures can show a loss
+  Fate fate = Fate::kArrives;  // decided when it is sent, so that pictures can show a loss
   std::uint64_t bytes = 0;
   std::uint64_t cause = 0;                 // the id of the fact that caused it
   const raft::Message* message = nullptr;  // between nodes only
@@ -227,7 +227,7 @@ struct ClusterView {
     std::uint64_t count = 0;
   };
   std::vector<SnapshotsBegun> snapshots;  // how many transfers each pair of nodes has begun
-  Requests requests;                      // r1, r2, …
+  Requests requests;
   NodeId leader;                          // the up or paused leader with the highest term; 0: none
   raft::Term term;                        // the highest term of any node
   raft::Index commit;                     // the highest commit index of any node that is up

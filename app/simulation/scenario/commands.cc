@@ -85,7 +85,7 @@ std::string print_node_of(const T& command) {
   return raft::node_name(command.node);
 }
 
-// pause n1. If the node is missing, the error message is "expected <expected> here".
+// pause n1. If the line names no node, the error message is "expected <expected> here".
 template <class T>
 constexpr Syntax about_node(std::string_view expected) {
   return {[](Cursor& c, std::string_view node) -> What { return T{c.node(node)}; },
@@ -141,7 +141,7 @@ constexpr Syntax quoted_text() {
   return syntax_of<read_text_of<T>, print_text_of<T>>();
 }
 
-// put x 1. All requests have one type, so the operation selects the row.
+// put x 1. All requests share the type sim::Request, so their operation selects the table row.
 template <sim::Operation Operation>
 constexpr Syntax client_request() {
   return {[](Cursor& c, std::string_view) -> What { return read_request(c, Operation); },

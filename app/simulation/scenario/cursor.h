@@ -18,8 +18,8 @@ namespace scenario {
 struct Option {
   std::string name;
   std::string value;
-  std::uint64_t column = 1;        // where the name begins
-  std::uint64_t value_column = 1;  // where the value begins
+  std::uint64_t column = 1;
+  std::uint64_t value_column = 1;
 };
 
 struct DirectedLink {
@@ -37,26 +37,26 @@ class Cursor {
   // The column of the next token, or the column just after the last one.
   std::uint64_t column() const;
 
-  // The text of the next token if it is a bare word, otherwise "".
+  // The text of the next token if it is a bare (unquoted) word, otherwise "".
   std::string_view next_word() const;
   // Whether the next token is the bare word `word`. take() also consumes it if so.
   bool next_is(std::string_view word) const;
   bool take(std::string_view word);
-  // Consumes two bare words in a row, or nothing.
+  // Consumes the next two tokens if they are these bare words. Otherwise consumes nothing.
   bool take(std::string_view first, std::string_view second);
   bool next_is(TokenKind kind) const;
   bool take(TokenKind kind);
 
   // Each takes one token, or fails with "expected WHAT here, found …".
-  std::string word(std::string_view what);    // bare
-  std::string value(std::string_view what);   // bare or quoted: a key, a value
+  std::string word(std::string_view what);    // unquoted only
+  std::string value(std::string_view what);   // quoted or not: a key, a value
   std::string quoted(std::string_view what);  // quoted only
   std::uint64_t number(std::string_view what, std::uint64_t low, std::uint64_t high);
   sim::Duration duration(std::string_view what);
   raft::NodeId node(std::string_view what);
   sim::Endpoint endpoint(std::string_view what);    // node, client or *
   DirectedLink link(std::string_view what);         // X->Y
-  std::string message_type(std::string_view what);  // the error lists all types after `what`
+  std::string message_type(std::string_view what);  // the error message lists all message types
   void expect(TokenKind kind, std::string_view what);
   void expect(std::string_view keyword, std::string_view what);
 
@@ -105,7 +105,8 @@ std::optional<DirectedLink> to_link(std::string_view text);
 std::optional<sim::Ratio> to_ratio(std::string_view text);       // N/M or N
 std::optional<sim::Ratio> to_share(std::string_view text);       // a ratio from 0 to 1
 std::optional<sim::DelayRange> to_range(std::string_view text);  // A..B or A
-std::optional<std::uint64_t> to_numbered(char letter, std::string_view text);  // r12, m3; not m0
+// Parses `letter` followed by a number from 1, such as "m3".
+std::optional<std::uint64_t> to_numbered(char letter, std::string_view text);
 
 // Returns the closest of `words` if `word` looks like a typo for it. Otherwise returns "".
 std::string_view nearest_word(std::string_view word, const std::vector<std::string_view>& words);

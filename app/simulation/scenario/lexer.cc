@@ -13,7 +13,6 @@ namespace {
 // Limits memory, since a token takes 40 bytes. It still allows a predicate that lists a long log.
 constexpr std::size_t kMostWords = 100'000;
 
-// Returns the token kind of a bracket, or nullopt for any other character.
 std::optional<TokenKind> bracket_kind(char c) {
   if (c == '{') return TokenKind::kOpenBrace;
   if (c == '}') return TokenKind::kCloseBrace;
@@ -141,13 +140,13 @@ class Lexer {
     if (!done() && !at_blank() && !bracket_kind(here())) {
       const std::uint64_t column = column_;
       refuse_other_than_meant();
-      advance();  // a control character gets its own error
+      advance();  // reports an error of its own for a control character
       return fail(column, "expected a blank behind the closing quote");
     }
     out_.tokens.push_back(std::move(token));
   }
 
-  // Looks for a curly quote that was meant to close the text. Editors often curl only that one.
+  // Returns a hint if a curly quote was meant to close the text. Editors often insert one.
   static std::string other_end(const Token& token) {
     for (std::size_t at = token.text.size(); at > 0;) {
       const characters::Character character = characters::character_at(token.text, --at);

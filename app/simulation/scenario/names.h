@@ -1,4 +1,4 @@
-// Tables of the words for an enumeration's values. Readers and printers use the same table.
+// Tables that give each enumerator its word. Readers and printers use the same tables.
 #pragma once
 
 #include <cstddef>

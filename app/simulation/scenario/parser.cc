@@ -41,7 +41,7 @@ What parse_what(Cursor& cursor) {
   return Tick{};
 }
 
-// Returns "; did you mean n1?" if the error goes away when the word is in lower-case ASCII.
+// Returns a hint such as "; did you mean n1?" if writing the word in lower-case ASCII fixes it.
 std::string did_you_mean(std::string_view line, const LexedLine& lexed, const SyntaxError& error) {
   constexpr std::string_view kWords = "; did you mean ";
   const auto token =
@@ -57,7 +57,7 @@ std::string did_you_mean(std::string_view line, const LexedLine& lexed, const Sy
   }
   const std::string other =
       std::string(line.substr(0, at)) + meant + std::string(line.substr(at + token->text.size()));
-  // Bytes count as columns here. If `meant` is not ASCII, the error remains anyway.
+  // Counting bytes as columns is safe, because a `meant` that is not ASCII is an error anyway.
   const std::uint64_t end = token->column + meant.size();
   const LexedLine again = lex(other);
   if (again.error && again.error->column < end) return {};

@@ -44,7 +44,7 @@ Result<Script> parse_script(std::string_view text, std::string_view file, std::u
 struct CommandHelp {
   std::string_view word;   // "crash"
   std::string_view usage;  // "crash nX [lose=unsynced|nothing]"
-  std::string_view what;   // one sentence, with its translation in zh.txt
+  std::string_view what;   // one sentence; zh.txt has its translation
   bool in_files = true;    // false if only the console accepts it
 };
 std::span<const CommandHelp> command_help();

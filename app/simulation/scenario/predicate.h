@@ -21,7 +21,7 @@ enum class Comparison : std::uint8_t { kEqual, kNotEqual, kLess, kAtMost, kMore,
 bool compare(std::uint64_t left, Comparison comparison, std::uint64_t right);
 std::string_view comparison_text(Comparison comparison);
 
-// The numbers of a node that can be compared; `length` is how many entries it holds.
+// The numbers of a node that predicates can compare. kLength counts the entries in its log.
 enum class Number : std::uint8_t { kTerm, kCommit, kApplied, kFirst, kLast, kDurable, kLength };
 std::string_view number_text(Number number);
 

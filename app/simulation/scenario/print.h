@@ -11,7 +11,7 @@ namespace scenario {
 std::string print(const sim::Command& command);
 std::string print(const Statement& statement);
 
-// n3, c1, *
+// Returns a text such as "n3", "c1" or "*".
 std::string print(const sim::Endpoint& endpoint);
 
 }  // namespace scenario

@@ -122,7 +122,7 @@ class ScriptParser {
   std::string file_;
   Script script_;
   std::vector<HeaderSet> header_sets_;
-  sim::ClusterConfig options_later_;  // the options after the `set` commands so far
+  sim::ClusterConfig options_later_;  // the options with all `set` commands so far applied
   std::uint64_t last_node_ = 0;       // the highest node that a `change` has named
   bool header_closed_ = false;
   std::set<std::string> header_words_;

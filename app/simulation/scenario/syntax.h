@@ -1,4 +1,4 @@
-// Readers and printers that are too long for commands.cc. Syntax (commands.h) has their rules.
+// Readers and printers that are too long for commands.cc. Syntax in commands.h says what they do.
 #pragma once
 
 #include <optional>

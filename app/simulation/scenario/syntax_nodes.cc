@@ -25,7 +25,7 @@ constexpr Named<raft::ConfTransition> kTransitionWords[] = {
 constexpr Named<sim::Lose> kLoseWords[] = {{sim::Lose::kUnsynced, "unsynced"},
                                            {sim::Lose::kNothing, "nothing"},
                                            {sim::Lose::kDisk, "disk"}};
-// A number follows each word that ends in a colon.
+// In a scenario, a word that ends in a colon is followed by a number, as in `io:3`.
 constexpr Named<CrashPoint> kCrashPointWords[] = {{CrashPoint::kNow, "now"},
                                                   {CrashPoint::kBeforeSync, "before-sync"},
                                                   {CrashPoint::kAfterSync, "after-sync"},

@@ -56,7 +56,7 @@ std::string quoted_with(std::string_view text, bool (*escaped)(char32_t)) {
 // Escapes the invisible characters, except those in `kept`.
 std::string printable_but(std::string_view text, std::string_view kept) {
   std::string out;
-  std::size_t begin = 0;  // the start of the bytes that are copied unchanged
+  std::size_t begin = 0;  // the first byte that is not copied to `out` yet
   for (std::size_t at = 0; at < text.size();) {
     const auto byte = static_cast<unsigned char>(text[at]);
     if (byte >= 0x20 && byte < 0x7F) {

@@ -62,7 +62,7 @@ constexpr std::array<Meant, 50> kOthers = {{
 }};
 
 struct Quote {
-  char kind = 0;  // " or '; 0 if there is no quote
+  char kind = 0;  // the ASCII quote, " or ', or 0 if there is no quote
   std::size_t bytes = 0;
 };
 

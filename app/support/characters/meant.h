@@ -21,7 +21,7 @@ bool shows_nothing(char32_t code);
 // True for look-alikes that a reader cannot spot, such as a no-break space or a soft hyphen.
 bool shows_no_difference(char32_t code);
 
-// Returns "a curly quote “ (U+201C)". For an invisible character it omits the character itself.
+// Describes the character: "a curly quote “ (U+201C)". An invisible character is only named.
 std::string named(const Meant& character);
 
 // Describes the first look-alike in the line: "column 12 has a no-break space (U+00A0)". Columns

@@ -31,7 +31,8 @@ class Descriptor {
 int write_all(int descriptor, std::string_view bytes);
 int read_all(int descriptor, std::string& bytes, std::uint64_t limit);
 
-// Makes the name of a new file durable. It ignores errors, since some file systems cannot do this.
+// Syncs the folder, so that a new file's name is durable. Ignores errors, because some file systems
+// cannot sync folders.
 void sync_folder_of(const std::string& path);
 
 }  // namespace files

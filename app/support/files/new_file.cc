@@ -32,7 +32,7 @@ void take_over_rights(int descriptor, const struct stat& old) {
   mode_t mode = old.st_mode & 07777;
   const bool owned = now.st_uid == old.st_uid || ::fchown(descriptor, old.st_uid, kAsItIs) == 0;
   const bool grouped = now.st_gid == old.st_gid || ::fchown(descriptor, kAsItIs, old.st_gid) == 0;
-  // If the old group cannot be kept, the new group gets only the permissions of other users.
+  // If the old group cannot be kept, the new group gets the same permissions as everyone else.
   if (!grouped) mode = static_cast<mode_t>((mode & ~02070u) | (mode & 07u) << 3);
   if (!owned) mode &= ~static_cast<mode_t>(04000);
   (void)::fchmod(descriptor, mode);
@@ -58,7 +58,7 @@ Error io_error(const std::string& path, std::string_view what, int number) {
 }
 
 std::string with_tail(const std::string& path, std::string_view tail) {
-  const std::size_t name = path.rfind('/') + 1;  // 0 without a folder
+  const std::size_t name = path.rfind('/') + 1;  // 0 if the path has no folder
   return path.substr(0, name) + named(std::string_view(path).substr(name), tail);
 }
 

@@ -38,7 +38,7 @@ class NewFile {
 
   Status write(std::string_view bytes);
   // Syncs the file and moves it to the target, with the old file's permissions. An old file with
-  // hard links is overwritten in place. Only then can an error leave the target partly written.
+  // hard links is overwritten in place. Only in that case can an error damage the target.
   Status finish();
   // Like finish(), but without a sync, for a file that keeps growing.
   Result<Descriptor> place_and_keep_open();

@@ -149,7 +149,7 @@ void drop_colours(std::string& text) {
   text = std::move(out);
 }
 
-// Empties the ``` lines around a text copied from a chat or a README. Line numbers stay the same.
+// Blanks the ``` lines around a text copied from a chat or a README, so line numbers stay the same.
 void empty_fences(std::string& text) {
   constexpr std::string_view kFence = "```";
   const std::size_t first = text.find_first_not_of(" \t\n");

@@ -13,7 +13,7 @@ struct Narration {
   Phrase what;       // "n4 grants n3 its vote"
   Phrase reason;     // why; may be empty
   std::string rule;  // "§5.4.1"; may be empty
-  // "grants n3 its vote", for lists under a node's name. If it is empty, use `what`.
+  // `what` without the node's name, for lists under that name. If `did` is empty, use `what`.
   Phrase did;
 };
 Narration narrate(const sim::Fact& fact);

@@ -12,7 +12,7 @@ Phrase in_chunks(std::uint64_t n) {
   return n == 1 ? phrase("{1} chunk", n) : phrase("{1} chunks", n);
 }
 
-// Returns the end of a terminal escape such as "[1;31m".
+// Returns the position just after a terminal escape such as "[1;31m".
 std::size_t end_of_sequence(const std::string& text, std::size_t at) {
   if (at >= text.size() || text[at] != '[') return at;
   ++at;

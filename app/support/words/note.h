@@ -8,7 +8,6 @@ namespace words {
 
 // Describes what a node did, without its name: "makes a snapshot of its state at entry 7".
 Phrase note_words(const kv::Note& note);
-// True if the node refused a request.
 bool is_refusal(const kv::Note& note);
 
 // Says why a message was lost: "the link is cut".

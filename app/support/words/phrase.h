@@ -93,7 +93,7 @@ Phrase phrase(Template<sizeof...(Arguments)> english, const Arguments&... argume
   return out;
 }
 
-// "n1 n2 n3".
+// Joins the nodes' names with spaces: "n1 n2 n3".
 std::string names(const std::vector<raft::NodeId>& nodes);
 
 }  // namespace words

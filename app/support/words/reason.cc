@@ -115,7 +115,7 @@ Phrase won_election(const Event& event) {
   return phrase("it has {1} votes, {2} are a majority", event.votes.granted, event.votes.needed);
 }
 
-// True for a request that the paper rejects, but that this core ignores, as etcd does.
+// True if the core ignored a request, as etcd does, where the paper would reject it.
 bool differs_from_paper(const Event& event) {
   return event.kind == EventKind::kMessageIgnored && event.request;
 }
