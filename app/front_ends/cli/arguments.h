@@ -33,16 +33,16 @@ class Arguments {
   // These parse an option's value. Errors: kInvalidArgument, naming the option and the value.
   using Number = std::optional<std::uint64_t>;
   Result<Number> number(const std::string& option) const;
-  // `unit` follows the range in the error message: " ticks".
+  // `unit`, such as " ticks", is printed after the range in the error message.
   Result<Number> number(const std::string& option, std::uint64_t least, std::uint64_t most,
                         const std::string& unit) const;
   // Returns "" if the option is not given. `kind` is "file" or "folder".
   Result<std::string> path(const std::string& option, const std::string& kind) const;
   Result<std::optional<raft::Mistake>> mistake() const;
   Result<std::string> language(const std::string& usual) const;
-  // Reads --size WxH. Both numbers must be between 1 and `most`.
+  // Reads --size WxH, which defaults to `usual`. W and H must be between 1 and `most`.
   Result<PixelSize> size(PixelSize usual, std::uint64_t most, const std::string& example) const;
-  // Reads --at. Without it, the target is the moment that a link names, or the end of a file.
+  // Reads --at. The default is the moment stored in a link, or the end of a file.
   Result<session::Target> target() const;
 
  private:
@@ -54,7 +54,7 @@ class Arguments {
 // Parses two numbers with `between` in the middle, such as "3..7".
 std::optional<std::pair<std::uint64_t, std::uint64_t>> number_pair(std::string_view text,
                                                                    std::string_view between);
-// The default for --jobs.
+// The number of CPU cores, which is the default for --jobs.
 std::uint64_t core_count();
 
 // A handler that returns one of these errors ends with Exit::kUsage or Exit::kFile.
@@ -75,7 +75,6 @@ Result<T> or_file_error(Result<T> result, const std::string& prefix = "") {
   return file_error(prefix + result.error().message);
 }
 
-// The usage error "OPTION expects EXPECTS, found 'VALUE'".
 Error bad_value(std::string_view option, std::string_view expects, const std::string& value);
 
 }  // namespace cli

@@ -18,7 +18,7 @@ Exit run_window_group() {
   if (!frames) return fail(Exit::kFailed, "ui: " + frames.error().message);
 #ifdef RAFTARIUM_HAS_WINDOW
   const Status window = ui::bench_window(emit);
-  // This part needs a display. Without one, the other measurements are still valid.
+  // The window's benchmark needs a display. If it fails, the other measurements still count.
   if (!window) message("ui: " + window.error().message);
 #endif
   return Exit::kOk;

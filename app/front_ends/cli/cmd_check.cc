@@ -15,7 +15,7 @@
 namespace cli {
 namespace {
 
-// Many stores answer a get of an absent key with "" and not with null.
+// Suggests --absent, because many stores return "" instead of null for an absent key.
 std::string hint(const check::History& history, std::uint64_t operation) {
   const check::Operation& op = history.operations[operation];
   const bool empty = op.op == check::HistoryOp::kGet && op.output == "";
@@ -64,7 +64,7 @@ Result<Exit> check_command(const Arguments& arguments) {
     message(file + ": it stays unknown whether it is linearizable: " + report.text.english());
     return arguments.has("--strict") ? Exit::kNotLinearizable : Exit::kOk;
   }
-  // Jepsen calls its clients processes.
+  // For a Jepsen history, the message says "process" instead of "client".
   const words::Phrase why = check::unexplained_text(history->operations[report.operation],
                                                     check::is_jepsen_history(text));
   message(file + ": " + why.english() + hint(*history, report.operation));

@@ -86,7 +86,7 @@ class Class {
   std::multimap<std::string, std::size_t> places_;  // index in all_, by file id and by name
 };
 
-// Finds a lesson by name: first among the files on the command line, then among the program's own.
+// Finds a lesson by name: first among the files on the command line, then among the built-in ones.
 class Texts {
  public:
   explicit Texts(bool chinese) {
@@ -117,7 +117,7 @@ class Texts {
   }
 
  private:
-  std::map<std::string, std::string> paths_;  // of the program's lessons, by name
+  std::map<std::string, std::string> paths_;  // file paths of the built-in lessons, by name
   std::map<std::string, std::optional<lesson::Lesson>> read_;
 };
 

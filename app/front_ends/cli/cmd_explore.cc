@@ -67,7 +67,7 @@ std::optional<std::uint64_t> bytes_of(const std::string& text) {
   if (text.empty()) return std::nullopt;
   const std::uint64_t unit = text.back() == 'G' ? 1ull << 30 : text.back() == 'M' ? 1ull << 20 : 0;
   const auto number = scenario::to_number(text.substr(0, text.size() - 1));
-  constexpr std::uint64_t kMost = 1ull << 20;  // a pebibyte
+  constexpr std::uint64_t kMost = 1ull << 20;  // with "G", this is a pebibyte
   if (unit == 0 || !number || *number == 0 || *number > kMost) return std::nullopt;
   return *number * unit;
 }
@@ -132,7 +132,7 @@ std::string json_of(const explore::Outcome& outcome, const explore::Played* play
          (interaction.empty() ? "" : ",\"interaction\":" + session::json_string(interaction)) + "}";
 }
 
-// Reports a violation that only Raft cores show on their own. A node's server and disk hide it.
+// Reports a violation that occurs on bare Raft cores, but not on nodes with a server and a disk.
 Exit tell_interaction(const Asked& asked, const explore::Outcome& outcome,
                       const explore::Played& played, const explore::Interaction& interaction) {
   const std::string what = std::string(check::property_name(*outcome.broken)) + " breaks";
@@ -206,7 +206,7 @@ Exit tell_nothing(const Asked& asked, const explore::Outcome& outcome) {
   return Exit::kIncomplete;
 }
 
-// Searches until it is done or interrupted, and shows its progress five times a second.
+// Runs the search until it ends or is interrupted, and shows progress five times a second.
 Result<explore::Outcome> search_with_status(Asked asked, const Interrupt& interrupt) {
   using Clock = std::chrono::steady_clock;
   const Clock::time_point begin = Clock::now();

@@ -10,7 +10,7 @@
 namespace cli {
 namespace {
 
-// Finds the one format option that is given, and sets `out` to its value.
+// Returns the format that the options select, and sets `out` to the output path.
 Result<exporter::Format> format_of(const Arguments& arguments, std::string& out) {
   std::optional<exporter::Format> found;
   std::string all;

@@ -72,7 +72,7 @@ struct Verdict {
   std::vector<std::string> notes;
 };
 
-// This does not check the playlist's lessons.
+// Checks the playlist file, but not the lessons that it lists.
 void examine_playlist(Verdict& out) {
   const auto playlist = lesson::load_playlist(out.path);
   if (playlist) return;
@@ -80,7 +80,7 @@ void examine_playlist(Verdict& out) {
   out.errors.push_back(playlist.error().message);
 }
 
-// Also searches all moves of the player, to check that the solution is the shortest.
+// Checks a puzzle. This tries all possible moves, to verify that no shorter solution exists.
 void examine_puzzle(puzzle::Parsed parsed, Verdict& out) {
   out.errors = std::move(parsed.errors);
   if (!out.errors.empty()) {
@@ -123,7 +123,7 @@ Verdict examine(const std::string& path) {
   return out;
 }
 
-// Checks that each lesson that this one needs is in the same folder.
+// Checks that the lesson's prerequisites are in the same folder.
 void look_for_needs(const std::string& path, Verdict& verdict) {
   const std::string folder = fs::path(path).parent_path().string();
   const auto beside = lesson::lessons_in(folder.empty() ? "." : folder);
@@ -293,7 +293,7 @@ Result<Exit> lesson_check_command(const Arguments& arguments) {
     print_verdict(verdict, json);
     if (verdict.errors.empty()) continue;
     ++wrong;
-    // An unreadable file decides the exit code first, then a syntax error, then a failed check.
+    // For the exit code, an unreadable file outranks a syntax error, which outranks a failed check.
     if (exit == Exit::kOk || exit == Exit::kFailed || verdict.exit == Exit::kFile)
       exit = verdict.exit;
   }

@@ -98,7 +98,7 @@ Result<Exit> window_command(const Arguments& arguments) {
   if (arguments.has("--at")) {
     if (!file) return fail(Exit::kUsage, "--at needs a file to open");
     if (is_lesson) return fail(Exit::kUsage, "a lesson begins at its first step: no --at");
-    // Report a wrong file or position with its exit code, before a window appears.
+    // Try the file and the position first, so that an error ends the program before a window opens.
     if (!is_trace(*file)) {
       const Opened probe = open_run(*file, target, core);
       if (!probe.session) return probe.exit;

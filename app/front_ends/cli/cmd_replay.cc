@@ -26,7 +26,7 @@ void print_replayed(const session::Session& session) {
              " digests compared on the way, digest " + session.cluster().digest().text());
 }
 
-// Replays the active branch up to the target, or to where --find holds. On an error, sets `exit`.
+// Replays the active branch to the target, or until --find is true. On an error, sets `exit`.
 Result<session::Session> play(session::Recording& recording, const Arguments& arguments,
                               const session::Target& target, Exit& exit) {
   StatusLine progress;
@@ -36,7 +36,7 @@ Result<session::Session> play(session::Recording& recording, const Arguments& ar
     exit = Exit::kUsage;
     RAFT_TRY_ASSIGN(predicate, or_usage_error(scenario::parse_predicate(*text), "--find: "));
   }
-  // --verify first compares all branches to their ends, and then goes to the target.
+  // With --verify, replay all branches to their ends first, and then go to the target.
   const bool verifies = arguments.has("--verify");
   auto session = session::Session::replay(recording, verifies ? session::AtEnd{} : target, show);
   if (!session) {
@@ -67,7 +67,7 @@ Result<session::Session> play(session::Recording& recording, const Arguments& ar
   return played.error();
 }
 
-// Writes the branch as a scenario. The databases that it booted from go into a folder beside it.
+// Writes the active branch as a scenario. Any initial databases go into a folder beside that file.
 Status write_scenario(const session::Recording& recording, const std::string& path) {
   const std::filesystem::path file(path);
   const std::string folder = file.stem().string() + "-disks";

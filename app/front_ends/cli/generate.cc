@@ -39,7 +39,6 @@ std::string ending_of(const CommandSpec& command) {
   return std::string(rest.substr(0, rest.find_first_of(" |")));
 }
 
-// Replaces each occurrence of a character.
 std::string replaced(std::string_view text, char special, std::string_view by) {
   std::string out;
   for (const char& c : text) out += c == special ? by : std::string_view(&c, 1);

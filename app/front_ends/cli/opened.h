@@ -24,7 +24,7 @@ Result<session::Recording> load_recording(const std::string& file);
 
 // True if the names are equal, or name the same existing file.
 bool same_file(const std::string& a, const std::string& b);
-// Errors of these two: kIo.
+// Both return kIo on failure.
 Status check_writable(const std::string& path);
 Status make_folder(const std::string& path);
 // Returns the exit code for an error of Session::replay().

@@ -45,14 +45,12 @@ std::vector<std::string> family(std::string_view word);
 // Returns the name as the user types it: "raftarium disk check".
 std::string full_name(const CommandSpec& command);
 
-// Each exit code with what it means.
 std::span<const std::pair<Exit, std::string_view>> exit_codes();
 
 std::string general_help();
 std::string family_help(std::string_view word);
 std::string command_help(const CommandSpec& command);
 
-// Each handler is defined in one of the cmd_*.cc files.
 Result<Exit> run_command(const Arguments& arguments);
 Result<Exit> check_command(const Arguments& arguments);
 Result<Exit> interact_command(const Arguments& arguments);

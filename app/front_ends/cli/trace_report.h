@@ -10,7 +10,7 @@
 
 namespace cli {
 
-// Why a trace without a violation may still not pass.
+// Reasons why a trace can fail the check even though it has no violation.
 struct Doubts {
   std::string file;         // the trace's name, if it is one file
   std::string unread;       // the first event that could not be read, if any

@@ -14,13 +14,13 @@ void set_cursor(const char* name);
 // Stores a text for the next visit. kept() returns "" if the browser has no storage.
 void keep(const char* name, const std::string& text);
 std::string kept(const char* name);
-// Passes a run that is being replaced to the page, so that the user can go back to it.
+// Hands the old run to the page when a new run replaces it, so that the user can go back.
 void leave(const std::string& run);
 // Returns the page's address, up to the '#'.
 std::string address();
 // Enters or leaves full screen.
 void fill_screen(bool whole);
-// Moves the input method's field to the caret. `typing` is false if no text field has the focus.
+// Moves the input method editor (IME) to the caret. `typing` is true if a text field has focus.
 void place_caret(bool typing, float x, float y, float height);
 
 }  // namespace web

@@ -27,7 +27,7 @@ constexpr std::array<std::pair<std::string_view, int>, 12> kPlaces = {{
     {"Backquote", '`'},
 }};
 
-// Keys that print nothing. They are found by `key`, so a Caps Lock mapped to Esc acts as Esc.
+// Non-printing keys by KeyboardEvent.key, so that a Caps Lock mapped to Esc acts as Esc.
 constexpr std::array<std::pair<std::string_view, int>, 19> kNamed = {{
     {"Escape", key::kEscape},
     {"Enter", key::kEnter},
@@ -65,7 +65,7 @@ int code_of(std::string_view place) {
   return find(kPlaces, place, -1);
 }
 
-// Returns 0 for a key that prints, or that we do not use.
+// Returns the code of a named key such as "F1". Returns 0 for a printing or unused key.
 int named_key(std::string_view name) {
   if (name.size() >= 2 && name[0] == 'F' && name[1] >= '1' && name[1] <= '9') {
     const int number = name.size() == 2 ? name[1] - '0' : 10 + (name[2] - '0');
@@ -79,7 +79,7 @@ bool prints_latin(std::string_view prints) {
   static bool latin = true;
   const auto head = static_cast<unsigned char>(prints.empty() ? '\0' : prints[0]);
   const bool letter = (head >= 'a' && head <= 'z') || (head >= 'A' && head <= 'Z');
-  // The first UTF-8 bytes at which accented letters, non-Latin alphabets and symbols begin.
+  // The lowest UTF-8 lead bytes of accented letters, of non-Latin alphabets and of symbols.
   constexpr unsigned char kAccents = 0xC3, kOthers = 0xCD, kSigns = 0xE2;
   if ((letter && prints.size() == 1) || (head >= kAccents && head < kOthers)) latin = true;
   if (head >= kOthers && head < kSigns) latin = false;
@@ -98,11 +98,11 @@ bool is_for_field(int code, bool control) {
   if (!control) return true;
   if (code < key::kEscape)
     return std::string_view("ACXYZ").find(static_cast<char>(code)) != std::string::npos;
-  // The other keys switch tabs or reload the page.
+  // With Ctrl, the keys excluded here switch tabs or reload the page.
   return code <= key::kEnd && code != key::kTab && code != key::kPageUp && code != key::kPageDown;
 }
 
-// The browser's own keys already zoom the window and close its tab.
+// True for zooming and quitting, which the browser's own shortcuts already do.
 bool is_browsers(ui::Action action) {
   return action == ui::Action::kLarger || action == ui::Action::kSmaller ||
          action == ui::Action::kNaturalSize || action == ui::Action::kQuit;

@@ -204,7 +204,7 @@ EMSCRIPTEN_KEEPALIVE void web_character(unsigned int value) {
   window->frame.heard();
 }
 
-// `buttons` has the bits of a MouseEvent. Outside the canvas, the position is far to the left.
+// `buttons` is MouseEvent.buttons. After a touch ends, the position is far off the canvas.
 EMSCRIPTEN_KEEPALIVE void web_pointer(float x, float y, int buttons) {
   window->pointer.move({x, y});
   bool changed = false;
@@ -240,7 +240,7 @@ EMSCRIPTEN_KEEPALIVE void web_open_by_hand(const char* path) {
   window->frame.heard();
 }
 
-// The page and pages that embed it call this. Returns "" on success, or else the error.
+// Opens a run for our page or an embedding page. Returns "" on success, or else the error.
 EMSCRIPTEN_KEEPALIVE const char* web_open(const char* path_or_link) {
   const std::string what = path_or_link;
   session::Target at = session::AtEnd{};
@@ -262,13 +262,13 @@ EMSCRIPTEN_KEEPALIVE const char* web_open_lesson(const char* wished) {
       lesson::find_lesson(std::string(words.substr(0, colon)), lesson::lessons_folder());
   const Status opened = path ? window->app.open_file(*path) : Status(path.error());
   ui::Guide& guide = window->app.guide();
-  // Skip to the step with the lesson's own answers. The learner can still answer those questions.
+  // Skip to the step, using the answers in the lesson file. The learner can still answer later.
   if (opened && step) guide.pass_to(*step);
   window->frame.heard();
   return web::answer(opened);
 }
 
-// Returns "lesson=PATH:STEP" if one of the program's own lessons is open, and else "".
+// Returns "lesson=PATH:STEP" if a built-in lesson is open, and otherwise "".
 EMSCRIPTEN_KEEPALIVE const char* web_lesson() {
   const ui::LessonRun* lesson = window->app.guide().lesson();
   if (lesson == nullptr || !lesson->path().starts_with(lesson::lessons_folder()))

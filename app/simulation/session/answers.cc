@@ -13,15 +13,15 @@
 namespace session {
 namespace {
 
-// The size of a record before compression. A single long call may exceed it.
+// The target size of a record before compression. A single long call may exceed it.
 constexpr std::size_t kRecordOf = 4 << 20;
-// No call or answer is longer than this, so no valid record is either.
+// The limit for one record. No single call or answer is longer than this.
 constexpr std::size_t kMostInRecord = 256 << 20;
 
 Error damaged(std::string what) { return {Code::kCorruption, std::move(what)}; }
 
-// Estimates the memory that a record's calls and lines need besides their texts, without decoding
-// them. A call of two bytes in a file can take a hundred times as much memory.
+// Estimates the memory overhead of a record's calls and printed lines, without decoding them. A
+// call that takes two bytes in the file can take a hundred times as much in memory.
 std::uint64_t bytes_beside_texts(const std::string& calls) {
   using google::protobuf::internal::WireFormatLite;
   google::protobuf::io::CodedInputStream in(reinterpret_cast<const std::uint8_t*>(calls.data()),
@@ -32,7 +32,7 @@ std::uint64_t bytes_beside_texts(const std::string& calls) {
   const std::uint32_t call = text(recording::Calls::kCallsFieldNumber);
   const std::uint32_t line = text(recording::Call::kPrintedFieldNumber);
   std::uint64_t bytes = 0;
-  // Read the fields inside each call as top-level fields. This works because their tags differ.
+  // Read each call's fields as if they were top-level fields. Their tags differ from the call's.
   while (const std::uint32_t tag = in.ReadTag()) {
     std::uint32_t length = 0;
     if (tag == call) bytes += kBytesOfCall;

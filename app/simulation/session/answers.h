@@ -10,8 +10,8 @@
 
 namespace session {
 
-// The limit for all calls and answers in a recording, before compression. Even empty ones take
-// memory, so each call and each printed line counts some extra bytes.
+// The limit for all calls and answers in a recording, before compression. Each call and each
+// printed line counts with a fixed overhead, because even an empty one takes memory.
 inline constexpr std::uint64_t kMaxAnswerBytes = 1ull << 30;
 inline constexpr std::uint64_t kBytesOfCall = 128, kBytesOfLine = 32;
 

@@ -15,7 +15,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-// The number of events between comparisons. After a mismatch, those events are compared one by one.
+// Compare the runs at this interval of events. After a mismatch, compare event by event.
 constexpr std::uint64_t kStride = 256;
 
 // One of the two runs.
@@ -39,7 +39,7 @@ struct Run {
     }
     return ok();
   }
-  // Returns the full state after this many events. Only a Session can print it, so this replays.
+  // Returns the full state after this many events. Printing it needs a Session, so it replays.
   Result<Json> state(std::uint64_t events) const {
     RAFT_TRY_ASSIGN(Session session, Session::replay(log.get(), AtEvent{events}));
     Json state = Json::parse(state_json(session, {}));

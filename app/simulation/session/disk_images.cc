@@ -153,7 +153,7 @@ std::vector<check::Operation> earlier_writes(const sim::ClusterView& booted) {
     write.effect = check::Effect::kDone;
     out.push_back(std::move(write));
   }
-  // An entry that no node has applied may still be applied, so its outcome is unknown.
+  // Entries that no node has applied yet become writes with an unknown outcome.
   std::set<std::pair<raft::Index, raft::Term>> seen;
   for (const sim::NodeView& node : booted.nodes) {
     raft::Index at = std::max(node.first, raft::next_index(newest->applied));

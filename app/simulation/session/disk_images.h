@@ -13,8 +13,8 @@
 
 namespace session {
 
-// Reads n1.sqlite, n2.sqlite and so on; there must be at least one. It follows no links and does
-// not check the content. Errors: kNotFound or kIo, naming the file.
+// Reads n1.sqlite, n2.sqlite and so on; there must be at least one. Does not follow symbolic links
+// or check the content. Errors: kNotFound or kIo, naming the file.
 Result<DiskImages> read_disk_images(const std::string& folder);
 
 // Reads or writes one whole database. Errors: those of read_file() and write_file(), and

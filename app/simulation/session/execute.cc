@@ -122,8 +122,7 @@ struct Executor {
                    " of one");
   }
 
-  // Lets time pass until the predicate holds, at most until `end`. Tests it now and after each
-  // event.
+  // Runs until the predicate holds, at most until `end`. Tests it at once and after each event.
   Result<bool> runs_into(const scenario::Predicate& predicate, sim::Instant end) const {
     if (session.holds(predicate)) return true;
     while (const auto next = session.next_instant()) {

@@ -10,7 +10,7 @@ namespace {
 static_assert(sim::kMaxNodes <= UINT8_MAX);
 std::uint8_t small(raft::NodeId node) { return static_cast<std::uint8_t>(node.value); }
 
-// True if the fact uses a field that only starts, membership changes and snapshot chunks use.
+// True if the fact uses a rare field: one for node starts, membership changes or snapshot chunks.
 bool needs_whole(const sim::Fact& fact) {
   return fact.chunk != 0 || fact.chunks != 0 || fact.base.value != 0 || fact.base_term.value != 0 ||
          fact.config != raft::ConfState{};
@@ -103,8 +103,8 @@ void FactWindow::limit() {
       expanded_.pop_front();
       continue;
     }
-    // The oldest facts are not in the CPU cache, so freeing one would cost more than adding one.
-    // Prefetch them in two stages: first the fact, then the memory that it points to.
+    // Freeing an old fact is slow because it is not in the CPU cache. So prefetch the facts that
+    // are freed next, in two stages: first the fact, then the memory that it points to.
     constexpr std::size_t kAhead = 12;
     prefetch(&compact_[2 * kAhead], sizeof(Compact));
     const Compact& soon = compact_[kAhead];

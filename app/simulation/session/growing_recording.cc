@@ -72,7 +72,7 @@ Status GrowingRecording::replace(const Recording& recording) {
 bool GrowingRecording::put_back(const std::string& target) {
   if (before_.empty()) return true;
   const bool back = ::rename(before_.c_str(), target.c_str()) == 0;
-  // rename() does nothing if both names belong to the same file.
+  // If both names are links to the same file, rename() leaves both, so remove the spare one.
   if (back) (void)::unlink(before_.c_str());
   return back;
 }

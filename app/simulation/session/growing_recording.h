@@ -27,8 +27,8 @@ class GrowingRecording : public JournalSink {
   static Result<std::unique_ptr<GrowingRecording>> begin(const std::string& path,
                                                          HeldOutput output);
 
-  // Call this when the run has started. From then on, the file at the path is its recording. An
-  // older file is kept under another name until finish(). After an error nothing has changed.
+  // Call this once the run has started. It puts the growing recording at the path, and keeps any
+  // older file under another name until finish(). After an error nothing has changed.
   Status follow(Session& session);
   // Replaces the growing file with the complete recording. If that fails, the older file is
   // restored. Without an older file, as much of the run as possible is kept.
@@ -52,7 +52,7 @@ class GrowingRecording : public JournalSink {
   std::string target_;  // empty until the run begins
   std::string before_;  // where the older file is kept; empty if there was none
   std::string problem_;
-  bool whole_ = true;  // false once records are missing that cannot be added
+  bool whole_ = true;  // false once a rewrite of the file has failed
 };
 
 }  // namespace session

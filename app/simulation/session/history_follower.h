@@ -17,12 +17,12 @@ class HistoryFollower {
  public:
   explicit HistoryFollower(const std::vector<check::Operation>& held) : held_(held), watch_(held) {}
 
-  // Checks for about `steps` steps. Returns true once everything up to `event`, the current
-  // position, is checked. `requests` are the requests at that position.
+  // Continues the check for about `steps` steps. `event` and `requests` describe the current
+  // position. Returns true once everything up to `event` is checked.
   bool follow(const Recording& recording, const Line& line, std::uint64_t event,
               const sim::Requests& requests, std::uint64_t steps);
   const HistoryKnown& known() const { return known_; }
-  // Call this when a branch is deleted. Later branches move down by one.
+  // Call this when a branch is deleted. The numbers of later branches decrease by one.
   void forget_branch(std::size_t branch);
 
  private:
@@ -31,7 +31,7 @@ class HistoryFollower {
   std::vector<check::Operation> held_;
   check::HistoryWatch watch_;
   std::optional<std::size_t> branch_;  // the branch being checked, unless it was deleted
-  // The results from before the check started over. They are used until it has caught up.
+  // The results from before the check started over, used until the new check catches up.
   struct Before {
     std::uint64_t upto = 0;
     std::vector<check::Unexplained> unexplained;

@@ -14,8 +14,7 @@ struct HistoryKnown {
   std::uint64_t event = 0;
   // Everything up to this event is checked. If it is below `event`, the check is still running.
   std::uint64_t upto = 0;
-  // The answers that no order of the requests explains, earliest first, and the keys that the check
-  // could not decide.
+  // The non-linearizable answers, earliest first, and the keys that the check could not decide.
   std::vector<check::Unexplained> unexplained;
   std::vector<check::Undecided> undecided;
 };

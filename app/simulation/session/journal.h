@@ -32,11 +32,11 @@ class Journal : public JournalSink {
   Journal(const Journal&) = delete;
   Journal& operator=(const Journal&) = delete;
 
-  // If `urgent`, the record is on the disk when this returns. Others are synced about once a
-  // second. Returns false if the file would become too long to read.
+  // If `urgent`, the record is on the disk when this returns. Other records are synced about once a
+  // second. Returns false if the file would exceed the reader's limits.
   bool append(std::string_view record, bool urgent) override;
-  // Replaces the file atomically. Returns false if that fails or the file would be too long. If it
-  // is too long, the old file stays readable, and the next attempt waits for a minute.
+  // Replaces the file atomically. Returns false if that fails or the new file would be too long. In
+  // the latter case the old file stays readable, and no rewrite is tried for a minute.
   bool rewrite(const Recording& recording) override;
   // Retries failed writes, and syncs if a sync is due.
   void pulse();

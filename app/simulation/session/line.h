@@ -16,7 +16,7 @@ class Line {
   Line(const Recording& recording, std::size_t branch);
 
   std::size_t branch() const { return stretches_.back().branch; }
-  // Returns the branch on which the position was first reached.
+  // Returns the branch that first reached the position: the line's own branch or an ancestor.
   std::size_t owner(const sim::Position& at) const;
   // The part of one branch that belongs to the line. Stretches are ordered from main to this
   // branch.
@@ -29,7 +29,7 @@ class Line {
 
   std::size_t commands() const;
   const RecordedCommand& command(std::size_t number) const;  // REQUIRES: number < commands()
-  std::size_t commands_before(std::uint64_t events) const;   // how many ran in the first `events`
+  std::size_t commands_before(std::uint64_t events) const;  // commands in the first `events` events
   std::size_t digests() const;
   const DigestMark& digest(std::size_t number) const;
   std::size_t digests_up_to(const sim::Position& at) const;

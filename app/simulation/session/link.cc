@@ -53,7 +53,7 @@ std::string link_to(std::string_view address, const Recording& recording, const 
 }
 
 bool is_link(std::string_view text) {
-  if (text.ends_with(".raftrec")) return false;  // a file may have any name
+  if (text.ends_with(".raftrec")) return false;  // a file, even if its name contains "#r="
   return text.starts_with("r=") || text.find("#r=") != std::string_view::npos;
 }
 
@@ -66,7 +66,7 @@ Result<LinkedRun> read_link(std::string_view text) {
       Code::kCorruption,
       "the link is cut or damaged: its run cannot be read; copy all of it again, up "
       "to its last letter"};
-  const std::string_view rest = text.substr(text.find('#') + 1);  // all of it if it has no '#'
+  const std::string_view rest = text.substr(text.find('#') + 1);  // no '#': the whole text
   const auto run = field(rest, "r");
   if (!run) return damaged;
   const auto packed = own::from_base64(*run);

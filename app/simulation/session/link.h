@@ -16,7 +16,7 @@ inline constexpr std::uint64_t kMostLinkTicks = 200'000;
 // Longer links are refused before they are decoded.
 inline constexpr std::size_t kMostLinkBytes = 16u << 20;
 
-// Errors: kInvalidArgument, saying why the run must be shared as a file.
+// Checks that the run can be shared as a link. Errors: kInvalidArgument, with the reason.
 Status check_for_link(const Recording& recording);
 
 // Returns "r=…&at=event:N&tick=T": the recording and the position to show.

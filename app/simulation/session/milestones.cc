@@ -11,7 +11,7 @@ bool is_moment(MilestoneKind kind) {
 
 namespace {
 
-// Returns a command's kind of milestone. Returns nullopt if it has none, or gets one from a fact.
+// Returns the milestone kind of a command, or nullopt if it has none or a fact reports it.
 std::optional<MilestoneKind> kind_of(const sim::Command& command) {
   if (const auto* request = std::get_if<sim::Request>(&command)) {
     const bool reads =
@@ -137,7 +137,7 @@ MilestoneFinder MilestoneFinder::up_to(const sim::Position& at) const {
   out.seen_ = std::min(seen_, at.events);
   out.printed_ = printed_.up_to(at);
   for (const Milestone& milestone : list_) {
-    // A command's milestone lies just before the command, so one exactly at `at` counts as later.
+    // A command's milestone has the position before the command. If that is `at`, drop it too.
     const bool command = milestone.kind == MilestoneKind::kWrite ||
                          milestone.kind == MilestoneKind::kCut ||
                          milestone.kind == MilestoneKind::kHeal;

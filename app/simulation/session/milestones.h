@@ -1,4 +1,4 @@
-// Finds the milestones of a run, which are its notable events, in its facts and commands.
+// Finds a run's milestones (notable events) by looking at its facts and commands.
 #pragma once
 
 #include <algorithm>

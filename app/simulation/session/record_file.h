@@ -14,15 +14,14 @@ namespace session {
 class RecordFile {
  public:
   RecordFile() = default;
-  // `bytes` and `records` describe the file's current content.
+  // `bytes` and `records` count what the file already contains.
   RecordFile(files::Descriptor file, std::uint64_t bytes, std::uint64_t records)
       : file_(std::move(file)), written_(bytes), records_(records) {}
 
   int descriptor() const { return file_.get(); }
   bool is_open() const { return static_cast<bool>(file_); }
   void close() { file_ = {}; }
-  // Queues the record for the next write(). Returns false if the file would become too long to
-  // read.
+  // Queues the record for the next write(). Returns false if the file would exceed its limits.
   bool add(std::string_view record);
   // Writes the queued records and returns 0 or errno. After a failure they stay queued, and the
   // file has no partial record.
@@ -32,7 +31,7 @@ class RecordFile {
  private:
   files::Descriptor file_;
   std::uint64_t written_ = 0;  // valid bytes in the file
-  std::uint64_t records_ = 0;  // written and queued
+  std::uint64_t records_ = 0;  // records written or queued
   std::string waiting_;
 };
 

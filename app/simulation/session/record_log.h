@@ -19,7 +19,7 @@ class JournalSink {
   // Replaces all records. If it returns false, the content is outdated and nothing may be appended.
   virtual bool rewrite(const Recording& recording) = 0;
   // A sink may hold back printed output until it has stored the events. The session calls this
-  // after each event. If it is true, the session appends its position and calls tell() to print.
+  // after each event. If it returns true, the session appends its position and calls tell().
   virtual bool output_is_due() { return false; }
   virtual void tell() {}
 };
@@ -56,7 +56,7 @@ class RecordLog {
   Recording recording_;
   JournalSink* journal_ = nullptr;             // not owned
   std::optional<std::size_t> journal_branch_;  // the branch of the journal's last record
-  std::size_t journal_answers_ = 0;            // calls to the user's program in the journal
+  std::size_t journal_answers_ = 0;            // how many calls to the user's program are stored
   bool stale_ = false;                         // the journal could not be rewritten
   std::uint64_t work_ = 0;
 };

@@ -74,8 +74,8 @@ class Reader {
     return ok();
   }
 
-  // Reads the next record into record_. Returns false at the end of the file, even within a record.
-  // A checksum of the type and length tells a file that was cut short from a damaged length.
+  // Reads the next record into record_. Returns false if the file ends, even within a record. The
+  // header has its own checksum, so that a damaged length is not taken for a truncated file.
   Result<bool> next_record() {
     if (bytes_.size() - at_ < kRecordHeaderBytes) return false;
     const std::uint32_t length = get_u32(bytes_, at_ + 1);
@@ -331,7 +331,7 @@ class Reader {
   void note_missing_tail() {
     const std::string tick = sim::short_text({end_position(branch()).at.millis});
     out_.note = std::string(source_);
-    // The file ends between two records, as it does if the recording program was stopped.
+    // The file ends between two records. This happens if the program writing it was stopped.
     if (at_ == bytes_.size()) {
       out_.note += ": its run was stopped, or the file was cut short; it goes up to tick " + tick;
       return;

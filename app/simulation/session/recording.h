@@ -29,7 +29,7 @@ inline constexpr std::size_t kMaxNameBytes = 100;    // for the name of a branch
 inline constexpr std::size_t kMaxTitleBytes = 1000;  // for the title and the author
 // The limit for a bookmark or a note. It leaves room in the record for the position.
 inline constexpr std::size_t kMaxMarkBytes = kMaxRecordBytes - 64;
-// Replay time grows with the length of a run, so later instants are refused.
+// The latest allowed instant. It limits how long a replay can take.
 inline constexpr std::uint64_t kMaxInstantMillis = 1'000'000'000'000;
 
 struct RecordedCommand {
@@ -90,7 +90,7 @@ struct Recording {
   std::string author;
   Branch main;
   std::vector<Branch> forks;  // parents before their children
-  std::size_t active = 0;     // the active branch
+  std::size_t active = 0;     // an index for branch()
 
   // Branch 0 is main.
   std::size_t branches() const { return 1 + forks.size(); }

@@ -77,8 +77,8 @@ void put_disk_images(std::string& out, const DiskImages& images) {
   }
 }
 
-// Writes a branch's commands, digests and marks in the order of time. A mark that was set before a
-// command has a smaller event count. A digest comes after its command.
+// Writes a branch's commands, digests and marks in the order of time. At equal positions, the
+// digest comes first, then the marks, then the command.
 void put_items(std::string& out, const Branch& branch) {
   auto command = branch.commands.begin();
   auto digest = branch.digests.begin();
@@ -138,7 +138,7 @@ Error beyond(const std::string& what, const std::string& most, const std::string
           "the run has " + what + ", and a recording holds at most " + most + "; " + remedy};
 }
 
-// Checks the limits of a recording. The messages use the user's terms, such as branches.
+// Checks the limits of a recording. The messages speak of branches and the like, not of records.
 Status check_limits(const Recording& recording) {
   if (recording.branches() > kMaxBranches) {
     return beyond(number_of(recording.branches(), "branches"), std::to_string(kMaxBranches),

@@ -53,7 +53,7 @@ Result<Session> Session::replay(const Recording& recording, const Target& target
     return Error{Code::kVersion, recorded + "; " + ours + ", which would not repeat it"};
   }
   auto booted = start(recording.config, recording.disk_images);
-  // If the cluster cannot boot, report a bad file and not a difference.
+  // Report a failed boot as a bad file (kIo), not as a replay that differs.
   if (!booted) return Error{Code::kIo, booted.error().message};
   Session session = *std::move(booted);
   State& state = *session.state_;

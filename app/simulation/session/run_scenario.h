@@ -28,8 +28,8 @@ struct Verdict {
   std::string text;  // why the run failed, or what is undecided; may be empty
 };
 
-// Decides how the run ended. The earliest unexpected violation counts, since it came before any
-// failure that stopped the run. `file` names the run in messages.
+// Decides how the run ended. The earliest unexpected violation takes priority over a later failure
+// that stopped the run. `file` names the run in messages.
 Verdict conclude(Session& session, std::string_view file);
 
 struct RunOptions {

@@ -16,8 +16,8 @@ std::string line_of(scenario::Statement::What what) {
   return scenario::print(scenario::Statement{std::move(what), {}}) + "\n";
 }
 
-// Prints the options that differ from the default. The options for nodes that join later come
-// first, set for all nodes. Then come the options in which single nodes differ from those.
+// Prints `set` lines for options that differ from the default. First it sets all nodes to the
+// values that a node added later would get. Then it prints the exceptions for single nodes.
 std::string settings(const sim::ClusterConfig& config) {
   const raft::NodeId last{sim::kMaxNodes};
   const auto defaults = sim::option_values(sim::ClusterConfig{}, raft::kNoNode);
@@ -25,7 +25,7 @@ std::string settings(const sim::ClusterConfig& config) {
   const auto of_last = sim::option_values(config, last);
   std::string out;
   for (std::size_t i = 0; i < defaults.size(); ++i) {
-    // Cluster-wide options come after the options of nodes.
+    // The lists hold the per-node options first, and then the cluster-wide ones.
     const bool of_nodes = i < of_last.size();
     const std::string& value = of_nodes ? of_last[i].value : of_all[i].value;
     if (value == defaults[i].value) continue;

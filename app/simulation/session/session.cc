@@ -66,7 +66,7 @@ void Session::State::after_event() {
 
 bool Session::State::step() {
   view.reset();
-  // After the last recorded event comes a new one, and that may need the user's program.
+  // An event after the end of the recording may need to start the user's program.
   if (walk->position().events >= walk->line().end().events && !may_go_on()) return false;
   if (walk->at_tip()) log.edit().branch(log.get().active).end.reset();
   if (!walk->step()) return false;
@@ -192,7 +192,7 @@ check::LinearizabilityReport Session::check_linearizability() {
 
 void Session::State::report_unexplained(const check::Operation& operation) {
   check::CheckerSet& checkers = walk->world().checkers();
-  // The first unexplained answer never changes, so report it only once.
+  // The first non-linearizable answer never changes, so report it only once.
   if (linearizability_violation(checkers.violations()) != nullptr) return;
   check::Violation violation;
   violation.property = check::Property::kLinearizability;

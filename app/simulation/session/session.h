@@ -38,12 +38,12 @@ enum class MilestoneKind : std::uint8_t {
   kWrite,  // put, delete, cas or append; `text` is the command
   kBookmark,
   kViolation,    // `text` is the property
-  kDifference,   // the user's program first broke Raft's rules, at `node`
-  kOverwrite,    // `node` replaced its entries from the index in `text` on
+  kDifference,   // the user's program first broke a Raft rule, on `node`
+  kOverwrite,    // `node` overwrote entries; `text` is the first index
   kFirstCommit,  // a leader's first commit in `term`
 };
 
-// Whether this kind is a turning point of the run, at which Landmark::kMoment stops.
+// True for the turning points of a run, which are the places that Landmark::kMoment finds.
 bool is_moment(MilestoneKind kind);
 
 // A notable event, which the window marks on its tape (the time axis).
@@ -65,15 +65,14 @@ class Listener {
   virtual void on_begin(const scenario::Statement& statement, const sim::Position& at) = 0;
   virtual void on_done(const scenario::Statement& statement, const sim::Position& at,
                        bool done) = 0;
-  // Called when a violation is found. Linearizability is decided late, so its violation may be in
-  // the past.
+  // Called when a violation is found. A linearizability violation may be reported late.
   virtual void on_violation(const check::Violation&) {}
 };
 
 // Returns a text such as "election-safety at tick 12.5, event 200: n1 and n3 lead term 4".
 std::string violation_text(const check::Violation& violation);
 
-// Where to stop a replay.
+// The targets at which a replay can stop.
 struct AtTick {
   sim::Instant at;  // after all earlier events, and before any command at this instant
 };
@@ -151,14 +150,14 @@ class Session {
   // --- Moving through time. None of this is recorded.
   sim::Position tip() const;  // the end of the active branch
   bool in_past() const;       // the next event is already recorded
-  // The instant up to which the active branch's milestones are known, or nullopt if all are.
+  // Returns how far the active branch was searched for milestones, or nullopt if to its end.
   std::optional<sim::Instant> known() const;
   // Moves to a position of the active branch. Errors: kNotFound if there is no such position,
   // kUnavailable if cancelled, kCorruption if the replay differs. After an error nothing has
   // changed.
   Status seek(const Target& target, const Progress& progress = {});
   // Starts a seek that continue_seek() carries out. The session stays at its position until the
-  // seek arrives. Any other action or move in time cancels it.
+  // seek finishes. Any other action or move in time cancels the seek.
   Status begin_seek(const Target& target);
   bool seeking() const;
   std::uint64_t seek_permille() const;
@@ -229,11 +228,11 @@ class Session {
   bool follow_history(std::uint64_t steps);
   // The results of follow_history().
   const HistoryKnown& history_known() const;
-  // Marks all past and future violations of the property as expected. With `first`, this covers
-  // every property. The recording keeps it as a mark.
+  // Marks all past and future violations of the property as expected, or of all properties if
+  // `first` is set. The expectation is recorded as a mark.
   void expect_violation(const scenario::ExpectViolation& expectation);
 
-  // The content of the databases at boot, as the writes that start the history.
+  // The databases' content at boot, expressed as the first writes of the clients' history.
   const std::vector<check::Operation>& held_at_boot() const;
 
   void bookmark(std::string text);
@@ -246,7 +245,7 @@ class Session {
   const std::deque<sim::Fact>& facts() const;  // the latest kFactWindow, oldest first
   // The milestones of the active branch, including those after the current position.
   const std::vector<Milestone>& milestones() const;
-  // The output of the user's program on the active branch, including later output.
+  // The output of the user's program on the active branch, also after the current position.
   const std::vector<Printed>& printed() const;
   // Returns the recording with all branches, each up to its end.
   Recording recording() const;

@@ -15,7 +15,7 @@ Error past_end(const std::string& what, const sim::Position& end) {
   return {Code::kNotFound, what + " lies past the end, " + position_text(end)};
 }
 
-// The error lists the bookmarks of this branch, and those of other branches with the branch's name.
+// Builds an error that lists this branch's bookmarks, and those of other branches by branch name.
 Error no_bookmark(const Recording& recording, const Line& on, const std::string& text) {
   std::string known, elsewhere;
   const auto add = [](std::string& list, const std::string& item) {
@@ -74,8 +74,7 @@ Seek::Seek(Walk on_the_way, Goal to, MilestoneFinder& found)
 
 void Seek::on_fact(const sim::Fact& fact) {
   finder->see(fact);
-  // Skip facts this far before the goal. Nearly every event adds a fact, so they would be dropped
-  // before the seek arrives.
+  // Skip facts over kFactWindow events before the goal. Newer facts would push them out anyway.
   if (goal.kind != Goal::Kind::kTick && fact.event + kFactWindow < goal.at.events) {
     facts_join = false;
     return;
@@ -87,7 +86,7 @@ bool Seek::arrived() const {
   const sim::Position at = walk.position();
   switch (goal.kind) {
     case Goal::Kind::kPosition:
-      // A link may name a time that is too early for its event. Then the event counts.
+      // If a link's time is too early for its event, the event number takes priority.
       return !is_before(at, goal.at);
     case Goal::Kind::kEvent:
       return at.events >= goal.at.events;
@@ -163,7 +162,7 @@ Status Session::State::begin_seek(const Line& to, const Target& target) {
                                  : goal.at;
   const auto usable = [&](const sim::Position& at) {
     if (goal.kind == Goal::Kind::kTick && at.at >= goal.at.at && at.events > 0) return false;
-    // A checkpoint at the goal's event may be later in time than that event, so do not use it.
+    // Skip a checkpoint at the goal's event, because its clock may have moved past that event.
     const bool boot = at == sim::Position{};
     if (goal.kind == Goal::Kind::kEvent && at.events == goal.at.events && !boot) return false;
     // Do not skip events whose milestones have not been found yet.
@@ -258,7 +257,7 @@ Result<bool> Session::continue_seek(const std::function<bool()>& more) {
     }
     const sim::Position at = seek.walk.position();
     if (seek.back && at.events <= seek.goal.at.events) {
-      // Take a checkpoint at each of the last events before the goal, and fewer further back.
+      // Take a checkpoint at every event close to the goal, and less often further from it.
       const std::uint64_t left = seek.goal.at.events - at.events;
       const bool dense =
           left <= 8 || (left <= 64 && left % 8 == 0) || (left <= 1024 && left % 128 == 0);

@@ -20,7 +20,7 @@ namespace session {
 struct Goal {
   enum class Kind : std::uint8_t { kPosition, kEvent, kTick };
   Kind kind = Kind::kPosition;
-  sim::Position at;  // kEvent uses only the events, and kTick only the instant
+  sim::Position at;  // kEvent uses only `at.events`, and kTick only `at.at`
 };
 
 // Replays from a checkpoint to a goal on its own copy of the cluster. The session does not move.
@@ -38,7 +38,7 @@ struct Seek : sim::FactSink {
   bool facts_join = false;   // these facts continue the session's facts without a gap
   std::uint64_t begun = 0;   // the checkpoint's event count
   std::size_t reported = 0;  // how many violations `finder` has seen
-  bool back = false;         // the user steps back, so take dense checkpoints
+  bool back = false;         // a step backwards, which takes extra checkpoints
 };
 
 struct Session::State : sim::FactSink {

@@ -19,7 +19,7 @@ std::string hex(std::string_view bytes) {
   return out;
 }
 
-// JSON strings must be valid text, so escape invalid bytes, and the backslash too.
+// Escapes invalid UTF-8 bytes and backslashes, because JSON strings must be valid text.
 std::string text(std::string_view bytes) {
   std::string out;
   for (std::size_t at = 0; at < bytes.size();) {
@@ -131,7 +131,7 @@ OrderedJson log(const sim::NodeView& node, std::uint64_t tail) {
   return out;
 }
 
-// Appends the members directly. The keys are unique, so no search for duplicates is needed.
+// Builds a JSON object. The keys are unique, so it skips the library's search for duplicates.
 template <class Rows, class ValueOf>
 OrderedJson object_of(const Rows& rows, const ValueOf& value_of) {
   OrderedJson out = OrderedJson::object();
@@ -235,7 +235,7 @@ OrderedJson network(const sim::ClusterView& view) {
   return out;
 }
 
-// Returns the answer as a history file has it: a text, null if absent, or a bool for cas or delete.
+// Returns the answer as in a history file: a string, null (absent key), or a bool (cas, delete).
 OrderedJson output(const sim::RequestView& request) {
   if (!request.output) return nullptr;
   const bool boolean = request.request.operation == sim::Operation::kCas ||
@@ -297,8 +297,8 @@ void add_texts(OrderedJson& json) {
   json = std::move(out);
 }
 
-// Marks the answers that no order of the requests explains. It adds no violation, because that list
-// holds only the results of checks that the user requested.
+// Marks the non-linearizable answers. It does not add to the session's violations, which come only
+// from checks that the user requested.
 void mark_unexplained(const Session& session, const sim::ClusterView& view, OrderedJson& requests) {
   constexpr std::uint64_t kSteps = 50'000'000;  // about a second
   check::HistoryWatch watch(session.held_at_boot());

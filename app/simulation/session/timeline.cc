@@ -50,7 +50,7 @@ void Timeline::add(const Line& line, std::unique_ptr<World> world, bool dense) {
 void Timeline::weigh(Checkpoints& of, Checkpoints::iterator which) {
   Checkpoint& checkpoint = which->second;
   sum_of(checkpoint) -= checkpoint.bytes;
-  // The first checkpoint of a branch has none before it, so compare it with itself.
+  // The first checkpoint of a branch has no predecessor, so compare it with itself.
   const World& before = which == of.begin() ? *checkpoint.world : *std::prev(which)->second.world;
   checkpoint.bytes = checkpoint.world->bytes_beyond(before);
   sum_of(checkpoint) += checkpoint.bytes;

@@ -15,14 +15,14 @@ namespace session {
 
 class Timeline {
  public:
-  // Returns the latest checkpoint on `line`, up to `last`, that `fits` accepts. May return null.
+  // Returns the latest checkpoint on `line` that is not after `last` and passes `fits`, or null.
   const World* latest(const Line& line, const sim::Position& last,
                       const std::function<bool(const sim::Position&)>& fits) const;
   // Adds a sparse or a dense checkpoint, unless there is one at that position.
   void add(const Line& line, std::unique_ptr<World> world, bool dense);
   // Whether a run at `at` should take a checkpoint.
   bool is_due(const Line& line, const sim::Position& at) const;
-  // Call this when a branch is deleted. Later branches move down by one.
+  // Call this when a branch is deleted. The numbers of later branches decrease by one.
   void forget_branch(std::size_t branch);
 
   void set_budget(std::uint64_t bytes) {

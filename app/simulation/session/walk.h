@@ -1,5 +1,5 @@
 // A Walk plays the history of a branch on a World. It repeats the recorded commands and compares
-// digests. After the end of the branch it runs on and records new digests.
+// digests. After the end of the branch it continues and records new digests.
 #pragma once
 
 #include <memory>
