@@ -1,6 +1,6 @@
 // All checks that run along with a cluster (docs/checks.md). The set needs every fact, and the view
-// after every world event. It collects the violations and is copied with the cluster. The time for
-// a fact depends on the entries in that fact, and not on the length of the logs.
+// after every world event. It collects the violations and is copied with the cluster. The time to
+// check a fact depends on the entries in that fact, and not on the length of the logs.
 #pragma once
 
 #include <optional>

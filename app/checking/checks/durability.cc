@@ -97,7 +97,7 @@ void add(const sim::Fact& fact, const NodeModel& disk, Phrase text, bool ordered
 void DurabilityChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& findings) {
   const NodeModel& node = model.node(fact.node);
   if (fact.disk_lied) {
-    // The disk has just lied about a sync, so the model still shows what it really holds.
+    // The disk has just lied about a sync, so the model still matches the disk's real contents.
     lies_.try_emplace(fact.node, Lie{node, false});
   } else if (!lies_.empty()) {
     lies_.erase(fact.node);

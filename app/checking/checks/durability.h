@@ -23,7 +23,7 @@ class DurabilityChecks {
     bool reported = false;
   };
 
-  std::map<NodeId, Lie> lies_;  // the disks that hold less than they have confirmed
+  std::map<NodeId, Lie> lies_;  // the disks that have confirmed a sync without doing it
 };
 
 }  // namespace check

@@ -14,7 +14,7 @@ constexpr std::uint64_t reduced(std::uint64_t value) {
   return value >= kPrime ? value - kPrime : value;
 }
 
-// Returns a * b modulo the prime. It multiplies half by half, because the product has 122 bits.
+// Returns a * b modulo the prime. It splits a and b into halves, because the product has 122 bits.
 // REQUIRES: both are below the prime.
 constexpr std::uint64_t product(std::uint64_t a, std::uint64_t b) {
   constexpr std::uint64_t kLow31 = (std::uint64_t{1} << 31) - 1;

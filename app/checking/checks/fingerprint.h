@@ -1,5 +1,5 @@
-// A hash of a text. The hash of two joined texts can be computed from their hashes, so an append
-// takes the same time however long the value already is. Collisions are very unlikely.
+// A hash of a text. The hash of two joined texts can be computed from their hashes, so the time for
+// an append does not depend on the length of the old value. Collisions are very unlikely.
 #pragma once
 
 #include <compare>
@@ -9,7 +9,7 @@
 namespace check {
 
 struct Fingerprint {
-  std::uint64_t first = 0, second = 0;  // both 0: no value; an empty text has another hash
+  std::uint64_t first = 0, second = 0;  // both 0: no value; the hash of "" is different
   auto operator<=>(const Fingerprint&) const = default;
 };
 

@@ -9,7 +9,7 @@
 namespace check {
 namespace {
 
-// Added to a client's number when it needs a new one. No scenario can name a client this high.
+// history_of() adds this to renumber a client. No scenario can use a client number this high.
 constexpr std::uint64_t kClientStep = 1000000;
 
 HistoryOp op_of(sim::Operation operation) {
@@ -109,7 +109,7 @@ Operation operation_of(const sim::RequestView& request) {
 
 History history_of(const sim::Requests& requests) {
   History history;
-  std::map<std::uint64_t, std::uint64_t> renumbered;  // by client: how often it got a new number
+  std::map<std::uint64_t, std::uint64_t> renumbered;  // how often each client was renumbered
   const std::set<std::string> keys = known_keys(requests);
   for (const sim::RequestView& request : requests) {
     // A read-index request has no key.

@@ -174,7 +174,7 @@ void HistoryWatch::end(const sim::Requests& requests, const sim::RequestView& re
     return;
   }
   const auto write = writes_.find(request.id);
-  if (write == writes_.end()) return;  // the key has too many orders, so its writes are not tracked
+  if (write == writes_.end()) return;  // writes to an undecided key are not tracked
   const std::uint32_t number = write->second;
   writes_.erase(write);
   const Operation operation = operation_of(request);

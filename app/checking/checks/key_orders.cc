@@ -14,7 +14,7 @@ constexpr char kPlaced = 'p';  // the operation has taken effect
 constexpr char kEither = 'e';
 
 // These two appear only in best_marks_. kNotPlaced stands for any mark but kPlaced. kNone means
-// that no mark allows more orders than another.
+// that the operation has no best mark.
 constexpr char kNotPlaced = 'n';
 constexpr char kNone = '-';
 
@@ -22,7 +22,7 @@ constexpr std::size_t kMomentsBetweenBases = 16;
 
 }  // namespace
 
-// A blind write can always take effect, and its result does not depend on the old value.
+// A blind write does not depend on the old value, so it can always take effect.
 bool KeyOrders::is_blind(const Op& op) {
   return op.op == HistoryOp::kPut || (op.op == HistoryOp::kDelete && !op.has_output);
 }
@@ -33,8 +33,8 @@ bool KeyOrders::is_read(const Op& op) {
   return op.op == HistoryOp::kGet || (changes_if_true && op.has_output && !op.truth);
 }
 
-// Returns true if every order must contain the operation, because it has an answer. An open put
-// counts too: its answer will say only that it took effect.
+// Returns true if every order must contain the operation, because it has an answer. A pending put
+// is required too, because its answer will only confirm that it took effect.
 bool KeyOrders::is_required(const Op& op) {
   return op.answered || (op.op == HistoryOp::kPut && !op.lost);
 }
@@ -72,7 +72,7 @@ std::optional<KeyOrders::Value> KeyOrders::effect(const Op& op, const Value& sta
 
 // ---------------------------------------------------------------- one answer
 
-// For each open operation, finds the mark that allows the most orders later. covers() uses it.
+// For each open operation, finds the mark that leaves the most orders possible, for covers().
 void KeyOrders::find_best_marks() {
   best_marks_.clear();
   for (const std::uint32_t number : now_.open) {
@@ -229,7 +229,7 @@ void KeyOrders::append(Moment moment) {
   if (moments_.size() % kMomentsBetweenBases == 0) bases_.push_back({moments_.size(), now_});
 }
 
-// Returns the position in moments_ after all calls up to the time `call`.
+// Returns the position in moments_ that follows all calls made at or before the time `call`.
 std::size_t KeyOrders::place_of(std::uint64_t call) const {
   const auto before = [](const std::pair<std::uint64_t, bool>& at, const Moment& moment) {
     return at < std::pair(moment.time, moment.is_return);

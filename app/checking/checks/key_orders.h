@@ -19,7 +19,7 @@ namespace check {
 enum class Fit : std::uint8_t {
   kExplained,
   kUnexplained,
-  kUndecided,  // no kept order explains the answer, but some orders were dropped at a limit
+  kUndecided,  // no kept order explains the answer, but one that was dropped at a limit might
 };
 
 class KeyOrders {

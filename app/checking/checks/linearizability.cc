@@ -17,8 +17,8 @@ using words::Phrase;
 
 namespace {
 
-// A key gets at least this many steps per operation, so that length alone never makes a history
-// undecided.
+// The minimum budget of steps per operation, so that a history is never undecided just because it
+// is long.
 constexpr std::uint64_t kStepsAnOperation = 16;
 // This many steps of judge_answers() count as one step of has_order().
 constexpr std::uint64_t kShorter = 16;
@@ -73,8 +73,8 @@ Judgement decide(const History& history, const KeyHistory& key, std::uint64_t li
     steps += key.moments.size();
     return *judged;
   }
-  // If an order exists, has_order() usually finds it soon. If none exists, judge_answers() shows
-  // that faster.
+  // If an order exists, has_order() usually finds it soon. judge_answers() is faster at showing
+  // that none exists.
   const std::optional<bool> found = has_order(key, key.moments.size(), steps, steps + limit);
   if (found == true) return {};
   std::uint64_t short_steps = 0;

@@ -119,8 +119,8 @@ void LivenessChecks::after_event(const sim::ClusterView& view, Findings& finding
 
 // A follower that catches up counts as progress. Finding where its log matches may take one round
 // trip per entry (paper section 5.3, without its optimization). Sending the missing entries may
-// take as long again. Neither can go on for ever, because a probe stops at the start of the log,
-// and the match index only counts up to CatchUp::goal.
+// take as long again. Both phases end, because probing stops at the start of the log, and the match
+// index only counts up to CatchUp::goal.
 void LivenessChecks::track_catch_ups(const sim::ClusterView& view) {
   std::erase_if(catch_ups_,
                 [&](const auto& known) { return !has_open_request(known.first, {UINT64_MAX}); });
@@ -178,7 +178,7 @@ void LivenessChecks::see_chunks_arrive(const sim::NodeView& leader, sim::Instant
     if (transfer.acked <= known.chunks) continue;
     known.chunks = transfer.acked;
     known.changed = now;
-    // Transfers that wait for a free stream also make progress, because their turn comes closer.
+    // Snapshot transfers that are queued also make progress, because their turn comes closer.
     for (const kv::TransferStatus& other : leader.transfers) {
       if (other.waiting && other.to.value <= catch_up.peers.size()) {
         catch_up.peers[other.to.value - 1].changed = now;
@@ -195,7 +195,7 @@ bool LivenessChecks::has_open_request(sim::NodeId leader, sim::Instant at) const
 
 // Updates situation_ in place, because almost no event changes it.
 bool LivenessChecks::update_situation(const sim::ClusterView& view) {
-  // Nodes are indexed by id, and added members may leave gaps. A gap counts as an unhealthy node.
+  // Nodes are indexed by id, and some ids may be unused. Those count as unhealthy nodes.
   const std::size_t places = view.nodes.empty() ? 0 : view.nodes.back().id.value;
   bool changed = situation_.nodes.size() != places;
   situation_.nodes.resize(places);
@@ -278,8 +278,8 @@ void LivenessChecks::find_majorities(sim::Instant now) {
   led_ = led;
 }
 
-// A slow link, a slow disk or a pending disk fault keeps a leader out of every healthy majority. It
-// still leads while a majority answers it.
+// A leader with a slow link, a slow disk or a pending disk fault is in no healthy majority. It
+// still counts as leader while a majority answers it.
 bool LivenessChecks::find_outside_leader(const sim::ClusterView& view) {
   const auto before = std::exchange(outside_leader_, raft::kNoNode);
   const bool had_to_answer = outside_must_answer_;
@@ -327,7 +327,7 @@ void LivenessChecks::find_leaderless(const sim::Position& now, Findings& finding
     const FactNote later{0, {}, now.at, phrase("still nobody of them leads")};
     findings.add(
         {Property::kLiveness, now.events, now.at, text, earlier, later, list_of(majority.nodes)});
-    leaderless_since_ = now.at;  // report once for all majorities, then wait a full limit again
+    leaderless_since_ = now.at;  // one report covers all majorities, so restart the wait
     return;
   }
 }
@@ -382,7 +382,7 @@ void LivenessChecks::find_unanswered(const sim::Position& now, Findings& finding
       const FactNote later{0, leader, now.at, phrase("it still has no outcome")};
       findings.add(
           {Property::kLiveness, now.events, now.at, text, earlier, later, list_of(majority.nodes)});
-      since = now.at;  // wait a full limit before the next report
+      since = now.at;  // restart the wait, to avoid repeated reports
       overdue_from_ = std::min(overdue_from_, now.at + shortest_limit());
       break;
     }

@@ -73,7 +73,7 @@ class LivenessChecks {
       raft::Index snapshot;      // the last snapshot that was sent to the follower
       std::uint64_t chunks = 0;  // the most chunks of that snapshot that it has acknowledged
     };
-    raft::Index goal;  // the leader's last index at `goal_set`; later entries are no progress
+    raft::Index goal;  // the leader's last index at `goal_set`; progress counts only up to here
     sim::Instant goal_set;
     std::vector<Peer> peers;  // peers[0] is n1
   };
@@ -99,7 +99,7 @@ class LivenessChecks {
   Situation situation_;
   std::vector<Majority> majorities_;
   bool led_ = false;                  // a healthy majority has a leader
-  sim::NodeId outside_leader_;        // else a leader outside all healthy majorities; 0: none
+  sim::NodeId outside_leader_;        // if !led_: a leader in no healthy majority; 0: none
   bool outside_must_answer_ = false;  // that leader must answer its requests in time
   sim::Instant outside_since_;        // when one of the two fields above last changed
   sim::Duration outside_timeout_;     // that leader's election timeout

@@ -37,8 +37,8 @@ class LogChecks {
   EntryMatcher matcher_{Property::kLogMatching};
   EntryMatcher disk_matcher_{Property::kDiskLogMatching};
   std::map<Term, Election> elections_;  // only the newest kElectionsKept
-  // The highest committed entry of each term. A new commit removes the records of earlier terms
-  // whose index is not higher.
+  // The highest committed entry of each term. A new commit replaces the records of earlier terms
+  // that have the same or a lower index.
   std::map<Term, Commit> commits_;
 };
 

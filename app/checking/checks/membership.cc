@@ -17,7 +17,7 @@ bool has(const Nodes& nodes, NodeId id) {
   return std::find(nodes.begin(), nodes.end(), id) != nodes.end();
 }
 
-// Returns true if `some` contains more than half of `of`, or if `of` is empty.
+// Returns true if `some` contains more than half of the nodes in `of`, or if `of` is empty.
 template <class Some>
 bool majority(const Nodes& of, const Some& some) {
   std::uint64_t in = 0;

@@ -61,7 +61,7 @@ bool tells_state(const sim::Fact& fact) {
     case sim::FactKind::kCrash:  // a node that is down has no state
     case sim::FactKind::kHalt:
     case sim::FactKind::kDrop:
-    case sim::FactKind::kDuplicate:  // the network does this, whatever state the sender is in
+    case sim::FactKind::kDuplicate:  // an act of the network, even if the sender is down
     case sim::FactKind::kCommand:
     case sim::FactKind::kRequest:
       return false;
@@ -116,7 +116,7 @@ void append_all(NodeLog& log, const std::vector<raft::EntryPtr>& entries, Source
 // so the backward search stops at the first match.
 void store(const NodeLog& log, Index upto, NodeLog& disk) {
   upto = std::min(upto, log.last());
-  // A write from before a snapshot replaced the log says nothing about the current log.
+  // Ignore a write that began before a snapshot replaced the log.
   if (upto < log.base()) return;
   if (!disk.holds(log.base(), log.term_at(log.base()))) {
     disk.reset(log.base(), log.term_at(log.base()));
@@ -179,8 +179,8 @@ void Model::update(const sim::Fact& fact) {
     case sim::FactKind::kCrash:
       node.role = Role::kFollower;
       if (std::holds_alternative<sim::DiskLost>(fact.detail)) {
-        // The node comes back with an empty disk, so its earlier votes and entries no longer bind
-        // it. Later violations name the lost disk as their cause.
+        // The node comes back with an empty disk, so forget its earlier votes and entries. Later
+        // violations name the lost disk as their cause.
         node.disk.reset({}, {});
         node.durable_term = {};
         node.durable_vote = {};

@@ -90,7 +90,7 @@ std::uint64_t newer_than(const sim::Requests& requests, const sim::RequestView& 
     return writers > 0;
   };
   History base{{plain(read, *given)}};
-  // If none of these requests wrote the value that was read, none can be shown to be newer.
+  // To prove the read stale, `others` must contain a write of the value that was read.
   if (!add_writers(base, *given) && *given) return 0;
   std::uint64_t found = 0;
   std::size_t tried = 0;

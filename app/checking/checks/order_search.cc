@@ -126,7 +126,7 @@ class OrderSearch {
   };
   struct Placed {
     std::uint32_t call = 0;
-    bool only_way = false;  // this position is always safe, so the search tries no other
+    bool only_way = false;  // this placement is always safe, so no alternative is tried
     Fingerprint state_before;
   };
 

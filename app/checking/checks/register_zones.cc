@@ -10,8 +10,8 @@ namespace {
 constexpr std::uint32_t kMissing = UINT32_MAX;
 
 struct Register {
-  // For each operation, the number of the write whose value it writes or reads. 0 is the initial
-  // value.
+  // For each operation, the number of the write that produced its value. Write 0 stands for the
+  // initial value.
   std::vector<std::uint32_t> writes;
   std::uint32_t values = 1;
   std::vector<std::uint32_t> returns;  // for each operation, its return's position in key.moments
@@ -52,7 +52,7 @@ std::optional<Register> register_of(const KeyHistory& key) {
 // Each value has a zone, which runs from the first return to the last call of the operations that
 // write or read it. If that return comes before that call, the key must hold the value all that
 // time, so no two such zones may overlap. Otherwise the operations all overlap and can take effect
-// at one moment, unless their shared time lies inside a zone of the first kind.
+// at one moment. That moment must not lie inside a zone where the key holds another value.
 bool zones_fit(const KeyHistory& key, const Register& reg, std::size_t moments) {
   struct Zone {
     std::uint32_t first_return = kMissing;

@@ -158,8 +158,8 @@ void StateMachineChecks::applied(const sim::Fact& fact, const NodeModel& model,
   }
 }
 
-// A node may apply entries just before a crash, without a fact that reports them. Takes those
-// entries from the log that it reads back.
+// Recovers the entries that a node applied just before its crash, which no fact reported. They come
+// from the log that the node reads back.
 void StateMachineChecks::restarted(const sim::Fact& fact) {
   Node& node = nodes_[fact.node];
   node.compare_all = true;

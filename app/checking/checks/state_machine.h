@@ -47,7 +47,7 @@ class Replay {
 
   std::map<std::string, sim::Chunked<Version>> versions_;
   std::map<std::uint64_t, Session> sessions_;    // by client
-  std::map<Index, std::uint64_t> session_ages_;  // the client of each session, by its last index
+  std::map<Index, std::uint64_t> session_ages_;  // each session's last index -> its client
   sim::Chunked<std::uint64_t> rows_at_;  // element i is the number of rows after entry i + 1
   std::uint64_t row_count_ = 0;
   bool lost_ = false;

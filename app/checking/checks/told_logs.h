@@ -1,5 +1,5 @@
-// Tracks where each node's log ends according to a trace. If the trace lacks lines, the model's log
-// is wrong. We notice that when a line states a different last index.
+// Tracks where each node's log ends according to a trace. If lines are missing from the trace, the
+// model's log is wrong. That shows when a line states a different last index.
 #pragma once
 
 #include <map>

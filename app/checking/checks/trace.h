@@ -46,7 +46,7 @@ struct TraceRecord {
   std::vector<TraceEntry> entries;  // append, apply, send; restart: the entries that were read back
   std::optional<raft::Index> from_index;  // truncate
   // For a snapshot, this is its last index. For a sent append, it is the index before the new
-  // entries. For an append-reply it is the acknowledged index, and for a vote the candidate's last.
+  // entries. An append-reply has the acknowledged index, and a vote the candidate's last index.
   std::optional<raft::Index> index;
   std::optional<raft::Term> entry_term;      // the term at `index`; not set for an append-reply
   std::optional<raft::Index> leader_commit;  // send of an append or a heartbeat
@@ -63,7 +63,7 @@ struct TraceRecord {
   std::optional<raft::NodeId> counted;  // note: the node whose granted vote a candidate has counted
   std::string group;                    // the cluster, if one trace has several
   std::string json;                     // the original line
-  bool term_guessed = false;            // the printed line had no sure term; `term` may be too old
+  bool term_guessed = false;            // the printed line had no reliable term; `term` may be old
   bool indexes_shifted = false;         // the indexes are one higher than in `json`
   bool plain_names = false;             // the field names were converted by with_plain_names()
 };

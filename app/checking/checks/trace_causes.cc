@@ -75,7 +75,7 @@ void TraceCauses::finish() {
   for (const auto& [node, vote] : votes_) checkers_.count_vote(vote);
 }
 
-// Records where a candidate's log ends. That does not change during the candidate's term.
+// Records where a candidate's log ends. The log does not change while it is a candidate.
 void TraceCauses::see_candidacy(const TraceRecord& record, const sim::Fact& fact) {
   if (record.known == FactKind::kSend && record.index && record.entry_term) {
     const Term term = record.message_term.value_or(fact.term);

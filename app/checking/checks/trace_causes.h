@@ -44,10 +44,10 @@ class TraceCauses {
     Term term;
     std::optional<Index> before;  // the index before the entries of the last append
     bool refused = false;         // the follower has refused since that append
-    std::uint64_t times = 0;      // how often it has refused that append
+    std::uint64_t times = 0;      // how often the follower has refused that append
     Source first;                 // the first of those refusals
-    // `open` counts the unanswered appends, and `late` those of them that had another previous
-    // index. Their refusals may still arrive, and few traces say which append a refusal answers.
+    // `open` counts the unanswered appends, and `late` those sent with an earlier value of
+    // `before`. Their refusals may still arrive, and few traces say which append a refusal answers.
     std::uint64_t open = 0, late = 0;
 
     void begin(Term in, std::optional<Index> entry);
@@ -75,10 +75,10 @@ class TraceCauses {
   ToldLogs logs_;
   TraceHolders holders_;
   TraceOldLeaders old_leaders_;
-  // For each node, the terms in which it was a candidate and did not win, since it last started.
+  // The terms in which each node has been a candidate without winning, since its last start.
   std::map<NodeId, std::set<Term>> candidacies_;
   std::map<NodeId, Candidacy> candidates_;
-  // Votes that have no reply line. Each counts unless the node's next line is a crash or a start.
+  // Votes that have no reply line. Such a vote counts unless its node crashes or starts next.
   std::map<NodeId, sim::Fact> votes_;
   std::map<NodeId, Term> leads_;  // the last term in which a line showed the node as leader
   std::map<NodeId, OldCommit> old_commits_;

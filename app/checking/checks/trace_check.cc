@@ -42,7 +42,7 @@ class Adapter {
     Node& node = nodes_[record.node];
     switch (*record.known) {
       case FactKind::kCrash:
-        // The vote in memory dies with the node.
+        // A crash loses a vote that was only in memory.
         node.vote = node.stored_vote;
         break;
       case FactKind::kApply:
@@ -251,9 +251,9 @@ class Adapter {
     hand_over(stored);
   }
 
-  // A trace may begin in the middle of a run, so a node's first apply line sets its applied index.
-  // An apply line for the entry right after a snapshot shows that the state machine has the
-  // snapshot too.
+  // Sets the applied index from a node's first apply line, because a trace may begin in the middle
+  // of a run. Does the same for an apply line right after a snapshot, which shows that the state
+  // machine has installed the snapshot.
   void begin_applying(const sim::Fact& fact) {
     Node& node = nodes_[fact.node];
     if (fact.entries.empty()) return;

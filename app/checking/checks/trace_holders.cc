@@ -89,8 +89,8 @@ void TraceHolders::see_removal(const sim::Fact& fact) {
                         Removal{index, term, std::move(violation), lost, node.log.term_at(lost)});
 }
 
-// A killed node may have been about to append the removed entries again, so they are not reported.
-// A removed committed entry is reported, because programs often panic at exactly that point.
+// Reports a removal before a crash only if it included a committed entry, because programs often
+// panic at that point. Otherwise the node may have been about to append the entries again.
 void TraceHolders::settle_removal_at_crash(NodeId node) {
   const auto waiting = removals_.find(node);
   if (waiting == removals_.end()) return;

@@ -51,7 +51,7 @@ class TraceHolders {
   std::map<NodeId, Promise> promises_;
   // Removed entries that are not reported yet, because the node may append them again at once.
   std::map<NodeId, Removal> removals_;
-  std::map<NodeId, Term> reported_;  // each leader's last term with a reported commit
+  std::map<NodeId, Term> reported_;  // the last term with a violation, for each leader
 };
 
 }  // namespace check

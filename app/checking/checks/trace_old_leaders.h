@@ -31,8 +31,8 @@ class TraceOldLeaders {
     std::optional<Term> newest_outdated;
   };
 
-  // Returns the last term that the node has led, if that is below `term` and the node never leads
-  // `term`.
+  // Returns the last term in which `leader` has led, if that is below `term`. Returns nullopt if it
+  // is also the leader of `term` anywhere in the trace.
   std::optional<Term> deposed_in(NodeId leader, Term term) const;
   void see_request(const TraceRecord& record, const sim::Fact& fact);
   void see_reply(const TraceRecord& record, const sim::Fact& fact);
@@ -46,7 +46,7 @@ class TraceOldLeaders {
   std::set<std::pair<NodeId, Term>> leaderships_;  // every leader and term in the whole trace
   std::map<NodeId, Term> last_led_;                // the last term that each node has led so far
   std::map<NodeId, std::map<NodeId, Requests>> requests_;  // by follower, then by leader
-  // For each node and term, the greatest length that its log had up to that term.
+  // For each node and term, the highest last index that the node's log had up to that term.
   std::map<NodeId, std::map<Term, Index>> longest_logs_;
   std::set<std::pair<NodeId, Term>> reported_;
 };

@@ -13,7 +13,7 @@ struct Seen {
   bool leader = false, append = false, commit = false, leader_commit = false, apply = false;
   bool vote = false, durable = false, vote_reply = false, append_reply = false;
   bool config = false;
-  bool server = false;  // some server has a line other than a note in term 0
+  bool server = false;  // some server has a line, not counting notes in term 0
 };
 
 // Returns true if the line sends a message of this type and names the receiver.

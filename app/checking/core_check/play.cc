@@ -38,8 +38,8 @@ class Watcher : public session::Listener {
   std::string refusal;
 };
 
-// Returns the first violation if it came before `trouble`. In the same event, prefer `trouble`,
-// because it names the broken rule and so explains more.
+// Returns the first violation if it came before `trouble`. If both are in the same event, `trouble`
+// wins, because it names the broken rule and so explains more.
 std::optional<Trouble> earlier_violation(const session::Session& session,
                                          const std::optional<Trouble>& trouble) {
   if (session.violations().empty()) return std::nullopt;

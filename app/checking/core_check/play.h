@@ -17,14 +17,14 @@ struct Outcome {
   // there is none, it describes the failed expectation. It is empty if the behaviour holds.
   std::string why;
   std::uint64_t event = 0;  // the event at which that happened
-  // True if the program answered a request after its first. If not, every behaviour will fail.
+  // True if the program answered more than its first request. If not, every behaviour will fail.
   bool answers = false;
   std::optional<session::Session> session;  // positioned where the run stopped
 };
 
-// Starts `command` once for each node. Calls `patience` while an answer is slow. If `patience`
-// gives up, the outcome is meaningless. Errors: kInvalidArgument if the command is empty or has an
-// unclosed quote.
+// Starts `command` once for each node. Calls `patience` while it waits for an answer. If `patience`
+// returns false, the outcome is meaningless. Errors: kInvalidArgument if the command is empty or
+// has an unclosed quote.
 Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
                      const own::Patience& patience);
 

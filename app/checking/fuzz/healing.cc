@@ -53,7 +53,7 @@ void mend_everything(session::Session& session) {
   }
 }
 
-// Ends a joint configuration that waits for an explicit end, and shuts down removed members.
+// Ends a joint configuration that does not end by itself, and shuts down removed members.
 void tidy_up(session::Session& session) {
   const sim::ClusterView& view = session.view();
   if (view.leader == raft::kNoNode) return;

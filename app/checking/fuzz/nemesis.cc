@@ -90,7 +90,7 @@ void Nemesis::last_word() {
     if (issue(sim::Crash{node})) later(sim::Restart{node}, {rng_.between(100, 3000)});
     return;
   }
-  // A candidate with a slow disk crashes while the votes are on their way, and starts another
+  // Crash a candidate with a slow disk while the votes are on their way, and let it start another
   // election as soon as it is back. With check-quorum, the others vote for it only after their
   // leader has been gone for a while.
   const NodeId node = any_node();
@@ -129,7 +129,7 @@ void Nemesis::trap() {
   if (counted) crash.nth = rng_.between(1, crash.at == CrashPoint::kIo ? 40 : 3);
   if (rng_.chance(1, 6)) crash.lose = sim::Lose::kNothing;
   if (!issue(crash)) return;
-  // A trap that never fires counts as a failed expectation, so crash the node before it expires.
+  // A trap that expires unused counts as a failed expectation, so crash the node before then.
   const std::uint64_t patience = sim::kTrapPatience.millis - 1000;
   const std::uint64_t back = patience + some_time().millis;
   later(sim::Crash{crash.node}, {patience}, true);

@@ -14,8 +14,7 @@ constexpr std::array<std::string_view, kProfiles> kNames = {
 
 using Weighted = std::pair<Trouble, std::uint64_t>;
 
-// The faults that a profile is about have high weights. Every profile but kCalm also has some
-// crashes.
+// Gives high weights to the profile's main faults. Every profile but kCalm also has some crashes.
 std::vector<Weighted> troubles_of(Profile profile) {
   switch (profile) {
     case Profile::kCalm:
@@ -93,8 +92,8 @@ class Planner {
         if (taken && !has(kind)) plan_.troubles.emplace_back(kind, weight);
       }
     }
-    // Only a minority may lose data, and a membership change could turn it into a majority. So a
-    // run with such changes has no data loss.
+    // Only a minority may lose data, and a membership change could make those nodes a majority. So
+    // a run with such changes has no data loss.
     if (!has(&Nemesis::change)) return;
     std::erase_if(plan_.troubles, [](const Weighted& entry) {
       return entry.first == &Nemesis::rot || entry.first == &Nemesis::misdirect;
@@ -109,7 +108,7 @@ class Planner {
       plan_.fragile.push_back({(first + i) % nodes + 1});
     }
     // In plain Raft, a removed member that does not know of its removal disturbs the cluster for
-    // ever (thesis section 4.2.3). So can a network in which some links are missing.
+    // ever (thesis section 4.2.3). Missing links in the network can do the same.
     const bool guarded = has(&Nemesis::change) || has(&Nemesis::mesh);
     const bool pre_vote = rng_.chance(1, 2);
     const bool check_quorum = rng_.chance(1, 2);

@@ -147,10 +147,10 @@ class Shrinker {
   }
 
   // Shortens the idle time between commands. It tries to remove each gap, and otherwise searches
-  // for the shortest gap that still fails.
+  // for the shortest gap with which the run still fails.
   void close_gaps() {
-    // The run stops at the violation, so the gap after the last command only matters before a
-    // healing phase.
+    // The gap after the last command matters only if a healing phase follows. Otherwise the run
+    // stops at the violation.
     const std::size_t last_gap = goal_.healing ? 1 : 0;
     for (std::size_t i = 0; i < best_.steps.size() + last_gap && !given_up_; ++i) close_gap(i);
   }

@@ -37,7 +37,7 @@ struct Goal {
 struct Failure {
   session::Session session;  // stopped right after the violation, or where the healing gave up
   std::vector<Step> steps;   // the steps that could be carried out
-  sim::Instant end;          // the next, smaller run may end at this time
+  sim::Instant end;          // the next candidate need not run beyond this time
 };
 
 // Plays the candidate and skips the commands that are impossible. Returns nullopt if it does not

@@ -10,8 +10,8 @@
 namespace check {
 
 struct ClockTime {
-  sim::Instant at;  // 10 ms per tick; never 0, and only differences are meaningful
-  // How often the printed time repeats: every day, for example, if it has no date. 0: never.
+  sim::Instant at;  // a tick is 10 ms; never 0; only differences are meaningful
+  // The time after which the clock wraps around, such as a day if it has no date. 0: never.
   sim::Duration period;
 };
 

@@ -200,15 +200,15 @@ Error at_line(std::uint64_t line, const Error& error) {
   return {error.code, "line " + std::to_string(line) + ": " + error.message};
 }
 
-// Returns the event in a line of Jepsen's printed log, from its process on. Returns an empty text
-// for any other line.
+// Returns a line of Jepsen's printed log from the process number on. Returns an empty text if the
+// line is not an event.
 std::string_view event_in_log(std::string_view line) {
   const auto place = line.find(kPrinter);
   if (place == std::string_view::npos) return {};
   line.remove_prefix(place + kPrinter.size());
   while (!line.empty()) {
     const std::string_view next = characters::bytes_at(line, 0);
-    // Text copied from a web page has other blanks and dashes.
+    // Text copied from a web page may have non-ASCII blanks and dashes.
     if (characters::as_meant(next).find_first_not_of(" \t:-") != std::string::npos) break;
     line.remove_prefix(next.size());
   }

@@ -33,7 +33,7 @@ struct JsonValue {
   const JsonValue& operator[](std::string_view name) const;
   bool is(Kind k) const { return kind == k; }
 
-  // These convert the value. An error names the member, `what`, and describes a valid value.
+  // These convert the value. Errors call the member by the name `what` and describe a valid value.
   Result<std::uint64_t> number(std::string_view what) const;  // a whole number, not negative
   // Reads a time and drops anything finer than 0.001 ticks. The number times 10^power is the time
   // in thousandths of ticks.

@@ -49,7 +49,7 @@ struct UnreadValue {
 
 struct PrintedTrace {
   std::string text;  // one line for each printed line; empty if the line gave no event
-  std::uint64_t lines = 0, events = 0, words = 0;  // `words` counts shown lines that match no rule
+  std::uint64_t lines = 0, events = 0, words = 0;  // `words`: unmatched lines, kept as notes
   std::vector<bool> used;                          // for each rule, whether it has matched
   std::uint64_t titles = 0;          // events of kind `run`, which belong to no server
   std::uint64_t without_server = 0;  // events for which no rule names the server

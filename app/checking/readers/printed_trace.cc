@@ -84,7 +84,7 @@ class Printer {
     });
   }
 
-  // Returns true if a word was read as a server's name, although all printing servers have numbers.
+  // Returns true if a word was taken for a server's name, although only numbered servers print.
   bool took_stray_word() const { return other_is_named_ && !own_is_named_; }
   PrintedTrace take_trace() { return std::move(out_); }
   LongNumbers take_servers() { return std::move(servers_); }
@@ -218,8 +218,8 @@ class Printer {
     return true;
   }
 
-  // Many programs print "starts an election" before they raise the term. If the server has voted
-  // for another server in the printed term, an outdated term is far more likely than a second vote.
+  // Many programs print "starts an election" before they raise the term. So distrust a candidate's
+  // printed term if it has already voted for another server in that term.
   static bool is_sure_of_term(const Server& server, const Values& values) {
     const auto role = values.find("role");
     const bool candidate = role != values.end() && role_word(role->second) == "candidate";
@@ -294,7 +294,7 @@ class Printer {
     return std::to_string(servers_.try_emplace(number, servers_.size() + 1).first->second);
   }
 
-  // If servers have numbers, every character that is not a digit separates them.
+  // If the servers are numbered, any character but a digit separates the items of the list.
   std::string list_of(const std::string& value) {
     constexpr std::string_view kSeparators = " \t,;[](){}\"'";
     std::string list, item;

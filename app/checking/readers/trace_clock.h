@@ -34,7 +34,7 @@ class TraceClock {
   sim::Instant last_;
 };
 
-// Adds whole periods to `at` until it is at most half a period before `near`.
+// Adds whole periods to `at` until it is no earlier than `near` minus half a period.
 sim::Instant unwrapped(sim::Instant at, sim::Instant near, sim::Duration period);
 
 }  // namespace check

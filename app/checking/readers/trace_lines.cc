@@ -85,8 +85,8 @@ class Fields {
     out = T{*read};
   }
 
-  // Many programs print -1 for the index and the term before the first entry. A negative number
-  // becomes `before_log`.
+  // Reads an index or a term. A negative number becomes `before_log`, because many programs print
+  // -1 for the position before the first entry.
   template <class T>
   void place(std::string_view key, std::optional<T>& out, T before_log) {
     if (!is_below_0(object_[key])) return number(key, out);
@@ -277,8 +277,8 @@ Result<TraceRecord> read_record(const JsonValue& object, TraceClock& clock, Serv
   return record;
 }
 
-// Estimates the number of records, for reserve(): records are large, and a growing vector moves
-// them all. No line is shorter than its four required fields.
+// Estimates the number of records for reserve(), because records are large and slow to move. The
+// estimate is capped by how many of the shortest valid lines would fit in the file.
 std::size_t most_records(std::string_view file) {
   constexpr std::size_t kShortest =
       std::string_view(R"({"tick":0,"node":0,"kind":"","term":0})").size();

@@ -31,7 +31,7 @@ Endpoint receiver(const TraceRecord& record) {
   return record.to.value_or(record.known == FactKind::kReceive ? here : Endpoint{});
 }
 
-// Returns true if two senders use the same number, or if new numbers could overflow.
+// Returns true if two senders use the same message number, or if new numbers could overflow.
 bool servers_count_for_themselves(const std::vector<TraceRecord>& run) {
   std::map<std::uint64_t, Endpoint> senders;
   for (const TraceRecord& record : run) {

@@ -95,8 +95,7 @@ Status refuse_names(Files& files, const ServerNames& names) {
   return ok();
 }
 
-// A name such as "c7" is read as a client until a server of that name writes a line. Corrects those
-// earlier lines.
+// Turns a client such as "c7" into a server if a later line showed that a server has this name.
 void find_servers_among_clients(TraceRecord& record, const ServerNames& names) {
   for (auto* end : {&record.from, &record.to}) {
     if (!*end || (*end)->client == 0) continue;

@@ -72,7 +72,7 @@ void set_member(JsonValue& object, std::string_view name, const std::optional<T>
   if (value) set_member(object, name, number(value->value));
 }
 
-// Sets only a node's number. A client keeps the name that the line gave it.
+// Sets the member only if `end` is a node. A client keeps its name from the original line.
 void set_member(JsonValue& object, std::string_view name, const std::optional<sim::Endpoint>& end) {
   if (end && end->client == 0) set_member(object, name, number(end->node.value));
 }

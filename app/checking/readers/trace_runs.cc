@@ -47,8 +47,8 @@ Records merged(std::vector<Records> files) {
   return out;
 }
 
-// If two files use the same id, each process numbers its own events. Then ids and causes are
-// meaningless in the merged trace, so they are dropped.
+// Drops all ids and causes if two files use the same id. Each process has then numbered its own
+// events, so the ids are meaningless in the merged trace.
 void forget_ambiguous_ids(Records& records) {
   std::map<std::uint64_t, const std::string*> files;
   bool twice = false;

@@ -1,6 +1,6 @@
 // Reads traces in the forms that users have: one file per server, several runs in a row, servers
 // with names or counted from 0, logs counted from 0, and wall clocks. The result is a list of runs.
-// In each run the lines are in one order, nodes count from 1, and ticks count from its beginning.
+// Each run is one merged sequence of lines, with nodes counted from 1 and ticks from its beginning.
 #pragma once
 
 #include <string>
