@@ -55,7 +55,7 @@ struct Reaction {
   MemberNumber next = 0;
   std::uint32_t first_message = 0;  // where its messages start in Atlas::sent_
   std::uint16_t messages = 0;
-  std::uint16_t reads = 0;  // four bits per read: its read index + 1, or 0 if unanswered
+  std::uint16_t reads = 0;  // four bits per read request: its read index + 1; 0: unanswered
   std::uint8_t broken = 0;  // the violated check::Property + 1; 0: none
   bool defended = false;    // the core refused something under the rule Bounds::refused
   bool refused = false;     // the core refused the move
@@ -100,7 +100,7 @@ class Atlas {
   const MessageFacts& message_facts(MessageNumber message) const { return message_facts_[message]; }
   const raft::Message& message(MessageNumber message) const { return messages_[message]; }
   const Member& member(MemberNumber member) const { return *members_[member]; }
-  // These two return one hash for each way to rename the nodes.
+  // These two return an array of hashes, one for each way to rename the nodes.
   const std::uint64_t* member_sums(MemberNumber member) const {
     return &member_sums_[member * stride_];
   }
@@ -111,7 +111,7 @@ class Atlas {
     return &sent_[reaction.first_message];
   }
 
-  // These add a new node, a copy of a running node, or a message, and return its number.
+  // Each stores a new node, a copy of a running node, or a message, and returns its number.
   MemberNumber booted(raft::NodeId node);
   MemberNumber going_on(const sim::Cluster& cluster, raft::NodeId node);
   MessageNumber number_of(const raft::Message& message);
@@ -157,8 +157,8 @@ class Atlas {
 class Desk {
  public:
   explicit Desk(Atlas& atlas) : atlas_(atlas) {}
-  // `with` is the move's argument. `settled`: no more crashes can happen, so every write is durable
-  // at once.
+  // `with` is the move's argument. `settled` means that no more crashes can happen, so every write
+  // is durable at once.
   const Reaction& act(MemberNumber member, MoveKind kind, std::uint32_t with, bool settled);
 
  private:

@@ -1,5 +1,5 @@
-// The search counts indexes and terms from a base. So four bits are enough for each, even when the
-// search starts late in a long run.
+// The search counts indexes and terms from a base. So an index or a term fits in four bits, even
+// when the search starts late in a long run.
 #pragma once
 
 #include "app/simulation/session/session.h"
@@ -9,7 +9,7 @@ namespace explore {
 
 struct Base {
   raft::Index index;          // up to here all logs are the same
-  raft::Term term;            // lower than every term that matters
+  raft::Term term;            // lower than every term that the search uses
   std::uint64_t last = 0;     // where the longest log ends, counted from `index`
   std::uint64_t highest = 0;  // the highest term, counted from `term`
 

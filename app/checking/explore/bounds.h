@@ -10,7 +10,7 @@
 
 namespace explore {
 
-// A comment names the move's argument.
+// The comment beside a kind says what the move's argument is.
 enum class MoveKind : std::uint8_t {
   kCampaign,
   kPropose,
@@ -35,7 +35,7 @@ constexpr Properties only(check::Property property) {
 inline constexpr std::uint64_t kMostNodes = 5;
 inline constexpr std::uint64_t kMostTerms = 7;
 inline constexpr std::uint64_t kMostEntries = 12;
-inline constexpr std::uint64_t kMostOfAKind = 9;  // limit for crashes, duplicates, …
+inline constexpr std::uint64_t kMostOfAKind = 9;  // the highest bound for crashes, duplicates, …
 inline constexpr std::uint64_t kMostReads = 4;
 
 struct Bounds {
@@ -45,17 +45,17 @@ struct Bounds {
   std::uint64_t entries = 2;            // the longest log, including each new leader's empty entry
   std::uint64_t writes = kMostEntries;  // client writes in total; the default is no limit
   std::uint64_t crashes = 1;            // crashes in total; a node restarts at once
-  std::uint64_t duplicates = 0;         // messages that arrive and also stay in flight
+  std::uint64_t duplicates = 0;         // deliveries that leave a copy of the message in flight
   std::uint64_t changes = 0;            // membership changes: a voter leaves or returns
   std::uint64_t transfers = 0;          // leadership transfers
   std::uint64_t compactions = 0;        // log compactions, which a leader proposes
   std::uint64_t reads = 0;              // ReadIndex requests to a leader
   bool pre_vote = false;
   bool single_entries = false;       // no append carries more than one entry
-  bool sure_disks = false;           // every write is durable at once, also while nodes may crash
+  bool sure_disks = false;           // every write is durable at once, even if a crash may follow
   bool lost_disks = false;           // a crash erases the node's disk
   bool each_sync = false;            // each disk write finishes in a move of its own
-  Properties ends = kEveryProperty;  // only violations of these end the search
+  Properties ends = kEveryProperty;  // only a violation of these properties ends the search
   std::optional<Defence> refused;    // the goal: a core refuses something under this rule
   raft::MistakeSet mistakes;
   bool operator==(const Bounds&) const = default;

@@ -1,5 +1,5 @@
 // The rules by which a correct core refuses something unsafe. A puzzle's `goal refused RULE` asks
-// the player to trigger one. Puzzles also name them to explain why a move did no harm.
+// the player to trigger one. Puzzles also name these rules to explain why a move did no harm.
 #pragma once
 
 #include <cstdint>

@@ -78,7 +78,7 @@ Status Hand::move(const Step& step) {
   return ok();
 }
 
-// A client sends a request about the key x to the leader, and it arrives.
+// Sends a client's request for the key "x" to the leader, and delivers it.
 Status Hand::ask(raft::NodeId leader, sim::Operation operation, std::string value) {
   sim::Request request;
   request.operation = operation;
@@ -117,7 +117,7 @@ Status Hand::deliver(const Step& step) {
                                 {step.message.from, 0},
                                 {step.message.to, 0},
                                 0};
-  // The simulation's nodes send a snapshot in chunks. Here it always fits in one.
+  // The simulation sends a snapshot in chunks. A snapshot of the search fits in one chunk.
   const bool state = step.message.type == raft::MessageType::kSnapshot;
   if (state) selector.type = "snapshot-chunk";
   for (const sim::MessageView& message : view.messages) {

@@ -42,7 +42,7 @@ class Hand {
   const Bounds& bounds_;
   std::uint64_t crashes_ = 0;
   std::uint64_t writes_ = 0;
-  std::size_t violations_ = 0;  // how many the run had before the first move
+  std::size_t violations_ = 0;  // violations that the run had before the first move
   std::string lines_;
 };
 

@@ -20,7 +20,7 @@ using raft::Term;
 
 namespace {
 
-// The command of every client write.
+// The data of every client write.
 constexpr const char* kWrite = "x";
 
 void found(Effects& out, Property property) {
@@ -42,7 +42,7 @@ void append_voters(const raft::ConfState& members, const raft::NodeNames& names,
 
 }  // namespace
 
-// Writes, sends and applies on behalf of raft::Driver.
+// Writes to the disk, sends messages and applies entries for raft::Driver.
 struct Member::Host {
   Status write(raft::Ready& ready) {
     member.start_write(ready);
@@ -251,8 +251,8 @@ void Member::crash(Effects& out) {
   drain(out);
 }
 
-// Handles Readies until the core has no more. After each, compacts the log or makes a snapshot if
-// one is due.
+// Handles Readies until the core has no more. After each Ready, it compacts the log or makes a
+// snapshot if that is due.
 void Member::drain(Effects& out) {
   Host host{*this, out};
   raft::Ready ready;
@@ -324,8 +324,8 @@ void Member::voted(Term term, NodeId candidate, Effects& out) {
     if (again && ballot_.candidate != candidate) found(out, Property::kVoteOnce);
     if (term >= ballot_.term) ballot_ = {term, candidate};
   }
-  // Forget a vote that is older than the stored term. A second vote in that term needs the term to
-  // fall, and another check reports that first.
+  // Forget a vote from before the stored term. The member could vote again in that older term only
+  // if its term decreased, and another check reports that first.
   if (ballot_.term < disk_.state.term) ballot_ = {};
 }
 

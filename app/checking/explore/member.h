@@ -27,7 +27,7 @@ struct Effects {
   std::optional<check::Property> broken;
 };
 
-// Returns the ReadIndex context of a read: "a", "b", … Servers use numbers, so they never collide.
+// Returns a read's ReadIndex context: "a", "b", … These cannot collide with the servers' numbers.
 inline std::string read_name(std::uint64_t number) {
   return std::string(1, static_cast<char>('a' + number - 1));
 }
@@ -39,10 +39,10 @@ class Member {
   Member(raft::NodeId id, const Bounds& bounds, const raft::MemoryStorage& nowhere);
   // Continues from a core whose writes are all durable.
   Member(raft::RawNode core, const Bounds& bounds, const raft::MemoryStorage& nowhere);
-  // `observer` receives the events of the copy's core until it crashes. It may be null.
+  // `observer` may be null. It receives the events of the copy's core until the copy crashes.
   Member clone(raft::Observer* observer = nullptr) const;
 
-  // Makes the move, and returns false if the core refused. A delivery needs `message`; for the
+  // Makes the move, and returns false if the core refuses it. A delivery needs `message`. For the
   // other kinds, `with` is the move's argument.
   bool act(MoveKind kind, std::uint32_t with, const raft::Message* message, Effects& out);
   // The oldest write becomes durable. REQUIRES: writes() > 0.
@@ -76,7 +76,7 @@ class Member {
     raft::ConfState members;
     raft::Index compacted;                // the log is compacted up to here
     raft::SnapshotPtr snapshot;           // replaces the whole log
-    std::optional<raft::Message> staged;  // a snapshot message to step after this write
+    std::optional<raft::Message> staged;  // a snapshot message for the core, after this write
   };
   using Driver = raft::Driver<Write>;
   struct Host;
@@ -112,7 +112,7 @@ class Member {
   void voted(raft::Term term, raft::NodeId candidate, Effects& out);
   bool holds(raft::Index index, raft::Term term) const;
 
-  // The state before a call. compare() checks that nothing in it went backwards.
+  // The state before a call to the core. compare() checks that no value went backwards.
   struct Before {
     raft::Role role;
     raft::Term term;

@@ -13,8 +13,8 @@ using raft::Index;
 
 namespace {
 
-// The search's compaction entries hold this prefix and an index. The search ignores compaction
-// entries that servers have written.
+// A compaction entry of the search holds this prefix and an index. The search ignores the
+// compaction entries that servers wrote before it began.
 constexpr std::string_view kCompaction = "search: compact to ";
 
 }  // namespace

@@ -22,9 +22,9 @@ struct Step {
 
 struct Question {
   Bounds bounds;
-  // The search starts at the current moment of this run, or with new nodes if it is null. Call
-  // make_ready() first. The bounds then count only new terms and entries. The run is not owned, and
-  // must not advance during the search.
+  // The search starts at the current moment of this run, or with new nodes if `from` is null. Call
+  // make_ready() first. With a run, the bounds count only new terms and entries. The run is not
+  // owned, and must not advance during the search.
   session::Session* from = nullptr;
   // The goal to look for besides violations, if any.
   std::optional<scenario::Predicate> until;
@@ -32,9 +32,9 @@ struct Question {
   std::vector<Step> made{};
 };
 
-// Runs commands that prepare a run for a search: all links are restored and hold their messages,
-// all nodes run, and all writes are durable. Copies the nodes' settings into `bounds`. Errors:
-// kInvalidArgument, with the reason why a search cannot start here.
+// Runs commands that prepare a run for a search. Afterwards all links are restored but hold back
+// their messages, all nodes are up, and all writes are durable. Copies the nodes' settings into
+// `bounds`. Errors: kInvalidArgument, with the reason why a search cannot start here.
 Status make_ready(session::Session& session, Bounds& bounds);
 
 // Errors: kInvalidArgument if the predicate asks for something that a search does not model.

@@ -18,7 +18,7 @@ Played play(const Question& question, const std::vector<Step>& schedule) {
     session = &own.emplace(*std::move(begun.session));
   }
   Hand hand(*session, question.bounds);
-  std::size_t written = 0;  // how much of hand.lines() is copied
+  std::size_t written = 0;  // bytes of hand.lines() that are already copied
   const auto write = [&] {
     out.scenario += hand.lines().substr(written);
     written = hand.lines().size();
@@ -44,7 +44,7 @@ Played play(const Question& question, const std::vector<Step>& schedule) {
     if (answered) (void)session->check_linearizability();
   }
   if (!own) {
-    // For a run that existed before, use the scenario of its whole recording if possible.
+    // If the search continued a run, use the scenario of the whole recording if possible.
     if (auto text = session::scenario_text(session->recording(), {})) out.scenario = *text;
   }
   if (const check::Violation* violation = hand.broken()) {

@@ -1,5 +1,5 @@
 // Turns a schedule (the moves that a search found) into a scenario, and plays it in the simulation
-// with servers, disks and clients. It should violate the same property there.
+// with servers, disks and clients. The scenario should violate the same property as in the search.
 #pragma once
 
 #include <optional>

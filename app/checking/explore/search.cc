@@ -22,7 +22,7 @@ std::uint32_t packed(const std::array<std::uint8_t, 4>& numbers) {
   return out;
 }
 
-// A packed list of worlds. Each takes only as many words as it needs.
+// A packed list of worlds (cluster states). Each takes only as many integers as it needs.
 class Worlds {
  public:
   Worlds() = default;
@@ -94,7 +94,7 @@ class Worlds {
   std::vector<std::uint32_t> words_;
 };
 
-// For each world at one depth: the position of its parent, and the move that led from the parent.
+// For each world at one depth: its parent's position, and the move that led from the parent to it.
 struct Origins {
   std::vector<std::uint32_t> before;
   std::vector<std::uint16_t> move;
@@ -327,7 +327,7 @@ class Search {
     return true;
   }
 
-  // Rebuilds the schedule that ends with move `last` in world `before`.
+  // Rebuilds the schedule that ends with the move `last`, made in the world at position `before`.
   void trace(std::uint32_t before, std::uint16_t last) {
     std::vector<std::uint16_t> moves{last};
     for (std::size_t level = origins_.size() - 1; level > 0; --level) {

@@ -30,7 +30,7 @@ struct Limits {
 };
 
 enum class End : std::uint8_t {
-  kWhole,    // nothing is left to try
+  kWhole,    // the search has tried everything
   kReached,  // the goal was reached
   kBroken,   // a property was violated
   kMemory,   // the search ran out of memory
@@ -44,7 +44,7 @@ struct Outcome {
   std::vector<Step> schedule;  // the moves to the violation or the goal
 };
 
-// Errors: kInvalidArgument if the starting run plus the bounds exceed kMostEntries or kMostTerms.
+// Errors: kInvalidArgument if the search could need more than kMostEntries or kMostTerms.
 Result<Outcome> search(const Question& question, const Limits& limits);
 
 }  // namespace explore

@@ -1,5 +1,5 @@
 // The set of fingerprints (never 0) of all worlds that a search has seen. It is split into parts,
-// so that several threads can add at once if each uses different parts.
+// so that several threads can add at once if no two of them use the same part.
 #pragma once
 
 #include <array>

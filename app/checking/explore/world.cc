@@ -92,7 +92,7 @@ bool Rules::make(const World& world, const Move& move, Next& out) {
   const bool is_crash = move.kind == MoveKind::kCrash;
   const bool last_crash = is_crash && world.crashes + 1u == bounds_.crashes;
   const bool settled = world.crashes == bounds_.crashes || last_crash;
-  // The receiver cannot tell a duplicate from a delivery, so both share their cached reactions.
+  // To the receiver a duplicate is a normal delivery, so both kinds share their cached reactions.
   const MoveKind act = move.kind == MoveKind::kDuplicate ? MoveKind::kDeliver : move.kind;
   if (move.syncs == 0 && move.kind != MoveKind::kDeliver) {
     const Reaction& reaction = desk_.act(world.members[move.node], act, move.with, settled);
@@ -114,7 +114,7 @@ bool Rules::make(const World& world, const Move& move, Next& out) {
   take_over(next, move.node, desk_.act(next.members[move.node], act, move.with, settled), out);
   if (is_crash) ++next.crashes;
   if (last_crash) {
-    // After the last crash no write can be lost, so finish them all.
+    // After the last crash no write can be lost, so finish all pending writes.
     for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
       if (node == move.node) continue;
       take_over(next, node, desk_.act(next.members[node], MoveKind::kSync, 0, true), out);
@@ -184,7 +184,7 @@ void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, 
           found(out, Property::kLeaderCompleteness);
         }
       }
-      // Drop the recorded commits of older terms up to this index. This commit implies them.
+      // This commit implies earlier commits up to the same index, so drop their records.
       for (std::uint64_t older = 1; older <= term; ++older) {
         if ((world.commits >> (8 * older) & 0xF) <= now.commit) {
           world.commits &= ~(0xFFull << (8 * older));
@@ -209,7 +209,7 @@ void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, 
 bool Rules::is_spent(const MessageFacts& message, const MemberFacts& to) const {
   if (message.term > to.durable_term || message.term == 0) return false;
   if (message.term < to.durable_term) {
-    // With pre-vote, the member answers these, and so the sender learns the newer term.
+    // With pre-vote, the member answers these types, which tells the sender the newer term.
     const bool has_answer = message.type == MessageType::kAppend ||
                             message.type == MessageType::kHeartbeat ||
                             message.type == MessageType::kPreVote;

@@ -29,7 +29,7 @@ struct World {
   std::uint8_t changes = 0;
   std::uint8_t transfers = 0;
   std::uint8_t compactions = 0;
-  // `answered_before` has four bits for each of these reads: the value of `answered` at its start.
+  // `answered_before` has four bits per read request: the value of `answered` when that read began.
   std::uint8_t reads = 0;
   std::uint16_t answered_before = 0;
   std::uint8_t answered = 0;  // index of the last client write that was answered
@@ -63,9 +63,9 @@ class Rules {
   World begin();
   // Returns the world at the current moment of the run.
   World begin(session::Session& from);
-  // Calls `take` for each possible move, always in the same order. To save states, a follower's
-  // write finishes only together with a move that depends on it: the delivery of a waiting message,
-  // or a crash. For other roles, and for a follower with entries to apply, it is a separate move.
+  // Calls `take` for each possible move, always in the same order. Finishing a write is usually a
+  // move of its own. But on a follower with no entries to apply, it is part of a move that depends
+  // on the write: the delivery of a waiting message, or a crash. This reduces the number of states.
   template <class Take>
   void moves(const World& world, const Take& take) {
     for (std::uint8_t node = 0; node < bounds_.nodes; ++node) own_moves(world, node, take);
@@ -82,7 +82,7 @@ class Rules {
   bool make(const World& world, const Move& move, Next& out);
   // Worlds that differ only in node ids have the same fingerprint.
   std::uint64_t fingerprint(const World& world) const;
-  // True if the message can never have an effect on that member again.
+  // True if the message can never again have an effect on its receiver `to`.
   bool is_spent(const MessageFacts& message, const MemberFacts& to) const;
 
  private:
@@ -135,7 +135,7 @@ class Rules {
       member = reaction.next;
     }
   }
-  // True if no node leads a higher term. Changes and transfers go only to the newest leader.
+  // True if no node is leader in a higher term. Only this leader gets changes and transfers.
   bool leads_newest(const World& world, std::uint8_t node) const;
   template <std::size_t kNamings>
   std::uint64_t fingerprint_of(const World& world) const;
@@ -152,7 +152,7 @@ class Rules {
   Desk desk_;
   std::uint64_t most_terms_ = 0;  // counted from Base::term
   std::uint64_t most_entries_ = 0;
-  bool heeds_old_news_ = false;  // old messages can matter, so none is dropped
+  bool heeds_old_news_ = false;  // messages from old terms can matter, so none is dropped
 };
 
 }  // namespace explore

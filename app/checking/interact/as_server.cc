@@ -8,7 +8,7 @@
 
 namespace interact {
 
-// Writes, sends and applies on behalf of raft::Driver, and prints the work in etcd's format.
+// Writes, sends and applies for raft::Driver, and prints each of these actions in etcd's format.
 struct Environment::ServerHost {
   Status write(const raft::Ready& ready) {
     std::vector<Envelope> shown = envelopes_of(ready.messages);

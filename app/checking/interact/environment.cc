@@ -146,7 +146,7 @@ Status Environment::write_storage(Node& node, const std::optional<raft::HardStat
   return ok();
 }
 
-// The state machine appends each entry's data to its text. It can give a snapshot at any time.
+// The state machine appends each entry's data to its text. It can make a snapshot at any time.
 Status Environment::apply(Node& node, const std::vector<raft::EntryPtr>& entries) {
   const raft::EntryList& log = node.storage->log();
   if (witness_ != nullptr && !entries.empty()) witness_->applied(node.id, entries);

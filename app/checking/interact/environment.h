@@ -27,7 +27,7 @@ struct NodeOptions {
   raft::Config core;
   bool async_storage_writes = false;
   bool as_server = false;   // the node behaves like kv/server.cc
-  raft::Snapshot snapshot;  // index 0: an empty log without configuration
+  raft::Snapshot snapshot;  // at index 0, the log is empty and has no configuration
   bool bootstrap = false;   // at least one field of the snapshot was given
 };
 
@@ -60,7 +60,7 @@ class Environment {
   Environment(const Environment&) = delete;
   Environment& operator=(const Environment&) = delete;
 
-  // --- output of the current command
+  // --- These write the output of the current command.
   void write(std::string_view text);
   void write_line(std::string_view text);
   void log(Level level, const std::string& text);
@@ -76,7 +76,7 @@ class Environment {
     return !node(id).append_work.empty() || !node(id).driver.pending().empty();
   }
 
-  // --- commands; an Error's message becomes output
+  // --- These run commands. An error's message becomes part of the output.
   Status add_nodes(std::uint64_t count, const NodeOptions& options);
   Status process_ready(raft::NodeId id);
   // These two always return ok. They print any error instead.
@@ -142,7 +142,7 @@ class Environment {
     std::unique_ptr<Storage> storage;
     std::unique_ptr<Logger> logger;
     std::optional<raft::RawNode> core;  // empty while the node is down
-    // The queues of etcd's two storage threads, with async_storage_writes.
+    // The queues of etcd's two storage threads. Only nodes with async_storage_writes use them.
     std::deque<Envelope> append_work;
     std::deque<Envelope> apply_work;
     // With as_server: the writes that are not durable yet, and the state machine on the disk.
@@ -165,7 +165,7 @@ class Environment {
   Status finish_write_async(Node& node);
   void print_responses(const std::vector<Envelope>& responses);
   static std::vector<Envelope> envelopes_of(const std::vector<raft::Message>& messages);
-  // The MsgStorageAppend for a Ready, with the messages that wait for the write as its responses.
+  // Builds a Ready's MsgStorageAppend. Its responses are the messages that wait for the write.
   static Envelope append_work_of(raft::NodeId id, const raft::Ready& ready);
   // In as_server.cc.
   Status process_ready_as_server(Node& node);

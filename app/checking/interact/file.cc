@@ -44,8 +44,8 @@ bool takes_data(std::string_view command) {
   return command == "propose" || command == "read-index" || command == "step";
 }
 
-// Rejects a line of dashes that is not exactly a separator. It would be read as input, and so would
-// the lines after it.
+// Rejects a line of dashes that is not exactly a separator. Otherwise that line and the lines after
+// it would be read as the command's input.
 Status check_input(std::string_view line, std::size_t number) {
   const std::string_view text = trimmed(line);
   std::size_t dashes = 0;

@@ -17,8 +17,8 @@ inline constexpr raft::NodeId kAppendThread{UINT64_MAX};
 inline constexpr raft::NodeId kApplyThread{UINT64_MAX - 1};
 inline bool is_thread(raft::NodeId id) { return id >= kApplyThread; }
 
-// A message in the environment. It is a core's message, or work for a storage thread (etcd's
-// MsgStorageAppend and MsgStorageApply) with the responses to send afterwards.
+// A message in the environment. It is either a core's message or work for a storage thread (etcd's
+// MsgStorageAppend and MsgStorageApply). Such work includes the responses to send afterwards.
 struct Envelope {
   raft::Message message;
   raft::NodeId vote{};  // MsgStorageAppend: the vote to store
@@ -46,15 +46,15 @@ std::string go_quoted(std::string_view data);
 std::string entries_text(const std::vector<raft::EntryPtr>& entries, std::string_view indent = "");
 // Formats a message without a final newline.
 std::string message_text(const Envelope& envelope, const std::string& indent = "");
-// Prints `messages` in place of the Ready's own.
+// Formats the Ready, but lists `messages` in place of the Ready's own messages.
 std::string ready_text(const raft::Ready& ready, const std::vector<Envelope>& messages);
 std::string progress_text(const raft::Progress& progress, const raft::Config& config);
 // For example: `voters=(1 2)&&(1) learners=(3) autoleave`.
 std::string config_text(const raft::ConfState& config);
 std::string role_text(raft::Role role);
 
-// Reads what message_text() writes, on one line, with at most one entry of EntryNormal. Errors:
-// kInvalidArgument.
+// Parses one line in the format of message_text(). It may hold at most one entry, of type
+// EntryNormal. Errors: kInvalidArgument.
 Result<raft::Message> parse_message(std::string_view text);
 // The inverse of raft::core_name().
 std::optional<raft::MessageType> type_named(std::string_view name);

@@ -33,7 +33,7 @@ class InFlight {
   }
   bool has_any_to(raft::NodeId node) const { return queues_.count(node) > 0; }
 
-  // Removes and returns the node's messages that match.
+  // Removes and returns the messages to this node for which `matches` is true.
   template <class Matches>
   std::vector<Envelope> take(raft::NodeId node, const Matches& matches) {
     std::vector<Envelope> out;

@@ -1,4 +1,4 @@
-// Builds etcd's log lines from the steps that a core reports.
+// Builds etcd's log lines from what a core reports in each raft::Step.
 #pragma once
 
 #include <optional>

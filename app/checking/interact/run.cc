@@ -5,7 +5,7 @@
 namespace interact {
 namespace {
 
-// Runs a command and returns its output and then its error, or `ok` if both are empty. At log level
+// Runs a command. Returns its output followed by its error, or `ok` if both are empty. At log level
 // NONE only the error is shown.
 std::string result_of(Environment& environment, const Directive& directive) {
   const Status status = execute(environment, directive);

@@ -30,7 +30,7 @@ struct NodeLook {
   std::string halted;  // why the core has halted; empty if it runs
 };
 
-// Checks only what has changed since the last command, since a file may have thousands of them.
+// Checks only what has changed since the last command, because a file may have many commands.
 class SafetyBook {
  public:
   void became_leader(raft::NodeId id, raft::Term term);
@@ -45,7 +45,7 @@ class SafetyBook {
   // How far a node has been checked.
   struct Looked {
     raft::Index commit;
-    raft::Term led;        // the last term that it led
+    raft::Term led;        // the last term in which it was leader
     raft::Index complete;  // as leader, it has all committed entries up to here
   };
   struct Seen {
@@ -68,8 +68,8 @@ class SafetyBook {
   std::map<raft::NodeId, raft::Term> terms_;
   std::map<raft::NodeId, Looked> looked_;
   raft::Index newly_committed_;  // the lowest index that the last command committed
-  // Every entry seen, by index and term. If each always has the same content and the same previous
-  // term, log matching holds (paper 5.3). The logs then need not be compared.
+  // Every entry seen, by index and term. If an index and term always come with the same content and
+  // previous term, log matching holds (paper 5.3). The logs then need not be compared.
   std::map<std::pair<raft::Index, raft::Term>, Seen> entries_;
   bool entries_differ_ = false;
   std::vector<std::string> violations_;

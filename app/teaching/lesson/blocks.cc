@@ -39,7 +39,7 @@ std::optional<scenario::Predicate> read_predicate(std::string_view text, std::si
   return std::nullopt;
 }
 
-// Predicts
+// --- `predict` blocks
 
 struct Piece {
   std::string text;
@@ -130,7 +130,7 @@ class PredictReader {
     current_ = Choice{};
     current_.right = right;
     current_.line = number;
-    // Keep the indentation and the mark, so that columns in errors count from the line's start.
+    // Keep the indentation and "- [ ]", so that columns in errors count from the line's start.
     const auto indent = static_cast<std::size_t>(text.data() - line.data());
     choice_ = line.substr(0, indent + text.size());
     prefix_ = indent + 5;
@@ -165,7 +165,7 @@ class PredictReader {
     out_.choices.push_back(std::move(current_));
   }
 
-  // A comment may begin with "Holds:". Unless it is lower case, it needs a predicate to be a label.
+  // Removes the label "holds:". "Holds:" may be plain prose, so it counts only before a predicate.
   static bool take_holds_label(std::string_view& text) {
     const bool exact = text.starts_with("holds");
     std::string_view behind = text;
@@ -200,7 +200,7 @@ class PredictReader {
   std::size_t prefix_ = 0;  // bytes in `choice_` up to the end of "- [ ]"
 };
 
-// Focus
+// --- `focus` blocks
 
 Result<FocusItem> read_focus_item(std::string_view text) {
   std::string_view rest = text;
@@ -240,7 +240,7 @@ Result<FocusItem> read_focus_item(std::string_view text) {
   return Error{Code::kInvalidArgument, wrong};
 }
 
-// Covers
+// --- `cover` blocks
 
 // In the order of Coverable.
 constexpr std::array<std::string_view, kCoverables> kCoverWords = {

@@ -50,7 +50,7 @@ class Comparison {
     const std::vector<Shared> ours = shared_blocks(translation_);
     const std::vector<Shared> theirs = shared_blocks(original_);
     for (std::size_t i = 0; i < ours.size() && i < theirs.size(); ++i) {
-      // After a block that has moved, all later blocks differ too, so stop here.
+      // If a block has moved, all later blocks differ too, so stop at the first mismatch.
       if (!compare(theirs[i], ours[i])) return std::move(errors_);
     }
     if (ours.size() > theirs.size()) {

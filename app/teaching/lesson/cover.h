@@ -19,7 +19,7 @@ class Covers {
  public:
   void add(const CoverItem& item);
   bool any() const { return *this != Covers(); }
-  // With node 0, returns true if `what` is hidden for any node or for the run.
+  // True if `what` is hidden for the node. Node 0 asks whether it is hidden anywhere.
   bool hides(Coverable what, sim::NodeId node = {}) const;
   // True if a sentence about the fact would reveal a hidden value.
   bool hides(const sim::Fact& fact) const;
@@ -38,10 +38,10 @@ class Covers {
 // Returns the `cover` blocks between the previous question and the given part of the step.
 std::vector<const Cover*> covers_before(const Lesson& lesson, std::size_t step, std::size_t part);
 // Returns what is hidden for the next question when the lesson has reached `part`. A later `cover`
-// block applies too if no command comes before it, because the screen will look the same. Forecasts
-// are always hidden if no command comes before the question.
+// block applies too if no command lies between, because the screen will look the same. Forecasts of
+// what a message will do are always hidden if no command comes before the question.
 Covers covers_at(const Lesson& lesson, std::size_t step, std::size_t part);
-// The same at the learner's position. Nothing is hidden once the question is answered or skipped.
+// Like covers_at(), at the learner's position. An answered or skipped question hides nothing.
 Covers covers_of(const Walkthrough& walk);
 
 }  // namespace lesson

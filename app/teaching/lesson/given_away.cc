@@ -11,8 +11,8 @@
 namespace lesson {
 namespace {
 
-// Returns the values that must all be hidden to hide the result of a simple predicate. The list is
-// empty if the result cannot be hidden.
+// Returns the values that reveal the result of a simple predicate. A lesson must hide them all. The
+// list is empty if the result cannot be hidden.
 std::vector<CoverItem> places_of(const scenario::Predicate::What& what) {
   using scenario::Number;
   if (const auto* p = std::get_if<scenario::NumberIs>(&what)) {
@@ -22,7 +22,7 @@ std::vector<CoverItem> places_of(const scenario::Predicate::What& what) {
   }
   if (const auto* p = std::get_if<scenario::VoteIs>(&what)) return {{Coverable::kVote, p->node}};
   if (const auto* p = std::get_if<scenario::LogIs>(&what)) return {{Coverable::kLog, p->node}};
-  // A learner who sees which entries are applied can work out the store.
+  // A learner who sees which entries are applied can work out the stored values.
   if (const auto* p = std::get_if<scenario::ValueIs>(&what))
     return {{Coverable::kStore, p->node}, {Coverable::kCommit, p->node}};
   if (std::holds_alternative<scenario::ResultIs>(what)) return {{Coverable::kClients, {}}};
@@ -112,8 +112,8 @@ std::string told_by_prose(const Step& step, std::size_t part, const Predict& pre
   return right;
 }
 
-// True if the screen shows that all right options hold and no wrong one does, or that all wrong
-// options fail and no right one does.
+// True if the screen shows which options are right. Either all right options are visibly true and
+// no wrong one is, or all wrong options are visibly false and no right one is.
 bool told_apart(const Predict& predict, const sim::ClusterView& view, const Covers& covers) {
   bool right_true = true, right_false = false, wrong_true = false, wrong_false = true;
   for (const Choice& choice : predict.choices) {

@@ -29,7 +29,7 @@ class GivenAway {
   struct Asked {
     const Predict* predict = nullptr;
     bool decided = false;       // the screen shows which option is right
-    bool checks_shown = false;  // the panel Checks is not hidden
+    bool checks_shown = false;  // the Checks panel is not hidden
     std::string told;           // the right option, if the prose contains it
     std::string holds;          // the predicate of the right option
     std::string to_cover;       // the items to suggest for a `cover` block

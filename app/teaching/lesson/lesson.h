@@ -71,10 +71,10 @@ struct Predict {
 enum class FocusKind : std::uint8_t { kNode, kLink, kLog, kPanel };
 struct FocusItem {
   FocusKind kind = FocusKind::kNode;
-  sim::NodeId node;         // kNode, and the sender of a kLink
-  sim::NodeId to;           // kLink
-  std::uint64_t index = 0;  // kLog
-  std::string panel;        // kPanel: ring, sequence, logs, …
+  sim::NodeId node;         // for kNode; for kLink, the sender
+  sim::NodeId to;           // for kLink: the receiver
+  std::uint64_t index = 0;  // for kLog: the entry's index
+  std::string panel;        // for kPanel: ring, sequence, logs, …
   bool operator==(const FocusItem&) const = default;
 };
 struct Focus {
@@ -103,7 +103,7 @@ inline constexpr std::size_t kCoverables = 11;
 
 struct CoverItem {
   Coverable what = Coverable::kTerm;
-  sim::NodeId node;  // 0: all nodes, or the run
+  sim::NodeId node;  // 0: all nodes, or a run-wide value
   bool operator==(const CoverItem&) const = default;
 };
 // Hides values until the next question is answered. docs/lessons.md says when the hiding begins.

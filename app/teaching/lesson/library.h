@@ -33,8 +33,8 @@ bool is_translation(const std::string& path);
 // or if its path leaves the lesson's folder.
 Result<std::string> picture_path(const std::string& lesson, const std::string& picture);
 
-// Returns the path of a lesson, given its path, or its number or name in `folder`. Errors:
-// kNotFound, or kIo for a path that does not exist.
+// Returns the path of a lesson. `name` is a path, or the number or name of a lesson in `folder`.
+// Errors: kNotFound, or kIo for a path that does not exist.
 Result<std::string> find_lesson(const std::string& name, const std::string& folder);
 
 // Reads the text of a lesson or puzzle.

@@ -8,8 +8,8 @@
 namespace lesson {
 
 // Prepares a text for md4c, which would otherwise miss some headings, lists and fences. Line ends
-// become '\n'. The byte order mark is removed, and so are trailing tabs. Among the marks that begin
-// a line, invisible characters are removed and no-break spaces become blanks.
+// become '\n'. The byte order mark is removed, and so are trailing tabs. In the markup at the start
+// of a line, invisible characters are removed and no-break spaces become blanks.
 std::string normalised(std::string_view text);
 
 inline std::string_view trimmed(std::string_view text) {

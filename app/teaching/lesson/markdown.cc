@@ -197,7 +197,7 @@ class MarkdownReader {
   // A negative result makes md4c stop.
   int deeper() { return ++depth_ > kMaxDepth ? -1 : 0; }
 
-  // Advances the line number to `at`. Skips texts that md4c makes itself, such as line ends.
+  // Counts lines up to `at`. Ignores text that is not in the source, such as md4c's own line ends.
   void found_at(const char* at) {
     const std::less<const char*> before{};
     const char* const begin = source_.data();
@@ -294,7 +294,7 @@ class MarkdownReader {
 
   std::string_view source_;
   std::size_t line_;
-  std::size_t counted_ = 0;  // bytes of the source up to which lines are counted
+  std::size_t counted_ = 0;  // lines are counted up to this byte of the source
   std::vector<Block> blocks_;
   Block block_;
   bool open_ = false;

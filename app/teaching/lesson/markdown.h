@@ -33,7 +33,7 @@ enum class BlockKind : std::uint8_t {
   kHeading,  // has a `level`
   kItem,     // a list item: its `marker` and its first paragraph
   kCode,     // has `code`; `info` is the text after the fence
-  kPicture,  // `code` is the file, and `text` its description
+  kPicture,  // `code` holds the file name, and `text` the description
   kRule,     // a horizontal line
 };
 

@@ -87,7 +87,7 @@ class LessonReader {
         complain(block.line, "the heading of a step says nothing");
       return;
     }
-    // Skip a top heading. It repeats the title for people who read the file as a web page.
+    // Skip a level 1 heading at the top. It only repeats the title for readers on the web.
     if (heading && block.level == 1 && lesson_.steps.empty()) return;
     if (block.kind == BlockKind::kCode && block.fenced && take_code(block)) return;
     std::vector<Part>& parts = step(block.line).parts;

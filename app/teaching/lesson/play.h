@@ -12,7 +12,7 @@ namespace lesson {
 // Starts the cluster that the lesson's header describes. Errors name the lesson's file.
 Result<session::Session> boot(const Lesson& lesson);
 
-// Returns the step's goal or model answer, whichever is later, or null. The goal is tested there.
+// Returns the later of the step's goal and model answer, or null. The goal is tested at that part.
 const Part* last_of_goal(const Step& step);
 
 // Runs the commands until one fails. The error begins with that command's file and line.
@@ -23,10 +23,10 @@ Status execute_up_to(session::Session& session, const scenario::Statement& state
 // Lets time pass until the goal holds. Fails after kGoalPatience, naming the goal's line.
 Status reach(session::Session& session, const Goal& goal);
 
-// Plays the whole lesson with its model answers. Errors name file and line: failed commands, goals
-// that were not reached, and options that are marked wrongly. An answer that is already on the
-// screen is an error if the lesson has a `cover` block. Otherwise it is only a note, because the
-// author may not know that block.
+// check_run() plays the whole lesson with its model answers. Failed commands, unreached goals and
+// wrongly marked options are errors, with file and line. An answer that is already on the screen is
+// an error if the lesson has a `cover` block. Otherwise it is only a note, because the author may
+// not know about such blocks.
 struct Checked {
   std::vector<std::string> errors;
   std::vector<std::string> notes;  // warnings

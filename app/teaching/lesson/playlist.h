@@ -24,8 +24,8 @@ struct Scene {
   std::uint64_t minutes = 0;
   bool optional = false;  // `?`: the lecturer may skip it when time runs short
   std::string file;       // relative to the playlist's folder; empty: the lecturer only talks
-  std::size_t step = 0;   // `step N` of a lesson; 0: its first
-  std::string at;         // `at TARGET` of a run; empty: its beginning
+  std::size_t step = 0;   // from `step N`, for a lesson; 0: the first step
+  std::string at;         // from `at TARGET`, for a run; empty: the run's beginning
   std::string title;      // as written; if empty, load_playlist() fills it in
 };
 

@@ -18,13 +18,13 @@
 
 namespace lesson {
 
-// The reader waits for the results, so these limits keep a slider to a second or two.
+// The reader waits for the results, so these limits keep a slider's runs to a second or two.
 inline constexpr std::size_t kMostValues = 40;
 inline constexpr std::uint64_t kMostRuns = 1000;  // runs for each value
 // The limit for all runs together. An `until` counts as if it waited until its timeout.
 inline constexpr std::uint64_t kMostTicks = 1'000'000;
 
-// One result that is measured in the runs. Results are stored in thousandths, like times.
+// One result that is measured in the runs. Results are stored in thousandths, as times are.
 struct Measure {
   std::string name;
   bool counts = false;  // true: count the runs in which a predicate holds; false: average
@@ -52,7 +52,7 @@ struct SentencePart {
   enum class Kind : std::uint8_t { kText, kValue, kResult };
   Kind kind = Kind::kText;
   Span span;                // the text of a kText; for other kinds, only the style
-  std::size_t measure = 0;  // kResult
+  std::size_t measure = 0;  // for kResult: index into Slider::measures
 };
 
 struct Slider {
@@ -60,14 +60,14 @@ struct Slider {
   std::size_t line = 1;                // line of the opening fence
   std::vector<SentencePart> sentence;  // the only part that a translation changes
   std::string rules;                   // the lines below the sentence, as written
-  std::size_t rules_line = 1;          // the first line of `rules`
-  std::string name;                    // the name of the number that moves
+  std::size_t rules_line = 1;          // the line number where `rules` begins
+  std::string name;                    // the name of the number that the reader moves
   std::vector<sim::Duration> values;   // two or more, ascending; they need not be times
   std::size_t at = 0;                  // index of the initial value
   std::uint64_t runs = 100;            // for each value, with the seeds 1, 2, …
   std::vector<Measure> measures;       // one or more
   std::vector<Claim> claims;
-  std::string script;  // the commands in `rules`; other lines are blank
+  std::string script;  // `rules` with every line that is not a command left blank
 };
 
 // Reads a fenced block, and appends its mistakes to `complaints`.
@@ -86,8 +86,8 @@ Status play_runs(const Slider& slider, std::size_t value, std::uint64_t first_se
 // Turns the sums over all runs of a value into counts and averages.
 Totals totals_of(const Slider& slider, Totals sums);
 Result<Totals> play_value(const Slider& slider, std::size_t value);
-// Returns the cached results, which last until the program exits. The key is the slider's rules, so
-// translations share them.
+// Returns the cached results, which last until the program exits. The cache key is the text of
+// Slider::rules, so translations share their results.
 Curve& known_results(const Slider& slider);
 // Plays the values whose results are not cached yet.
 Result<Curve> play_all(const Slider& slider);

@@ -58,7 +58,7 @@ class Run {
     return ok();
   }
 
-  // Each returns a result in thousandths.
+  // Each overload of answer() returns a result in thousandths.
   std::uint64_t answer(const scenario::Predicate& predicate) const {
     return holds(predicate) ? 1000 : 0;
   }
@@ -83,7 +83,7 @@ class Run {
     return scenario::evaluate(predicate, cluster_.nodes_view());
   }
 
-  // Each returns whether the run goes on.
+  // Each overload of carry_out() returns whether the run continues.
   Result<bool> carry_out(const sim::Command& command) {
     RAFT_TRY(cluster_.execute(command));
     return true;

@@ -70,7 +70,7 @@ class TrialReader {
 
  private:
   void complain(std::size_t line, std::size_t column, std::string what) {
-    // Earlier values had no error, so name the value that has one.
+    // The slider's earlier values caused no error, so say which value causes this one.
     if (!first_) what += "; that is so where " + slider_.name + " is " + value_;
     complaints_.emplace_back(line, std::to_string(column) + ": " + std::move(what));
   }

@@ -129,7 +129,7 @@ class TextPlayer {
     return text ? std::optional(std::string(trimmed(*text))) : std::nullopt;
   }
 
-  // If a block fails after the learner's own commands, the lesson is not at fault. Start over.
+  // Starts over with the model answers if a block fails after the learner's own commands.
   Status moved(const Status& status) {
     if (status) return ok();
     if (!own_doing_) return status;
@@ -288,7 +288,7 @@ class TextPlayer {
     std::optional<std::size_t> choice;
   };
   std::vector<Answered> open_;  // questions whose verdict is not printed yet
-  std::size_t told_ = 0;        // parts of the step that are printed
+  std::size_t told_ = 0;        // how many parts of the step are printed
   bool own_doing_ = false;      // the learner did something by hand
 };
 

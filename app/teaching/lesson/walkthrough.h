@@ -1,6 +1,6 @@
 // Tracks a learner in a lesson: the shown step, the answers, and each step's position in the run.
-// It plays the blocks on the caller's session. If the session has moved between two calls, the
-// walkthrough returns it to the lesson's position.
+// The walkthrough plays the blocks on the caller's session. If the session has moved between two
+// calls, the walkthrough moves it back to the lesson's position.
 #pragma once
 
 #include <functional>
@@ -96,8 +96,8 @@ class Walkthrough {
   // Plays the lesson up to here with the model answers, as a new branch from the beginning.
   Status start_over(session::Session& session);
 
-  // Call instead of begin() after the author has edited the file. Continues at the step of
-  // `before`, the old walkthrough, and keeps the answers to unchanged questions.
+  // Call instead of begin() after the author has edited the file. Continues at the step that the
+  // old walkthrough `before` showed, and keeps the answers to unchanged questions.
   Status resume(session::Session& session, const Walkthrough& before);
 
   // Switches to a translation and keeps the run. Returns false and changes nothing if the

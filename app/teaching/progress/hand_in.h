@@ -16,7 +16,7 @@ inline constexpr std::size_t kMostWriterBytes = 200;
 
 struct HandedIn {
   std::string name;  // empty if the learner gave none
-  std::string copy;  // a random id that identifies copies of the same file
+  std::string copy;  // a random id; files with the same id are copies
   std::map<std::string, LessonLearnt> lessons;
 };
 

@@ -21,7 +21,7 @@ struct Answer {
 };
 
 struct Question {
-  // The step, and the question's number in that step, at the last answer. Both count from 1.
+  // Where the question was when it was last answered: its step, and its number there. Both from 1.
   std::uint64_t step = 1, number = 1;
   std::vector<Answer> answers;  // sorted by time
   bool operator==(const Question&) const = default;
@@ -52,11 +52,11 @@ struct Learnt {
 // Only this many of the newest answers are kept for each question.
 inline constexpr std::size_t kMostAnswers = 100;
 
-// Merges `more` into `into`. Order and repetition do not affect the result, so several windows can
-// write to one file.
+// Merges `more` into `into`. Merging in another order, or twice, gives the same result, so several
+// windows can write to one file.
 void merge(Learnt& into, const Learnt& more);
 
-// Counts the questions in `marks` whose latest answer was right.
+// Counts the questions whose latest answer was right, among those with an id in `marks`.
 std::uint64_t right_answers(const LessonLearnt& lesson, const std::vector<std::string>& marks);
 
 }  // namespace progress

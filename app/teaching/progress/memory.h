@@ -32,7 +32,7 @@ class Memory {
   void remember_step(const std::string& lesson, std::uint64_t step, std::uint64_t steps,
                      bool finished, const std::string& file = {});
 
-  // `puzzle` is a stable name. Only the shortest solution is kept.
+  // `puzzle` is the name from lesson::name_of(). Only the lowest number of moves is kept.
   void remember_solved(const std::string& puzzle, std::uint64_t moves);
   bool solved(const std::string& puzzle) const { return best(puzzle).has_value(); }
   std::optional<std::uint64_t> best(const std::string& puzzle) const;  // the fewest moves

@@ -1,5 +1,5 @@
 // Sums up the answers of a class. Only each learner's first answer to a question counts, because
-// later answers come after they have read the explanation.
+// the learner has read the explanation before any later answer.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +17,7 @@ struct WrongAnswer {
 
 struct QuestionReport {
   std::string marks;                   // see QuestionPlace::marks
-  std::uint64_t step = 1, number = 1;  // the position that most learners' files give
+  std::uint64_t step = 1, number = 1;  // its position according to most learners' files
   std::uint64_t answered = 0, right = 0;
   std::vector<WrongAnswer> wrong;  // the most frequent first
 };

@@ -6,7 +6,7 @@ namespace progress {
 namespace {
 
 constexpr Seconds kHour = 3600, kDay = 24 * kHour;
-// A question is due a few hours early, in case the learner comes earlier in the day than last time.
+// A question is due a few hours early, in case the learner starts at an earlier time of day.
 constexpr Seconds kEarlier = 4 * kHour;
 
 }  // namespace

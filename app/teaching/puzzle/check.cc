@@ -68,7 +68,7 @@ class Check {
     }
   }
 
-  // If the goal is a refusal, no sequence of moves may violate a property.
+  // For a puzzle whose goal is a refusal: checks that no sequence of moves violates a property.
   void look_for_a_way(explore::Question question) {
     question.bounds.refused.reset();
     question.bounds.ends = explore::kEveryProperty;

@@ -61,8 +61,8 @@ raft::ConfChangeType change_for(const sim::ClusterView& view, raft::NodeId node)
   return votes ? raft::ConfChangeType::kRemoveNode : raft::ConfChangeType::kAddNode;
 }
 
-// A simulated node needs time to make a snapshot, and sends it again until it gets an answer. In a
-// puzzle a snapshot is one message, so wait for it, deliver the answers and drop the copies.
+// Makes a snapshot behave like one message: waits until it is made, delivers the answers to it and
+// drops its copies. A simulated node needs time to make one, and resends it until it is answered.
 Status settle_snapshots(session::Session& session) {
   constexpr int kLongest = 20;  // ticks
   const auto makes = [](const sim::NodeView& node) { return node.making_snapshot; };
@@ -239,7 +239,7 @@ Status Game::can(session::Session& session, const sim::Command& command) const {
 Status Game::make(session::Session& session, const sim::Command& command) {
   RAFT_TRY_ASSIGN(Step step, step_of(session, command));
   Made move;
-  // Message ids differ between runs, so the line must not contain them.
+  // Message ids differ between runs, so the move's line in a solution must not contain them.
   const auto without_id = [&session](const sim::MessageSelector& selector) {
     return selector_of(session.view(), *message_of(session.view(), selector));
   };

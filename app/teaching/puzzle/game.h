@@ -34,7 +34,7 @@ struct Left {
 // A move that is possible now.
 struct Move {
   sim::Command command;
-  raft::NodeId node;          // where it happens, or where the message arrives
+  raft::NodeId node;          // the node that acts, or that receives the message
   std::uint64_t message = 0;  // the id of its message; 0: none
 };
 

@@ -35,9 +35,9 @@ struct Puzzle {
   std::vector<lesson::Block> story;   // shown at the start
   std::vector<lesson::Block> task;    // the goal, in one sentence
   std::vector<lesson::Block> behind;  // shown after the puzzle is solved
-  std::vector<lesson::Hint> hints;    // the smallest hint first
+  std::vector<lesson::Hint> hints;    // the least revealing hint first
 
-  explore::Bounds bounds;  // including the moves of `before`
+  explore::Bounds bounds;  // the limits also count the moves of `before`
   Goal goal;
   std::size_t goal_line = 1;
   std::uint64_t fewest = 0;        // fewest moves that solve it, not counting `before`
