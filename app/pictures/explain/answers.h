@@ -1,5 +1,5 @@
-// The answer to each client request, with its value and a verdict. The linearizability check
-// decides whether an answer is stale. The node that answered does not.
+// The answer to each client request, with its value and a verdict. The verdict comes from the
+// linearizability check, not from the node that answered.
 #pragma once
 
 #include <cstdint>

@@ -31,7 +31,7 @@ enum class CheckState : std::uint8_t {
 struct CheckRow {
   check::Property property = check::Property::kElectionSafety;
   CheckState state = CheckState::kHeld;
-  std::size_t first = 0;  // kViolated: the position of its first violation
+  std::size_t first = 0;  // kViolated: the first violation, as an index into `violations`
   std::size_t times = 0;
   bool expected = false;  // all its violations were expected
   words::Phrase why;      // the reason for kNotChecked, kUnknown or kChecking
@@ -42,7 +42,7 @@ struct ChecksView {
   const std::vector<check::Violation>* violations = nullptr;  // not owned
   std::size_t held = 0;
   std::size_t broken = 0;      // the number of violated properties
-  std::size_t unexpected = 0;  // how many of those violations were not expected
+  std::size_t unexpected = 0;  // the number of properties with an unexpected violation
   bool covered = false;        // a lesson's question hides the results
   bool checking = false;       // a check has not reached the current event yet
   const CheckRow* row(check::Property property) const;

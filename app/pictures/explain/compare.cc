@@ -201,7 +201,7 @@ Status Comparison::look(const More& more) {
       first.a = happened(a, event);
       first.b = happened(b, event);
       const Differences now = differences(a.view(), b.view());
-      // Prefer a field of a node, because differences in messages are only its consequence.
+      // Prefer a field of a node, because messages differ only as a result of such a field.
       const auto field = std::find_if(now.fields.begin(), now.fields.end(),
                                       [](const Differing& one) { return one.node.value != 0; });
       const auto shown = field != now.fields.end() ? field : now.fields.begin();

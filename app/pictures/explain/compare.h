@@ -39,8 +39,8 @@ class Comparison {
   // one.
   static Result<Comparison> begin(const session::Session& a, std::size_t other);
 
-  // Moves B to `at` and searches for the first difference, while `more` returns true. Returns false
-  // if work remains. Fails if the replay differs from the recording.
+  // Moves B to `at` and searches for the first difference, for as long as `more` returns true.
+  // Returns false if work remains. Fails if the replay differs from the recording.
   Result<bool> go_on(sim::Instant at, const More& more);
 
   session::Session& b() { return *b_; }

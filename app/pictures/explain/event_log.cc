@@ -10,8 +10,7 @@
 namespace explain {
 namespace {
 
-// Heartbeats are most of a healthy cluster's traffic. They are hidden unless the filter has search
-// words.
+// Heartbeats are most of a healthy cluster's traffic, so they are hidden unless the user searches.
 bool is_noise(const sim::Fact& fact) {
   return (fact.kind == sim::FactKind::kSend || fact.kind == sim::FactKind::kReceive) &&
          scene::is_heartbeat_type(fact.message_type);

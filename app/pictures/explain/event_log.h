@@ -33,7 +33,7 @@ class EventLog {
   // changed. The caller changes `telling` whenever `words` starts to return different texts.
   void update(const std::deque<sim::Fact>& facts, const EventFilter& filter, const Words& words,
               std::uint64_t telling = 0);
-  // Lines that match, oldest first.
+  // The lines that match the filter, oldest first.
   const std::deque<EventLine>& lines() const { return lines_; }
 
  private:

@@ -75,8 +75,8 @@ class Trial : public sim::FactSink {
     return found == facts_.end() ? nullptr : &*found;
   }
 
-  // Builds the forecast from what the receiver decided when the message arrived, what it answered
-  // to clients, and the facts that led to its own reply.
+  // Builds the forecast from the receiver's facts: those at the message's arrival, any crash or
+  // halt, and those that led to its reply.
   Forecast told() const {
     Forecast out;
     const Fact* reply = answer();
@@ -216,7 +216,7 @@ bool same_outcome(const Forecast& a, const Forecast& b) {
 }  // namespace
 
 Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message) {
-  // Do not ask the user's program. It would get an extra call that is not part of the run.
+  // Do not call the user's program, because that call would not be part of the run.
   if (cluster.config().program != nullptr && message.to.client == 0) {
     return unknown(phrase("Your program decides that"),
                    phrase("it is asked when the message arrives"));

@@ -8,8 +8,8 @@ namespace explain {
 
 namespace {
 
-constexpr std::size_t kTail = 64;  // older entries are committed and shown folded
-// Key moments this soon after a removal (in thousandths of a tick) do not end its display.
+constexpr std::size_t kTail = 64;  // older entries are committed, and are not shown one by one
+// A removed entry stays visible if a key moment follows within this time (thousandths of a tick).
 constexpr std::uint64_t kTogether = 3000;
 
 void put(std::map<std::uint64_t, raft::EntryPtr>& tail, const raft::EntryPtr& entry) {
@@ -74,7 +74,7 @@ void GoneEntries::update(const std::deque<sim::Fact>& facts, const sim::ClusterV
   }
   for (std::size_t i = list_.size(); i-- > 0;) {
     const sim::Position& at = when_[i];
-    // Search from the end and stop at the removal, because a run may have many milestones.
+    // Search only the milestones after the removal, because a run may have many.
     bool over = false;
     for (auto moment = moments.rbegin();
          !over && moment != moments.rend() && moment->at.events > at.events; ++moment) {

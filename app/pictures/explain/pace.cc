@@ -9,7 +9,7 @@ namespace {
 
 // The playback time of one tick at normal speed.
 constexpr double kSecondsPerTick = 0.7;
-// Playback has normal speed for kBefore before a notable event and for kBehind after it (in
+// Playback runs at normal speed from kBefore before a notable event to kBehind after it (both in
 // thousandths of a tick). The quiet time between two events plays in at most kRush seconds.
 constexpr std::uint64_t kBefore = 1200, kBehind = 600;
 constexpr double kRush = 0.5;

@@ -103,7 +103,7 @@ words::Narration plain_words(const sim::Fact& fact) {
 std::optional<scene::Told> network_told(const std::vector<session::Milestone>& milestones,
                                         const sim::Position& now, std::uint64_t since) {
   for (auto milestone = milestones.rbegin(); milestone != milestones.rend(); ++milestone) {
-    // A milestone is placed just before the event of its command.
+    // A milestone's position is just before the event in which its command runs.
     const std::uint64_t event = milestone->at.events + 1;
     if (event > now.events) continue;
     if (event < since) break;

@@ -38,7 +38,6 @@ class PrintedLog {
 
   // Adds rows for new output. Rebuilds all rows if the filter has changed.
   void update(const std::vector<session::Printed>& printed, const PrintedFilter& filter);
-  // The matching rows, oldest first.
   const std::vector<Row>& rows() const { return rows_; }
 
  private:

@@ -20,8 +20,8 @@ inline constexpr std::size_t kTrafficKinds = 5;
 
 class RunFigures {
  public:
-  // The time at which an operation took effect. That is when its entry was first applied, or when a
-  // node answered the read.
+  // The time at which an operation took effect: when its entry was first applied or, for a read
+  // without an entry, when a node answered.
   struct Effect {
     sim::Instant at;
     raft::Term term;
@@ -40,7 +40,7 @@ class RunFigures {
     raft::Term term;
   };
   struct Traffic {
-    std::uint64_t tick = 0;  // whole ticks
+    std::uint64_t tick = 0;  // in ticks, not thousandths
     raft::Term term;         // the senders' term; 0 for client traffic
     std::uint64_t count = 0;
   };
@@ -69,8 +69,8 @@ class RunFigures {
   // Maps (client, sequence) to the first time that its entry was applied.
   std::map<std::pair<std::uint64_t, std::uint64_t>, Effect> effects_;
   std::map<std::uint64_t, std::vector<Effect>> answers_;  // replies by client, sorted by time
-  // When a leader appended each entry. Two leaders may append at the same index, and a commit
-  // reports only the index. The first node that applies the entry reveals which term won.
+  // The time at which a leader appended each entry. The key includes the term, because two leaders
+  // may append at the same index. The entry that is applied first shows which one was committed.
   std::map<std::pair<raft::Index, raft::Term>, sim::Instant> waiting_;
   std::vector<std::pair<raft::Index, sim::Instant>> commits_;  // leaders' commits, ascending
   raft::Index settled_;                                        // highest index applied on any node
@@ -79,7 +79,7 @@ class RunFigures {
   std::vector<Traffic> traffic_[kTrafficKinds];
   // The number of requests that each client has made.
   std::map<std::uint64_t, std::uint64_t> calls_;
-  std::vector<std::uint64_t> sequence_;  // by request id: its number among its client's requests
+  std::vector<std::uint64_t> sequence_;  // request id -> its number among its client's requests
 };
 
 }  // namespace explain

@@ -43,7 +43,7 @@ struct TraceNode {
   std::uint64_t snapshot_index = 0;
   raft::Term snapshot_term;
   TraceLog log;
-  std::set<raft::NodeId> answered;  // nodes whose vote reply has arrived in this term
+  std::set<raft::NodeId> answered;  // the nodes whose vote replies arrived in this term
 
   void take(const check::TraceRecord& record);
   // The view points into this node, and is valid until the next take().

@@ -68,17 +68,17 @@ struct TraceRun::State {
   std::size_t every = 1;  // lines between checkpoints
   std::vector<std::pair<Nodes, sim::CommittedTerms>> checkpoints;
   bool vote_replies_arrive = false;               // the trace reports receipts of vote replies
-  std::map<std::uint64_t, std::size_t> arrivals;  // by message: its receive or drop record
+  std::map<std::uint64_t, std::size_t> arrivals;  // message id -> its receive or drop record
 
   std::size_t done = 0;
   sim::Instant now;
   Nodes nodes;
   sim::CommittedTerms committed;
-  std::map<std::uint64_t, std::size_t> flying;  // by message: its send record
+  std::map<std::uint64_t, std::size_t> flying;  // message id -> its send record
   std::deque<sim::Fact> facts;
   std::optional<sim::ClusterView> view;
-  std::map<std::uint64_t, raft::Message> contents;  // rebuilt messages of the view
-  std::map<std::uint64_t, Forecast> forecasts;      // cache, by message
+  std::map<std::uint64_t, raft::Message> contents;  // the view's messages, rebuilt from records
+  std::map<std::uint64_t, Forecast> forecasts;      // cached by message id
 
   sim::Fact fact_of(std::size_t place) const;
   void find_links();
@@ -171,7 +171,7 @@ void TraceRun::State::find_milestones() {
   for (std::size_t i = 0; i < records.size(); ++i) {
     sim::Fact fact = fact_of(i);
     if (!records[i].known || fact.node.value == 0) continue;
-    // A trace may have no term lines, so derive a new term from any line.
+    // A trace may have no lines of kind "term", so any line with a higher term starts that term.
     if (fact.term > highest && fact.kind != FactKind::kTerm) {
       sim::Fact risen = fact;
       risen.kind = FactKind::kTerm;

@@ -47,7 +47,6 @@ class TraceRun {
   // The latest facts up to the current position, oldest first. A fact's id is the number of its
   // record, counted from 1.
   const std::deque<sim::Fact>& facts() const;
-  // The milestones up to the current time.
   const std::vector<session::Milestone>& milestones() const;
   const sim::ClusterView& view() const;
   // Predicts what the receiver will do with a message from the view, if the trace has enough data.

@@ -34,8 +34,8 @@ struct FormField {
   WireForm inside = WireForm::kNone;  // only for kFields
 };
 
-// The fields in order, starting with number 1. The browser's protobuf library has no field names,
-// so we list them here. A test compares them with eraft.proto.
+// Each message's fields in order, starting with number 1. The browser's protobuf library has no
+// field names, so we list them here. A test compares them with eraft.proto.
 constexpr std::array kEntry = {FormField{"entry_type", Says::kEntryType}, FormField{"term"},
                                FormField{"index"}, FormField{"data", Says::kBytes}};
 constexpr std::array kConfState = {

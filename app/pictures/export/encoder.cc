@@ -114,7 +114,7 @@ Status Encoder::write(const unsigned char* pixels, std::size_t size) {
     const ssize_t count = ::write(pipe_, pixels, size);
     if (count < 0 && errno == EINTR) continue;
     if (count < 0) {
-      os::wait_for(std::exchange(child_, -1));  // its error message is complete once it has ended
+      os::wait_for(std::exchange(child_, -1));  // wait until ffmpeg has written its error message
       return failed();
     }
     pixels += count;

@@ -5,7 +5,7 @@
 
 namespace exporter {
 
-// Counts the frames from the start to the end of the range, plus one second that holds the end.
+// Returns the number of frames for the range, plus one second of frames that repeat the last one.
 std::uint64_t film_frames(const Options& options, const Range& range);
 
 // Writes `path` completely or not at all. Errors: kIo if ffmpeg is missing or fails, or the file

@@ -14,7 +14,7 @@ namespace exporter {
 struct Options {
   Format format = Format::kHtml;
   View view = View::kRing;
-  // The moment of a picture (default: the end), or where a page opens.
+  // The moment that a picture shows (default: the end), or at which a page opens.
   std::optional<session::Target> at;
   // The part of the run to export (default: all of it).
   std::optional<session::Target> from, to;
@@ -27,7 +27,6 @@ struct Options {
 // Checks that the options fit together. Errors: kInvalidArgument, naming the option.
 Status check(const Options& options);
 
-// The positions that the options refer to.
 struct Range {
   sim::Position from, to, at;
   bool contains(const sim::Position& position) const {

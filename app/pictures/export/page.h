@@ -9,8 +9,8 @@ namespace exporter {
 Result<std::string> page(session::Session& session, const Options& options, const Range& range,
                          const session::Progress& progress);
 
-// Returns the whole program as the page that `scripts/web` builds. It opens the session's recording
-// at `at`. Errors: kIo if the page is not installed.
+// Returns a web page that contains the whole program (`scripts/web` builds it) and opens the
+// session's recording at `at`. Errors: kIo if the page is not installed.
 Result<std::string> app_page(const session::Session& session, const sim::Position& at);
 
 }  // namespace exporter

@@ -92,7 +92,7 @@ std::size_t ShapeBook::id(const DisplayList& main, const std::vector<DisplayList
       const scene::Point* points = main.points(shape);
       long x = 0, y = 0;
       for (std::uint32_t k = 0; k < shape.count; ++k) {
-        // Store the steps from point to point, because they are shorter numbers.
+        // Store the differences between points, because they have fewer digits.
         const long px = std::lround(points[k].x * 10), py = std::lround(points[k].y * 10);
         add(std::to_string(px - x));
         add(std::to_string(py - y));
@@ -181,7 +181,7 @@ void Layer::add(std::size_t moment, const Build& build) {
     }
     if (slots.empty()) return;
     Ids fresh;
-    // Convert the whole range of changed shapes in one call, which builds each theme only once.
+    // Convert all changed shapes in one call, because each call redraws the picture in every theme.
     book_->append_ids(now, slots.front(), slots.back() + 1, build, fresh);
     for (const std::size_t slot : slots) {
       const std::size_t id = fresh[slot - slots.front()];

@@ -43,8 +43,8 @@ class ShapeBook {
   const scene::TextMeasure& measure() const { return *measure_; }
   // Stores the picture's shapes in all themes, and returns their numbers.
   Ids ids(const Build& build);
-  // Appends the numbers of the shapes from `first` to `end` of `main`. REQUIRES: `build` makes
-  // `main` in the first theme.
+  // Appends the numbers of the shapes [first, end) of `main` to `out`. REQUIRES: `main` is what
+  // `build` draws in the first theme.
   void append_ids(const scene::DisplayList& main, std::size_t first, std::size_t end,
                   const Build& build, Ids& out);
   // Returns the JSON fields geoms, paints, forms, looks, texts and colors. The geometry of shape i
@@ -81,7 +81,7 @@ class Layer {
   float w_, h_;
   scene::DisplayList shown_;  // in the first theme
   Ids ids_;
-  std::string changes_;   // JSON; each change starts with the moments since the last one
+  std::string changes_;   // JSON; each change starts with its moment, relative to the previous
   std::size_t last_ = 0;  // the moment of the last change
 };
 

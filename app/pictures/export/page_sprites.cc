@@ -186,7 +186,7 @@ void Sprites::add(std::size_t moment, session::Session& session) {
 }
 
 std::string Sprites::json() const {
-  // Columns of differences compress to less than half the size of plain rows.
+  // One array of differences for each field compresses to less than half the size of plain rows.
   std::string sprites, firsts, lengths, ages, lasts;
   std::size_t before = 0;
   for (const Object& object : objects_) {

@@ -87,7 +87,7 @@ Picture::Picture(const scene::TextMeasure& measure, const Options& options, cons
   std::erase_if(notes_, [](const auto& mark) { return mark.kind != session::MarkKind::kNote; });
   if (options.from && !film_) from_ = range.from;
   const double natural = std::min(width_ / kWidth, height_ / kHeight);
-  // Limit the shrinking, so that the text stays readable.
+  // Do not scale down too far, so that the text stays readable.
   scale_ = std::max(natural, 0.75) * static_cast<double>(theme_.zoom);
   page_ = {0, 0, static_cast<float>(width_ / scale_), static_cast<float>(height_ / scale_)};
   small_ = page_.w < 960 || page_.h < 600;

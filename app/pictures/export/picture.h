@@ -48,7 +48,7 @@ class Picture {
   int width_, height_;
   std::string title_;                  // above the picture; empty: none
   std::vector<session::Mark> notes_;   // the author's `say` commands, by position
-  std::optional<sim::Position> from_;  // where a still of the sequence view begins
+  std::optional<sim::Position> from_;  // the start of the sequence view in a still picture
   double scale_ = 1;
   bool small_ = false;
   scene::Box page_;

@@ -11,7 +11,7 @@ Status same_run(const session::Session& session) {
 
 Status approach(session::Session& session, const sim::Position& at, sim::Instant since) {
   RAFT_TRY(session.seek(session::AtTick{std::min(since, at.at)}));
-  // The seek may have run a command of the same instant that comes after `at`.
+  // The seek may have passed `at`, by running a later command of the same instant.
   if (session::is_before(at, session.position())) RAFT_TRY(session.seek(session::AtPosition{at}));
   while (session.position().events < at.events && session.step_event()) {
   }

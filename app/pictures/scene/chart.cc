@@ -152,7 +152,8 @@ class Plot {
     return std::max(most, 1.0);
   }
 
-  // The y of a row's current value: at the end of the line for a single row, else at its bottom.
+  // The y at which a row's value is printed: beside the line's end if it is the only row, or else
+  // at the row's bottom.
   float words_y(const ChartRow& row, float base, float high, double most) const {
     if (in_.rows.size() > 1 || in_.kind != ChartKind::kSteps || row.points.empty()) return base - 1;
     const auto up = static_cast<float>(row.points.back().value / most) * high;

@@ -17,7 +17,7 @@ struct ChartDot {
   raft::Term term;  // 0: grey
 };
 
-// A step line or bars, by ascending tick.
+// A row that is drawn as a step line or as bars. Its points are sorted by tick.
 struct ChartRow {
   std::string label;
   std::string now;     // the current value

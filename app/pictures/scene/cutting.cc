@@ -38,8 +38,8 @@ Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point
           between.emplace_back(island[i], island[j]);
       }
     }
-    // If the line crosses just one of several links, cut only that link. If it crosses more, cut
-    // all links between its two sides.
+    // If the line crosses only one of several links between its two sides, cut only that link. If
+    // it crosses more, cut all links between the sides.
     const bool parts = !crossed.empty() && (crossed.size() > 1 || between.size() == 1);
     const auto& links = parts ? between : crossed;
     out.links.insert(out.links.end(), links.begin(), links.end());

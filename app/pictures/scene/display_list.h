@@ -84,8 +84,8 @@ enum class ShapeKind : std::uint8_t { kRect, kCircle, kPath, kText, kClip, kUncl
 struct Shape {
   ShapeKind kind = ShapeKind::kRect;
   bool closed = false;  // for kPath; a filled path must be convex
-  Box box;  // kRect, kClip; kCircle: x, y the centre, w the radius; kText: x, y on the baseline
-  float radius = 0;                    // the corner radius of a kRect
+  Box box;              // kCircle: centre x, y and radius w; kText: x, y is on the baseline
+  float radius = 0;     // the corner radius of a kRect
   std::uint32_t first = 0, count = 0;  // kPath: in points; kText: in chars
   Paint paint;
   Style style;
@@ -119,7 +119,7 @@ class DisplayList {
   void path(std::initializer_list<Point> points, bool closed, Paint paint) {
     path(std::span<const Point>(points.begin(), points.size()), closed, paint);
   }
-  // Degrees, 0 = twelve o'clock, clockwise.
+  // Angles are in degrees, clockwise from twelve o'clock.
   void arc(float x, float y, float r, float from, float to, Paint paint);
   // `y` is the baseline. Returns the right end. The text goes through printable().
   float text(float x, float y, std::string_view text, Style style);

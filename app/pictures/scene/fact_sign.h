@@ -9,7 +9,7 @@
 
 namespace scene {
 
-// The fact with this id, or null if it is no longer kept.
+// Returns the fact with this id, or null if `facts` does not hold it.
 const sim::Fact* find_fact(const std::deque<sim::Fact>& facts, std::uint64_t id);
 
 // The first fact with an id above `id`.

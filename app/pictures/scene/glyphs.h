@@ -46,7 +46,7 @@ struct MessageGlyph {
   raft::Term term{};
   raft::Term sender_term{};  // for pre-votes: the sender's current term
   Answer answer = Answer::kRequest;
-  std::string label{};  // number of entries, or a client's request
+  std::string label{};  // the number of entries, or the text of a client's request
   float r = 13;
   bool lost = false;
   bool duplicate = false;

@@ -1,6 +1,5 @@
-// The clients' requests as bars from call to return, with one row for each client. A mark shows
-// when the operation took effect. The key's value below shows which answer was correct at each
-// moment.
+// The clients' requests as bars from call to return, one row for each client. A mark shows when
+// each took effect. A last row shows the key's value, which is the correct answer at each moment.
 #pragma once
 
 #include <optional>
@@ -36,7 +35,7 @@ struct HistoryLane {
   std::vector<HistoryBar> bars;  // sorted by the time of the call
 };
 
-// The key's value from an instant on; nullopt: absent.
+// The key's value from the time `from` on; nullopt: the key does not exist.
 struct HistoryValue {
   sim::Instant from{};
   std::optional<std::string> value{};

@@ -115,7 +115,7 @@ std::vector<float> widths_of(const std::vector<Island>& islands, float lands, fl
   const auto share = [](const Island& island) {
     return island.nodes.size() == 1 ? 0.5f : island.nodes.size() == 2 ? 0.8f : 1.5f;
   };
-  // Raising one island to `least` leaves less room for the others, so repeat.
+  // Widening one island to `least` leaves less room for the others, so repeat.
   for (bool raised = true; raised;) {
     raised = false;
     float free = lands, shares = 0;
@@ -150,7 +150,7 @@ std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups
                    [&](const Island& a, const Island& b) { return middle(a) < middle(b); });
 
   const float shore = room.node + (room.small ? 8 : 22);
-  // With two islands on a wide stage, each caption gets one side of the picture.
+  // With two islands on a wide stage, the captions lie at the left and right of the picture.
   const bool beside = !room.small && out.size() == 2 && room.stage.w > 1250;
   const float margin = beside ? 280 : 10, foot = beside ? 0 : 42;
   // With many islands, the gaps between them get narrow.
@@ -267,7 +267,7 @@ std::string ruler_words(const sim::ClusterView& view, const Island& island, bool
                   : tr("{1} still leads term {2}", name, leader->term.value);
 }
 
-// Draws the voters that run on this island, then a bar, then the other voters.
+// Draws the voters that are up on this island, then a dividing line, then the other voters.
 void draw_voters(const RingContext& c, const Island& island, const std::string& count, Point at) {
   const raft::ConfState* members = c.view.members();
   if (members == nullptr) return;

@@ -31,10 +31,10 @@ struct IslandRoom {
 std::vector<Island> place_islands(const std::vector<std::vector<raft::NodeId>>& groups,
                                   const IslandRoom& room, std::map<raft::NodeId, Point>& places);
 
-// Whether a group of nodes can elect a leader and commit. It needs a majority of each
-// configuration.
+// Whether a group of nodes can elect a leader and commit. In a joint configuration, the group needs
+// a majority of both sets of voters.
 struct Strength {
-  // `here` of `of` voters run in this group. The `_too` fields count the outgoing configuration.
+  // `here` of all `of` voters are up in this group. The `_too` fields count the outgoing voters.
   std::size_t here = 0, of = 0, here_too = 0, of_too = 0;
   bool majority = false;
 };

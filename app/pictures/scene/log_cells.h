@@ -16,13 +16,13 @@ enum class CellState : std::uint8_t {
   kCommitted,  // as far as this node knows
   kApplied,
   kHeld,      // in the log, but it is unknown whether the disk has it
-  kConflict,  // differs from what is committed there, or from what a newer leader holds there
+  kConflict,  // differs from the committed entry, or from a newer leader's entry, at this index
 };
 
 struct CellView {
   CellState state = CellState::kMissing;
   raft::Term term;
-  bool doomed = false;  // kConflict: the other entry is committed, so this one never will be
+  bool doomed = false;  // kConflict: the other entry is committed, so this one will be replaced
 };
 // `leader` may be null if there is none.
 CellView cell_view(const sim::NodeView& node, std::uint64_t index, const sim::NodeView* leader);
@@ -37,7 +37,7 @@ std::string figure_text(std::uint64_t value, sim::Untold untold);
 std::string short_count(std::uint64_t value);
 // Draws a hatched box in place of something that a lesson hides.
 void draw_covered(const Pen& pen, Box box);
-// These mark the end of the durable, the applied and the committed entries. They may coincide.
+// These draw the marks after the last durable, applied and committed entry. Marks may coincide.
 void draw_durable_line(const Pen& pen, float x, float y, float h);
 void draw_applied_line(const Pen& pen, float x, float y, float h);
 void draw_commit_bar(const Pen& pen, float x, float y, float h);

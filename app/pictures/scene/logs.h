@@ -19,7 +19,7 @@ struct LogsInput {
   std::uint64_t first = 1;  // index of the leftmost column, see log_scroll_end()
   std::optional<std::uint64_t> hovered_index;
   raft::NodeId selected;  // 0: none
-  // The indexes of a node that the last event changed.
+  // Which of a node's indexes changed in the last event.
   struct Changed {
     raft::NodeId node;
     bool durable = false, commit = false, applied = false;
@@ -38,7 +38,7 @@ struct LogsLayout {
   float cell_h = 28;
   float top = 0, step = 0;  // the top of the first row; the distance between rows
   std::uint64_t columns = 0;
-  float numbers = 0;  // right edge of the column "durable"
+  float numbers = 0;  // the right edge of the column headed "durable"
   float number_step = 72;
   bool figures = true;  // there is room for durable, commit and applied
   float gap = 2;

@@ -17,7 +17,7 @@ namespace {
 using sim::NodeState;
 using sim::RoleName;
 
-constexpr std::size_t kFew = 5;  // with more nodes, cards lie only at the sides
+constexpr std::size_t kFew = 5;  // a ring with more nodes counts as crowded
 
 // A narrower stage is taken to be a phone held upright.
 constexpr float kNarrowStage = 520;
@@ -137,7 +137,7 @@ void draw_waiting_count(const RingContext& c, NodeId node, std::size_t requests)
   }
   const float x =
       on_left(c, node) ? p.x - g.r - g.card_gap - g.card_width() : p.x + g.r + g.card_gap;
-  // If the card shows no indexes, the text takes their place.
+  // If the card shows no indexes, draw the text where they would be.
   const float below = !g.figures ? g.cell_h + 18 : c.input.small ? 46.0f : 62.0f;
   c.list.text(x, p.y + below, waiting_words(requests), {.size = 13, .color = c.t.ink2});
 }
@@ -154,7 +154,7 @@ void draw_waiting(const RingContext& c) {
   const auto leader = c.layout.places.find(c.view.leader);
   const std::vector<const sim::RequestView*>& open = at[c.view.leader];
   if (leader == c.layout.places.end() || open.empty()) return;
-  // In a narrow or crowded ring the box would lie on the cards.
+  // In a narrow or crowded ring, a list of requests would cover the cards, so show only a count.
   const bool narrow = c.input.story && c.input.stage.w < 760;
   if (!c.layout.figures || narrow || !c.layout.islands.empty() || (c.input.small && crowded(c)))
     return draw_waiting_count(c, c.view.leader, open.size());
@@ -169,7 +169,7 @@ void draw_waiting(const RingContext& c) {
               (left ? w : 0),
           p.y - (c.input.small ? 58 : 72) - h, w, h};
   if (p.y > g.centre.y) {
-    // In the lower half, the box would cover the card above. Move it aside, or show only a count.
+    // In the lower half, the list would cover the card above. Move it aside, or show only a count.
     const float outer = g.r + g.card_gap + g.card_width() + 24;
     box.x = left ? p.x - outer - w : p.x + outer;
     box.y = p.y - h / 2 + 6;
@@ -276,7 +276,7 @@ std::vector<Point> ring_places(std::size_t n) {
       places.push_back(polar(0, 0, 1, 360.0f * static_cast<float>(i) / static_cast<float>(n)));
     return places;
   }
-  const bool foot = n % 2 == 0;  // one node stands at the bottom, too
+  const bool foot = n % 2 == 0;  // true if there is a node at the very bottom
   const std::size_t side = (n - 1) / 2;
   const float first = side > 2 ? -0.76f : -0.56f, last = !foot ? 0.84f : -first;
   const auto at = [&](std::size_t i) {
@@ -348,7 +348,7 @@ RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool
   g.rx = std::clamp(room, 40.0f, 2 * g.ry);
   const float top = stage.h > above + below + 40 ? above : (stage.h - 1.8f * g.ry) / 2;
   g.centre = {stage.x + stage.w / 2, stage.y + top + g.ry};
-  // A low stage has smaller nodes, so that they do not overlap.
+  // On a short stage, shrink the nodes so that they do not overlap.
   const float fit = std::clamp(std::min(g.ry / (g.below ? 3.3f : 2.6f), g.rx / 2.6f), 16.0f, g.r);
   const float k = fit / g.r;
   if (k < 1) {

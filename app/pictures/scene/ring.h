@@ -29,7 +29,7 @@ struct RingLayout;
 
 struct RingInput {
   Box stage;
-  // The current layout while nodes move to new places; null: use layout_ring().
+  // The layout to use while nodes move to new places. If null, layout_ring() computes it.
   const RingLayout* layout = nullptr;
   bool small = false;  // use the sizes for a window narrower than 70 em
   Target selected, hovered;
@@ -72,7 +72,7 @@ struct RingLayout {
   std::vector<Island> islands;  // only in the story view of a partitioned network
   std::uint64_t cells = 8;      // the number of log entries that a card shows
   bool figures = true;          // there is room for commit and applied in a card
-  bool below = false;           // cards lie below their nodes, because the stage is narrow and high
+  bool below = false;           // cards lie below their nodes, because the stage is narrow and tall
   // A card is wide enough for its log entries and for the longest role name.
   float card_width() const {
     const float strip = static_cast<float>(cells) * (cell_w + 2) - 2;
@@ -82,7 +82,7 @@ struct RingLayout {
 // Fits the ring between the stage's controls and the narration. RingInput explains the flags.
 RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool story = false);
 
-// The path of messages from one node's outer ring to another's, shifted to the right.
+// The path of messages between two nodes' outer rings. As on a road, messages keep to the right.
 struct Lane {
   Point from, to;
   Point at(float share) const {

@@ -191,7 +191,7 @@ float card_baseline(const RingContext& c, NodeId node) {
 }
 
 void draw_yours(const RingContext& c, NodeId node) {
-  // The badge would hide a small node, and in a narrow ring the card needs its place.
+  // Omit the badge if it would hide a small node, or overlap a card that lies below the node.
   if (c.view.config.program == nullptr || c.layout.below || c.layout.r < 22) return;
   const Point p = c.layout.places.at(node);
   const Style style{.size = 13, .color = c.t.ink, .weight = 600, .anchor = Anchor::kMiddle};

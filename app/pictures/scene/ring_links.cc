@@ -134,7 +134,7 @@ std::optional<Lane> way_of(const RingContext& c, const sim::Endpoint& from,
 
 constexpr float kLostShare = 0.5f, kCutShare = 0.47f;
 
-// How far along its way a held message waits.
+// A held message waits at this fraction of its lane.
 constexpr float kHeldShare = 0.86f;
 
 // Draws a held message that is still flying to its waiting place. Returns false for others.
@@ -276,7 +276,7 @@ void draw_wall(const RingContext& c) {
   std::vector<Point> ends;
   for (std::size_t i = 0; i < n; ++i) {
     if (!parted(c.view, c.view.nodes[i].id, c.view.nodes[(i + 1) % n].id)) continue;
-    // The wall runs from the centre outwards, between these two neighbours.
+    // Draw the partition as a wall from the centre outwards, between these two neighbours.
     const Point a = c.layout.places.at(c.view.nodes[i].id);
     const Point b = c.layout.places.at(c.view.nodes[(i + 1) % n].id);
     Point to{(a.x + b.x) / 2 - c.layout.centre.x, (a.y + b.y) / 2 - c.layout.centre.y};
@@ -354,7 +354,6 @@ void draw_links(const RingContext& c) {
       }
     }
   }
-  // Draw the loss rates last, so that they lie over the lines.
   LabelPlaces places(c);
   for (const auto& [at, words] : shares) places.add_share(at, words);
 }
@@ -438,7 +437,7 @@ class Traffic {
         c_.list.circle(p.x, p.y, glyph.r + 8, c_.pen().stroked(c_.t.accent.faded(0.6f), 1.5f));
       draw_message(c_.pen(), p.x, p.y, glyph);
       c_.hits.push_back({target, false, p, p, glyph.r + 6.4f});
-      // A request that carries its text needs no label beside it.
+      // A request whose sign already shows its text needs no label beside it.
       const bool asks = !glyph.label.empty() && is_client(message.from);
       if (asks) {
         // Estimate the width of the text in the monospace font.
@@ -483,7 +482,7 @@ class Traffic {
   const MessageView* newest_ = nullptr;
 };
 
-// How far along its lane a lost message is drawn.
+// Returns the fraction of its lane at which a lost message is drawn.
 float lost_share(sim::Loss why) {
   switch (why) {
     case sim::Loss::kCut:

@@ -39,7 +39,7 @@ RingLayout layout_multitude(const sim::ClusterView& view, Box stage) {
   g.rx = std::clamp(stage.w / 2 - beside, 40.0f, 2 * g.ry);
   g.centre = {stage.x + stage.w / 2, stage.y + above + g.ry};
   const auto n = static_cast<float>(view.nodes.size());
-  // The radius follows from the spacing where the nodes are closest, at the ends of the ellipse.
+  // Size the nodes to fit at the ends of the ellipse, where they are closest together.
   g.r = std::clamp(2.6f * std::min(g.rx, g.ry) / n, 1.2f, 14.0f);
   g.rim = g.r / 2;
   g.message_r = std::clamp(g.r, 3.0f, 8.0f);

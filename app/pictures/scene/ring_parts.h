@@ -18,9 +18,9 @@ struct RingContext {
 // Where a client's messages come from: beside the node, above its card.
 Point client_place(const RingContext& c, NodeId node);
 bool holds(const std::vector<NodeId>& nodes, NodeId id);
-// The sign of the result says on which side of the line from a to b the point p lies.
+// The result is positive on one side of the line from a to b, and negative on the other.
 float side_of(Point a, Point b, Point p);
-// The convex outline of circles around the nodes. Each circle is a polygon of `corners` points.
+// Returns the convex hull of circles around the nodes. Each circle has `corners` points.
 std::vector<Point> outline_of(const RingLayout& layout, const std::vector<NodeId>& nodes, float r,
                               int corners);
 // Returns null if the view has no such link.

@@ -19,7 +19,7 @@ constexpr std::size_t kMostArrows = 4000;  // nobody can follow more than this
 constexpr float kDim = 0.3f, kDimLabel = 0.55f;
 constexpr float kCell = 24;          // the cell size of the grid that finds free places
 constexpr float kMostRadius = 12;    // the largest radius of a sign in that grid
-constexpr float kRoomForWords = 44;  // labels need this distance between two nodes' lines
+constexpr float kRoomForWords = 44;  // the least gap between two nodes' lines that fits a label
 constexpr float kRoomForArrow = 6;   // height for each arrow that is in flight at once
 constexpr float kRoomForSign = 45;   // the side of the square that a sign needs
 
@@ -55,7 +55,7 @@ class Crowd {
       ended_ += 1;
       flights_ += flight;
     } else if (ended_ > 0) {
-      flight = std::max(flight, flights_ / ended_);  // assume that it takes as long as the others
+      flight = std::max(flight, flights_ / ended_);  // in flight: assume at least the average time
     }
     at_once_ += flight;
     sent_ += 1;
@@ -268,7 +268,7 @@ class Picture {
   void draw_arrows() {
     const auto& arrows = in_.model->arrows();
     const auto sent_before = [](const Arrow& arrow, sim::Instant at) { return arrow.sent < at; };
-    // Use whole ticks, so that Crowd counts everything that was sent in them.
+    // Round the range to whole ticks, because Crowd must count all arrows sent in a tick.
     const std::uint64_t early =
         (from_.millis - std::min(from_.millis, in_.model->longest_flight().millis + 500)) / 1000;
     const std::uint64_t late = to_.millis / 1000 + 1;
@@ -461,7 +461,7 @@ class Picture {
       case FactKind::kConfig:
         return 22;
       case FactKind::kDurable:
-        return 130;  // a sync is drawn only a tenth of a tick after its append
+        return 130;  // a sync's mark lies only a tenth of a tick after the append's mark
       default:
         return 56;
     }

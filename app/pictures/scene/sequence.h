@@ -15,13 +15,13 @@ namespace scene {
 struct SequenceInput {
   Box stage;
   bool small = false;
-  bool below = false;                    // it lies under another view, so no controls cover its top
-  const SequenceModel* model = nullptr;  // never null
+  bool below = false;  // true if it lies below another view, away from the controls
+  const SequenceModel* model = nullptr;          // never null
   const std::deque<sim::Fact>* facts = nullptr;  // never null; what the model was made from
   const TimeAxis* axis = nullptr;                // never null
   std::vector<NodeId> nodes;                     // the rows, from the top
   double left = 0;                               // the axis position at the left edge
-  double ticks = 16;                             // the length of axis that is shown, above 0
+  double ticks = 16;                             // the visible length of the axis; more than 0
   sim::Instant now;
   Target selected, hovered;
   bool show_heartbeat_replies = false;

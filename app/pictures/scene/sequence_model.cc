@@ -9,7 +9,7 @@ namespace {
 
 using sim::FactKind;
 
-// A quiet span is folded (compressed) except for kRim at each end, if more than kQuiet remains.
+// The axis folds (compresses) a quiet span but keeps kRim at each end. The rest must exceed kQuiet.
 constexpr std::uint64_t kQuiet = 4000, kRim = 1000;  // thousandths of a tick
 
 bool is_folded(sim::Instant from, sim::Instant to) {
@@ -158,7 +158,7 @@ void SequenceModel::forget(const std::deque<sim::Fact>& facts) {
   while (!busy_.empty() && busy_.front() < first_) busy_.pop_front();
   while (!gaps_.empty() && gaps_.front().from < first_) gaps_.pop_front();
   for (auto& [node, line] : lines_) {
-    // Keep the state that holds at the first remaining fact.
+    // Drop old states, but keep the one that is current at the oldest remaining fact.
     auto keep = std::find_if(line.begin(), line.end(),
                              [&](const LineState& state) { return state.from > first_; });
     if (keep != line.begin()) line.erase(line.begin(), keep - 1);

@@ -35,7 +35,7 @@ struct Arrow {
   bool lost = false;
   bool heartbeat = false;  // also true for a heartbeat's reply
   bool answer = false;
-  // The contents of its sign, taken from the send fact.
+  // What the message's sign shows, taken from the send fact.
   std::string_view type;  // the same as sim::Fact::message_type
   Answer says = Answer::kRequest;
   std::string label;
@@ -63,7 +63,7 @@ class SequenceModel {
   const std::deque<Mark>& commands() const { return commands_; }  // sorted by time
   // Instants at which something besides heartbeats happened, ascending.
   const std::deque<sim::Instant>& busy() const { return busy_; }
-  // Pairs of neighbours in busy() that are far enough apart for the axis to fold, ascending.
+  // Two consecutive instants of busy() that are far enough apart to fold the axis between them.
   struct Gap {
     sim::Instant from, to;
   };

@@ -10,7 +10,7 @@ namespace {
 
 constexpr float kAgreed = 0.64f;      // relative width of a column on which all nodes agree
 constexpr float kWidest = 330;        // a wider card would show nothing more
-constexpr std::uint64_t kNewest = 5;  // this many new entries are folded only if they must be
+constexpr std::uint64_t kNewest = 5;  // the newest entries, folded only if room runs out
 constexpr std::size_t kMostBlocks = 4;
 constexpr float kLeastBlock = 64;
 
@@ -34,8 +34,8 @@ bool agreed(const sim::ClusterView& view, std::uint64_t index) {
   return same_term(view, index);
 }
 
-// Folds the entries up to `end` into one block for each term. Terms only grow along a log, so a
-// binary search finds each border. If there are many terms, the oldest share a block.
+// Folds the entries up to `end` into one block for each term, found by binary search because terms
+// only grow along a log. If there are many terms, the oldest share a block.
 std::vector<StoryColumn> blocks(const sim::NodeView& node, std::uint64_t end) {
   std::vector<StoryColumn> out;
   std::uint64_t last = end;

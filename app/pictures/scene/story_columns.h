@@ -10,7 +10,7 @@
 namespace scene {
 
 struct ColumnRoom {
-  float width = 0;   // for all columns
+  float width = 0;   // the total width of all columns
   float least = 84;  // the smallest width at which a card holds text
 };
 // Returns the columns from left to right, starting at x = 0.

@@ -205,7 +205,7 @@ void StoryDrawing::piece(const StoryPiece& piece, Box box) {
   const float mid = box.y + box.h / 2;
   if (list.width(number, small) + 8 < box.w) list.text(box.x + 5, mid + 4.5f, number, small);
   if (piece.cell.state != CellState::kConflict) return;
-  // If there is no leader, the conflicting entry differs from a committed one.
+  // Strike it out only if the conflicting entry is committed, as it always is without a leader.
   const sim::NodeView* leader = view.node(view.leader);
   if (leader != nullptr && leader->commit.value < piece.last) return;
   contradicted = true;
@@ -467,7 +467,7 @@ StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput
 
   const auto groups = groups_of(view, input);
   const auto rows = static_cast<float>(std::max<std::size_t>(1, view.nodes.size()));
-  // If the panel is low, omit the legend and narrow the gaps to make room for the rows.
+  // If the panel is short, omit the legend and narrow the gaps to make room for the rows.
   const bool crowded = panel.h < 26 * rows + 70;
   const float water = crowded ? 8 : kWater;
   if (input.legend && !crowded) {

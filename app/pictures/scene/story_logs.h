@@ -59,7 +59,7 @@ struct StoryLayout {
   float head = 0;             // baseline of the indexes
   float cell_h = 34;
   float notes = 0;                // where the notes begin; 0: there is no room for them
-  float commit = 0, applied = 0;  // where the columns of these indexes end
+  float commit = 0, applied = 0;  // the right edges of the columns "commit" and "applied"
   float cards = 0;                // where the cards begin
   float right = 0;
   Box legend;

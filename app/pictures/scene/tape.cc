@@ -129,8 +129,7 @@ Box kept_name(const TapeInput& input, std::size_t i) {
 
 namespace {
 
-// Draws a curve from a dot at the fork to the lane. The lane is faded, so the open branch stands
-// out.
+// Draws another branch as a faded lane, with a curve that leads to it from a dot at the fork.
 void draw_kept(const Pen& pen, const TapeInput& input, std::size_t i, float lane_foot) {
   const KeptBranch& branch = input.kept[i];
   const Box box = kept_lane(input, i);
@@ -165,7 +164,7 @@ void draw_gaps(const Pen& pen, const TapeInput& input, const TapeScale& scale, f
   hatch_until(end);
 }
 
-// Draws each leader's band in its term's colour, with the longest label that fits before a mark.
+// Draws each leader's band in its term's colour, with the longest label that overlaps no mark.
 void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
                 float tip) {
   float last_drawn = -1;
@@ -282,7 +281,7 @@ void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list) {
               {.size = 12, .color = theme.ink2, .anchor = Anchor::kEnd});
   }
   if (tip - now >= 1) {
-    // Dim the recorded future.
+    // Dim the part of the recording that lies after the current time.
     list.rect({now, y - 2, tip - now, kLaneHeight + 4}, 0, {.fill = theme.panel.faded(0.55f)});
     list.line({tip, y - 6}, {tip, y + kLaneHeight + 6}, {.stroke = theme.ink2, .width = 2});
   }

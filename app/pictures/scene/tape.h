@@ -50,7 +50,7 @@ struct TapeInput {
   std::vector<TapeEvent> events;
   sim::Instant now;
   std::vector<KeptBranch> kept;         // the first kMostKeptLanes are drawn
-  sim::Instant known;                   // the run has been played up to here since it was opened
+  sim::Instant known;                   // how far the run has been played since it was opened
   std::optional<sim::Instant> differs;  // the first difference from the compared run
   std::optional<std::size_t> compared;  // the index in `kept` of the compared branch
   sim::Instant tip;                     // the end of the branch; not before `now`

@@ -8,8 +8,8 @@
 namespace scene {
 namespace {
 
-// The directions of hatching, as unit vectors. None is horizontal or vertical, because those lines
-// mean "struck out" and "next entry". Falling lines come first, as rising ones mark a conflict.
+// The directions of hatching, as unit vectors. Horizontal and vertical lines already mean "struck
+// out" and "next entry". Rising lines also mark a conflict, so falling ones come first.
 constexpr std::array<Point, 4> kDirections = {
     {{0.707f, 0.707f}, {0.707f, -0.707f}, {0.342f, 0.940f}, {0.342f, -0.940f}}};
 
@@ -22,7 +22,7 @@ std::span<const Point> directions_of(const Theme& theme, raft::Term term) {
   return patterns[(round - 1) % patterns.size()];
 }
 
-// Text on the hatching must stay readable, so the lines are light if the text is dark.
+// The lines are light under dark text and dark under light text, so that the text stays readable.
 Paint paint_of(const Pen& pen, raft::Term term, TermGround ground) {
   constexpr float kWidth = 1.8f;
   if (ground == TermGround::kOutlined)
@@ -31,7 +31,7 @@ Paint paint_of(const Pen& pen, raft::Term term, TermGround ground) {
   return {.stroke = pen.t.on_term(term).g < 128 ? kLight : kDark, .width = kWidth};
 }
 
-// The hatching keeps this distance from an outline, which would otherwise look dashed.
+// The gap between hatching and outline. Without it, the outline would look dashed.
 float edge_of(const Pen& pen) { return pen.t.outlined ? 1.2f * pen.t.line : 0; }
 
 // The gap between lines. It is small enough for two lines to cross the smallest shape.
@@ -70,7 +70,7 @@ Stretch within(float start, float step, float half) {
 }  // namespace
 
 void hatch_term(const Pen& pen, Box box, raft::Term term, TermGround ground) {
-  const float margin = std::max(1.0f, edge_of(pen));  // also avoids the round corners
+  const float margin = std::max(1.0f, edge_of(pen));  // also keeps clear of round corners
   const float half_w = box.w / 2 - margin, half_h = box.h / 2 - margin;
   if (half_w <= 0 || half_h <= 0) return;
   for (const Point direction : directions_of(pen.t, term)) {
