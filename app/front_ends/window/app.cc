@@ -12,8 +12,8 @@
 namespace ui {
 namespace {
 
-// If the layout lacks the selected page, selects another one. In a tabbed layout, the faults pane
-// counts as open while its tab is shown.
+// If this layout has no tab for the selected page, selects another page. In a tabbed layout, the
+// faults pane counts as open while its tab is shown.
 void turn_pages(const Layout& layout, bool program, UiState& state) {
   state.tabbed = layout.tabbed;
   if (!program && state.page == Page::kProgram) state.page = Page::kInspector;
@@ -28,7 +28,7 @@ void turn_pages(const Layout& layout, bool program, UiState& state) {
   state.logs.wanted = false;
 }
 
-// Takes a strip from the top of the lesson pane, for the note about a question that is asked again.
+// Reserves a strip above the lesson for the note that a question is being asked again.
 scene::Box room_above_lesson(Layout& layout) {
   constexpr float kHeight = 46;
   if (!layout.has_lesson || layout.lesson.h < 3 * kHeight) return {};
@@ -180,7 +180,7 @@ void App::frame(double seconds) {
 }
 
 Status App::complete_frame(float width, float height, const std::function<void()>& loaded) {
-  // A missing character shows as a wide box. Once it is loaded, more text may fit and be missing.
+  // Missing characters show as wide boxes. Once they load, more text fits and may lack others.
   constexpr int kTries = 3;
   for (int i = 0; i < kTries && look_.waits(); ++i) {
     RAFT_TRY(prepare(width, height));
@@ -192,10 +192,10 @@ Status App::complete_frame(float width, float height, const std::function<void()
 
 void App::draw_panels() {
   Run& run = playback_.run();
-  // Drop the result of the history check if the user has gone back to before it.
+  // Drop the result of the history check if the user has rewound to an earlier event.
   if (state_.history_check && state_.history_check->event > view().position.events)
     state_.history_check.reset();
-  // If the running check found a linearizability violation, mark it in the history view.
+  // Mark in the history view any linearizability violation that the continuous check found.
   if (state_.stage_view == StageView::kHistory && !state_.history_check && run.found_unordered())
     check_history(session_, state_);
   playback_.lay_tape();

@@ -1,6 +1,6 @@
-// App is the window without a window system. It holds the session, the user's choices and the parts
-// of the window, and builds one frame at a time. The platform code (or a test) feeds input to ImGui
-// and renders the draw data that frame() produces.
+// App is the part of the window that needs no window system. It holds the session, the user's
+// choices and the panels, and builds one frame at a time. The platform code (or a test) feeds input
+// to ImGui and renders the draw data that frame() produces.
 #pragma once
 
 #include <functional>
@@ -41,8 +41,8 @@ class App {
   // Advances time and draws one frame into ImGui. `seconds` is the time since the last frame.
   // REQUIRES: prepare().
   void frame(double seconds);
-  // Call after frame(). If the frame needs characters that the fonts lack, such as pasted Chinese,
-  // loads them and draws it again. Calls `loaded` after each rebuild of the font atlas.
+  // Call after frame(). If the fonts lack characters of the frame, such as pasted Chinese, loads
+  // them and redraws the frame. Calls `loaded` after each rebuild of the font atlas.
   Status complete_frame(float width, float height, const std::function<void()>& loaded);
   // Sets the callback that displays the waiting screen and returns whether to keep waiting. Without
   // this callback the user cannot cancel a wait.

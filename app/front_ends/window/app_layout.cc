@@ -95,7 +95,7 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
     constexpr float kLogs = 140;
     logs_h = std::clamp(wishes.logs_height, kLogs, std::max(kLogs, body_h - kLeastStage));
   }
-  // In a small window, a comparison lists its differences beside the logs, so they stay open.
+  // A small window lists the differences between branches beside the logs, so keep the logs open.
   const bool logs = wishes.logs || (wishes.compare && l.tabbed);
   if (!logs && !l.narrow) logs_h = 0;
   const float stage_w = right - left;

@@ -12,7 +12,7 @@ struct Layout {
   bool small = false;       // use compact sizes, because the window is tabbed or short
   bool tabbed = false;      // narrower than 70 em: side panes are tabs of the right pane
   bool narrow = false;      // narrower than 45 em: those tabs replace the logs
-  bool logs_aside = false;  // the logs are a tab of the pane, to leave height for the stage
+  bool logs_aside = false;  // the logs are a tab of the right pane, so the stage is taller
   bool beside = false;      // ring and sequence fit side by side
   bool stacked = false;     // ring and sequence fit only one above the other
   scene::Box header, rail, faults, lesson, lesson_bar, stage, logs, pane, time;
@@ -45,14 +45,14 @@ struct LayoutWishes {
   bool charts = false;    // the stage shows the charts
   bool quick = false;     // show the quick actions
   bool notes = false;     // show the lecturer's notes; the class sees a second window
-  bool compare = false;   // two branches are compared; a small window then hides the pane
+  bool compare = false;   // two branches are compared; a small window hides the right pane
   // The sizes that the user dragged, or 0 for the defaults. The layout clamps them to fit the
   // window.
   float pane_width = 0, logs_height = 0;
 };
 
-// The smallest size in units at which panes, cards and texts do not overlap. A smaller window
-// reduces its scale to reach this size, but not below a scale of 1.
+// The smallest window size, in 1/16 em, at which panes, cards and texts do not overlap. A smaller
+// window reduces its scale to reach this size, but not below a scale of 1.
 inline constexpr float kLeastWidth = 800, kLeastHeight = 540;
 // An upright window needs only the width of a phone. It shows a caption below the ring.
 inline constexpr float kLeastUpright = 360;

@@ -59,7 +59,7 @@ struct WindowOptions {
   session::Target target = session::AtEnd{};
   bool trace = false;                     // read the file as a trace, whatever its name
   std::optional<std::string> language{};  // en, zh: overrides the setting for this start
-  std::string core{};  // command line of the program that the nodes run; empty: the built-in core
+  std::string core{};  // command line of the nodes' program; empty for the built-in core
 };
 int run_window(std::optional<std::string> file, const WindowOptions& options);
 

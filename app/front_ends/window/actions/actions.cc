@@ -44,7 +44,7 @@ void ask_for_file(App& app) {
   app.files().stay();
   const std::string& left = app.files().offered();
   ask_which_file(app.state(), left);
-  // The user would not find the journal folder, so show the recovered session in our own dialog.
+  // Show the recovered session in our own dialog, because its folder is hard to find.
   if (!left.empty()) app.state().dialog.on_desktop = false;
 }
 
@@ -122,8 +122,8 @@ void quit(App& app) {
   });
 }
 
-// Returns the landmarks that Page Up and Page Down visit. In demo mode these are the bookmarks, if
-// there are any.
+// Returns the kind of moment that Page Up and Page Down jump to. In demo mode they jump to the
+// bookmarks, if there are any.
 session::Landmark page_landmark(App& app) {
   const auto& milestones = app.playback().run().milestones();
   const bool own = std::any_of(milestones.begin(), milestones.end(), [](const auto& milestone) {
@@ -163,8 +163,8 @@ void next_bookmark(App& app) {
   if (scene_is_over(app))
     return show_error(app.state(), app.lecture().go_to(app.lecture().scene() + 1));
   if (app.guide().lesson() != nullptr) return app.guide().next();
-  // A presentation clicker has only two keys, so after the last landmark its forward key plays and
-  // pauses.
+  // A presentation clicker has only two keys, so its forward key plays and pauses when there is no
+  // later moment to jump to.
   if (app.state().demo.on && !app.playback().has_next(page_landmark(app))) {
     app.state().playing = !app.state().playing;
     return;

@@ -160,8 +160,8 @@ inline constexpr int kHome = 268, kEnd = 269, kF1 = 290, kF2 = 291, kF3 = 292, k
 inline constexpr int kFirstModifier = 340, kLastModifier = 347;
 }  // namespace key
 
-// The situation in which a shortcut applies. Some keys change their meaning when a message is
-// selected, the inbox is shown, two branches are compared, or the lecturer's notes are open.
+// The situation in which a shortcut applies. A key can change its meaning while a message is
+// selected, the inbox or the lecturer's notes are shown, or two branches are compared.
 enum class KeyScope : std::uint8_t { kAlways, kMessage, kInbox, kCompare, kLecture };
 
 // What the shown run must support for an action. A trace supports neither commands nor saving.
@@ -190,7 +190,7 @@ struct OnNode {
   // with an empty log.
   std::optional<sim::Command> (*command)(const sim::NodeView& node, const sim::ClusterView& view);
   std::string (*why_off)(const sim::NodeView& node, const sim::ClusterView& view) = nullptr;
-  // For a toggle: the labels of the reverse action, and a test for whether to show them.
+  // For a toggle: the reverse action's labels. They are shown if `goes_back` returns true.
   NodeWords back = {};
   bool (*goes_back)(const sim::NodeView& node) = nullptr;
   bool any_node = false;  // works whichever node is selected
@@ -221,8 +221,8 @@ std::span<const ActionInfo> action_table();
 const ActionInfo& info(Action action);
 // Returns the shortcut as menus, tooltips and the list of keys show it, or an empty string.
 std::string key_of(const ActionInfo& row);
-// Sets the keys to show for a key code, such as "Shift+7" for kSlash on a German keyboard. An empty
-// string restores the US name. This applies to the whole program.
+// Sets which keys are shown for a key code, such as "Shift+7" for kSlash on a German keyboard. An
+// empty string restores the US name. The setting is global.
 void name_key(int code, std::string keys);
 // The scopes that are active when a key is pressed.
 struct KeyScopes {

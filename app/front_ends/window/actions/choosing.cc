@@ -112,7 +112,7 @@ std::optional<Request> Choosing::follow() {
   if (answer.kind == os::FileAnswer::Kind::kFailed) return std::nullopt;
   dialog.path = answer.path;
   if (dialog.open == Dialog::kOpen) return OpenFile{answer.path};
-  // The desktop's dialog has confirmed overwriting only the name as typed, without our extension.
+  // If we add an extension, the desktop's dialog has not asked about overwriting that file.
   const std::string whole = with_ending(answer.path, dialog.ending);
   return SaveFile{whole, whole == answer.path};
 }

@@ -34,8 +34,8 @@ std::optional<std::string> with_leader_named(const std::string& line,
 
 }  // namespace
 
-// Returns the text of the latest refusal after the fact with id `before`, if any. A node may refuse
-// a valid command. That is not an error, but the user should see it.
+// Returns the text of a node's latest refusal after the fact with id `before`, if any. A node may
+// refuse a valid command. That is not an error, but the user should see it.
 std::string Commands::refusal_since(std::uint64_t before) const {
   const ShownRun& run = playback_.run();
   for (auto fact = run.facts().rbegin(); fact != run.facts().rend(); ++fact) {

@@ -35,7 +35,7 @@ std::string why_nobody_leads(const sim::ClusterView& view) {
   return view.leader == raft::kNoNode ? tr("No node leads") : "";
 }
 
-// Returns why an action is disabled if the nodes run the user's program, whose protocol lacks it.
+// Returns why an action that only the built-in core supports is disabled, or an empty string.
 std::string why_no_call(const sim::ClusterView& view) {
   return view.config.program == nullptr ? "" : tr("That is not available with your own program");
 }

@@ -115,7 +115,7 @@ Status OwnCores::start(const std::string& command, std::uint64_t seed, std::uint
   return ok();
 }
 
-// Keeps the command for the settings file, unless it has a line break, which that file cannot hold.
+// Keeps the command for the settings file, unless the command contains a line break.
 void OwnCores::remember(const std::string& command) {
   if (command.find('\n') == std::string::npos) state_.core.started = command;
 }

@@ -32,7 +32,7 @@ class OwnCores {
   // of a second.
   OwnCores(session::Session& session, UiState& state, Files& files, Wait wait);
 
-  // there() is true if the run uses a program. runs() is true if the user has also allowed it.
+  // there() is true if the run uses a program. runs() is true if that program may also start.
   bool there() const;
   bool runs() const;
 
@@ -42,7 +42,7 @@ class OwnCores {
   Status begin(const std::string& command, bool go_on);
   // Starts a new run without asking about unsaved changes, as when the window opens.
   Status start(const std::string& command, std::uint64_t seed, std::uint64_t nodes);
-  // Lets a run that was recorded with a program continue with `command`.
+  // Lets the user's program `command` continue a run that was recorded with a program.
   Status allow(const std::string& command);
   // Replays the run with the current build of the program, up to again_at(). Errors appear in the
   // console's line. REQUIRES: runs(), which ensures that the user has seen the command.

@@ -275,7 +275,7 @@ Status Guide::read_again() {
   return ok();
 }
 
-// If the right pane hides the lesson, closes it and returns true. The lesson must then not advance.
+// If the right pane hides the lesson, closes the pane and returns true. The caller then stops.
 bool Guide::comes_back() { return shares_pane() && std::exchange(state_.pane_open, false); }
 
 void Guide::pass_to(std::size_t step) {
@@ -308,7 +308,7 @@ void Guide::next() {
   if (walk.step() < walk.reached_step()) return after(walk.next(session_));
   if (!walk.at_last_step())
     return go_on(from, false, [this](auto& way) { return way.next(session_); });
-  // Stay here, so that an extra key press does not close the summary.
+  // Stay on the last step, so that an extra key press does not close the summary.
   state_.notice = lesson()->next_path().empty()
                       ? tr("This was the last step")
                       : tr("This was the last step; “Next lesson” opens the one that follows");

@@ -40,8 +40,8 @@ class Guide {
   // In a lecture, steps are not animated.
   void set_lecture(bool lecture) { lecture_ = lecture; }
 
-  // Call once per frame. Checks whether the learner has reached the goal or has left the lesson's
-  // position.
+  // Call once per frame. Checks whether the learner has reached the goal, or has moved the run away
+  // from where the lesson left it.
   void follow();
   // Reloads the lesson if its file has changed, and stays at the same step. Returns true if the
   // file had changed.

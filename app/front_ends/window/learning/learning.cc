@@ -88,7 +88,7 @@ void Learning::look(const LessonRun& run) {
   if (news) memory_.remember_step(name, now.step + 1, steps, now.finished, own_file(run.path()));
 }
 
-// Records a solved puzzle. `seen_` is reused for this, with the number of moves as its step.
+// Records a solved puzzle. For a puzzle, `seen_.step` holds the number of moves.
 void Learning::look_at_puzzle() {
   Seen now;
   if (const PuzzleRun* run = puzzling_.puzzle()) {
@@ -249,7 +249,7 @@ Status Learning::ask_again() {
   } else {
     round_ = Round{to_ask_again(), 0};
   }
-  // Skip questions that the learner has answered meanwhile, while revisiting the same lesson.
+  // Skip questions that the learner has answered since the round began.
   const auto waits = [&](const AskedAgain& question) {
     return std::any_of(to_ask_again().begin(), to_ask_again().end(), [&](const AskedAgain& one) {
       return one.lesson == question.lesson && one.marks == question.marks;

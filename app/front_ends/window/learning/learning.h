@@ -66,8 +66,8 @@ class Learning {
   LessonStanding standing(const LessonEntry& entry);
   // Returns the most recent lesson that was started but not finished.
   std::optional<NextLesson> begun();
-  // Returns begun() if there is one. Otherwise returns the entry after the last finished one, or
-  // the first unfinished entry. Returns nullopt if all are finished.
+  // Returns begun() if there is one. Otherwise returns the lesson after the last finished lesson,
+  // or the first unfinished lesson. Returns nullopt if all are finished.
   std::optional<NextLesson> next(const std::vector<LessonEntry>& entries);
   // Opens begun() at the step that the learner reached. Earlier steps are replayed with the
   // lesson's own answers.

@@ -45,10 +45,9 @@ class LessonRun {
   // Starts recording which events belong to the lesson's hidden command blocks. `session` must
   // outlive this object.
   void watch_blocks(session::Session& session);
-  // Set while the lesson's commands are animated. Their outcome is already known, but stays hidden
-  // until the animation ends.
+  // Set while the lesson's commands are animated. Their outcome stays hidden until the end.
   struct Movement {
-    std::size_t parts = 0;   // number of the step's parts to show meanwhile
+    std::size_t parts = 0;   // how many parts of the step to show during the animation
     std::size_t done = 0;    // number of parts played before the animation
     bool goal = false;       // the goal was reached before the animation
     bool same_step = false;  // the animation continues the step that was already shown
@@ -76,20 +75,20 @@ class LessonRun {
 
   // --- The state of the lesson pane.
   std::string error;         // the error of a failed command block, if any
-  bool own_run = false;      // it failed without learner input, so the lesson file is wrong
+  bool own_run = false;      // the block failed without learner input, so the lesson is wrong
   bool hint_shown = false;   // this step's hint is shown
   bool lines_shown = false;  // command blocks show all their lines
   bool to_top = true;        // scroll to the top in the next frame
   int to_end = 0;            // frames left for scrolling to the newest part
   std::size_t new_from = 0;  // the first part that is new or was just answered
   bool fresh = true;         // the lesson has not been drawn yet
-  std::size_t shown_step = 0, shown_parts = 0;  // the values at the last update
+  std::size_t shown_step = 0, shown_parts = 0;  // what the pane showed at the last update
   const lesson::Predict* shown_asked = nullptr;
   std::size_t focus_line = 0;  // the file line of the last applied lesson::Focus; 0: none
-  float spare = 0;             // unused pane height; negative if it scrolls
-  bool away = false;           // the session has left the lesson's position
+  float spare = 0;             // unused pane height; negative if the pane scrolls
+  bool away = false;           // the run is not where the lesson left it
   bool moves = false;          // time is running automatically
-  // The sliders of the steps shown so far; null if none of them had one.
+  // The sliders of the steps shown so far; null if those steps have no slider.
   std::shared_ptr<LessonSliders> sliders;
 
  private:

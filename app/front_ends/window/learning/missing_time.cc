@@ -13,7 +13,7 @@ std::optional<explain::Pace> MissingTime::look(session::Session& session,
                                                const lesson::Step& step) {
   // Looking ahead would make calls to the user's program that the real run may never make.
   const bool own_core = session.cluster().config().program != nullptr;
-  // After going back in time, recorded commands would run too, so a look-ahead would be wrong.
+  // If the run is rewound, recorded commands would run too, so a look-ahead would be wrong.
   if (own_core || session.in_past()) return std::nullopt;
   // Never interrupt the first look-ahead. It finds out what happens if the learner does nothing.
   if (work_ != session.work() && (ahead_ == nullptr || begun_)) {
@@ -34,7 +34,7 @@ std::optional<explain::Pace> MissingTime::look(session::Session& session,
   // The result is outdated if the learner has acted since the look-ahead started.
   if ((first && !waits) || work_ != session.work()) return std::nullopt;
   if (!goal || !session::is_before(session.position(), *goal)) return std::nullopt;
-  // If the goal would have come just as soon without the learner, the task is not done yet.
+  // If the learner's actions have not brought the goal forward, the task is not done yet.
   if (!waits && anyway_ && *anyway_ <= goal->at) return std::nullopt;
   return explain::Pace(known->facts(), session.position(), *goal);
 }

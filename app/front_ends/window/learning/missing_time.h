@@ -27,8 +27,8 @@ class MissingTime {
  private:
   std::unique_ptr<lesson::TimeAlone> ahead_;  // the running look-ahead, if any
   std::optional<std::uint64_t> work_;         // Session::work() when that look-ahead started
-  bool begun_ = false;                        // the first look-ahead, without the learner, is done
-  std::optional<sim::Instant> anyway_;  // when the goal is reached if the learner does nothing
+  bool begun_ = false;                        // the first look-ahead has finished
+  std::optional<sim::Instant> anyway_;  // the time at which the goal is reached if nobody acts
 };
 
 }  // namespace ui

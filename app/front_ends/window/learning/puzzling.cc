@@ -50,7 +50,7 @@ void Puzzling::find_puzzles() {
   if (!paths) return;
   for (const std::string& path : *paths) {
     const puzzle::Loaded loaded = puzzle::load_puzzle(path);
-    if (!loaded.parsed.puzzle) continue;  // opening the file reports the error
+    if (!loaded.parsed.puzzle) continue;  // the error is reported when the file is opened
     const auto number = lesson::number_of(path);
     puzzles_.push_back({path, lesson::name_of(path), number ? std::to_string(*number) : "",
                         loaded.parsed.puzzle->title, loaded.parsed.puzzle->fewest});

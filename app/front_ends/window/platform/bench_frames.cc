@@ -297,8 +297,8 @@ Result<std::unique_ptr<Ours>> trace_window(const std::string& path) {
   return window;
 }
 
-// Compares a long log with two short ones. The first has as many appends as the long log, so the
-// window draws as much for it. The second has a single append, so the window draws less.
+// Compares the frame time for a long log with that for two short logs. The first short log has as
+// many appends as the long one, so the window draws as much. The second has a single append.
 Status bench_logs(const BenchEmit& emit) {
   const std::string folder = std::filesystem::temp_directory_path().string() + "/raftarium-bench-" +
                              std::to_string(::getpid());

@@ -14,8 +14,8 @@ void connect(Outside outside);
 const char* get();
 void set(const char* text);
 
-// While an InField exists, copying restores the characters that a text field holds as substitutes
-// (see stand_ins.h), and pasting substitutes them again.
+// A text field holds substitutes for some characters (stand_ins.h). While an InField exists,
+// copying restores the real characters, and pasting inserts substitutes.
 class InField {
  public:
   InField();

@@ -13,7 +13,7 @@ void Composing::key(const Keyboard::Event& event, bool taken, std::uint64_t time
   std::deque<Waiting>& waiting = waiting_[event.scancode];
   if (event.down && event.action == kFirstPress) told_.erase(event.scancode);
   if (event.down && taken) {
-    constexpr std::size_t kMost = 100;  // a limit, because keys that compose text never come back
+    constexpr std::size_t kMost = 100;  // the input method never returns the keys that it uses
     if (waiting.size() == kMost) waiting.pop_front();
     waiting.push_back({time, event, std::nullopt});
     return;
@@ -37,12 +37,11 @@ void Composing::given_back(int scancode, std::uint64_t time) {
   // The window repeats held keys by itself, so drop a repeat that arrives after the release.
   const bool late = waited.press.action != kFirstPress && told_.count(scancode) != 0 &&
                     down_.count(scancode) == 0;
-  // Also drop a modifier that is already released. Other keys still have its bit in their `mods`.
+  // Drop a released modifier too. The keys pressed with it still have its bit in `mods`.
   if (late || (modifier_of(waited.press.code) != 0 && waited.release)) return;
   hand_on(waited.press);
   if (!waited.release) return;
-  // Use the current modifiers. With the old ones, the window could see a released Ctrl as still
-  // down.
+  // Use the current modifiers, or the window could see a released Ctrl as still down.
   Keyboard::Event release = *waited.release;
   release.mods = held_modifiers();
   hand_on(release);

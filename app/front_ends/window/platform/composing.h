@@ -20,9 +20,9 @@ class Composing {
   // `take` receives the keys that are meant for the window.
   explicit Composing(std::function<void(const Keyboard::Event&)> take) : take_(std::move(take)) {}
 
-  // `taken` means that the input method has the key and may give it back. `time` is the window
-  // system's timestamp. It identifies the press, because a held key may be taken many times before
-  // the first press comes back.
+  // `taken` means that the input method has taken the key and may give it back. The window system's
+  // timestamp `time` identifies the press, because a held key may be taken many times before the
+  // first press comes back.
   void key(const Keyboard::Event& event, bool taken, std::uint64_t time);
   void given_back(int scancode, std::uint64_t time);
 

@@ -35,15 +35,15 @@ ImVec2 in_pixels(GLFWwindow* window, double x, double y);
 // Returns the X11 window id, or 0 if the window does not use X11.
 std::uint64_t x_window_of(GLFWwindow* window);
 
-// Returns what the key means in the user's layout. Without x_keyboard::listens(), GLFW reports the
-// character without Shift, and the character event that follows corrects it.
+// Returns what the key means in the user's layout. If x_keyboard::listens() is false, the result
+// ignores Shift, and the character event that follows corrects it.
 // REQUIRES: called from GLFW's key callback, with that callback's arguments.
 x_keyboard::AtHand key_at_hand(int place, int scancode);
 
 // Updates the shortcuts shown for '/', '-', ',' and '+' to match the user's keyboard layout.
 void name_signs();
 
-// Gives the pointer the shape that ImGui asks for. glfwTerminate() destroys the shapes.
+// Gives the mouse pointer the shape that ImGui asks for. glfwTerminate() destroys the shapes.
 class Cursors {
  public:
   void follow(GLFWwindow* window);

@@ -113,7 +113,7 @@ class SettingsKeeper {
     if (last_ == kept_) return;
     const Status saved = save_settings(last_, settings_path());
     if (!saved) app.state().notice = saved.error().message;
-    kept_ = last_;  // also after an error, so that it is reported only once
+    kept_ = last_;  // even after an error, so that the error is reported only once
   }
 
  private:
@@ -230,8 +230,7 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
   return 0;
 }
 
-// Removes the journal when run_window() returns with no unsaved changes, as there is nothing to
-// recover.
+// Removes the journal when run_window() returns, unless there are unsaved changes to recover.
 struct ClosedInOrder {
   App& app;
   session::Journal* journal;

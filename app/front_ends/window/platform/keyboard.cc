@@ -50,7 +50,7 @@ int meant_key(int place, const KeyGives& gives) {
   if (!gives.latin && is_letter(place)) return place;
   if (const int known = key_of_sign(gives.sign); known != 0) return known;
   if (place > kLastPrinting || !gives.latin || is_figure(place)) return place;
-  // In this layout the US character is on another key, so this key must not trigger its shortcut.
+  // The key prints another character than on a US keyboard, so it must not act as the US key.
   return is_shifted_there(place, gives.sign) ? place : 0;
 }
 
@@ -88,7 +88,7 @@ bool Keyboard::leads_to_text() const {
 void Keyboard::feed(const UiState& state, bool typing,
                     const std::function<void(const Event&)>& take) {
   const bool asked = state.console.focus || state.console.awaited || state.dialog.fresh;
-  // Check this during `rest_` too, because the console asks for the focus again after Enter.
+  // Check this even while `rest_` counts down, because the console asks for the focus after Enter.
   if (asked && !asked_) hold_ = 8;
   if (!asked) hold_ = std::min(hold_, typing ? 0 : 2);
   asked_ = asked;
@@ -139,7 +139,7 @@ void Keyboard::feed(const UiState& state, bool typing,
   }
 }
 
-// Passes releases on without delay. Otherwise ImGui would see the key as held and repeat it.
+// Passes key releases to `take` at once. Otherwise ImGui would see the key as held and repeat it.
 void Keyboard::let_go(const std::function<void(const Event&)>& take) {
   while (!events_.empty() && events_.front().is_release()) {
     take(events_.front());

@@ -48,8 +48,8 @@ class Keyboard {
   // Corrects the code of the last pressed key from the character that it produced (a German `/` is
   // Shift+7). This is for window systems that report the character only after the key.
   void name_last(unsigned int sign);
-  // Records a mouse press or release. Later keys wait for two frames, because they may refer to
-  // whatever the click selects.
+  // Records a mouse press or release. Later keys wait for two frames, because they may act on the
+  // thing that the click selects.
   void add_click() { events_.push_back({.click = true}); }
   bool waiting() const { return !events_.empty(); }
   // Returns true if a text field is about to get the focus, or a queued key will open one. The keys

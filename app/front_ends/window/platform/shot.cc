@@ -54,7 +54,7 @@ Status render(session::Session& session, const ShotOptions& options, const std::
   app.state().demo.on = options.view == "demo";
   // Lay out the notes as if the second window were open.
   app.state().presenter.notes = app.state().presenter.wall = options.view == "notes";
-  // Nobody can click in a screenshot, so select the leader, whose inspector shows the most.
+  // Nobody can click in a screenshot, so select the leader. Its inspector shows the most.
   const bool guided = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
   if (app.view().leader.value != 0 && !guided)
     app.state().selected = scene::Target::of_node(app.view().leader);

@@ -109,9 +109,9 @@ bool prints_latin(Display* display, int group) {
   return found;
 }
 
-// Returns the layout (XKB group) to use for shortcuts: the active one if it has Latin letters, or
-// else the first that has them. A French and Arabic keyboard, for example, has both printed on its
-// keys. Returns nullopt if no layout has Latin letters.
+// Returns the layout (XKB group) for shortcuts: the active layout if it has Latin letters, or else
+// the first layout that has them. For example, a French and Arabic keyboard uses the French layout.
+// Returns nullopt if no layout has Latin letters.
 std::optional<int> meant_group(Display* display, int on) {
   if (prints_latin(display, on)) return on;
   for (int group = 0; group < XkbNumKbdGroups; ++group) {
@@ -176,7 +176,7 @@ void set_typing(bool typing) {
   w.typing = typing;
   if (typing || w.context == nullptr) return;
   // Discard a half-composed word when the field loses the focus. Keep the input method focused,
-  // because refocusing is so slow that it would miss the first letters in the next field.
+  // because refocusing is slow, and the first letters in the next field would be lost.
   char* const rest = XmbResetIC(w.context);
   if (rest != nullptr) XFree(rest);
 }

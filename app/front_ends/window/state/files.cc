@@ -88,8 +88,7 @@ Status Files::open_scenario(const std::string& path, const session::Target& at,
     RAFT_TRY_ASSIGN(outcome.session, session::Session::replay(outcome.session->recording(), at));
   }
   begin(*std::move(outcome.session));
-  // A failed expectation is not an error here. The run stops at that point, and the notice shows
-  // why.
+  // A failed expectation only stops the run there, and the notice shows why.
   state_.notice = outcome.message;
   state_.file.clear();
   return ok();
@@ -201,8 +200,8 @@ void Files::answer_unsaved(bool save_first) {
   if (dialog.open == Dialog::kNone) go_on_leaving();
 }
 
-// Continues leave() after a save. Saving as a lesson keeps only one branch, so leave() then asks
-// again.
+// Continues leave() after a save. If the run was saved as a lesson, which holds only one branch,
+// leave() asks the user again.
 void Files::go_on_leaving() {
   if (leaving_) leave(std::exchange(leaving_, nullptr));
 }
@@ -226,8 +225,8 @@ void Files::pulse() {
   if (journal_ == nullptr) return;
   const auto now = std::chrono::steady_clock::now();
   const bool due = now - pulsed_ >= std::chrono::seconds(1);
-  // Write the position to the journal before drawing it. After a journal error, such as a full
-  // disk, retry only once a second, because each retry writes everything.
+  // Write the position to the journal before the window shows it. After an error, such as a full
+  // disk, retry only once a second, because each retry rewrites the whole journal.
   const sim::Position at = session_.position();
   if (due || (at != kept_ && journal_->problem().empty())) {
     kept_ = at;

@@ -15,7 +15,7 @@ enum class FileKind : std::uint8_t {
   kLesson,
   kPlaylist,
   kInteraction,
-  kOther  // any other file with the extension that is being saved
+  kOther  // any other file with the same extension as the file being saved
 };
 
 struct FolderEntry {

@@ -60,11 +60,10 @@ class Look {
   void larger();
   // Decreases the scale by one visible step, starting from the scale that is actually shown.
   void smaller();
-  // The second window's pixels per unit, and its fonts. REQUIRES: that window was open during
-  // prepare().
+  // The second window's scale and fonts. REQUIRES: that window was open during prepare().
   float wall_scale() const { return wall_scale_; }
   const Fonts* wall_fonts() const { return wall_fonts_.get(); }
-  // The width of the window in units.
+  // The width of the window, in 1/16 em.
   float units_wide() const;
 
  private:

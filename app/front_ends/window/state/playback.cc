@@ -84,7 +84,7 @@ void Playback::move_on(double seconds) {
     if (moved_ < 0) return;
     state_.playing = true;
   }
-  // If the user presses Space just after an automatic start, they meant to start and not to pause.
+  // Space just after an automatic start must not pause, because the user meant to start.
   constexpr double kMeant = 1;
   if (by_itself_ && moved_ < kMeant) state_.playing = true;
   if (!state_.playing) return;
@@ -140,7 +140,7 @@ void Playback::pass(double seconds) {
   ask_for_program();
 }
 
-// If the recording has ended and only the user's program can continue it, asks to start that.
+// If only the user's program can continue the recording, asks the user to start the program.
 void Playback::ask_for_program() {
   if (ends_here(run().session())) state_.core.asked = true;
 }

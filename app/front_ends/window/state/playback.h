@@ -53,8 +53,8 @@ class Playback {
   void follow();
   bool busy() const;
   void lay_tape();
-  // Updates demo mode's title (the last bookmark) and note (the last `say`, unless a newer event
-  // has been narrated).
+  // Sets demo mode's title to the last bookmark, and its note to the last `say` command. The note
+  // stays empty if a later event has been narrated.
   void tell_demo();
 
   // --- Steps. Errors appear as a notice in the console's line.
@@ -63,10 +63,9 @@ class Playback {
   void event_back();
   void tick_back();
   void go_to(const session::Target& target);
-  // If there is no such landmark, shows tr(none) as a notice.
+  // If there is no landmark of this kind, shows the translation of `none` as a notice.
   void go_to_next(session::Landmark kind, const char* none);
-  // Like go_to_next(), but plays the last few ticks so that the user sees what leads to the
-  // landmark.
+  // Like go_to_next(), but plays the last few ticks before the landmark instead of skipping them.
   void walk_to_next(session::Landmark kind, const char* none);
   void go_to_previous(session::Landmark kind, const char* none);
   bool has_next(session::Landmark kind) { return run().landmark(kind, true).has_value(); }
@@ -116,7 +115,7 @@ class Playback {
   SessionRun own_run_;
   std::unique_ptr<Run> trace_;
   Readings readings_;
-  // The last ticks before a landmark, which walk_to_next() plays.
+  // The stretch of time that walk_to_next() plays: the last ticks before a landmark.
   struct Walk {
     sim::Position to;
     double speed = 0;  // thousandths of a tick per second

@@ -96,14 +96,14 @@ class SessionRun final : public Run {
   bool hides(std::uint64_t event) const override;
   session::Session& session_;
   mutable explain::Forecasts forecasts_;
-  // The cached view without the parts that a lesson hides, and the inputs that it was built from.
+  // A cached copy of the view without the parts that a lesson hides. `covers` and `at` are its key.
   struct Covered {
     lesson::Covers covers;
     sim::Cluster::Moment at;
     sim::ClusterView view;
   };
   Covered covered_;
-  mutable std::vector<session::Milestone> milestones_;  // without the hidden ones
+  mutable std::vector<session::Milestone> milestones_;  // without those that a lesson hides
   mutable lesson::Covers told_;
   mutable std::uint64_t telling_ = 0;
 };

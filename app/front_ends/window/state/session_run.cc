@@ -62,7 +62,7 @@ const sim::ClusterView& SessionRun::view() {
   const sim::ClusterView& whole = session_.view();
   const lesson::Covers now = covers();
   if (!now.any()) return whole;
-  // Rebuild the cached view only when needed, because callers may still hold references into it.
+  // Rebuild the cached view only when needed, because callers may hold references into it.
   const sim::Cluster::Moment moment = session_.cluster().moment();
   // Compare the position too, because time may pass without an event.
   const bool same = covered_.at == moment && covered_.view.position == whole.position;

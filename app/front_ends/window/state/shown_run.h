@@ -31,7 +31,7 @@ namespace ui {
 
 enum class Needs : std::uint8_t;  // defined in actions.h
 
-// Kinds of data that some runs (traces) do not have.
+// Kinds of data that a trace may lack.
 enum class Part : std::uint8_t { kRequests, kDisks, kStores };
 
 // Texts that differ between a simulated run and a trace. Pass them to tr().

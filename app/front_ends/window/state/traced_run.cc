@@ -75,8 +75,8 @@ class TracedRun final : public Run {
     return {trace_.at_end(), false, ""};
   }
 
-  // A trace knows its milestones only up to its current position, so seek to the end to search them
-  // all. The target is just after the milestone.
+  // A trace knows only the milestones up to its current position, so this function first seeks to
+  // the end. The returned target is just after the milestone.
   std::optional<session::Target> landmark(session::Landmark kind, bool ahead) override {
     if (kind != session::Landmark::kElection && kind != session::Landmark::kMoment)
       return std::nullopt;

@@ -45,7 +45,7 @@ enum class Dialog : std::uint8_t {
   kHandIn
 };
 
-// A playback speed, as a multiple of ten ticks per second.
+// A playback speed. A factor of 1 is ten ticks per second.
 struct Speed {
   const char* label;
   double factor;
@@ -85,7 +85,7 @@ struct ConsoleState {
 
 struct LogsState {
   bool follow = true;                 // keep the newest entries in view
-  double first = 1;                   // leftmost index while not following
+  double first = 1;                   // leftmost log index while `follow` is false
   std::optional<std::uint64_t> show;  // scroll to this index in the next frame
   bool wanted = false;                // if the logs are a tab of the pane, switch to it
   bool dragging_bar = false;
@@ -99,7 +99,7 @@ struct SequenceState {
   bool follow = true;  // keep the current time in view
   bool fold = true;    // collapse spans that have only heartbeats
   bool dragged = false;
-  std::uint64_t shown = 0;         // the selected fact, once the view has scrolled to it
+  std::uint64_t shown = 0;         // id of the selected fact that the view last scrolled to
   std::vector<std::uint64_t> lit;  // ids of that fact and its causes, ascending
 };
 
@@ -145,7 +145,7 @@ struct CoreState {
   bool asked = false;                // the last action needs the program, which is not running
   bool closed = false;               // the user closed the note about the first difference
   std::string find;                  // search text for the program's output
-  std::uint64_t shown = 0;           // the event at which that output was last drawn
+  std::uint64_t shown = 0;           // the current event when that output was last drawn
   std::set<std::uint64_t> unfolded;  // events whose lines are all shown
 };
 
@@ -191,11 +191,11 @@ struct UiState {
   bool playing = false;
   int speed = 3;
   bool reduced_motion = false;
-  float pane_width = 0, logs_height = 0;  // dragged sizes in units; 0: the default
+  float pane_width = 0, logs_height = 0;  // dragged sizes in 1/16 em; 0: the default
   std::optional<std::size_t> tour;        // the step of the tour that is shown
   bool slowed = false;                    // the simulation is slower than the chosen speed
   bool faults_open = false;
-  bool mistakes_open = false;  // the faults page lists the deliberate Raft bugs
+  bool mistakes_open = false;  // the faults page shows its list of deliberate Raft bugs
   bool pane_open = true;
   bool details = false;   // show every mark and number, not only the main ones
   bool legend = true;     // show the legend of the logs
@@ -208,7 +208,7 @@ struct UiState {
     bool on = false;
     std::string title;              // the name of the last bookmark
     std::size_t place = 0, of = 0;  // that bookmark's number, and the total
-    std::string note;               // the last `say`, until a newer event is narrated
+    std::string note;               // text of the last `say`, until a later event is narrated
     double console = 0;             // seconds until the console hides again
   };
   Demo demo;
@@ -241,7 +241,7 @@ struct UiState {
   CoreState core;
   check::Property check_chosen = check::Property::kElectionSafety;
   bool checks_all = false;          // also list the properties that hold
-  std::size_t unexpected_seen = 0;  // violations that have already raised the alarm
+  std::size_t unexpected_seen = 0;  // how many violations have triggered `alarm`
   double alarm = 0;                 // seconds left for the window's border to pulse
   bool inspector_folded = false;    // in a wide window, show only the inspector's title
   std::optional<explain::HistoryCheck> history_check;

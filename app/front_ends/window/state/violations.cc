@@ -15,7 +15,7 @@ namespace ui {
 
 namespace {
 
-// Returns the violation that the running check already found at this position, if any.
+// Returns the violation that the continuous check has already found at this position, if any.
 std::optional<check::LinearizabilityReport> found_already(const session::Session& session,
                                                           const sim::Requests& requests,
                                                           const check::History& history) {
