@@ -101,7 +101,6 @@ void draw_comparison(PanelContext& c) {
   }
   scene::Box logs = c.layout.logs, pane = c.layout.pane;
   if (!c.layout.has_pane) {
-    // The pane of differences takes the right part of the logs' box.
     const float wide = std::min(360.0f, logs.w * 0.42f);
     logs.w -= wide;
     pane = {logs.right(), logs.y, wide, logs.h};

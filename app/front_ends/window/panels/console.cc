@@ -48,7 +48,7 @@ int edit(ImGuiInputTextCallbackData* data) {
   return 0;
 }
 
-// Runs pasted lines in order. It stops at the first that fails, and leaves that one in the field.
+// Runs pasted lines in order. Stops at the first line that fails, and leaves it in the field.
 bool paste_lines(PanelContext& c) {
   const ImGuiIO& io = ImGui::GetIO();
   if (!c.state.console.active || !io.KeyCtrl || !key_pressed('V', false)) return false;
@@ -116,7 +116,7 @@ std::string console_hint(Surface& s, bool active, float room) {
   return active ? tr("put KEY VALUE") : "put x 1";
 }
 
-// Shows an error above the line, when it has no room beside it.
+// Shows an error above the input line, if there is no room beside the line.
 void draw_above(PanelContext& c, Surface& s, const scene::Box& box, const std::string& words,
                 const scene::Style& style) {
   constexpr float kLead = 18;

@@ -11,7 +11,7 @@
 namespace ui {
 namespace {
 
-// True if no cut link lies inside one group of nodes. `partition` would restore such a link.
+// True if no link within one of the `islands` is cut. `partition` would restore such a link.
 bool is_whole(const sim::ClusterView& view, const std::vector<std::vector<raft::NodeId>>& islands) {
   return std::none_of(view.links.begin(), view.links.end(), [&](const sim::LinkView& link) {
     return link.cut && std::any_of(islands.begin(), islands.end(), [&](const auto& island) {

@@ -73,7 +73,7 @@ void draw_menu(PanelContext& c, Menu which, const char* id, ImVec2 at) {
   if (chosen >= 0) c.out.emplace_back(actions[static_cast<std::size_t>(chosen)]);
 }
 
-// The menu bar. Once a menu is open, hovering opens the others.
+// Draws the menu bar. While a menu is open, hovering over another title opens that menu.
 float draw_menus(PanelContext& c, Surface& s, float x, float gap) {
   std::optional<std::pair<const char*, float>> wanted;  // the menu to open, and its left edge
   Menu open = Menu::kNone;

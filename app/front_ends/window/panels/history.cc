@@ -74,7 +74,7 @@ scene::BarLook look_of(const PanelContext& c, const sim::RequestView& request) {
   return scene::BarLook::kOpen;
 }
 
-// The key's value after an operation, if its answer shows that.
+// The key's value after a request, or nullopt if the request and its answer do not reveal it.
 std::optional<std::optional<std::string>> value_after(const sim::RequestView& request) {
   using Value = std::optional<std::string>;
   switch (request.request.operation) {
@@ -138,7 +138,7 @@ std::vector<sim::Instant> cuts_of(const PanelContext& c) {
   return cuts;
 }
 
-// One button for each key that fits, and one that cycles through the rest.
+// Draws buttons for as many store keys as fit, and one button that cycles through the rest.
 void choose_key(PanelContext& c, Surface& s, float x, float y, float room) {
   const std::vector<std::string> keys = keys_of(c.view);
   HistoryState& state = c.state.history;
@@ -221,7 +221,7 @@ void draw_lanes(PanelContext& c, Surface& s, const Box& box) {
   if (touch.clicked && !state.dragged) state.selected = state.hovered;
 }
 
-// Zoom with the wheel, pan by dragging, as in the sequence.
+// The wheel zooms and dragging pans, as in the sequence view.
 void steer(PanelContext& c, Surface& s, const Box& box) {
   HistoryState& state = c.state.history;
   const double now = ticks_of(c.view.position.at);
@@ -370,7 +370,7 @@ scene::ChartInput lag_chart(const PanelContext& c, const Box& box) {
   for (const sim::NodeView& node : c.view.nodes) {
     scene::ChartRow row = node_row(c, node.id);
     std::uint64_t lag = 0;
-    // Merge the steps of the node and of the leader by time.
+    // Go through the changes of both logs, the node's and the leader's, in time order.
     std::size_t tip = 0;
     const HeldSteps& steps = steps_of(c, node.id);
     for (std::size_t i = 0; i < steps.size(); ++i) {
@@ -429,7 +429,7 @@ scene::ChartInput terms_chart(const PanelContext& c, const Box& box) {
 constexpr float kChartGap = 36, kLineGap = 14;
 constexpr float kLeastChart = 134;  // the height of five chart rows
 
-// A grid of charts, with as many columns as stay readable. least() is its minimum height.
+// A grid of charts, with as many columns as fit. least() is the grid's minimum height.
 struct ChartGrid {
   std::size_t charts, columns, lines;
   float least() const {
@@ -498,7 +498,7 @@ void draw_history(PanelContext& c, Surface& s, const Box& box) {
     return;
   }
   HistoryState& state = c.state.history;
-  // If the operations and the charts do not both fit, show only one. The terms get their own page.
+  // If the lanes of operations and the charts do not both fit, show lanes, charts or terms.
   constexpr float kLanes = 200, kBetween = 24, kHead = 38;
   const ChartGrid all = chart_grid(w, 5);
   const bool both = bottom - top >= std::max(470.0f, all.least() + kLanes + kBetween + kHead);

@@ -61,7 +61,7 @@ struct Taken {
       return meet(box, {shape.box.x, shape.box.y - size, shape.box.w, 1.3f * size});
     });
   }
-  // True if the box, or its line from the node at `from`, would cover something.
+  // True if the box, or the line from the node at `from` to the box, would cover something.
   bool hides(scene::Box box, scene::Point from, float rim) const {
     const bool over = std::any_of(hits.begin(), hits.end(), [&](const scene::HitRegion& region) {
       const float r = region.reach;
@@ -87,7 +87,7 @@ std::optional<scene::Box> free_box(const Surface& s, const Taken& taken,
   const scene::Box left{p.x - away - w, low, w, h}, right{p.x + away, low, w, h},
       below{p.x - w / 2, p.y + away, w, h}, above{p.x - w / 2, p.y - away - ring.r - h, w, h};
   const bool inwards = p.x > s.w() / 2;
-  // On the ring's outer side, try above or below the node's label, away from the next label.
+  // Outside the ring, put the box above or below the node's label, away from the next label.
   scene::Box outer = inwards ? right : left;
   outer.y = p.y < ring.centre.y ? p.y - 22 - h : p.y + 28;
   std::vector<scene::Box> boxes{inwards ? left : right, below, above, outer};
@@ -105,7 +105,7 @@ std::optional<scene::Box> free_box(const Surface& s, const Taken& taken,
   return std::nullopt;
 }
 
-// An answer that needs a reason takes two lines, if there is room.
+// The two texts of a bubble. A verdict with a reason gets its own line if there is room.
 struct Bubble {
   std::string heard, verdict;
 };
@@ -145,7 +145,7 @@ void draw_bubble(Surface& s, const std::vector<scene::HitRegion>& hits,
 }  // namespace
 
 void tell_answer(const PanelContext& c, scene::Told& told) {
-  // Of all narrated events, only the end of a request has no `why`.
+  // Continue only for the end of a request. That is the only narrated event without a `why`.
   if (c.run.session() == nullptr || told.what.empty() || !told.why.empty()) return;
   const auto answer = explain::newest_answer(c.view.requests, c.run.session()->history_known());
   if (!answer || answer->value.empty()) return;

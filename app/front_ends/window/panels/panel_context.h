@@ -1,5 +1,5 @@
-// The argument of every panel. A panel includes the headers of the parts that it uses, and requests
-// changes through `out`.
+// The argument of every panel. A panel includes the headers of the members that it uses, and
+// requests changes through `out`.
 #pragma once
 
 #include <functional>
@@ -60,7 +60,7 @@ struct PanelContext {
   Lecture& lecture;
   Learning& learning;                       // the learner's progress
   const std::vector<LessonEntry>& lessons;  // the built-in lessons; loaded on first use
-  // Why an action is disabled (empty if it is enabled), and its scenario command.
+  // why_off: why an action is disabled, or "" if enabled. line_of: the action's scenario command.
   std::function<std::string(Action)> why_off, line_of;
   Outbox& out;
   PuzzleRun* puzzle = nullptr;                        // null: none is open

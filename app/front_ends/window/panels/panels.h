@@ -39,7 +39,7 @@ void draw_stage(PanelContext& c);
 void draw_stage_head(PanelContext& c, Surface& s, float x, float y);
 // A sentence about the user's own core, if there is one. Returns the height used.
 float draw_own_sentence(PanelContext& c, Surface& s, float x, float y);
-// The difference from Raft's rules that draw_own_sentence() reports, or null.
+// Where the user's core departs from Raft's rules, as draw_own_sentence() reports it, or null.
 const session::Milestone* told_difference(const PanelContext& c);
 // Stage, logs and pane while two branches are compared.
 void draw_comparison(PanelContext& c);

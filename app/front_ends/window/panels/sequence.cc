@@ -32,7 +32,7 @@ void follow_choice(PanelContext& c, SequenceState& state, const scene::TimeAxis&
   state.follow = false;
 }
 
-// The wheel zooms. Shift+wheel and dragging pan. `now` is the present's place on the axis.
+// The wheel zooms. Shift+wheel and dragging pan. `now` is the current time on the axis.
 void steer(PanelContext& c, Surface& s, const Touch& touch, double now,
            scene::SequenceInput& input) {
   SequenceState& state = c.state.sequence;

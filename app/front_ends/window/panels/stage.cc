@@ -66,7 +66,7 @@ std::string tip_name(const scene::Target& target) {
          std::to_string(target.from.value) + ":" + std::to_string(target.to.value);
 }
 
-// The boxes of the ring and the sequence. A narrow stage puts one above the other.
+// The boxes of the ring and the sequence view. A narrow stage puts one above the other.
 struct StageBoxes {
   scene::Box ring, sequence;
   bool has_ring = false, has_sequence = false;
@@ -260,7 +260,7 @@ void draw_stage(PanelContext& c) {
         b.y > stage.y ? scene::Point{b.right(), b.y} : scene::Point{b.x, b.bottom()};
     s.list().line({b.x, b.y}, end, {.stroke = s.t().divider, .width = 1});
   }
-  // If both views are shown, a node's name refers to the ring.
+  // If both views are shown, a node's widget name refers to its circle in the ring.
   hits.insert(hits.end(), ring_hits.begin(), ring_hits.end());
   name_places(c, s, std::move(hits));
   s.flush();

@@ -20,8 +20,8 @@ void frame_stage(Surface& s, scene::Color color) {
                 {.stroke = color, .width = edge});
 }
 
-// Says that all properties hold, or names the broken one and frames the stage. Returns its left
-// edge.
+// Says that all properties hold, or names the broken one and frames the stage. Returns the left
+// edge of the text.
 float draw_verdict(PanelContext& c, Surface& s) {
   const scene::Theme& t = s.t();
   const explain::ChecksView& checks = c.checks;
@@ -150,7 +150,7 @@ float draw_inbox_banner(PanelContext& c, Surface& s, float right, float y) {
   return c.layout.small ? right : box.x - 14;
 }
 
-// Says whose causes the sequence view highlights. Esc clears the highlight.
+// Names the selected fact, whose causes the sequence view highlights. Esc clears the selection.
 void draw_past(PanelContext& c, Surface& s, float right, float y) {
   const scene::Theme& t = s.t();
   if (c.state.stage_view == StageView::kRing || c.state.stage_view == StageView::kHistory ||

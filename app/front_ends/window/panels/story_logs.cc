@@ -20,7 +20,7 @@ void draw_story_logs(PanelContext& c, const scene::Box& box) {
   input.gone = c.gone;
   input.pointed = focused_entries(c);
   input.islands = scene::islands_of(c.view);
-  // These notes give away what will happen to entries.
+  // These notes reveal what will happen to entries, so add them only if `foretells` is set.
   for (const sim::NodeView& node : c.view.nodes) {
     if (!input.foretells) break;
     if (std::string note = explain::row_note(c.view, node, c.gone); !note.empty())

@@ -154,7 +154,7 @@ void draw_kept(PanelContext& c, Surface& s) {
     if (lane.clicked || words.clicked) c.out.emplace_back(OpenBranch{branch.number});
     const Tip tip{
         tr("Branch {1}, up to tick {2}", branch.name, sim::short_text({branch.tip.millis})),
-        // During a comparison, N goes to the first difference instead.
+        // During a comparison, the N key goes to the first difference, not to the next branch.
         tr(c.compare ? "A click opens it." : "A click opens it; N goes from branch to branch."),
         ""};
     s.tip(name, lane, tip);

@@ -30,7 +30,7 @@ constexpr std::array<std::array<unsigned char, 5>, 16> kHexDigitRows = {{
 }};
 constexpr int kDigitWide = 3, kDigitHigh = 5, kEdge = 2;  // in dots; the edge is a line and a gap
 
-// A code of more than two digits has two rows.
+// A code of more than two digits is drawn in two rows.
 int columns(const std::string& code) {
   const int digits = static_cast<int>(code.size());
   return digits > 2 ? (digits + 1) / 2 : digits;

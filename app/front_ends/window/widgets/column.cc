@@ -11,7 +11,7 @@ constexpr float kItemReach = 10;  // how far an item's background extends at eac
 
 float with_gap(float width) { return width > 0 ? width + length(Gap::kMedium) : 0; }
 
-// Shrinks the widest of the widths first, until together they are `excess` less.
+// Reduces the sum of the widths by `excess`, shrinking the widest ones first.
 void shrink_widest(std::vector<float*> widths, float& excess) {
   std::sort(widths.begin(), widths.end(), [](const float* a, const float* b) { return *a > *b; });
   float sum = 0;
@@ -103,7 +103,7 @@ void Column::paragraph(std::string_view text, const scene::Style& style) {
   gap(Gap::kSmall);
 }
 
-// Draws one line from the corner of `room` on. The line is at least as high as `room`.
+// Draws one line of pieces, starting at the top left of `room` and at least as high as `room`.
 scene::Box Column::place(std::span<const Piece> pieces, const scene::Box& room) {
   const std::size_t count = pieces.size();
   if (count == 0) return room;
@@ -358,7 +358,7 @@ bool Column::skip(float height) {
 }
 
 float height_of(Gui& gui, float width, const Column::Content& content) {
-  // Nothing is visible on this surface, and its shapes are never flushed.
+  // This surface only measures. It treats everything as out of sight, and is never flushed.
   Surface scratch(gui);
   scratch.set_height(-std::numeric_limits<float>::infinity());
   Column column(scratch, scene::Point{}, width);

@@ -19,7 +19,7 @@ struct ItemOptions {
   bool chosen = false;    // has a frame
   bool focusable = true;  // Tab reaches it
   Tip tip{};
-  scene::Paint paint{};       // of the background, unless it is chosen
+  scene::Paint paint{};       // the background when not chosen
   Gap padding = Gap::kSmall;  // above and below the content
   bool enabled = true;
 };
@@ -36,7 +36,6 @@ class Column {
 
   // The whole width of the surface, less `margin` at both sides.
   Column(Surface& s, float margin, Gap top);
-  // Starts at `corner`.
   Column(Surface& s, scene::Point corner, float width);
 
   Surface& surface() const { return s_; }
@@ -47,7 +46,7 @@ class Column {
   scene::Box used() const { return {x_, top_, width_, y_ - top_}; }
   // How many more lines of this height fit into the surface, if `reserved` must stay free below.
   std::size_t lines_left(float line, float reserved) const;
-  // Makes the surface scroll if the column is higher.
+  // Makes the surface scroll if the column is taller than the surface.
   void scroll_if_needed();
 
   void gap(Gap gap);
@@ -64,22 +63,21 @@ class Column {
   // A line with one text at its left and a remark at its right.
   void caption(std::string text, const scene::Style& style, std::string remark,
                const scene::Style& remark_style);
-  // A row of buttons or words. It breaks into more lines when room is short, at a fill() if it can.
+  // A row of buttons or words. It wraps when room is short, preferably at a piece::fill().
   void flow(PieceList pieces);
-  // A label with a hint below it, and controls at the right. They move below when room is short.
+  // A label with a hint below it, and controls at the right, or below if room is short.
   void row(const std::string& label, const std::string& hint, PieceList controls);
   // A label with a line of controls below it.
   void field(const std::string& label, PieceList controls);
   // Several labelled fields side by side.
   void fields(const std::vector<std::pair<std::string, Piece>>& fields);
-  // A narrower column, with pieces beside its first line.
+  // Puts `middle` in a narrower column, with the pieces `left` and `right` beside its first line.
   void between(PieceList left, const Content& middle, PieceList right = {});
-  // Like between(), but centres all three vertically. `middle` runs twice.
+  // Like between(), but centres all three vertically. Calls `middle` twice, first to measure it.
   void beside(const Piece& left, const Content& middle, const Piece& right = {});
   // Adds the content with padding, and returns the whole box. If `sides` is negative, the content
   // extends into the margins.
   scene::Box padded(float sides, Gap ends, const Content& content);
-  // Content with a coloured bar at its left.
   void accented(const Content& content);
 
   // Cards and items insert their background afterwards, so they cannot hold a text field or image.
@@ -95,7 +93,7 @@ class Column {
   // Columns are as wide as their cells. Returns the box of each row.
   std::vector<scene::Box> table(const std::vector<TableColumn>& columns,
                                 const std::vector<Pieces>& rows);
-  // Many rows of equal height. Only the first and those in sight are drawn.
+  // A list of many rows of equal height. Draws only the first row and the visible rows.
   void long_list(std::size_t count, const EachContent& content);
   // If a block of this height would be out of sight, reserves its room and returns true.
   bool skip(float height);
@@ -118,7 +116,7 @@ class Column {
   Gap gap_ = Gap::kNone;
 };
 
-// Lays the content out without drawing it or taking clicks. It must not hold a text field.
+// Measures the content without drawing it or taking clicks. The content must have no text field.
 float height_of(Gui& gui, float width, const Column::Content& content);
 // The same with a margin at both sides, and with padding above and below.
 float height_of(Gui& gui, float width, float margin, Gap padding, const Column::Content& content);

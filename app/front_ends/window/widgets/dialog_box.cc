@@ -7,8 +7,8 @@ namespace ui {
 namespace {
 
 constexpr const char* kPopupId = "###dialog";
-constexpr float kAround = 8;    // between the dialog and the window's edge, at least
-constexpr float kPadding = 24;  // between the dialog's edge and its content, at the sides
+constexpr float kAround = 8;    // minimum gap between the dialog and the window's edge
+constexpr float kPadding = 24;  // left and right of the dialog's content
 constexpr float kPaddingBelow = length(Gap::kLarge);
 constexpr float kListRow = 32;
 constexpr int kRowsPerNotch = 3;

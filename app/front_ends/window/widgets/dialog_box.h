@@ -27,9 +27,9 @@ struct PickList {
   std::size_t count = 0;
   std::function<std::string(std::size_t)> name;  // gives a row's widget name
   Column::EachContent row;
-  std::string empty{};       // a remark below the rows, when there are none to choose
+  std::string empty{};       // a remark shown when there is no row to choose
   bool arrows = true;        // false: a text field needs the arrow keys
-  bool optional = false;     // Up in the first row clears the choice
+  bool optional = false;     // the Up key on the first row clears the selection
   bool above_field = false;  // leave room for a text field below
 };
 
@@ -56,7 +56,7 @@ class DialogBox : public Column {
 
   PanelContext& c_;
   scene::Box room_;  // the dialog's largest possible box
-  float bottom_;     // of the dialog, or of its content before the foot is added
+  float bottom_;     // the dialog's lower edge; until foot() runs, the content's lower edge
   bool ended_ = false;
 };
 

@@ -12,7 +12,7 @@ namespace {
 constexpr int kTexels = 2;
 constexpr float kDiscMargin = 1;  // pixels around a disc for its soft edge
 
-constexpr int kSection = 4;  // texels for the cross-section, right of a disc
+constexpr int kSection = 4;  // extra texels beside each disc, used to draw lines
 
 int side_of(float r) { return 2 * static_cast<int>(std::ceil((r + kDiscMargin) * kTexels)); }
 
@@ -23,7 +23,7 @@ std::vector<float> radii() {
   return out;
 }
 
-// Returns the alpha values of a disc, with the cross-section of a line to its right.
+// Returns a picture as alpha values: a disc on the left, and a slice across a line on the right.
 std::vector<std::uint8_t> picture_of(float r) {
   const auto covered = [](float inside) {
     return static_cast<std::uint8_t>(std::lround(255 * std::clamp(inside, 0.0f, 1.0f)));
@@ -50,7 +50,7 @@ void Discs::reserve(ImFontAtlas& atlas) {
   discs_.clear();
   rects_.clear();
   for (const float r : radii()) {
-    // The cross-section is two texels wide, with one empty texel on each side.
+    // The slice for lines is two texels wide, with one empty texel on each side.
     rects_.push_back(imgui::add_room(atlas, side_of(r) + kSection, side_of(r)));
     Disc disc;
     disc.r = r;

@@ -12,8 +12,9 @@ namespace ui {
 
 class Discs {
  public:
-  // The largest radius stored in the atlas, and the largest drawn from it, in pixels. The pictures
-  // have two texels per pixel, so they stay sharp at twice their size. ImGui draws larger discs.
+  // In pixels: kMost is the largest radius in the atlas, and kStretched the largest drawn from it.
+  // With two texels per pixel, the pictures stay sharp at twice their size. ImGui draws larger
+  // discs.
   static constexpr float kMost = 20, kStretched = 2 * kMost;
 
   // Reserves space in the atlas. REQUIRES: the atlas is not built yet.
@@ -25,7 +26,7 @@ class Discs {
     float r = 0;            // pixels
     float reach = 0;        // from the centre to the picture's edge, in pixels
     ImVec2 low, mid, high;  // in the atlas: upper left, centre, lower right
-    // In the atlas: the two ends of the cross-section of a line that is as wide as the disc.
+    // In the atlas: the two ends of a slice across a line. The line is as wide as the disc.
     ImVec2 side_low, side_high;
   };
   // Returns the disc with the nearest radius, or null if `r` is too large or nothing is baked.

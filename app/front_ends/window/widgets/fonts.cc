@@ -14,8 +14,8 @@
 namespace ui {
 namespace {
 
-// The em sizes in units for each face in exporter::kFaceFiles, padded with 0. Each has about 160
-// glyphs; together they take one megapixel at scale 1.
+// The font sizes to bake for each face in exporter::kFaceFiles, padded with 0. Each size has about
+// 160 glyphs. All sizes together take one megapixel at scale 1.
 constexpr std::array<std::array<float, 6>, exporter::kFaceFiles.size()> kFaceSizes = {{
     {13, 14, 16, 24},
     {13, 14, 20},

@@ -58,7 +58,7 @@ class Fonts final : public scene::TextMeasure {
   // The discs are in the same texture as the fonts.
   const Discs& discs() const { return discs_; }
 
-  // Returns units, not pixels.
+  // Returns the width in layout units, not pixels.
   float width(std::string_view text, float size, scene::Face face, int weight) const override;
   float pixels_per_unit() const { return scale_; }
 
@@ -68,7 +68,7 @@ class Fonts final : public scene::TextMeasure {
     float line = 0, em = 0;  // heights of a line and of the em square, in pixels
     ImFontBaked* glyphs = nullptr;
   };
-  // Regular, medium, semi-bold, mono, mono bold; ascending sizes.
+  // The faces regular, medium, semi-bold, mono and mono bold. Each lists its sizes, smallest first.
   std::array<std::vector<Baked>, 5> faces_;
   Discs discs_;
   float scale_ = 1;
@@ -78,7 +78,7 @@ class Fonts final : public scene::TextMeasure {
   mutable std::vector<Drawn>* watched_ = nullptr;
 };
 
-// Adds to `to` the characters of `text` from U+0800 to U+FFFF, which are loaded on demand.
+// Collects in `to` the characters of `text` that are loaded on demand (U+0800 to U+FFFF).
 void add_characters(std::string_view text, std::set<std::uint16_t>& to);
 
 }  // namespace ui

@@ -12,8 +12,8 @@ namespace {
 
 constexpr double kTipDelay = 0.35;  // seconds
 
-// Begins the ImGui window. Returns `gui`, so that it can run in Pane's initialiser, before Surface
-// reads the window.
+// Begins the ImGui window and returns `gui`. Pane's initialiser calls this function, because the
+// window must exist before Surface's constructor reads it.
 Gui& begun(Gui& gui, const char* id, const scene::Box& box, bool scrolls, bool over_panes) {
   ImGui::SetNextWindowPos(
       {gui.origin.x + std::round(box.x * gui.k), gui.origin.y + std::round(box.y * gui.k)});
@@ -150,7 +150,7 @@ Pane::Pane(Gui& gui, const char* id, const scene::Box& box, scene::Color backgro
 
 Pane::~Pane() {
   flush();
-  // A thin scroll bar.
+  // Draw a thin scroll bar.
   const float most = ImGui::GetScrollMaxY();
   if (scrolls_ && most > 1) {
     const ImVec2 pos = ImGui::GetWindowPos();
@@ -193,7 +193,7 @@ void draw_tooltip(Gui& gui) {
   const float w = wide + 28, h = 18 + 20 * static_cast<float>(what.size()) + 18 * lines;
   const ImVec2 mouse = ImGui::GetIO().MousePos, display = gui.display;
   const float sw = display.x / gui.k, sh = display.y / gui.k;
-  const bool low = mouse.y / gui.k > sh - 150;  // a tip below would cover the timeline
+  const bool low = mouse.y / gui.k > sh - 150;  // a tooltip below would cover the timeline
   float x = mouse.x / gui.k + 14, y = mouse.y / gui.k + (low ? -h - 12 : 20);
   // A widget with the keyboard focus gets its tooltip below it, not at the mouse.
   if (!gui.focus.empty() && gui.tip_owner == gui.focus) {

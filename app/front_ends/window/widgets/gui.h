@@ -45,14 +45,14 @@ class WidgetRegistry {
   const Places& all() const;
 
  private:
-  // Most frames have no lookup, so new entries move into `places_` only on demand.
+  // Most frames look up no widget, so new entries move into `places_` only on a lookup.
   std::vector<std::pair<std::string, Place>> new_;  // only the first `added_` are valid
   mutable std::size_t added_ = 0;
   mutable Places places_;
   mutable std::vector<std::function<void(Places&)>> later_;
 };
 
-// A tooltip: what the thing is, a second line with more, and the paper's section at the right.
+// A tooltip: a title, a line of details, and the section of the Raft paper at the right.
 struct Tip {
   std::string what{};
   std::string more{};
@@ -68,7 +68,7 @@ struct Gui {
   const Fonts* fonts = nullptr;
   float k = 1;           // pixels per unit
   ImVec2 display{0, 0};  // this window, in pixels
-  // True while drawing the window that the class sees. It takes no input and starts at `origin`.
+  // True while drawing the second window, for the class. It takes no input and starts at `origin`.
   bool picture = false;
   ImVec2 origin{0, 0};
   WidgetRegistry widgets;
@@ -80,7 +80,7 @@ struct Gui {
   bool focus_moved = false;  // if `focus` is a field, it takes the keyboard
   bool menu_open = false;    // a menu was drawn in the last frame
   bool close_menus = false;  // a key press asked to close the menus
-  std::optional<Tip> tip;    // of the widget under the mouse, in this frame
+  std::optional<Tip> tip;    // the tooltip of the hovered widget, in this frame
   std::string tip_owner;     // that widget's name; a change restarts the delay
   std::string tip_waiting;   // `tip_owner` in the last frame
   double tip_since = 0;      // when the hover began, in ImGui's seconds
@@ -132,7 +132,7 @@ class Surface {
   void flush();
   // Flushes the list, then draws the image on top.
   void image(const scene::Box& box, const Image& image);
-  // Sets the height of the content. The window scrolls if the content is higher.
+  // Sets the height of the content. The window scrolls if the content does not fit.
   void content(float height);
 
  protected:

@@ -373,7 +373,7 @@ class BackEnd {
     }
   }
 
-  // Draws dashes along `points_`. They start at the first point, so they stay put as it grows.
+  // Draws dashes along `points_`, from the first point, so they stay put when the line grows.
   void dash(const Paint& paint) {
     const float on = paint.dash_on * k_, off = std::max(0.5f, paint.dash_off * k_);
     const float width = thick(paint);

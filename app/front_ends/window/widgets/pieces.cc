@@ -15,7 +15,7 @@ float share_of(float room, Share share) {
   return room / static_cast<float>(share) - length(Gap::kSmall);
 }
 
-// Gives the piece the width `width(s, room, own_width)`.
+// Returns the piece with a new width, computed by `width(s, room, own_width)`.
 template <class Width>
 Piece resized(Piece piece, Piece::Stretch stretch, Width width) {
   Piece out{piece.text, piece.style, stretch, nullptr, std::move(piece.paint)};

@@ -65,7 +65,7 @@ using Callback = std::function<void()>;
 
 namespace piece {
 
-// One line that ends in "…" when room is short. A label keeps its width as long as possible.
+// Both make one line that ends in "…" if room is short. A text shrinks before a label does.
 Piece text(std::string text, const scene::Style& style);
 Piece label(std::string text, const scene::Style& style);
 // At least as wide as `sample`, so that the following pieces line up or stay put.
@@ -83,13 +83,13 @@ Piece grown(Piece piece);
 Piece exactly(Share share, Piece piece);
 Piece at_least(Share share, Piece piece);
 Piece as_wide_as(Piece sample, Piece piece);
-// The pieces side by side as one. If room is short, a text shrinks and other pieces are left out.
+// Joins the pieces side by side. If room is short, a text shrinks and other pieces are left out.
 Piece joined(Pieces pieces);
 Piece stacked(Piece upper, Piece lower);
 // Stores the piece's box in `box` before drawing it, so that its callback can open a menu there.
 // REQUIRES: the piece is not plain text.
 Piece located(scene::Box& box, Piece piece);
-// The piece with a tooltip, and with a click if there is a callback.
+// Adds a tooltip to the piece, and makes it clickable if `on_click` is set.
 Piece touchable(std::string name, Piece piece, Tip tip, Callback on_click = {});
 
 Piece icon(scene::Icon icon, scene::Color color);
@@ -108,7 +108,7 @@ struct Option {
   bool chosen = false;
   Callback on_choose;
 };
-// It breaks into rows when room is short.
+// A set of options to choose from. It wraps into rows when room is short.
 Piece choice(std::string name, std::vector<Option> options);
 Piece either(std::string name, const char* first, const char* second, bool& is_first);
 Piece input(std::string name, std::string& text, InputOptions options, Callback on_enter = {});

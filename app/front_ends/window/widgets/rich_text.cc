@@ -138,7 +138,7 @@ void RichText::add_number(std::string text, const scene::Style& style, std::stri
   word.decoration = std::move(decoration);
 }
 
-// The width of a word and of the words that are glued to it.
+// The width of a word plus the following words that must stay on its line.
 float RichText::glued_width(std::vector<Word>::const_iterator first) const {
   float width = first->reserved;
   for (auto word = std::next(first); word != words_.end() && word->glued; ++word)
@@ -180,7 +180,7 @@ void add_prose(Column& column, const std::vector<lesson::Block>& blocks, const s
     const bool item = block.kind == BlockKind::kItem;
     if (&block != &blocks.front()) column.gap(item && in_list ? Gap::kSmall : Gap::kMedium);
     in_list = block.depth > 0;
-    // An item's marker stands in the indent of its own list.
+    // A list item indents itself to make room for its marker, so indent it one level less here.
     const float indent = kListIndent * (static_cast<float>(block.depth) - static_cast<float>(item));
     const scene::Box box = add_indented(
         column, indent, [&](Column& inner) { add_prose_block(inner, block, style, file); });

@@ -20,13 +20,13 @@ void add_prose(Column& column, const std::vector<lesson::Block>& blocks, const s
 // Builds a paragraph from spans and from numbers that change.
 class RichText {
  public:
-  // Gets the box of a number just before the number is drawn.
+  // A callback that receives a number's box just before the number is drawn.
   using Decoration = std::function<void(const scene::Box&)>;
 
   RichText(Column& column, const scene::Style& style) : column_(column), style_(style) {}
 
   void add(const lesson::Span& span);
-  // Lines break as if `widest` stood here, so they stay the same when the number changes.
+  // Lines break as if the text were `widest`, so they stay the same when the number changes.
   void add_number(std::string text, const scene::Style& style, std::string_view widest,
                   Decoration decoration = {});
   // Wraps the words and adds the lines to the column.

@@ -41,7 +41,7 @@ float slider(Surface& s, const std::string& name, float x, float y, float w, flo
 float keycap(Surface& s, float x, float y, const std::string& key, scene::Color color);
 float keycap_width(Surface& s, const std::string& key);
 
-// input() is a field for one line of text. It returns true on Enter.
+// Options for input(), a field for one line of text. input() returns true on Enter.
 struct InputOptions {
   std::string hint{};
   bool focus = false;  // take the keyboard now
@@ -68,7 +68,7 @@ std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_
                                  float room, const scene::Style& style);
 
 struct MenuItem {
-  std::string name{};  // of the widget; empty: a separator
+  std::string name{};  // the widget's name; empty for a separator
   std::string label{};
   std::string key{};
   bool enabled = true;

@@ -42,7 +42,7 @@ void draw_dialogs(PanelContext& c) {
     DialogBox::show(c, row.width, row.title == nullptr ? choosing_title(dialog) : tr(row.title),
                     [&](DialogBox& box) {
                       row.draw(c, box);
-                      // The file dialog clears the flag itself, and sets it when it enters a
+                      // The file dialog clears `fresh` itself, and sets it again when it enters a
                       // folder.
                       if (was_fresh && dialog.open != Dialog::kOpen && dialog.open != Dialog::kSave)
                         dialog.fresh = false;

@@ -23,7 +23,7 @@ void draw_hand_in(PanelContext& c, DialogBox& box);
 Pieces path_field(PanelContext& c, const std::string& name, std::string& path, Writing what,
                   const Callback& on_enter);
 
-// The settings and the welcome card share these two.
+// Used by both the settings and the welcome card.
 Piece theme_choice(const PanelContext& c, std::string name);
 Piece language_choice(const PanelContext& c, std::string name);
 

@@ -45,7 +45,7 @@ std::vector<FileRow> rows_of(DialogState& dialog) {
     dialog.entries = openable_in(typed.folder, dialog.ending);
     dialog.listed = true;
   }
-  // When opening, the beginning of a name filters the list.
+  // In the Open dialog, list only the names that start with the typed text.
   const std::string begun = dialog.open == Dialog::kOpen ? typed.rest : "";
   std::vector<FileRow> rows;
   const std::string above = begun.empty() ? folder_above(typed.folder) : "";
@@ -117,7 +117,7 @@ void take_path(PanelContext& c, const std::string& path) {
   }
 }
 
-// Returns the path of the row that the arrows have chosen, or an empty text.
+// Draws the list. Returns the path of the row selected with the arrow keys, or "".
 std::string draw_file_list(PanelContext& c, DialogBox& box) {
   DialogState& dialog = c.state.dialog;
   const bool saving = dialog.open == Dialog::kSave;
@@ -146,7 +146,7 @@ void draw_waiting_for_desktop(DialogState& dialog, DialogBox& box) {
             })});
 }
 
-// The line above the field. A long folder is shortened from the left.
+// The text above the field. A long folder path is shortened from the left.
 std::string hint_of(const DialogState& dialog, const Column& box) {
   if (dialog.open == Dialog::kOpen)
     return tr("Recording (.raftrec), scenario (.scenario), trace (.jsonl), lesson (.md), playlist");

@@ -65,7 +65,7 @@ void draw_key_group(Column& column, const Group& lines) {
   }
 }
 
-// Assigns the groups, in order, to `count` columns so that the highest is as low as possible.
+// Assigns the groups, in order, to `count` columns. Keeps the tallest column as short as possible.
 std::vector<std::size_t> spread_over_columns(const std::vector<float>& heights, std::size_t count) {
   for (float most = *std::max_element(heights.begin(), heights.end());;
        most += length(Gap::kSmall)) {

@@ -50,7 +50,7 @@ void draw_unsaved(PanelContext& c, DialogBox& box) {
   box.foot({.yes = tr("Save"),
             .on_yes = c.sends(LeaveRun{true}),
             .left = piece::button("dialog.discard", discard, c.sends(LeaveRun{false}))});
-  // Take Enter and D even if a field of the previous dialog still has the keyboard.
+  // Handle the keys Enter and D even if a field of the previous dialog still has the focus.
   if (c.state.dialog.fresh || !c.gui.focus.empty()) return;
   if (key_pressed(key::kEnter, false) && !enter_is_free(c.gui)) c.out.emplace_back(LeaveRun{true});
   if (key_pressed('D', false)) c.out.emplace_back(LeaveRun{false});

@@ -13,7 +13,7 @@ void draw_pane_edge(Surface& s, const scene::Box& edge) {
   s.list().rect(edge, {}, {.fill = s.t().divider});
 }
 
-// Draws as many strips as have room, and removes them from `strips`. Returns the box that is left.
+// Draws the strips that fit, and removes them from `strips`. Returns the room left for the text.
 scene::Box pin_strips(PanelContext& c, std::vector<GuideStrip>& strips) {
   scene::Box box = c.layout.lesson;
   for (; !strips.empty(); strips.pop_back()) {
@@ -55,7 +55,7 @@ void show_guide_pane(PanelContext& c, const char* id, const Column::Content& tex
     strip.content(column);
   }
   column.scroll_if_needed();
-  // The divider is on the side of the stage.
+  // The divider is on the edge that faces the stage.
   const float x = box.x < c.layout.stage.x ? s.w() - s.t().line : 0.0f;
   draw_pane_edge(s, {.x = x, .w = s.t().line, .h = column.used().bottom() + s.h()});
 }

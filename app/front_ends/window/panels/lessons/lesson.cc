@@ -97,7 +97,7 @@ class LessonPane {
       add_slider(c_, column_, run_, *slider, guide_.prose);
   }
 
-  // The first command that the lesson ran. A click shows all of them.
+  // Shows the first command that the lesson ran. A click shows all the commands.
   void add_commands(const lesson::Commands& commands, std::size_t number) {
     const bool hidden = commands.doing == lesson::Doing::kHidden && !run_.finished();
     const bool not_played = commands.doing == lesson::Doing::kByHand && !walk_.goal_shown();
@@ -143,7 +143,7 @@ class LessonPane {
       card.text(tr("Hint"), bold(type_.faint));
       add_prose(card, hint.blocks, guide_.remark, run_.path());
     };
-    // A card cannot hold an image, so this draws the background first.
+    // Column::card() cannot hold an image, so draw the background here, before the content.
     constexpr float kInside = length(Gap::kMedium), kCorner = 7;
     column_.gap(Gap::kMedium);
     column_.padded(-length(Gap::kSmall), Gap::kNone, [&](Column& wide) {
@@ -206,7 +206,7 @@ GuideStrip lesson_notice(const char* id, scene::Color background, const std::str
           }};
 }
 
-// Offers the page that a step talks about. A small window cannot show it beside the lesson.
+// A button that opens the page a step mentions. A small window cannot show it beside the lesson.
 GuideStrip page_notice(PanelContext& c, Page page) {
   const ButtonOptions options{
       .label = tr(info(page).title),
@@ -218,7 +218,7 @@ GuideStrip page_notice(PanelContext& c, Page page) {
                        }));
 }
 
-// Offers the way back when the learner has taken the run away from the lesson's script.
+// A notice with a button that returns to the lesson after the learner has left its script.
 GuideStrip way_back_notice(const PanelContext& c, const LessonRun& run) {
   const bool task = run.walk().waits() == Waits::kGoal;
   const ButtonOptions options{

@@ -67,7 +67,7 @@ void add_lesson_lines(PanelContext& c, Column& column, const LessonEntry& entry)
   const std::string score = begun && standing.questions > 0
                                 ? tr("{1} of {2} right", standing.right, standing.questions)
                                 : "";
-  // A row without a goal is as high as the others.
+  // The blank keeps a row without a goal as tall as the other rows.
   column.caption(entry.goal.empty() ? " " : entry.goal, type.small, score, type.small);
 }
 

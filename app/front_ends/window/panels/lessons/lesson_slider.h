@@ -14,7 +14,7 @@ namespace ui {
 class LessonRun;
 struct PanelContext;
 
-// The state of the sliders that a lesson has shown. It survives a change of language.
+// The state of the sliders that a lesson has shown. A change of language keeps this state.
 class LessonSliders {
  public:
   struct Slider {
@@ -40,8 +40,7 @@ void add_slider(PanelContext& c, Column& column, LessonRun& run, const lesson::S
 // Computes all results of the sliders at once, for a screenshot. `run` may be null.
 void finish_sliders(LessonRun* run);
 
-// Returns true if a slider has the keyboard focus and uses this key. The key then does not move
-// time.
+// True if a focused slider uses this key. The key then does not step through the run.
 bool slider_takes(std::string_view focus, int key);
 
 }  // namespace ui

@@ -22,7 +22,7 @@ void draw_ring_focus(PanelContext& c, Surface& s, const scene::RingLayout& ring)
 void draw_panel_focus(PanelContext& c);
 std::vector<std::uint64_t> focused_entries(const PanelContext& c);
 
-// The lecturer's notes fill the window if the class has a window of its own.
+// Fills the window with the lecturer's notes. Used while the class sees a second window.
 void draw_notes(PanelContext& c);
 void draw_notes_pane(PanelContext& c, const scene::Box& box);
 // The lesson's text and question in large letters, for the class.

@@ -1,5 +1,5 @@
-// The lecturer's notes: what to say, the class's answers, what comes next, the clock, and ways back
-// to a safe state.
+// The lecturer's notes: what to say, the class's answers, what comes next, the clock, and buttons
+// that jump to other places in the lecture.
 #include <algorithm>
 #include <initializer_list>
 #include <variant>
@@ -40,7 +40,7 @@ class Notes {
     column.scroll_if_needed();
   }
 
-  // The notes of this step, or of the last step before it that has some.
+  // Shows this step's notes. If it has none, shows the most recent notes of an earlier step.
   void script() {
     constexpr float kWide = 480;
     const scene::Style words{.size = column_.width() > kWide ? 24.0f : 18.0f, .color = t_.ink};

@@ -11,7 +11,7 @@
 namespace ui {
 namespace {
 
-// The first paragraph of the last prose before the question, or of the step's last prose.
+// Finds the last prose part shown before `asked` (may be null), and returns its first paragraph.
 std::string sentence_of(const lesson::Walkthrough& walk, const lesson::Predict* asked) {
   const std::vector<lesson::Part>& parts = walk.shown_step().parts;
   std::string out;

@@ -82,7 +82,7 @@ void add_welcome_looks(const PanelContext& c, Column& column) {
   column.flow({language_choice(c, "welcome.language"), theme_choice(c, "welcome.theme")});
 }
 
-// When the card is below the ring, it is low and uses two columns if they fit.
+// Below the ring the card has little height, so it uses two columns if they fit.
 void add_welcome(PanelContext& c, Column& column) {
   if (c.layout.tabbed && !c.layout.narrow) {
     return column.grid(2, 2, Cell::kText, [&](Column& cell, std::size_t i) {

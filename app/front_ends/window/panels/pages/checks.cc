@@ -38,7 +38,7 @@ void draw_broken_check(PanelContext& c, Column& page, const CheckRow& row) {
   if (touch.clicked) c.state.check_chosen = row.property;
 }
 
-// Lists the broken properties in the order they broke, then a row that shows the other ones.
+// Lists the broken properties in the order they broke, then a row that expands to the rest.
 void draw_broken_checks(PanelContext& c, Column& page) {
   std::vector<const CheckRow*> rows;
   for (const CheckRow& row : c.checks.rows) {
@@ -129,7 +129,7 @@ void draw_evidence(PanelContext& c, Column& page, const char* name, const check:
   }
 }
 
-// Shows the causes of the violation's two facts in one list.
+// Shows the causes of both facts that prove the violation, merged into one list.
 void draw_violation_causes(PanelContext& c, Column& page, const check::Violation& violation) {
   constexpr std::size_t kMostOfLater = 12, kMostOfEarlier = 6;
   auto chain = explain::causes_of(c.run.facts(), violation.later.id, kMostOfLater);

@@ -26,7 +26,7 @@ void draw_compare_buttons(PanelContext& c, Column& page) {
                            c.sends(EndComparison{}))});
 }
 
-// Shows a text for A above one for B.
+// Shows branch A's text above branch B's.
 void draw_pair(Column& card, const std::string& a, const std::string& b) {
   const Type& type = card.type();
   card.gap(Gap::kSmall);
@@ -85,7 +85,7 @@ void draw_differences(PanelContext& c, Column& page, const explain::Differences&
   for (const explain::Differing& one : all.fields)
     draw_values(page, piece::text(one.what.text(), type.small), one.a.text(), one.b.text(), value);
   if (all.fields.empty()) {
-    // Stores, disks and random state may still differ.
+    // Stores, disks and random state are not compared, and may still differ.
     const bool parted = first && c.view.position.events >= first->at.events;
     page.paragraph(tr(parted ? "None of the listed facts" : "Nothing"), type.soft);
   }

@@ -49,7 +49,7 @@ std::uint64_t entries_in_log(const sim::NodeView& node) {
                                                         : 0;
 }
 
-// The ways to crash that the scenario language has, each with what it loses.
+// A menu of the scenario language's kinds of crash. Each entry says what the crash loses.
 void draw_crash_menu(PanelContext& c, const sim::NodeView& node) {
   using sim::CrashPoint;
   using sim::Lose;
@@ -122,7 +122,7 @@ void draw_unsynced(Column& page, const sim::NodeView& node) {
                                         tr_later("{1} epochs not durable")));
   if (all_durable) return;
   page.line({drawing::pending_epochs(node)});
-  // With a wrong rule switched on, the node may not wait for the disk.
+  // With a wrong rule on, the node might not wait for the disk, so the text below could be false.
   if (!node.mistakes.list().empty()) return;
   page.paragraph(
       node.durable < node.last
@@ -203,7 +203,7 @@ void draw_log_table(Column& page, const sim::NodeView& node) {
   const Type& type = page.type();
   const std::uint64_t count = entries_in_log(node);
   draw_table_title(page, "log", count_text(count, tr_later("{1} row"), tr_later("{1} rows")));
-  // Sample texts fix each column's width, whatever the style of a cell.
+  // Sample texts set each column's width, so that it does not depend on a cell's style.
   const Piece index_column = piece::label(index_text(node.last), type.code, "00000"),
               term_column = piece::label(std::to_string(node.term.value), type.code, "0000"),
               type_column = piece::label("compact ", type.code);

@@ -14,7 +14,7 @@
 namespace ui {
 namespace {
 
-// Cuts off the chosen node, or else the largest minority that includes the leader.
+// A partition that cuts off the selected node, or else the largest minority with the leader in it.
 std::optional<sim::Partition> split_of(const PanelContext& c) {
   if (c.view.nodes.size() < 2) return std::nullopt;
   if (c.state.selected.kind == scene::Target::Kind::kNode)
@@ -101,7 +101,7 @@ void draw_node_faults(PanelContext& c, Column& page, const sim::NodeView& node) 
                                                             std::move(pause), c.sends(second)))});
 }
 
-// A click on a disk opens the disk page of the node's context menu.
+// A click on a disk opens the node's context menu at its list of disk faults.
 void draw_disk_faults(PanelContext& c, Column& page) {
   page.rule();
   page.heading(tr("Disks"), tr("click for their faults"));

@@ -110,7 +110,7 @@ void draw_commit_box(Column& page, const sim::NodeView& node) {
   const Type& type = page.type();
   const std::vector<VoterIndex> held = voter_indexes(node);
   if (held.empty()) return;
-  // Without all voters, the index in the middle would be the wrong one.
+  // Unless all voters' indexes are known, the median would not be the index that a majority holds.
   if (node.unknown.commit.is_covered() || node.unknown.majority ||
       held.size() != node.config.voters.size())
     return draw_covered_note(page);

@@ -63,7 +63,7 @@ void draw_message_entries(Column& page, const raft::Message& message) {
   if (entries.size() > kMost) page.text(tr("and {1} more", entries.size() - kMost), type.small);
 }
 
-// A message's direct cause is always its sending, so this shows what caused the sending.
+// Shows why the message was sent. Skips the direct cause, which is always the send itself.
 void draw_message_cause(const PanelContext& c, Column& page, const sim::MessageView& message) {
   const sim::Fact* cause = scene::find_fact(c.run.facts(), message.cause);
   if (cause == nullptr) return;

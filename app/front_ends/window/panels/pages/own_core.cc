@@ -130,7 +130,7 @@ void draw_printed(PanelContext& c, Column& page, const std::vector<session::Prin
       Column inside(page.surface(), {box.x, box.y}, box.w);
       draw_printed_event(c, inside, printed[row->place], letters, row->lines, row == current);
     }
-    // After a jump in time, show what was printed there.
+    // After a jump in time, scroll to what the program printed at the new position.
     if (row == current && core.shown != now && !c.state.playing) scroll_to(page.surface(), box);
   }
   core.shown = now;

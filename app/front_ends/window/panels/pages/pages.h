@@ -43,7 +43,7 @@ void draw_program(PanelContext& c, Column& page);
 void draw_logs(PanelContext& c, const scene::Box& box);
 void draw_events(PanelContext& c, const scene::Box& box);
 
-// When a page has a tab.
+// The condition under which a page has a tab.
 enum class Tab : std::uint8_t {
   kAlways,
   kInSmallWindow,  // a wide window shows the page above the tabs

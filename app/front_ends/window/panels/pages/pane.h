@@ -51,7 +51,7 @@ scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<F
 void draw_chain(PanelContext& c, Column& page, const std::string& name,
                 const std::vector<const sim::Fact*>& chain,
                 const std::vector<std::uint64_t>& marked);
-// Draws a line for each key in the node's store. `from` labels the index that wrote the key.
+// Draws a line for each key in the node's store. `from` is the word before the write's log index.
 void draw_keys(Column& page, const sim::NodeView& node, const std::string& from);
 
 // Translates `one` or `many`, with the count as {1}.

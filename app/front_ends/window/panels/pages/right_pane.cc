@@ -69,7 +69,7 @@ void draw_folded_inspector(PanelContext& c, const scene::Box& box) {
 void draw_upper_part(PanelContext& c, scene::Box& rest) {
   constexpr float kFolded = 47;
   if (c.state.inspector_folded) return draw_folded_inspector(c, cut_top(rest, kFolded));
-  // All pages get the same height, so the tabs stay under the mouse.
+  // All pages get the same height, so the tabs do not move when the user switches pages.
   const float below = std::clamp(rest.h * 0.34f, 180.0f, 480.0f);
   draw_page(c, Page::kInspector, cut_top(rest, std::max(kFolded, rest.h - below)));
 }

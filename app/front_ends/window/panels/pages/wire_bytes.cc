@@ -55,7 +55,7 @@ void add_inside(std::string_view bytes, const WireField& field, int depth, Field
   }
 }
 
-// Which of the entries contains the byte. Returns the first if none does.
+// The position of the log entry that contains `byte` among the message's entries, or 0.
 std::size_t entry_at(const std::vector<WireField>& fields, std::optional<std::size_t> byte) {
   std::size_t place = 0;
   for (const WireField& field : fields) {
@@ -66,8 +66,8 @@ std::size_t entry_at(const std::vector<WireField>& fields, std::optional<std::si
   return 0;
 }
 
-// Only a few entries get rows, and the chosen one is among them. One row stands for all entries
-// before them, and one for all entries after them.
+// Only a few log entries get rows, including the chosen one. One summary row replaces the earlier
+// entries, and another replaces the later ones.
 FieldRows rows_of(const sim::MessageView& message, const std::vector<WireField>& fields,
                   std::optional<std::size_t> chosen) {
   const std::size_t first = entry_at(fields, chosen) / kMostEntries * kMostEntries;

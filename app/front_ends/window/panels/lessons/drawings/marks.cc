@@ -23,7 +23,6 @@ Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size
     const scene::Theme& t = s.t();
     const std::size_t count = walk.lesson().steps.size();
     if (step_bar(row, 0, count).w < 3) {
-      // There are too many steps to give each its own bar.
       Box bar = step_bar(row, 0, 1);
       s.list().rect(bar, 2, {.fill = t.divider});
       bar.w *= static_cast<float>(walk.step() + 1) / static_cast<float>(count);

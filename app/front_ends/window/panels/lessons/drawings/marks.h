@@ -18,7 +18,7 @@ namespace ui::drawing {
 Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size_t)> go_to);
 // A bar for each move of the shortest solution. Moves beyond those are red.
 Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest);
-// A box for each scene, as wide as its minutes, and a mark at the lecture's clock.
+// A box for each scene, sized by its duration, and a mark at the elapsed time `seconds`.
 Piece lecture_plan(const lesson::Playlist& playlist, std::size_t current, std::uint64_t seconds);
 
 Piece radio_button(bool chosen);

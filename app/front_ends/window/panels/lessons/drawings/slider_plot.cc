@@ -55,7 +55,7 @@ void SliderPlot::draw_measure(Surface& s, const scene::Box& box, std::size_t mea
                               std::size_t chosen) const {
   const scene::Theme& t = s.t();
   const float base = box.bottom() - 2, tallest = box.h - 19;
-  // A bar of full height stands for all runs, or for the highest average.
+  // A full bar means all runs if the measure is a count, and otherwise the highest average.
   std::uint64_t most = slider_.measures[measure].counts ? slider_.runs * 1000 : 1;
   for (const auto& totals : work_.curve()) {
     if (totals) most = std::max(most, (*totals)[measure]);
@@ -66,7 +66,7 @@ void SliderPlot::draw_measure(Surface& s, const scene::Box& box, std::size_t mea
     const auto& totals = work_.curve()[i];
     if (!totals) continue;
     const double share = static_cast<double>((*totals)[measure]) / static_cast<double>(most);
-    // A result of zero has a low bar, so that it differs from a value that is not known yet.
+    // Draw a short bar even for zero, so that it differs from a result that is not known yet.
     const float h = std::max(2.0f, static_cast<float>(share) * tallest);
     s.list().rect({middle(box, i) - w / 2, base - h, w, h}, std::min(1.5f, h / 2),
                   {.fill = i == chosen ? t.accent : t.control});
@@ -84,7 +84,7 @@ void SliderPlot::draw_track(Surface& s, const scene::Box& box, std::size_t chose
                 {.stroke = t.control, .width = 3, .round = true});
   s.list().circle(middle(box, chosen), y, lit ? 8.0f : 7.0f, {.fill = t.accent});
   s.list().circle(middle(box, chosen), y, 3, {.fill = t.panel});
-  // The chosen value and both ends get their labels first, the others if there is room.
+  // Label the chosen value and both ends first. Label other values only where there is room.
   std::vector<std::pair<float, float>> taken;
   const auto label = [&](std::size_t value) {
     const scene::Style style{.size = 12.5f,

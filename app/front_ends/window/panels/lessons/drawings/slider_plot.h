@@ -36,9 +36,9 @@ class SliderPlot {
   const lesson::SliderWork& work_;
 };
 
-// The area in which the mouse can grab a number in the sentence.
+// The area around a number in the slider's sentence in which the mouse can start a drag.
 scene::Box around_number(const scene::Box& number);
-// Underlines that number, and highlights it if `lit`.
+// Underlines a draggable number, and highlights it if `lit`.
 void draw_draggable(Surface& s, const scene::Box& number, bool lit);
 
 }  // namespace ui::drawing

@@ -10,7 +10,7 @@ namespace {
 
 constexpr float kCardCorner = 10;
 
-// Below, above, left or right of `lit`, wherever there is room. Otherwise in the middle.
+// Places the card below, above, left or right of `lit`. Centres it if no side has room.
 scene::Box card_next_to(const Surface& s, const scene::Box& lit, scene::Point size) {
   constexpr float kApart = 20, kEdge = 6;
   scene::Box card{(s.w() - size.x) / 2, (s.h() - size.y) / 2, size.x, size.y};

@@ -77,7 +77,7 @@ void ByteDump::draw(Surface& s, const std::vector<FieldRow>& rows, const FieldRo
     constexpr std::string_view kDigits = "0123456789abcdef";
     const auto byte = static_cast<unsigned char>(bytes_[at]);
     const char digits[] = {kDigits[byte >> 4], kDigits[byte & 0xF]};
-    // The bytes for a field's number and length are paler than its value.
+    // The bytes that encode a field's number and length are paler than the bytes of its value.
     s.list().text(cell(at).x + 3, cell(at).y + 14, {digits, 2},
                   at >= rows[row].field.value ? colored(mono, t.ink) : mono);
   }

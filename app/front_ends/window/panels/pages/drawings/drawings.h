@@ -22,7 +22,7 @@ Piece node_sign(const sim::NodeView& node);
 Piece message_sign(const sim::MessageView& message);
 // A question mark if a lesson hides the fact, and an empty circle if `fact` is null.
 Piece fact_sign(const PanelContext& c, const sim::Fact* fact, bool large = false);
-// The sign with a line down to the sign of the next row.
+// Adds a line from the sign down to the sign of the next row.
 Piece linked(Piece sign);
 Piece moment_sign(const session::Milestone& moment);
 Piece answer_sign(explain::AnswerVerdict verdict);
@@ -40,7 +40,7 @@ Piece quote_bar();
 // --- Marks on other pieces (signs.cc).
 Piece underlined(Piece text);
 Piece dash_underlined(Piece text);
-// The frame takes its room even if it is not shown.
+// Puts a frame around the piece. The frame takes up room even if it is not `shown`.
 Piece framed(Piece piece, bool shown);
 // A button that is hardly wider than its label.
 Piece chip(std::string name, ButtonOptions options, Callback on_click);

@@ -1,4 +1,3 @@
-// Small signs, and marks on texts.
 #include <algorithm>
 #include <utility>
 
