@@ -12,6 +12,27 @@ namespace {
 constexpr std::size_t kMostTextBytes = 600;
 constexpr float kPi = 3.14159265358979f;
 
+// Returns true if printable() would change nothing.
+bool is_printable(std::string_view text) {
+  for (std::size_t at = 0; at < text.size();) {
+    if (text[at] >= 0x20 && text[at] < 0x7F) {
+      ++at;
+      continue;
+    }
+    const characters::Character character = characters::character_at(text, at);
+    if (character.bytes == 0 || characters::is_unseen(character.code)) return false;
+    at += character.bytes;
+  }
+  return true;
+}
+
+// A text has no paint, and other shapes have no style.
+bool look_alike(const Shape& a, const Shape& b) {
+  if (a.kind != b.kind || a.box != b.box || a.first != b.first || a.count != b.count) return false;
+  if (a.kind == ShapeKind::kText) return a.style == b.style;
+  return a.closed == b.closed && a.radius == b.radius && a.paint == b.paint;
+}
+
 }  // namespace
 
 Color Color::faded(float share) const {
@@ -38,7 +59,7 @@ Color Color::over(Color ground) const {
 }
 
 std::string printable(std::string_view text) {
-  if (is_plain(text)) return std::string(text);
+  if (is_printable(text)) return std::string(text);
   constexpr char kHex[] = "0123456789ABCDEF";
   std::string out;
   out.reserve(text.size());
@@ -116,7 +137,9 @@ void DisplayList::clear() {
 }
 
 bool DisplayList::looks_as(const DisplayList& other) const {
-  return chars_ == other.chars_ && points_ == other.points_ && shapes_ == other.shapes_;
+  return chars_ == other.chars_ && points_ == other.points_ &&
+         std::equal(shapes_.begin(), shapes_.end(), other.shapes_.begin(), other.shapes_.end(),
+                    look_alike);
 }
 
 void DisplayList::swap_shapes(DisplayList& other) {
@@ -126,7 +149,7 @@ void DisplayList::swap_shapes(DisplayList& other) {
   alphas_.swap(other.alphas_);
 }
 
-Shape& DisplayList::add(ShapeKind kind, Box box, Paint paint) {
+inline Shape& DisplayList::add(ShapeKind kind, Box box, Paint paint) {
   if (!alphas_.empty()) {
     paint.fill = paint.fill.faded(alphas_.back());
     paint.stroke = paint.stroke.faded(alphas_.back());
@@ -184,7 +207,7 @@ float DisplayList::width(std::string_view text, const Style& style) const {
 }
 
 float DisplayList::text(float x, float y, std::string_view text, Style style) {
-  if (is_plain(text)) return add_text(x, y, text, width(text, style), style);
+  if (is_printable(text)) return add_text(x, y, text, width(text, style), style);
   const std::string clean = printable(text);
   return add_text(x, y, clean, width(clean, style), style);
 }
@@ -220,7 +243,7 @@ float DisplayList::runs(float x, float y, const std::vector<Run>& runs, Anchor a
 
 float DisplayList::text_within(float x, float y, std::string_view source, float room, Style style) {
   // Most texts fit, and then need no copy and no second measurement.
-  if (source.size() <= kMostTextBytes && is_plain(source)) {
+  if (source.size() <= kMostTextBytes && is_printable(source)) {
     const float wide = width(source, style);
     if (wide <= room) return add_text(x, y, source, wide, style);
   }

@@ -91,15 +91,17 @@ bool button(Surface& s, const std::string& name, const Box& box, const ButtonOpt
   }
   const float kw = options.key.empty() ? 0 : keycap_width(s, options.key) + 8;
   const float iw = options.icon == nullptr ? 0 : options.label.empty() ? 14 : 22;
-  const std::string label =
-      scene::shortened(s.list().measure(), options.label, box.w - kw - iw, label_style(ink));
-  const float tw = options.label.empty() ? 0 : s.list().width(label, label_style(ink));
-  float x = box.x + (box.w - tw - kw - iw) / 2;
-  const float mid = box.y + box.h / 2;
-  if (options.icon != nullptr) scene::draw_icon(s.pen(), *options.icon, x + 7, mid, ink);
-  x += iw;
-  if (tw > 0) s.list().text(x, mid + 5, label, label_style(ink));
-  if (kw > 0) keycap(s, x + tw + 8, mid, options.key, ink);
+  // The icon, the label and the key are centred together.
+  const float room = box.w - kw - iw, centre = box.x + iw + room / 2, mid = box.y + box.h / 2;
+  Style style = label_style(ink);
+  style.anchor = Anchor::kMiddle;
+  const float half =
+      options.label.empty()
+          ? 0
+          : s.list().text_within(centre, mid + 5, options.label, room, style) - centre;
+  if (options.icon != nullptr)
+    scene::draw_icon(s.pen(), *options.icon, centre - half - iw + 7, mid, ink);
+  if (kw > 0) keycap(s, centre + half + 8, mid, options.key, ink);
   if (!options.enabled) s.list().pop_alpha();
   return touch.clicked;
 }
