@@ -1,4 +1,5 @@
-// The settings of one core. The defaults follow the paper and the TinyKV lab.
+// The settings of one core. The defaults follow the paper and the TinyKV lab. The comment on a
+// switch describes the behaviour when it is true; "Off:" describes the behaviour when it is false.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +14,7 @@ inline constexpr std::uint64_t kNoLimit = UINT64_MAX;
 
 // Config::rules is a version number for the behaviour of cores, servers and the simulation. A
 // recorded run keeps the version that it started with. So when a rule changes, the code keeps the
-// old form under a test `rules < N`. Versions below kOldestRules behave like kOldestRules.
+// old behaviour for `rules < N`. Versions below kOldestRules behave like kOldestRules.
 inline constexpr std::uint64_t kOldestRules = 5;
 inline constexpr std::uint64_t kNewestRules = 7;
 
@@ -30,7 +31,7 @@ struct Config {
   std::uint64_t election_tick = 10;
   std::uint64_t heartbeat_tick = 1;  // ticks between a leader's heartbeats; at least 1
   Index applied;  // the last entry that the state machine has applied when the core starts
-  // Thesis 9.6: ask for votes before raising the term.
+  // Thesis 9.6: a node asks whether it could win an election before it raises its term.
   bool pre_vote = false;
   // Thesis 6.2: a leader steps down if it does not hear from a majority for an election timeout.
   bool check_quorum = false;
@@ -70,8 +71,8 @@ struct Config {
   // per proposal, as etcd does.
   bool coalesce_appends = true;
   // When a follower refuses a pipelined append, the leader lowers the in-flight limit to one
-  // append. Each acknowledgement raises it by one. Off: the limit stays, as in etcd. If the network
-  // reorders messages, refusals and resent appends can then multiply without end.
+  // append. Each acknowledgement raises the limit by one. Off: the limit never changes, as in etcd.
+  // If the network reorders messages, refusals and resent appends can then multiply without end.
   bool narrow_on_refusal = true;
   // The core hands out committed entries before they are durable on this node. This is safe only if
   // the caller writes each Ready before it applies it, as etcd's synchronous mode does.
@@ -85,12 +86,12 @@ struct Config {
   // a candidate with an outdated log cannot delay one that could win.
   bool any_term_resets_timer = false;
   // Ready::messages_after_sync also holds the node's messages to itself: its own vote, and the
-  // acknowledgement of its own entries. Once they are durable, the caller passes them to
-  // RawNode::step_own(). A call to persisted() then covers no earlier Ready, and such calls may be
-  // reordered or skipped. Off: persisted() delivers the messages itself.
+  // acknowledgement of its own entries. Once the Ready's write is durable, the caller passes them
+  // to RawNode::step_own(). In this mode, persisted() reports only the one Ready that it names, and
+  // the caller may reorder or skip those calls. Off: persisted() delivers the messages itself.
   bool hand_out_own_messages = false;
   std::uint64_t rules = kNewestRules;  // lower values count as kOldestRules
-  MistakeSet mistakes;                 // wrong rules that are switched on
+  MistakeSet mistakes;                 // the deliberate mistakes that are switched on
   Rng rng;                             // draws the election timeouts
   // Paper figure 2: reject every request of an older term, so that its sender learns the new term.
   // Off: ignore it, as etcd does.

@@ -1,5 +1,6 @@
-// The Ready loop for a bare core: a core without a server around it. The search, the interaction
-// files, the benchmark and the tests all use this loop. The server has its own, in kv/server.cc.
+// The Ready loop for a bare core: a core without a server around it. The commands `explore`,
+// `interact` and `bench` use this loop, and so do the tests. The server has its own, in
+// kv/server.cc.
 //
 // The driver keeps the order that raw_node.h asks for. A host does the work, in these functions:
 //
@@ -35,7 +36,8 @@ class Driver {
     std::vector<Message> waiting;  // may be sent once this write is durable
   };
 
-  // Takes one Ready from the core into `ready`, then writes, sends and applies it.
+  // Takes one Ready from the core into `ready`. The host then writes its state, sends its messages
+  // and applies its committed entries.
   template <class Core, class Host>
   Status handle_ready(Core& core, Host& host, Ready& ready) {
     core.ready(ready);
@@ -45,7 +47,8 @@ class Driver {
       if (!ready.messages_after_sync.empty()) RAFT_TRY(host.send(ready.messages_after_sync));
       core.persisted(ready.id);
     } else {
-      // Even a Ready that writes nothing must wait, since it may acknowledge an earlier write.
+      // Even a Ready that writes nothing must wait, since its messages may acknowledge an earlier
+      // write.
       Pending& last = pending_.back();
       last.id = ready.id;
       for (Message& message : ready.messages_after_sync) last.waiting.push_back(std::move(message));

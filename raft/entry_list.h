@@ -1,8 +1,8 @@
-// A list of log entries with consecutive indexes that is cheap to copy. It keeps chunks of 128
-// entries, in groups of 16 chunks. Copies share them until one copy writes. So a checkpoint of
-// 100,000 entries costs 50 pointers, and the next write copies one chunk and one group. Smaller
-// chunks would slow down a busy leader (docs/performance.md). Not thread-safe, since it reads use
-// counts.
+// A list of log entries with consecutive indexes. It is cheap to copy: it keeps chunks of 128
+// entries, in groups of 16 chunks, and copies of the list share them until one is changed. So
+// copying a list of 100,000 entries copies 50 pointers, and the next write copies one chunk and one
+// group. Smaller chunks would slow down a busy leader (docs/performance.md). The list is not
+// thread-safe, since it relies on shared_ptr::use_count().
 #pragma once
 
 #include <cstddef>
@@ -61,7 +61,8 @@ class EntryList {
   using Chunk = std::vector<EntryPtr>;
   using Group = std::vector<std::shared_ptr<Chunk>>;
 
-  // Returns the end of the longest part of [first, end) that starts at `first` and fits the limit.
+  // Lowers `end` until the entries in [first, end) fit in `max_bytes`, and returns it. At least one
+  // entry remains.
   Index cut(Index first, Index end, std::uint64_t max_bytes) const;
 
   std::size_t group_of(Index index) const {

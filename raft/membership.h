@@ -13,9 +13,10 @@ struct Membership {
   ProgressMap progress;  // one for each member of `config`, ascending
 };
 
-// Returns the membership after the change. New members start in kProbe at `last`, the end of the
-// log. They count as recently active, so that check-quorum does not depose the leader at once.
-// Errors: kInvalidArgument if the change is impossible, such as removing the last voter.
+// Returns the membership after the change. `last` is the last index of the log; the leader starts
+// probing new members there. They count as recently active, so that check-quorum does not depose
+// the leader at once. Errors: kInvalidArgument if the change is impossible, such as removing the
+// last voter.
 Result<Membership> apply_change(const Membership& before, const ConfChange& change, Index last);
 
 // Like apply_change(), for a caller that tracks no Progress.

@@ -58,8 +58,8 @@ std::uint64_t varint_size(std::uint64_t value) {
   return (static_cast<std::uint64_t>(std::bit_width(value | 1)) + 6) / 7;
 }
 
-// Returns the encoded size of a number. Proto3 omits zeros, and each tag in eraft.proto is one
-// byte.
+// Returns the encoded size of a numeric field, with its tag. Proto3 omits zeros, and each tag in
+// eraft.proto is one byte.
 std::uint64_t number_field(std::uint64_t value) { return value == 0 ? 0 : 1 + varint_size(value); }
 
 std::uint64_t nested_field(std::uint64_t bytes) { return 1 + varint_size(bytes) + bytes; }

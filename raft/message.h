@@ -103,15 +103,17 @@ struct Message {
   NodeId from{};
   Term term{};  // 0 in proposals and read requests
   Term log_term{};
-  // kAppend: index of the entry before `entries`. kAppendReply: last index that is acknowledged, or
-  // the rejected one. kVote: the candidate's last index.
+  // In kAppend, the index of the entry before `entries`. In kAppendReply, the last acknowledged
+  // index, or the `index` of the refused append. In kVote, the candidate's last index.
   Index index{};
   Index commit{};
   std::vector<EntryPtr> entries{};
   bool reject = false;
   Index reject_hint{};     // in a refusal: the highest index where the logs may match
   SnapshotPtr snapshot{};  // kSnapshot only
-  Context context{};       // kVote: "CampaignTransfer"; heartbeats: the read's number
+  // Extra data, such as kCampaignTransfer in a vote request, or the number of a read in a
+  // heartbeat.
+  Context context{};
   bool operator==(const Message&) const = default;
 };
 
@@ -127,7 +129,8 @@ inline constexpr std::string_view kLostEntries = "LostEntries";
 bool is_reply(MessageType type);
 // True for messages that a node sends only to itself or its storage. step() refuses them.
 bool is_local(MessageType type);
-// Returns etcd's name for the type, such as "MsgApp". Interaction files use it too.
+// Returns etcd's name for the type, such as "MsgApp". etcd's interaction test files use these
+// names.
 std::string_view core_name(MessageType type);
 // Returns the name in scenarios and JSON, such as "append-reply". It is empty for local types.
 std::string_view scenario_name(MessageType type);

@@ -11,7 +11,7 @@
 
 namespace raft {
 
-// In the order of the documentation. The numbers may change, since recordings store the names.
+// The order is that of docs/mistakes.md. It is safe to change, since recordings store the names.
 enum class Mistake : std::uint8_t {
   kCommitOldTermByCount,
   kVoteNotDurable,
@@ -56,7 +56,7 @@ inline constexpr std::uint64_t kMistakes = 37;
 // Returns the name in scenarios and JSON, such as "vote-twice".
 std::string_view mistake_name(Mistake mistake);
 std::optional<Mistake> mistake_of(std::string_view name);
-// Returns one sentence that states the rule which the mistake breaks.
+// Returns one sentence that describes what a node with this mistake does wrong.
 std::string_view mistake_rule(Mistake mistake);
 
 class MistakeSet {

@@ -12,6 +12,7 @@ namespace raft {
 
 enum class Role : std::uint8_t { kFollower, kPreCandidate, kCandidate, kLeader };
 
+// The comments name the fields of Event that are set, and what they mean for that kind.
 enum class EventKind : std::uint8_t {
   kTermChanged,       // term: the new term
   kRoleChanged,       // role; leader: the current leader; peer: who caused the change, or 0
@@ -21,23 +22,24 @@ enum class EventKind : std::uint8_t {
   kAppended,          // index: first new entry, other_index: last new entry
   kAppendRefused,     // peer: leader; index, term: the append's prevLogIndex and prevLogTerm
   kTruncated,         // index: first entry removed, term: its term, other_term: the leader's
-  kCommitAdvanced,    // index: new commit index; other_index: old; members: hold the entry
+  kCommitAdvanced,    // the commit index rose from other_index to index, which `members` hold
   kCommitHeld,        // a majority holds `index`, but the leader may not commit it yet
   kDurable,           // entries up to `index` are on disk
-  kProgressChanged,   // leader only; peer; index: its matchIndex; other_index: its nextIndex
+  kProgressChanged,   // leader only; index: peer's matchIndex; other_index: peer's nextIndex
   kProgressLowered,   // leader only; peer refused `index`; other_index: its new nextIndex
-  kSnapshotSent,      // leader only; peer, index
-  kSnapshotRestored,  // index, term
+  kSnapshotSent,      // leader only; peer: the receiver; index: the snapshot's last index
+  kSnapshotRestored,  // index, term: those of the last entry that the snapshot covers
   kMessageIgnored,    // peer: sender
   kProposalDropped,
   kTransferStarted,  // peer: the node that is to become leader
   kTransferAborted,
-  kReadConfirmed,  // index
-  kConfigChanged,  // members: incoming voters
+  kReadConfirmed,  // index: the read may be answered once this entry is applied
+  kConfigChanged,  // members: the new voters
   kHalted,         // the core has stopped, because its input is impossible
 };
 
-// The reason for an event. The comments name the fields of Event that hold the details.
+// The reason for an event. As in EventKind, the comments name the fields of Event that hold the
+// details.
 enum class Reason : std::uint8_t {
   kNone,
   kElectionTimeout,  // the election timer fired
@@ -61,15 +63,15 @@ enum class Reason : std::uint8_t {
   kAlreadyCommitted,   // the append starts below the commit index
   kHeldByMajority,     // commit: `members` hold the entry
   kLeaderSaid,         // the leader, `peer`, sent the entries or the commit index
-  kOldTermNotCounted,  // commit held: the entry is of an older term (paper 5.4.2, figure 8)
+  kOldTermNotCounted,  // not committed: the entry is of an older term (paper 5.4.2, figure 8)
   kConflict,           // truncation: an entry conflicts with the leader's
   kNoLeader,
   kTransferring,
   kForwardingDisabled,
   kTooMuchUncommitted,
   kNotMember,
-  kLogCompacted,  // snapshot: the follower needs entries that are compacted
-  kDiskFull,      // stepped down: it cannot store entries
+  kLogCompacted,  // snapshot sent: the follower needs entries that are compacted
+  kDiskFull,      // the node stepped down because it cannot store entries
   kEntriesLost,   // progress lowered: the peer's disk lost acknowledged entries
   kStaleReply,
   kUnknownPeer,
@@ -132,7 +134,7 @@ enum class StepKind : std::uint8_t {
   kSnapshotPauses,     // peer, progress
   kSnapshotRecovered,  // peer, progress
   kUnreachable,        // peer, progress
-  kConflictFound,      // number: index; term: the own entry's; other_term: the leader's entry's
+  kConflictFound,      // number: the index; term: its term here; other_term: on the leader
   kUnstableReplaced,   // number: the first index replaced
   kUnstableMissing,    // number: index
   kUnstableMismatch,   // number: index; term: as written to disk; other_term: as in the log
@@ -142,7 +144,9 @@ enum class StepKind : std::uint8_t {
   kSnapshotHandled,    // message; flag: true if the snapshot was installed
   kConfigSwitched,
   kAutoLeave,
-  kConfChangeIgnored,  // change; flag: V1; text: why; number: pending index; other_number: applied
+  // change; flag: true for a V1 entry; text: the reason; number: the index of the pending change;
+  // other_number: the applied index.
+  kConfChangeIgnored,
   kNoLeaderForProposal,
   kForgetsLeader,
   kForgetRefused,

@@ -36,7 +36,7 @@ struct Inflights {
   bool full(const InflightLimits& limits) const {
     return count() >= limits.messages || (limits.bytes > 0 && bytes >= limits.bytes);
   }
-  // REQUIRES: `last` is at least that of every earlier append.
+  // Records an append that ends at `last`. REQUIRES: no earlier append ends after `last`.
   void add(Index last, std::uint64_t append_bytes);
   // Frees all appends that end at or before `acked`.
   void free_through(Index acked);
@@ -70,7 +70,8 @@ struct Progress {
   void become_replicate();
   void become_snapshot(Index snapshot_index);
 
-  // Records that the follower holds all entries up to `acked`. Returns false if that was known.
+  // Records that the follower holds all entries up to `acked`. Returns false if the leader already
+  // knew that.
   bool maybe_update(Index acked);
   // Records that the follower refused the append that follows entry `rejected`. `probe_at` is the
   // highest index where the logs may match. Returns false if the refusal is stale, which means

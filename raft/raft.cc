@@ -51,7 +51,8 @@ void Raft::note(Step step) const {
   observer_->step(step);
 }
 
-// Stops this member; the others continue without it. Only a broken disk or a mistake leads here.
+// Stops this member; the others continue without it. Only a broken disk or a deliberate mistake
+// (mistakes.h) can cause this.
 void Raft::halt(const char* reason) {
   if (halted_ != nullptr) return;
   halted_ = reason;
@@ -85,7 +86,8 @@ bool Raft::waits_for_sync(MessageType type) const {
   switch (type) {
     case MessageType::kVote:
     case MessageType::kPreVote:
-      // Mistake: ask at once, although a crash can still undo the term and shorten the log.
+      // Mistake: request votes at once, although a crash can still undo the term and shorten the
+      // log.
       return config_.requests_after_sync && !wrong(Mistake::kAskBeforeSync);
     case MessageType::kVoteReply:
       return !wrong(Mistake::kVoteNotDurable);  // mistake: a crash can undo the vote
@@ -212,8 +214,8 @@ Status Raft::step(const Message& message) {
 // leader (thesis sections 4.2.3 and 6.2).
 bool Raft::leader_lease_holds() const {
   if (!config_.check_quorum) return false;
-  // A restarted node has forgotten when it last answered a heartbeat. So it assumes that a lease is
-  // running for one election timeout. etcd does not do this.
+  // A restarted node has forgotten when it last answered a heartbeat. So for one election timeout
+  // after its start, it assumes that the leader's lease is still running. etcd does not do this.
   if (restarted_ && config_.lease_from_answers && ticks_ < config_.election_tick) return true;
   return leader_ != kNoNode && timer_.elapsed < config_.election_tick;
 }
@@ -279,7 +281,8 @@ void Raft::handle_older_term(const Message& message) {
 }
 
 // Refuses a request of an older term. The reply carries only this member's term. The requester may
-// be leader of that term when the reply arrives, and must not learn anything about this log.
+// be leader of that term when the reply arrives. It would then mistake any index in the reply for
+// an answer to one of its new appends.
 void Raft::reject_older_term(const Message& request) {
   const bool pre_vote = request.type == MessageType::kPreVote;
   const bool vote = pre_vote || request.type == MessageType::kVote;

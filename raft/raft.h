@@ -41,7 +41,7 @@ class Raft {
   Status campaign();
   Status propose(EntryType type, std::string data);
   Status step(const Message& message);
-  // Handles a message from this node to itself, once durable (Config::hand_out_own_messages).
+  // Handles a message from this node to itself. See RawNode::step_own().
   void step_own(const Message& message);
   Status propose_conf_change(const ConfChange& change, bool first_version);
   Result<ConfState> apply_conf_change(const ConfChange& change);
@@ -195,7 +195,8 @@ class Raft {
   void release_held_reads();
   void confirm_reads(NodeId from, std::uint64_t number);
   void answer_read(const Message& request, Index index);
-  // True if the leader tracks its lease. It ignores read_mode, since any read may ask for kLease.
+  // True if the leader tracks its lease. This does not depend on Config::read_mode, since a single
+  // read may still ask for kLease.
   bool lease_from_answers() const { return config_.check_quorum && config_.lease_from_answers; }
   // True if each heartbeat reply of this node is a promise not to help elect another leader.
   bool owes_lease() const {
@@ -226,8 +227,8 @@ class Raft {
   std::uint64_t uncommitted_bytes_ = 0;  // the size of the commands that are not applied yet
   ReadQueue reads_;
   Lease lease_;
-  // This leader has sent TimeoutNow. The target may still win after the transfer is aborted, so the
-  // leader must not use its lease for the rest of the term.
+  // True once this leader has sent TimeoutNow. The target may still win after the transfer is
+  // aborted, so the leader must not use its lease for the rest of the term.
   bool lease_given_up_ = false;
   std::uint64_t may_commit_at_ = 0;           // a leader commits nothing before this tick
   std::uint64_t ticks_ = 0;                   // ticks since this core started
@@ -244,8 +245,8 @@ class Raft {
   std::vector<Message> messages_;             // may be sent at once
   std::vector<Message> messages_after_sync_;  // must wait for the next Ready's write
   // The node's messages to itself: its own vote, and acknowledgements of its own entries. They
-  // count only once they are durable. The first to_self_taken_ of them belong to outstanding
-  // Readies, in order.
+  // count only once that vote or those entries are durable. The first to_self_taken_ of them belong
+  // to outstanding Readies, in order.
   std::vector<Message> to_self_;
   std::size_t to_self_taken_ = 0;
   std::vector<Outstanding> outstanding_;  // oldest first; seldom more than a few

@@ -51,8 +51,8 @@ const char* Raft::fault_of(const Message& message) const {
   if (message.type == MessageType::kTransferLeader || message.type == MessageType::kForgetLeader) {
     return nullptr;
   }
-  // A node's messages to itself never cross the network. Handling one could make this node its own
-  // follower.
+  // A node's messages to itself never cross the network. If one did arrive, handling it could make
+  // this node its own follower.
   if (message.from == config_.id && !config_.hand_out_own_messages) {
     return "claims to come from this very node";
   }

@@ -172,10 +172,10 @@ void Raft::start_campaign(Campaign kind, Reason reason) {
   }
 }
 
-// Returns for how many more ticks the old leader may hold a lease based on this member's last
-// heartbeat reply (thesis section 6.4.1). If the member has to campaign or vote within that time,
-// it sends this number with its vote. The new leader commits nothing until the time is over.
-// Otherwise the old leader could answer a lease read that misses new writes.
+// Returns the number of ticks left in the lease that this member's last heartbeat reply gave the
+// old leader (thesis section 6.4.1). If the member has to campaign or vote within that time, it
+// sends this number with its vote. The new leader commits nothing until the time is over. Otherwise
+// the old leader could answer a lease read that misses new writes.
 std::uint64_t Raft::lease_owed() const {
   if (!owes_lease()) return 0;
   std::uint64_t until = restarted_ ? config_.election_tick : 0;
@@ -212,7 +212,7 @@ void Raft::handle_vote_request(const Message& message) {
       vote_ = message.from;
     }
     tell(event);
-    // The leader that ordered a transfer has given up its lease.
+    // In a transfer, the old leader has given up its lease, so the new one need not wait for it.
     const bool owes = !pre && message.context != kCampaignTransfer;
     send({.type = reply,
           .to = message.from,
@@ -250,7 +250,8 @@ void Raft::handle_vote_reply(const Message& message) {
     votes_.emplace_back(message.from, !message.reject);
     std::sort(votes_.begin(), votes_.end());
   }
-  // Commit nothing until the old leader's lease ends. Add one, as nodes tick at different times.
+  // Commit nothing until the old leader's lease ends. Wait one extra tick, because nodes tick at
+  // different moments.
   if (const std::uint64_t owed = read_number(message.context); owed > 0 && !pre) {
     may_commit_at_ = std::max(may_commit_at_, ticks_ + std::min(owed, config_.election_tick) + 1);
   }

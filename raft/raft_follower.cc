@@ -6,7 +6,7 @@
 namespace raft {
 namespace {
 
-// Returns a copy of the snapshot with the term that this log has at the snapshot's index.
+// Returns a copy of the snapshot whose term is that of the log's entry at the same index.
 SnapshotPtr with_term_of(const RaftLog& log, Snapshot snapshot) {
   if (snapshot.index <= log.last_index()) snapshot.term = log.term_or_zero(snapshot.index);
   return std::make_shared<const Snapshot>(std::move(snapshot));
@@ -22,7 +22,8 @@ void Raft::follow(const Message& message) {
   } else if (leader_ != message.from) {
     leader_ = message.from;
     // Draw a new timeout for a new leader, so that followers whose timers fired together do not
-    // collide again. With hand_out_own_messages the core imitates etcd, which keeps the old one.
+    // collide again. With hand_out_own_messages the core imitates etcd, which keeps the old
+    // timeout.
     if (!config_.hand_out_own_messages) reset_timer();
     set_role(Role::kFollower, Reason::kLeaderHeard, message.from);
   }
@@ -185,7 +186,8 @@ void Raft::handle_snapshot(const Message& message) {
         .index = restored ? log_.last_index() : log_.held_commit()});
 }
 
-// Installs the snapshot. Returns false if the node needs none or is not a member in it.
+// Installs the snapshot. Returns false if the node does not need it, or is not a member of the
+// snapshot's configuration.
 bool Raft::restore(const Message& message) {
   const SnapshotPtr& snapshot = message.snapshot;
   const NodeId from = message.from;

@@ -49,8 +49,9 @@ Status Raft::may_propose() {
   return ok();
 }
 
-// An empty command always fits. So does any command while no other is waiting; otherwise a large
-// one could never be proposed.
+// True if a command of this size fits within Config::max_uncommitted_size. An empty command always
+// fits. So does any command while no other is waiting; otherwise a large one could never be
+// proposed.
 bool Raft::fits_uncommitted(std::uint64_t bytes) const {
   return config_.max_uncommitted_size == 0 || uncommitted_bytes_ == 0 || bytes == 0 ||
          uncommitted_bytes_ + bytes <= config_.max_uncommitted_size;
@@ -149,7 +150,8 @@ void Raft::check_quorum() {
 }
 
 void Raft::handle_append_reply(const Message& message, Progress& peer) {
-  // Mistake: use the leader's last index. The log may have grown since the append was sent.
+  // Mistake: treat the reply as acknowledging the leader's whole log, although the log may have
+  // grown since the append was sent.
   const bool by_own_last = wrong(Mistake::kMatchFromOwnLast) && message.from != config_.id;
   const Index acked = by_own_last ? log_.last_index() : message.index;
   // Mistake: let a late reply lower the match index.

@@ -116,7 +116,8 @@ void RaftLog::restore(SnapshotPtr snapshot) {
   truncated_term_ = snapshot->term;
   durable_ = snapshot->index;
   handed_out_ = snapshot->index;
-  committed_ = std::max(committed_, snapshot->index);  // higher only if the log is damaged
+  // The old commit index can be higher than the snapshot's index only if the log is damaged.
+  committed_ = std::max(committed_, snapshot->index);
   if (lost_end_ && LogEnd{snapshot->index, snapshot->term} >= *lost_end_) lost_end_.reset();
   pending_snapshot_ = std::move(snapshot);
   snapshot_handed_out_ = false;

@@ -33,8 +33,9 @@ class RaftLog {
   void rebind(const Storage& storage) { storage_ = &storage; }
   const Storage& storage() const { return *storage_; }
 
-  // Returns the later of two first indexes. Storage may have compacted more than the log in memory,
-  // and the log in memory may start at a snapshot that is not durable yet.
+  // Returns the first index in memory or the first index in storage, whichever is higher. Storage
+  // may have compacted more than the log in memory, and the log in memory may start at a snapshot
+  // that is not durable yet.
   Index first_index() const { return std::max(entries_.first_index(), storage_->first_index()); }
   Index last_index() const { return entries_.last_index(); }
   Term last_term() const { return term_or_zero(last_index()); }
@@ -73,7 +74,7 @@ class RaftLog {
   bool damaged() const { return lost_end_.has_value(); }
   // The last committed entry that the log has. It is below committed() only if the log is damaged.
   Index held_commit() const { return std::min(committed_, last_index()); }
-  // True if (applied, committed] holds a membership change.
+  // True if a membership change is committed but not yet applied.
   bool has_unapplied_config_change() const;
 
   // REQUIRES: entry->index == last_index() + 1.
@@ -134,7 +135,8 @@ class RaftLog {
   Index applying_;  // the last entry that a Ready has handed out for applying
   Index applied_;
   std::uint64_t applying_bytes_ = 0;  // the encoded size of the entries (applied_, applying_]
-  // True if the size limit cut the last batch to apply short. The next waits for applied_to().
+  // True if the size limit shortened the last batch of committed entries. The next batch then waits
+  // for applied_to().
   bool applying_paused_ = false;
   SnapshotPtr pending_snapshot_;  // not yet durable
   bool snapshot_handed_out_ = false;

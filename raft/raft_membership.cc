@@ -102,7 +102,8 @@ ConfState Raft::switch_to(Membership membership) {
 }
 
 // With auto_leave, the leader proposes to leave the joint configuration once it has applied the
-// change that began it. If a transfer blocks the proposal, the leader retries after each entry.
+// change that began it. If a transfer blocks the proposal, the leader retries whenever it applies
+// entries.
 void Raft::leave_joint_if_due() {
   if (role_ != Role::kLeader || !members_.auto_leave || log_.applied() < pending_change_) return;
   if (handle_proposal({.type = MessageType::kPropose,

@@ -1,4 +1,4 @@
-// Reads without an entry in the log (thesis section 6.4).
+// Serves reads without appending an entry to the log (thesis section 6.4).
 #include <utility>
 
 #include "raft/raft.h"

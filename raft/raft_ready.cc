@@ -118,8 +118,9 @@ void Raft::persisted(const ReadyId& id) {
     outstanding_.erase(outstanding_.begin());
     durable_term_ = std::max(durable_term_, done.id.term);
     stable(done.id);
-    // The vote, or a candidate's requests, waited for this write. Reset the election timer, so that
-    // the time spent on a slow disk does not count against the election.
+    // This node could not send its vote or its vote requests until this write was durable. Reset
+    // the election timer, so that the time spent on a slow disk does not count against the
+    // election.
     if (done.stores_vote && done.id.term == term_ && role_ != Role::kLeader && config_.rules >= 7) {
       timer_.elapsed = 0;
     }

@@ -12,7 +12,8 @@ void Raft::broadcast_append() {
   }
 }
 
-// Marks an append as due. The next Ready sends it, so all proposals until then share one message.
+// Marks that the follower should get an append. The next Ready sends it, so all proposals until
+// then share one message.
 void Raft::owe_append(NodeId to, Progress& peer, bool even_if_empty) {
   if (!config_.coalesce_appends) {
     send_append(to, peer, even_if_empty);
@@ -22,7 +23,7 @@ void Raft::owe_append(NodeId to, Progress& peer, bool even_if_empty) {
   peer.owed_empty = peer.owed_empty || even_if_empty;
 }
 
-// Sends more than one append only if the size limit splits the entries.
+// The loop sends several appends only if the entries exceed Config::max_size_per_message.
 void Raft::send_all(NodeId to, Progress& peer) {
   while (send_append(to, peer, false)) {
   }

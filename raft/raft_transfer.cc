@@ -26,7 +26,8 @@ void Raft::handle_transfer(NodeId to) {
     return;
   }
   if (ticks_ < may_commit_at_) {
-    // Refuse while the previous leader's lease may run, since `to` would not wait for its end.
+    // Refuse while the previous leader's lease may still be valid. As leader, `to` would commit
+    // without waiting for that lease to expire.
     tell({.kind = EventKind::kMessageIgnored,
           .reason = Reason::kFormerLease,
           .peer = to,

@@ -121,7 +121,7 @@ class RawNode {
   Status propose_conf_change(const ConfChange& change, bool first_version = false);
   // Puts a committed membership change into effect. Call it before applied() for its entry. Returns
   // the new configuration; store it with the applied index. Errors: kInvalidArgument if the change
-  // is impossible. Then the configuration stays as it is, on every member.
+  // is impossible. Every member then gets the same error and keeps its configuration.
   Result<ConfState> apply_conf_change(const ConfChange& change);
   // Asks for an index at which a read is safe. A later Ready of this node brings it as a ReadState
   // with this context. Without a leader, or if the leader changes, no answer may come, so the
@@ -132,7 +132,8 @@ class RawNode {
   Status transfer_leader(NodeId to);
   // Makes a follower forget its leader until it hears from it again. The term does not change.
   Status forget_leader();
-  // Handles a message from this node to itself, once durable (Config::hand_out_own_messages).
+  // Handles a message from this node to itself (Config::hand_out_own_messages). Call it once the
+  // write of the message's Ready is durable.
   void step_own(const Message& message);
   // Handles a message from another member. Errors: kInvalidArgument for a local or unknown type or
   // for contradictory numbers, kNotFound for a reply from a non-member, kUnavailable for a dropped
@@ -180,7 +181,7 @@ class RawNode {
   Result<Term> term_at(Index index) const;
   NodeStatus status() const;
   const char* halted() const;          // why the core has halted; null if it runs
-  const MistakeSet& mistakes() const;  // wrong rules that are switched on
+  const MistakeSet& mistakes() const;  // the deliberate mistakes that are switched on
   std::uint64_t rules() const;
   std::uint64_t rng_state() const;                                      // for digests
   void append_conduct(const NodeNames& names, std::string& out) const;  // conduct.h

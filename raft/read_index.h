@@ -1,4 +1,4 @@
-// Reads that wait until a majority confirms that this node is still the leader (thesis section
+// Holds read requests until a majority confirms that this node is still the leader (thesis section
 // 6.4). `Raft` uses these classes only while it is the leader.
 #pragma once
 
@@ -42,8 +42,8 @@ class ReadQueue {
 
 // Tracks how long a leader can be sure that it still leads. With check-quorum, a member that
 // answers a heartbeat votes for no other node for an election timeout (thesis section 6.4.1). The
-// leader counts that time from sending the heartbeat, the earliest moment at which it can have
-// arrived. All times are the leader's ticks.
+// leader counts that time from when it sent the heartbeat, since the heartbeat cannot have arrived
+// earlier. All times are the leader's ticks.
 class Lease {
  public:
   // Records that the leader sent a heartbeat with this number to all members.

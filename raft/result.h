@@ -52,7 +52,7 @@ inline Status ok() { return std::monostate{}; }
     if (!raft_try_status) return std::move(raft_try_status).error(); \
   } while (false)
 
-// The same, and keeps the value: RAFT_TRY_ASSIGN(auto header, read_header(in));
+// Like RAFT_TRY, but also keeps the value: RAFT_TRY_ASSIGN(auto header, read_header(in));
 #define RAFT_TRY_ASSIGN(declaration, expression) \
   RAFT_TRY_ASSIGN_INNER(RAFT_CONCAT(raft_try_, __LINE__), declaration, expression)
 #define RAFT_TRY_ASSIGN_INNER(name, declaration, expression) \

@@ -1,5 +1,5 @@
-// The interface through which the core reads its stored state. Only the server writes
-// (kv/server.h).
+// The interface through which the core reads its stored state. The core never writes to storage;
+// the server does (kv/server.h).
 #pragma once
 
 #include <compare>

@@ -54,6 +54,6 @@ Status run_own(const Emit& emit);
 Status run_seek(const Emit& emit);
 Status run_sim(const Emit& emit);
 Status run_storage(const Emit& emit);
-Status run_stored_cores(const Emit& emit);  // a part of run_storage()
+Status run_stored_cores(const Emit& emit);  // run_storage() calls this
 
 }  // namespace bench

@@ -1,5 +1,6 @@
-// Measures how long checking the clients' answers takes per request, one by one and all at once.
-// Half of the requests are reads; the rest are put, cas and append. No answer is wrong.
+// Measures the time per request of the linearizability check. It checks the clients' answers first
+// one by one, then as a whole history. Half of the requests are reads; the rest are put, cas and
+// append. No answer is wrong.
 #include <optional>
 #include <string>
 #include <vector>
@@ -28,7 +29,7 @@ void apply(sim::RequestView& request, std::optional<std::string>& value) {
 }
 
 // Builds a history. Each client repeats three stages: it sends a request, the request takes effect,
-// and the answer arrives. A random client takes the next step.
+// and the answer arrives. At each step, a randomly chosen client moves on by one stage.
 sim::Requests made(std::uint64_t clients, std::uint64_t keys) {
   struct Client {
     std::size_t open = 0;

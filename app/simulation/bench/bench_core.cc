@@ -1,5 +1,5 @@
-// Measures cores without servers. Messages pass in memory, and each write is durable at once. Times
-// are per entry that all nodes have applied, or per tick of all nodes. The cases have the same
+// Measures cores without servers. Messages pass in memory, and each write is durable at once. The
+// unit of work is one entry applied on all nodes, or one tick of all nodes. The cases have the same
 // names as in the benchmarks of the other Raft libraries that docs/performance.md compares.
 #include <algorithm>
 #include <memory>
@@ -146,7 +146,7 @@ Status Cores::quiesce() {
   return ok();
 }
 
-// Writes, sends and applies one node's Ready when raft::Driver asks for it.
+// Does one node's work for raft::Driver: it stores the log, sends messages and applies entries.
 struct Cores::Host {
   Status write(raft::Ready& ready) {
     if (node.database == nullptr) {
@@ -285,7 +285,8 @@ constexpr Variant kVariants[] = {
 };
 
 Status measure_variant(const Emit& emit, const Variant& variant) {
-  // The protobuf variant is ten times slower, so it does only a quarter of the work.
+  // Variants that encode their messages are ten times slower, so they do only a quarter of the
+  // work.
   const std::uint64_t share = variant.wire ? 4 : 1;
   for (const std::uint64_t nodes : {3U, 5U}) {
     for (const std::uint64_t bytes : {16U, 1024U}) {

@@ -1,5 +1,5 @@
-// Measures key-value servers that pass messages in memory. Each transaction is durable at once.
-// Times are per put of 16 bytes that all servers have applied and the leader has answered.
+// Measures key-value servers that pass messages in memory. Each transaction is durable at once. The
+// unit of work is one put of 16 bytes, applied on all servers and answered by the leader.
 #include <memory>
 #include <optional>
 #include <vector>

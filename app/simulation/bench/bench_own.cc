@@ -1,5 +1,6 @@
-// Measures the time per call to a core that is a separate program, first alone and then as a
-// simulated node. `sed` serves as the core, and answers each call with an empty object.
+// Measures the time per call to a core that is a separate program, first through the pipe alone and
+// then as a node of a simulated cluster. `sed` serves as the core, and answers each call with an
+// empty object.
 #include <string>
 
 #include "app/simulation/bench/bench.h"

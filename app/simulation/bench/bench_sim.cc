@@ -39,7 +39,8 @@ sim::Request put(std::uint64_t number) {
   return request;
 }
 
-// `act` runs a command and `run` lets time pass. Returns the CPU time per tick.
+// Measures kSimTicks ticks and returns the CPU time per tick. `act` runs a command, and `run`
+// advances the simulation to a given time.
 template <class Act, class Run>
 Result<double> ticks(const Emit& emit, const std::string& name, bool with_puts, const Act& act,
                      const Run& run) {

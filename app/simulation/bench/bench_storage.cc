@@ -30,7 +30,7 @@ struct Database {
     RAFT_TRY_ASSIGN(store, storage::NodeStore::create(disk, members(), {}));
     return ok();
   }
-  // One transaction that appends `count` entries of 16 bytes.
+  // Appends `count` entries of 16 bytes in one transaction.
   Status append(std::uint64_t count) {
     kv::LogWrite write;
     for (std::uint64_t i = 0; i < count; ++i) {
@@ -96,7 +96,8 @@ Status creates(const Emit& emit) {
   return ok();
 }
 
-// A temporary folder in the working directory. The system's temporary folder may be in memory.
+// A temporary folder in the working directory. The system's temporary folder is not used, because
+// it may be in memory, where a sync costs nothing.
 class Folder {
  public:
   Folder() {
@@ -115,7 +116,8 @@ class Folder {
   std::string path_;
 };
 
-// Measures the lower bound: writing and syncing one page. Returns nanoseconds per sync.
+// Measures the least that a durable write can cost: writing and syncing one page. Returns
+// nanoseconds per sync.
 Result<double> raw_syncs(const Emit& emit, const std::string& folder) {
   const int file = ::open((folder + "/raw").c_str(), O_CREAT | O_RDWR, 0600);
   if (file < 0) return Error{Code::kIo, folder + "/raw cannot be written"};

@@ -37,7 +37,8 @@ std::optional<MessageType> type_by_number(std::uint64_t number, Numbers numbers)
   return raft::is_local(type) ? std::nullopt : std::optional(type);
 }
 
-// Looks up TinyKV's or etcd's name. Returns nullopt in the same cases as type_by_number().
+// Returns the type that has this name in TinyKV or etcd. Returns nullopt in the same cases as
+// type_by_number().
 std::optional<MessageType> type_by_name(std::string_view name) {
   for (const auto& [known, type] : kTinyKvNames) {
     if (known == name) return type;

@@ -53,7 +53,8 @@ struct Answer {
   std::optional<Numbers> numbers;
 };
 
-// Errors: kInvalidArgument, with a text that is worded to follow "its answer to call 14 (step)".
+// Parses one line from the program. Errors: kInvalidArgument. Its text, such as "is no JSON
+// object", completes a sentence that begins "its answer to call 14 (step)".
 Result<Answer> read_answer(std::string_view line, Numbers numbers);
 
 // The arguments of the `start` call: the node's settings and the durable content of its disk.
@@ -70,8 +71,9 @@ struct Start {
 };
 
 std::string call_start(const Start& start);
-std::string call_plain(std::string_view name);  // tick, campaign, advance
-// If the message has a snapshot, the call carries `message.snapshot` instead of the sender's JSON.
+std::string call_plain(std::string_view name);  // `name` is "tick", "campaign" or "advance"
+// The call carries the JSON that the sender wrote. If the message has a snapshot,
+// `message.snapshot` replaces the one in that JSON.
 std::string call_step(const raft::Message& message);
 std::string call_propose(std::string_view data);
 std::string call_transfer(raft::NodeId to);

@@ -26,7 +26,7 @@ Standing OwnCore::standing() const {
 std::optional<Expected> OwnCore::expected_of(const raft::Message* message) const {
   if (message == nullptr) return std::nullopt;
   Standing before = standing();
-  // Once a node has sent a vote, that vote counts even if its program has forgotten the term.
+  // A node is bound by a vote that it has sent, even if its program has since forgotten that term.
   const auto told = told_votes_.find(message->term);
   if (told != told_votes_.end() && message->term > before.term) {
     before.term = message->term;

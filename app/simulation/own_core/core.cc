@@ -75,7 +75,8 @@ void OwnCore::halt(std::string why) {
 }
 
 void OwnCore::note_refusal(const std::string& error) {
-  // Limit the set, since each checkpoint copies it and a program may return ever new error texts.
+  // Limit the set, since each checkpoint copies it and a program may keep returning new error
+  // texts.
   constexpr std::size_t kMostRemembered = 64;
   const bool repeated = refusals_.contains(error);
   if (refusals_.size() < kMostRemembered) refusals_.insert(error);
@@ -212,7 +213,8 @@ void OwnCore::report_snapshot(raft::NodeId peer, bool /*delivered*/) {
   snapshots_sent_.erase(peer);
 }
 
-// Does nothing, since the program decides whether it leads. On a full disk, its Ready waits.
+// Does nothing, since the program decides whether it leads. If the disk is full, the open Ready
+// waits to be written.
 void OwnCore::set_may_lead(bool /*may_lead*/, raft::Reason /*reason*/) {}
 
 // The program gets its options only at its start.
@@ -282,7 +284,8 @@ void OwnCore::persisted(const raft::ReadyId& id) {
   if (to_apply().empty()) advance();
 }
 
-// Skips entries that are applied already. Some programs repeat them from entry 1 after a restart.
+// Leaves out entries that are applied already. After a restart, some programs hand out all
+// committed entries again.
 std::vector<raft::EntryPtr> OwnCore::to_apply() const {
   std::vector<raft::EntryPtr> out = open_->committed;
   std::erase_if(out, [this](const raft::EntryPtr& entry) { return entry->index <= applied_; });

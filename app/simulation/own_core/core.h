@@ -1,10 +1,10 @@
 // Presents the user's program to the server as a consensus core. Every answer is checked before it
 // takes effect. The caller provides the clock, the disk and the network.
 //
-// The program has at most one unfinished ("open") Ready. The server first gets its writes and the
-// messages that wait for them. Once the writes are durable, it gets the entries to apply. Then the
-// program gets `advance`. Until then, calls wait here and messages wait at the node
-// (takes_calls()).
+// The program has at most one unfinished ("open") Ready. The server first gets that Ready's writes
+// and messages. Once the writes are durable, the server gets the entries to apply. After those are
+// applied, the program gets the call `advance`. Until then, this class queues other calls, and the
+// node holds back incoming messages (see takes_calls()).
 #pragma once
 
 #include <deque>
@@ -133,21 +133,23 @@ class OwnCore final : public kv::Core, private OwnState {
  private:
   // Makes the call now, or queues it if a Ready is open or other calls wait.
   void call(Call what);
-  // Calls the program and adopts its answer. Returns null if that failed and the node must stop.
+  // Calls the program and updates this node's state from the answer. Returns null if that failed
+  // and the node must stop.
   std::shared_ptr<const OwnReady> ask(const Call& what);
   void halt(std::string why);
   void note_refusal(const std::string& error);
   void advance();
   std::vector<raft::EntryPtr> to_apply() const;  // returns the open Ready's entries to apply
 
-  // --- take_over.cc
-  // Returns what is wrong with the Ready, worded to follow "its answer to …", or an empty string.
+  // --- take_over.cc Returns what is wrong with the Ready, or an empty string if it is valid. The
+  // text completes a sentence that begins "its answer to …".
   std::string fault_in(const OwnReady& ready) const;
   void take_over(const Answer& answer, const raft::Message* message);
   // Infers the role from the messages sent, if the program does not report it.
   void infer_role(const OwnReady& ready);
   void count(const raft::Message& message, bool campaigns);
-  // Updates the log from the Ready. Returns false if the program has lost applied entries.
+  // Updates the log from the Ready. Returns false if the Ready removes or replaces entries that are
+  // already applied.
   bool take_over_log(const OwnReady& ready, const raft::Message* message);
   void tell_role(raft::Role before, const raft::Message* message) const;
   void tell_commit(raft::Index before, const Answer& answer, const raft::Message* message) const;

@@ -21,7 +21,7 @@ constexpr std::chrono::seconds kAnswerWithin{10};
 // The interval at which ask() calls `patience` while it waits.
 constexpr int kAskEveryMillis = 50;
 constexpr std::size_t kLineBytesMax = 64 << 20;
-constexpr std::size_t kPrintedBytesMax = 1 << 20;  // limits standard error in one call
+constexpr std::size_t kPrintedBytesMax = 1 << 20;  // the most bytes of standard error kept per call
 
 void close_end(int& end) {
   if (end >= 0) ::close(end);

@@ -1,4 +1,4 @@
-// A running process of the user's program. It answers each line with one line.
+// A running process of the user's program. It reads one line per call and answers with one line.
 #pragma once
 
 #include <functional>
@@ -10,10 +10,11 @@
 namespace own {
 
 // Splits a command into words with a shell's rules for quotes and backslashes, but runs no shell.
-// Errors: kInvalidArgument for an open quote or an empty command.
+// Errors: kInvalidArgument for an unclosed quote or an empty command.
 Result<std::vector<std::string>> split_command(std::string_view command);
 
-// ask() calls this regularly while it waits for an answer. It returns false to stop waiting.
+// ask() calls this regularly while it waits for an answer. If it returns false, ask() stops
+// waiting.
 using Patience = std::function<bool()>;
 
 class Process {

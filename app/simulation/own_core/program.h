@@ -1,5 +1,5 @@
-// The user's program: all calls and answers so far, and its processes. All copies of a run share
-// it.
+// Holds the processes of the user's program, and all its calls and answers so far. All copies of a
+// run share one Program.
 //
 // Each call points to the previous call of the same process, so the calls form trees. A repeated
 // call is answered from the tree, so moving through a recorded run starts no process. The first new
@@ -24,8 +24,8 @@ namespace own {
 struct Step {
   const Step* before = nullptr;  // null for the first call of a process
   std::size_t place = 0;         // its index in Program::steps()
-  std::uint64_t number = 1;      // counts the calls to one process, from 1
-  std::uint64_t digest = 0;      // covers all calls and answers up to this one
+  std::uint64_t number = 1;      // its position among the calls to its process, from 1
+  std::uint64_t digest = 0;      // a hash of all calls and answers up to this one
   raft::NodeId node;
   std::string call;                  // a line of JSON
   std::string answer;                // a line of JSON; empty after a failure
@@ -40,7 +40,7 @@ struct Step {
 
 // Returns a name such as "call 14 (step)".
 std::string call_name(const Step& step);
-// Cuts the text to 200 bytes.
+// Cuts a text that is longer than 200 bytes, and appends "…" to it.
 std::string shortened(const std::string& text);
 
 class Program {
@@ -83,7 +83,8 @@ class Program {
   std::string command_;
   std::vector<std::string> words_;  // empty if the program may not run
   std::deque<Step> steps_;
-  std::map<std::string, const Step*, std::less<>> first_;  // the first steps of processes, by call
+  // The first step of each process. The key is the text of its call.
+  std::map<std::string, const Step*, std::less<>> first_;
   std::map<raft::NodeId, Live> live_;
   Patience patience_;
 };

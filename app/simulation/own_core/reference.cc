@@ -20,7 +20,8 @@ raft::Term term_at(const Standing& node, raft::Index index) {
 }
 
 // Presents the program's log as the reference core's storage. Committed entries are shown as
-// compacted. The comparison does not need them, and the core would read them all at its start.
+// compacted. The comparison does not need them, and otherwise the core would read them all when it
+// starts.
 class TakenOver : public raft::Storage {
  public:
   explicit TakenOver(const Standing& node)
@@ -75,7 +76,8 @@ DifferencePtr compare_vote(const Expected& expected, const raft::Message& messag
   if (!expected.reply || reply.term != message.term || reply.reject == expected.reply->reject) {
     return nullptr;
   }
-  // The program may refuse if it has voted without sending that vote yet, or knows the leader.
+  // The program may refuse the vote if it knows a leader, or if it has voted for another node but
+  // not yet sent that vote.
   const bool has_reason = (after.own_vote != raft::kNoNode && after.own_vote != message.from) ||
                           after.leader != raft::kNoNode;
   if (reply.reject && has_reason) return nullptr;

@@ -1,6 +1,7 @@
-// Works out how Raft's rules answer a call to the user's program. The built-in core serves as the
-// "reference core": it takes the program's term, log, commit index and vote, and handles the same
-// message. Only results that the rules determine are compared, never timing.
+// Works out what the user's program should answer to a message, according to Raft's rules. The
+// built-in core serves as the "reference core": it takes the program's term, log, commit index and
+// vote, and handles the same message. Only results that the rules determine are compared, never
+// timing.
 #pragma once
 
 #include <map>
@@ -36,7 +37,7 @@ struct Expected {
   // True if the append starts before the commit index. A core may then ignore its entries, as etcd
   // does, or accept them, as the paper does.
   bool may_ignore = false;
-  std::vector<raft::EntryPtr> entries;  // the entries that it writes
+  std::vector<raft::EntryPtr> entries;  // the entries that the reference core writes
   std::optional<raft::Message> reply;
   std::vector<raft::Event> events;
 };
@@ -57,7 +58,8 @@ struct Heard {
   std::map<raft::NodeId, raft::Index> acknowledged;
 };
 
-// Checks that a leader has a majority for its election and its commits. Returns null if so.
+// Checks that a leader was elected by a majority, and that its new commit index is at an entry of
+// its own term that a majority holds. Returns null if both are true.
 DifferencePtr check_leader(const Standing& before, const Standing& after, const Heard& heard);
 
 }  // namespace own

@@ -98,7 +98,7 @@ void OwnCore::count(const raft::Message& message, bool campaigns) {
   if (message.term != hard_state_.term && message.term.value != 0) return;
   if (message.type == raft::MessageType::kAppendReply ||
       message.type == raft::MessageType::kHeartbeatReply) {
-    // Some programs acknowledge without an index.
+    // Some programs acknowledge without an index. Count that as the whole log.
     const raft::Index index =
         message.type == raft::MessageType::kAppendReply && message.index.value == 0
             ? log_.last_index()

@@ -86,7 +86,7 @@ Meant meant_by(char32_t code) {
   if (code >= 0xFF01 && code <= 0xFF5E) {
     return {code, "a full-width character", kPrinted.substr(code - 0xFF01, 1)};
   }
-  // Blanks of all widths.
+  // These codes are spaces of various widths.
   if (code >= 0x2000 && code <= 0x200A) return {code, "a wide space", " "};
   for (const Meant& other : kOthers) {
     if (other.code == code) return other;

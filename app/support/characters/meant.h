@@ -9,7 +9,7 @@ namespace characters {
 
 struct Meant {
   char32_t code = 0;
-  std::string_view name;   // "a curly quote"; empty if it is not a look-alike
+  std::string_view name;   // such as "a curly quote"; empty if it is not a look-alike
   std::string_view ascii;  // what the writer meant; empty if it should be deleted
 };
 
@@ -21,7 +21,8 @@ bool shows_nothing(char32_t code);
 // True for look-alikes that a reader cannot spot, such as a no-break space or a soft hyphen.
 bool shows_no_difference(char32_t code);
 
-// Describes the character: "a curly quote “ (U+201C)". An invisible character is only named.
+// Describes the character, such as "a curly quote “ (U+201C)". For a blank or invisible character,
+// the result has only the name and the code.
 std::string named(const Meant& character);
 
 // Describes the first look-alike in the line: "column 12 has a no-break space (U+00A0)". Columns

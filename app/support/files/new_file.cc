@@ -14,7 +14,7 @@ namespace files {
 namespace {
 
 constexpr std::size_t kMostNameBytes = 255;  // the limit of common file systems
-constexpr int kMostLinks = 40;               // as in the kernel
+constexpr int kMostLinks = 40;               // the most symbolic links to follow, as in Linux
 constexpr auto kAsItIs = static_cast<uid_t>(-1);
 
 // Joins `stem` and `tail`. If the name is too long, it cuts the stem between two characters.

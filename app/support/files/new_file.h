@@ -40,7 +40,8 @@ class NewFile {
   // Syncs the file and moves it to the target, with the old file's permissions. An old file with
   // hard links is overwritten in place. Only in that case can an error damage the target.
   Status finish();
-  // Like finish(), but without a sync, for a file that keeps growing.
+  // Moves the file to the target without a sync, and returns its open descriptor. Use it for a file
+  // that keeps growing.
   Result<Descriptor> place_and_keep_open();
 
  private:

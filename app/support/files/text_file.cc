@@ -149,7 +149,8 @@ void drop_colours(std::string& text) {
   text = std::move(out);
 }
 
-// Blanks the ``` lines around a text copied from a chat or a README, so line numbers stay the same.
+// Empties the ``` lines around a text copied from a chat or a README. The lines themselves remain,
+// so that line numbers stay the same.
 void empty_fences(std::string& text) {
   constexpr std::string_view kFence = "```";
   const std::size_t first = text.find_first_not_of(" \t\n");
@@ -214,7 +215,7 @@ std::string ending_of(std::string_view path) {
   };
   const std::filesystem::path name(path);
   if (ending(name) != ".txt") return ending(name);
-  // Notepad appends ".txt", and Windows hides that from the user.
+  // Ignore ".txt" after one of our extensions: Notepad appends it, and Windows hides it.
   constexpr std::array<std::string_view, 7> kOurs = {
       ".scenario", ".jsonl", ".playlist", ".raftrec", ".raftlesson", ".md", ".json"};
   const std::string before = ending(name.stem());

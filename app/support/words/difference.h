@@ -6,7 +6,8 @@
 
 namespace words {
 
-// Describes a difference, with reason and rule: "your n3 votes for n1; the reference core refuses".
+// Describes a difference, such as "your n3 votes for n1; the reference core refuses". The result
+// also gives the reference core's reason and the section of the paper.
 Narration difference_words(raft::NodeId node, const kv::Difference& difference);
 
 }  // namespace words

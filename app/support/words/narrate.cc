@@ -164,7 +164,7 @@ Narration disk_words(const Fact& fact, const sim::DiskFault& fault) {
   return {phrase("{1}'s disk: {2}", fact.node, fact.text), {}, "", {}};
 }
 
-// Describes what a node did, without its name. Empty for other facts.
+// Describes what a node did, without its name. Empty if the fact is not an action of a node.
 Phrase deed(const Fact& fact) {
   const raft::Event& event = fact.core;
   switch (fact.kind) {

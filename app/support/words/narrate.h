@@ -10,10 +10,11 @@
 namespace words {
 
 struct Narration {
-  Phrase what;       // "n4 grants n3 its vote"
-  Phrase reason;     // why; may be empty
-  std::string rule;  // "§5.4.1"; may be empty
-  // `what` without the node's name, for lists under that name. If `did` is empty, use `what`.
+  Phrase what;       // what happened, such as "n4 grants n3 its vote"
+  Phrase reason;     // why it happened; may be empty
+  std::string rule;  // the section of the paper, such as "§5.4.1"; may be empty
+  // The same as `what`, but without the node's name, for a list that has the name as its heading.
+  // If this is empty, use `what`.
   Phrase did;
 };
 Narration narrate(const sim::Fact& fact);
@@ -28,10 +29,11 @@ bool is_refusal(const sim::Fact& fact);
 // True if the user's program has given the same refusal before, since it last started.
 bool is_repeated(const sim::Fact& fact);
 
-// The text that a trace stores with a fact: "forgets nobody: …", "put x=1", "lie".
+// Returns the English text that a trace stores with a fact, such as the command "put x=1" or the
+// reason why a message was lost.
 std::string trace_text(const sim::Fact& fact);
 
-// NodeView::reason as a phrase: why a node is halted, or what is wrong with it.
+// Describes why the node has halted, or what else is wrong with it, such as a damaged log.
 Phrase trouble(const sim::NodeView& node);
 
 }  // namespace words

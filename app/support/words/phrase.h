@@ -1,5 +1,6 @@
-// A sentence for any language: an English template (the key in zh.txt) and the values for its
-// placeholders. Files and the command line call english(). The window calls text().
+// A sentence that can be shown in any language. It holds an English template (the key in zh.txt)
+// and the values for its placeholders. Files and the command line call english(). The window calls
+// text().
 #pragma once
 
 #include <concepts>
@@ -56,7 +57,7 @@ class Phrase {
   // Returns the sentence in the current language.
   std::string text() const;
   bool empty() const { return key_.empty() && own_.empty(); }
-  // Starts with a capital letter, unless the first word is a name such as n3.
+  // Returns a copy that starts with a capital letter, unless the first word is a name such as n3.
   Phrase capitalised() const;
 
   bool operator==(const Phrase&) const = default;

@@ -21,7 +21,7 @@ enum class Language : std::uint8_t { kEnglish, kChinese };
 std::optional<Language> find_language(std::string_view name);
 std::string_view language_name(Language language);
 
-// The language that tr() uses. There is one for the whole program.
+// The language that tr() uses. The setting applies to the whole program.
 Language language();
 void use_language(Language language);
 
