@@ -196,7 +196,7 @@ std::uint64_t ending_of(const std::deque<sim::Fact>& facts, std::uint64_t reques
   return found == facts.rend() ? 0 : found->id;
 }
 
-// Builds a note such as "r8 wrote new through n3".
+// Builds a note such as "r8 wrote v2 through n3".
 check::FactNote told(const sim::RequestView& request, const std::string& value,
                      const std::deque<sim::Fact>& facts) {
   const std::string name = request_name(request.id), node = scene::node_label(request.answered);

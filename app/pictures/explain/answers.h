@@ -20,7 +20,7 @@ namespace explain {
 enum class AnswerVerdict : std::uint8_t {
   kOk,
   kStale,      // a newer value had already been seen
-  kWrong,      // no order of the requests explains it
+  kWrong,      // no order of the requests could produce this answer
   kUnchecked,  // the check is still running, or could not decide
   kPending,    // nobody has answered yet
   kRefused,
@@ -33,9 +33,9 @@ struct Answer {
   std::uint64_t request = 0;
   std::uint64_t client = 0;
   raft::NodeId node;       // the node that answered, or was asked last; 0: none
-  std::string key, value;  // "k1", "v1"
+  std::string key, value;  // the request's key, and the value that it read or wrote
   AnswerVerdict verdict = AnswerVerdict::kPending;
-  words::Phrase reason;  // "r8 had written fresh"
+  words::Phrase reason;  // explains the verdict, such as "r8 had written v2"
 };
 
 Answer answer_of(const sim::Requests& requests, const sim::RequestView& request,
@@ -44,8 +44,8 @@ Answer answer_of(const sim::Requests& requests, const sim::RequestView& request,
 std::optional<Answer> newest_answer(const sim::Requests& requests,
                                     const session::HistoryKnown& known, sim::Instant since = {});
 
-// Rewords a linearizability violation with the contradicting values ("r12 read old although r8 had
-// written new before r12 began"), and links it to the facts of those answers.
+// Rewords a linearizability violation so that it names the values, such as "r12 read v1 although r8
+// had written v2 before r12 began". Also links the violation to the facts of those two answers.
 check::Violation told_by_values(const check::Violation& violation, const sim::Requests& requests,
                                 const session::HistoryKnown& known,
                                 const std::deque<sim::Fact>& facts);

@@ -10,16 +10,16 @@
 
 namespace explain {
 
-// Returns the fact and its chain of causes, newest first. A message that was received appears only
-// as its receipt, not as its send.
+// Returns the fact and its chain of causes, newest first. If the chain has the fact that a message
+// was received or dropped, it omits the fact that the message was sent.
 std::vector<const sim::Fact*> causes_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                         std::size_t most);
 // Returns the direct effects of the fact, oldest first.
 std::vector<const sim::Fact*> effects_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                          std::size_t most);
 
-// Returns the sorted ids of the fact and of everything that led to it. This includes each counted
-// vote of an election, and each reply of the majority for a commit.
+// Returns the sorted ids of the fact and of everything that led to it. For an election, this
+// includes each counted vote. For a commit, it includes each reply that formed the majority.
 std::vector<std::uint64_t> causal_past(const std::deque<sim::Fact>& facts, std::uint64_t id);
 
 // True if the fact sends, receives, drops or duplicates a message.

@@ -43,7 +43,7 @@ struct ChecksView {
   std::size_t held = 0;
   std::size_t broken = 0;      // the number of violated properties
   std::size_t unexpected = 0;  // the number of properties with an unexpected violation
-  bool covered = false;        // a lesson's question hides the results
+  bool covered = false;        // a lesson hides the results until the learner answers
   bool checking = false;       // a check has not reached the current event yet
   const CheckRow* row(check::Property property) const;
   // Returns the first property with an unexpected violation, or null.
@@ -55,8 +55,8 @@ struct HistoryCheck {
   check::Verdict verdict = check::Verdict::kUnknown;
   words::Phrase text;
   std::uint64_t event = 0;
-  // If not linearizable: the request that no order explains, and the smallest set of requests that
-  // cannot be ordered.
+  // If the history is not linearizable, `culprit` is the request whose answer no order can produce.
+  // `smallest` is the smallest set of requests that cannot be ordered.
   std::uint64_t culprit = 0;
   std::vector<std::uint64_t> smallest{};
 };

@@ -134,7 +134,8 @@ Differences differences(const sim::ClusterView& a, const sim::ClusterView& b) {
       ++out.equal;
     }
   }
-  // Report timers without a node id. They soon differ everywhere, which would mark every node.
+  // Report timers without a node id. All timers soon differ, so every node would be marked as
+  // different.
   for (const raft::NodeId id : ids) {
     const sim::NodeView* one = a.node(id);
     const sim::NodeView* other = b.node(id);
@@ -201,7 +202,7 @@ Status Comparison::look(const More& more) {
       first.a = happened(a, event);
       first.b = happened(b, event);
       const Differences now = differences(a.view(), b.view());
-      // Prefer a field of a node, because messages differ only as a result of such a field.
+      // Prefer to show a node's field, because messages differ only after some node's state does.
       const auto field = std::find_if(now.fields.begin(), now.fields.end(),
                                       [](const Differing& one) { return one.node.value != 0; });
       const auto shown = field != now.fields.end() ? field : now.fields.begin();

@@ -15,7 +15,7 @@ namespace explain {
 
 // A field that differs between the two branches, as text.
 struct Differing {
-  words::Phrase what, a, b;  // "n1 commit", "8", "7"
+  words::Phrase what, a, b;  // the field's name, such as "n1 commit", and its values in A and B
   raft::NodeId node;         // 0: the field does not belong to a node
   bool durable = false, commit = false, applied = false;
 };
@@ -25,7 +25,7 @@ struct LogDifference {
 };
 struct Differences {
   std::vector<Differing> fields;
-  std::vector<LogDifference> entries;  // the first kMostEntries
+  std::vector<LogDifference> entries;  // log entries that differ, at most kMostEntries
   std::uint64_t equal = 0;             // number of equal fields
   bool at(raft::NodeId node) const;
 };
@@ -35,8 +35,8 @@ class Comparison {
  public:
   using More = std::function<bool()>;
 
-  // Errors: those of Session::replay(). REQUIRES: `other` is a branch of `a`, and not the active
-  // one.
+  // Starts to compare the active branch of `a` with `other`. Fails if Session::replay() fails.
+  // REQUIRES: `other` is a branch of `a`, and not the active one.
   static Result<Comparison> begin(const session::Session& a, std::size_t other);
 
   // Moves B to `at` and searches for the first difference, for as long as `more` returns true.
@@ -50,7 +50,7 @@ class Comparison {
   std::size_t other() const { return other_; }
   // The position where the branches split.
   const sim::Position& fork() const { return fork_; }
-  bool ended() const { return ended_; }  // B ends before A's position
+  bool ended() const { return ended_; }  // true if B ends before A's current position
 
   struct First {
     sim::Position at;    // in A, just after the first event that differs

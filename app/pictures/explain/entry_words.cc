@@ -78,7 +78,7 @@ Phrase holders_words(const sim::ClusterView& view, const raft::Entry& entry) {
   std::vector<raft::NodeId> holders;
   for (const sim::NodeView& node : view.nodes) {
     if (node.log == nullptr || entry.index > node.last) continue;
-    const bool covered = entry.index < node.first;  // in the snapshot, so it is committed
+    const bool covered = entry.index < node.first;  // compacted, so it is in the snapshot
     const raft::EntryPtr held = covered ? nullptr : node.log->entry(entry.index);
     if (!covered && (held == nullptr || held->term != entry.term)) continue;
     holders.push_back(node.id);

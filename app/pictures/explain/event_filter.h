@@ -8,8 +8,8 @@ namespace explain {
 
 enum class EventGroup : std::uint8_t { kAll, kDecisions, kMessages, kDisk, kClients };
 struct EventFilter {
-  // Words that must all match. `n3` selects a node and `t2` a term; other words are searched for in
-  // the line's text.
+  // The search words. A word such as `n3` selects a node, and `t2` selects a term. All other words
+  // must appear in the line's text.
   std::string text;
   EventGroup group = EventGroup::kAll;
   bool operator==(const EventFilter&) const = default;

@@ -19,7 +19,7 @@ struct EventLine {
   sim::Instant at;
   raft::NodeId node;
   raft::Term term;
-  std::string what, why, rule;  // in the language that was active at the time
+  std::string what, why, rule;  // in the language that was active when the line was built
 };
 
 bool contains_in_any_case(const std::string& text, const std::string& part);
@@ -30,7 +30,8 @@ bool names_node(const std::string& text, raft::NodeId node);
 class EventLog {
  public:
   // Adds lines for the new facts. Rebuilds all lines if the filter, the language or `telling` has
-  // changed. The caller changes `telling` whenever `words` starts to return different texts.
+  // changed. `telling` is a version number, which the caller changes whenever `words` starts to
+  // return different texts.
   void update(const std::deque<sim::Fact>& facts, const EventFilter& filter, const Words& words,
               std::uint64_t telling = 0);
   // The lines that match the filter, oldest first.

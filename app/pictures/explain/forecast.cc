@@ -75,8 +75,8 @@ class Trial : public sim::FactSink {
     return found == facts_.end() ? nullptr : &*found;
   }
 
-  // Builds the forecast from the receiver's facts: those at the message's arrival, any crash or
-  // halt, and those that led to its reply.
+  // Builds the forecast from the receiver's facts. It uses the facts of the event in which the
+  // message arrived, any crash or halt, and the facts that led to the reply.
   Forecast told() const {
     Forecast out;
     const Fact* reply = answer();
@@ -97,7 +97,7 @@ class Trial : public sim::FactSink {
 
  private:
   const Fact* cause(const Fact& fact) const {
-    // Fact ids are consecutive, so an id gives the index.
+    // Fact ids are consecutive, so the index into facts_ can be computed from the id.
     if (fact.cause < facts_.front().id) return nullptr;
     return &facts_[static_cast<std::size_t>(fact.cause - facts_.front().id)];
   }
@@ -173,7 +173,7 @@ std::optional<raft::MemoryStorage> told_log(const sim::NodeView& node) {
   return storage;
 }
 
-// Delivers the message to a follower with this log and with `rest` as its remaining state.
+// Builds a follower from `storage` and `rest`, delivers the message to it, and returns what it did.
 std::optional<Forecast> step(const sim::ClusterView& told, const sim::NodeView& node,
                              raft::MemoryStorage storage, const Unsaid& rest,
                              const raft::Message& message) {
@@ -246,7 +246,8 @@ Forecast forecast(const sim::Cluster& cluster, const sim::MessageView& message) 
   return or_nothing_new(trial.told(), message);
 }
 
-// Tries all values for the state that the trace omits. The forecast is known if they all agree.
+// Tries all values for the state that the trace omits. Returns a definite forecast only if all of
+// them lead to the same outcome.
 Forecast forecast(const sim::ClusterView& told, const sim::MessageView& message) {
   const sim::NodeView* node = told.node(message.to.node);
   if (message.message == nullptr || node == nullptr) {

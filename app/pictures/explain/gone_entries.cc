@@ -8,8 +8,11 @@ namespace explain {
 
 namespace {
 
-constexpr std::size_t kTail = 64;  // older entries are committed, and are not shown one by one
-// A removed entry stays visible if a key moment follows within this time (thousandths of a tick).
+// How many of the newest entries of each log are tracked. Older entries are committed, and are not
+// shown one by one.
+constexpr std::size_t kTail = 64;
+// A key moment normally hides the removed entries, but not if it comes within this time after their
+// removal. The unit is thousandths of a tick.
 constexpr std::uint64_t kTogether = 3000;
 
 void put(std::map<std::uint64_t, raft::EntryPtr>& tail, const raft::EntryPtr& entry) {

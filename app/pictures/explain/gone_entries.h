@@ -17,7 +17,8 @@ class GoneEntries {
   // Processes the new facts. The cost is proportional to their number.
   void update(const std::deque<sim::Fact>& facts, const sim::ClusterView& view,
               const std::vector<session::Milestone>& moments);
-  // An entry stays listed until the run passes the next key moment (session::is_moment()).
+  // Returns the removed entries. Each stays listed until the run passes the next key moment, such
+  // as a new leader or a crash (see session::is_moment()).
   const std::vector<scene::GoneEntry>& list() const { return list_; }
 
  private:

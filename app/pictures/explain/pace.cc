@@ -9,11 +9,12 @@ namespace {
 
 // The playback time of one tick at normal speed.
 constexpr double kSecondsPerTick = 0.7;
-// Playback runs at normal speed from kBefore before a notable event to kBehind after it (both in
-// thousandths of a tick). The quiet time between two events plays in at most kRush seconds.
+// Playback runs at normal speed around a notable event. kBefore and kBehind are the times before
+// and after the event, in thousandths of a tick. The quiet time between two events plays in at most
+// kRush seconds.
 constexpr std::uint64_t kBefore = 1200, kBehind = 600;
 constexpr double kRush = 0.5;
-// An initial pause, so that the user can look at the picture before it changes.
+// An initial pause in seconds, so that the user can look at the picture before it changes.
 constexpr double kFirstLook = 0.3;
 
 double moment_of(int weight) {
@@ -36,7 +37,8 @@ double even(std::uint64_t millis) { return static_cast<double>(millis) / 1000 * 
 }  // namespace
 
 Pace::Pace(const std::deque<sim::Fact>& facts, const sim::Position& from, const sim::Position& to) {
-  // If playback is too long, pause for fewer events. If needed, speed it up to fit kMost.
+  // If playback is too long, pause for fewer events. If needed, speed it up to fit in kMost
+  // seconds.
   bool much = false;
   for (const int least : {2, 4, 6}) {
     lay(facts, from, to, least);

@@ -1,4 +1,4 @@
-// Times the playback of a stretch of a run so that the user can follow it. Quiet periods pass
+// Sets the playback speed for a part of a run, so that the user can follow it. Quiet periods pass
 // quickly. Each notable event gets a short pause, even if several happen at the same instant.
 #pragma once
 
@@ -15,7 +15,7 @@ class Pace {
   // The shortest and longest playback time in seconds, if anything notable happens.
   static constexpr double kLeast = 2, kMost = 6;
 
-  // `facts` are sorted oldest first. Facts outside the stretch are ignored.
+  // `facts` are sorted oldest first. Facts before `from` or after `to` are ignored.
   Pace(const std::deque<sim::Fact>& facts, const sim::Position& from, const sim::Position& to);
 
   // Returns the playback time, or 0 if there is nothing to see.
@@ -25,7 +25,7 @@ class Pace {
   const sim::Position& end() const { return keys_.back().at; }
 
  private:
-  // A key frame of the playback. Time passes evenly from one key to the next.
+  // A key frame of the playback. Time passes evenly from one key frame to the next.
   struct Key {
     double second = 0;
     sim::Position at;

@@ -15,7 +15,8 @@ namespace explain {
 // Like words::narrate(), but also describes the end of a request in a sentence.
 words::Narration plain_words(const sim::Fact& fact);
 
-// Describes the last cut or heal up to `now`. Returns nullopt if it happened before event `since`.
+// Describes the last command up to `now` that cut or restored links. Returns nullopt if there is no
+// such command from event `since` on.
 std::optional<scene::Told> network_told(const std::vector<session::Milestone>& milestones,
                                         const sim::Position& now, std::uint64_t since);
 

@@ -12,16 +12,16 @@
 
 namespace explain {
 
-// Describes what the node was handling when it printed: "n1 asks n3 for its vote, term 2".
+// Describes what the node was handling when it printed, such as "n1 asks n3 for its vote, term 2".
 words::Phrase occasion_words(const session::Printed& printed);
 
 // Wraps the lines at `letters` characters, and indents the continuations. 0 means no wrapping.
 std::vector<std::string> lines_within(const std::string& printed, std::size_t letters);
 
 struct PrintedFilter {
-  raft::NodeId node;              // 0: all
-  std::string text;               // ignores case; empty: matches everything
-  std::set<std::uint64_t> whole;  // events whose lines are all shown
+  raft::NodeId node;              // show only this node's output; 0: all nodes
+  std::string text;               // search text; case is ignored, and "" matches everything
+  std::set<std::uint64_t> whole;  // the events whose output is not folded
   std::size_t letters = 0;        // wrap width, see lines_within()
   bool operator==(const PrintedFilter&) const = default;
 };

@@ -8,8 +8,8 @@
 
 namespace explain {
 
-// Says in a few words how the node's log differs from the others: "x=8 is on 2 of 5 disks", "19
-// behind". Returns an empty string if there is nothing to say.
+// Describes briefly how the node's log differs from the others, such as "x=8 is on 2 of 5 disks" or
+// "19 behind". Returns an empty string if no note is needed.
 std::string row_note(const sim::ClusterView& view, const sim::NodeView& node,
                      const std::vector<scene::GoneEntry>& gone);
 

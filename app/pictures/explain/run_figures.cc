@@ -144,7 +144,7 @@ std::optional<RunFigures::Effect> RunFigures::effect_of(const sim::RequestView& 
   if (request.id == 0 || request.id > sequence_.size()) return std::nullopt;
   const auto found = effects_.find({request.client, sequence_[request.id - 1]});
   if (found != effects_.end()) return found->second;
-  // A read that bypasses the log takes effect when the node sends the reply that the client got.
+  // A read that bypasses the log has no entry. It takes effect when the node sends its reply.
   if (!request.returned || request.outcome != sim::Outcome::kOk) return std::nullopt;
   const auto answers = answers_.find(request.client);
   if (answers == answers_.end()) return std::nullopt;

@@ -1,5 +1,5 @@
-// Collects the data for the request lanes and the charts from facts and client requests. It updates
-// incrementally, and starts over when time goes back.
+// Collects data from facts and client requests, for the charts and for the timeline of each
+// client's requests. It updates incrementally, and starts over when time goes back.
 #pragma once
 
 #include <deque>
@@ -25,7 +25,7 @@ class RunFigures {
   struct Effect {
     sim::Instant at;
     raft::Term term;
-    raft::Index index{};  // orders entries applied at the same instant; 0 for a read
+    raft::Index index{};  // breaks ties between entries applied at one instant; 0 for a read
   };
   struct Latency {
     sim::Instant at;  // the time of the commit
@@ -49,7 +49,7 @@ class RunFigures {
 
   std::optional<Effect> effect_of(const sim::RequestView& request) const;
   const std::vector<Latency>& latencies() const { return latencies_; }
-  // For each node, sorted by time.
+  // Returns the states that each node's log has gone through, sorted by time.
   const std::map<raft::NodeId, std::vector<Held>>& held() const { return held_; }
   const std::vector<Traffic>& traffic(TrafficKind kind) const {
     return traffic_[static_cast<std::size_t>(kind)];
@@ -72,7 +72,7 @@ class RunFigures {
   // The time at which a leader appended each entry. The key includes the term, because two leaders
   // may append at the same index. The entry that is applied first shows which one was committed.
   std::map<std::pair<raft::Index, raft::Term>, sim::Instant> waiting_;
-  std::vector<std::pair<raft::Index, sim::Instant>> commits_;  // leaders' commits, ascending
+  std::vector<std::pair<raft::Index, sim::Instant>> commits_;  // (commit index, time), ascending
   raft::Index settled_;                                        // highest index applied on any node
   std::vector<Latency> latencies_;
   std::map<raft::NodeId, std::vector<Held>> held_;

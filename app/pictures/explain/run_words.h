@@ -43,8 +43,9 @@ std::vector<scene::LostMessage> lost_messages(const std::deque<sim::Fact>& facts
 // Converts milestones to the bands and marks of the timeline, incrementally.
 class TapeBuilder {
  public:
-  // `tip` is the end of the branch, if that is later than `now`. Pass `known` if the branch has
-  // been played only up to that time.
+  // Adds the new milestones to `input`. `tip` is the end of the branch, if that is later than
+  // `now`. If only a part of the branch has been played, `known` is the time at which that part
+  // ends.
   void update(const std::vector<session::Milestone>& milestones, sim::Instant now,
               sim::Instant tip = {}, std::optional<sim::Instant> known = std::nullopt);
   scene::TapeInput input;

@@ -61,13 +61,13 @@ std::optional<raft::Message> content_of(const TraceRecord& sent, const sim::Mess
 struct TraceRun::State {
   std::string name;
   std::vector<TraceRecord> records;
-  std::vector<std::uint64_t> causes;                   // for each record: our fact id, or 0
+  std::vector<std::uint64_t> causes;                   // each record's cause, as a fact id, or 0
   std::set<std::string> types;                         // owns the strings that facts point to
-  std::vector<session::Milestone> milestones, passed;  // all milestones; those up to `now`
+  std::vector<session::Milestone> milestones, passed;  // `passed` has only those up to `now`
   check::TraceReport report;
   std::size_t every = 1;  // lines between checkpoints
   std::vector<std::pair<Nodes, sim::CommittedTerms>> checkpoints;
-  bool vote_replies_arrive = false;               // the trace reports receipts of vote replies
+  bool vote_replies_arrive = false;               // the trace has receive lines for vote replies
   std::map<std::uint64_t, std::size_t> arrivals;  // message id -> its receive or drop record
 
   std::size_t done = 0;
@@ -135,7 +135,7 @@ sim::Fact TraceRun::State::fact_of(std::size_t place) const {
 }
 
 // Links each record to its cause. The trace uses its own ids, while our ids are record numbers. A
-// receipt without a cause is linked to the send with the same message number.
+// receive or drop record without a cause is linked to the send record with the same message number.
 void TraceRun::State::find_links() {
   std::map<std::uint64_t, std::size_t> told, sends;
   for (std::size_t i = 0; i < records.size(); ++i) {
@@ -237,7 +237,8 @@ void TraceRun::State::keep_facts() {
     facts.push_back(fact_of(i));
 }
 
-// Counts the votes that have reached the leader. If the trace reports no receipts, all votes count.
+// Counts the votes that have reached the leader. If the trace never reports that a vote reply was
+// received, all granted votes count.
 std::uint64_t TraceRun::State::votes_arrived(raft::NodeId leader) const {
   const TraceNode& elected = nodes.at(leader);
   std::uint64_t votes = 1;  // the leader's own vote

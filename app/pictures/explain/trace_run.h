@@ -21,8 +21,8 @@ namespace explain {
 
 class TraceRun {
  public:
-  // Reads and checks the file, and moves to its end. Errors name the file: it cannot be read, is
-  // not a valid trace, or has no lines (kCorruption).
+  // Reads and checks the file, and moves to its end. Fails if the file cannot be read, is not a
+  // valid trace, or has no lines (kCorruption). Error messages name the file.
   static Result<TraceRun> open(const std::string& path);
   // Like open(), but takes the text. `name` is used in error messages.
   static Result<TraceRun> read(std::string_view text, const std::string& name);
@@ -35,7 +35,8 @@ class TraceRun {
   std::size_t position() const;
   // Moves forwards or backwards, so that position() equals `lines`.
   void seek(std::size_t lines);
-  // Plays all lines before `at`. The time is then `at`, or the end of the trace.
+  // Plays all lines before `at`. Afterwards now() is `at`, or the end of the trace if that is
+  // earlier.
   void run_until(sim::Instant at);
   // Moves to a tick, to just after a line (AtEvent), or to the end. Errors: kInvalidArgument if the
   // target is not in the trace.

@@ -12,7 +12,7 @@ using words::Phrase;
 
 namespace {
 
-// Words from a trace may have any length, so we cut them.
+// Words from a trace may have any length, so they are shortened to this many bytes.
 constexpr std::size_t kLongestWord = 60;
 
 Phrase name(const std::optional<raft::NodeId>& node) {

@@ -26,12 +26,12 @@ struct WireField {
   std::string_view name{};  // as in eraft.proto
   std::size_t number = 0;
   WireType type = WireType::kVarint;
-  // Byte offsets in the whole message. [begin, value) holds number, type and length, and [value,
-  // end) holds the value.
+  // Byte offsets in the whole message. The bytes from `begin` to `value` encode the field's number,
+  // type and length. The bytes from `value` to `end` hold its value.
   std::size_t begin = 0, value = 0, end = 0;
   WireForm inside = WireForm::kNone;  // the type of the nested message, if any
-  // The value as text: "3", "MsgApp", "true", "1, 2, 5". Bytes appear in quotes if they are a short
-  // text; for other bytes this is empty.
+  // The value as text: "3", "MsgApp", "true", "1, 2, 5". A bytes field appears in quotes if it
+  // holds a short text. For any other bytes field, `text` is empty.
   std::string text{};
 };
 

@@ -199,10 +199,10 @@ void Cluster::State::handle(const QueueItem& item) {
 // ---------------------------------------------------------------- copies
 
 std::uint64_t Cluster::bytes_beyond(const Cluster& before) const {
-  // The measured size (docs/performance.md) of the tables of nodes, links and messages, plus the
-  // newest parts of logs and histories, which are not shared.
+  // The bytes that a copy never shares: the tables of nodes, links and messages, and the newest
+  // parts of logs and histories. The number was measured (docs/performance.md).
   constexpr std::uint64_t kTables = 130'000;
-  constexpr std::uint64_t kPerRow = 120;      // without its key and value
+  constexpr std::uint64_t kPerRow = 120;      // bytes per row, not counting its key and value
   constexpr std::uint64_t kEntriesAByte = 6;  // a log's pointers cost one byte per 6 entries
   std::uint64_t bytes = kTables;
   for (std::size_t i = 0; i < state_->nodes.size(); ++i) {

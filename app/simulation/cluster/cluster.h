@@ -57,7 +57,7 @@ class Cluster {
   Cluster(Cluster&&) noexcept;
   Cluster& operator=(Cluster&&) noexcept;
   ~Cluster();
-  // Returns an independent copy that continues in the same way.
+  // Returns an independent copy. Given the same commands, it runs exactly like the original.
   Cluster clone() const;
 
   // Sets the receiver of facts, or null for none. The cluster does not own it. Copies have no sink.
@@ -90,14 +90,14 @@ class Cluster {
   // snapshots, and `storage` must outlive it. REQUIRES: the node runs the built-in core.
   raft::RawNode core(NodeId node, const raft::Storage& storage) const;
 
-  // Identifies the current state. It stays the same until the next event, and differs between
-  // clusters.
+  // A token that identifies the current state, for use as a cache key. The token stays the same
+  // until the next event, and differs between clusters.
   using Moment = std::shared_ptr<const void>;
   Moment moment() const;
 
   Position position() const;
   const ClusterConfig& config() const;
-  std::vector<ArmedTrap> traps() const;  // pending crashes, including expired ones
+  std::vector<ArmedTrap> traps() const;  // scheduled crashes, even if past their deadline
   ClusterView view() const;
   // Like view(), but without configuration, messages, links and requests, so its cost does not grow
   // with the run. The result is cached node by node, and is valid until the next event.

@@ -76,7 +76,7 @@ Status Cluster::State::check_read_mode(ReadMode mode) const {
   return ok();
 }
 
-// Opens a request. Errors: the client is busy, or the request is invalid.
+// Starts a client's request and sends it. Fails if the client is busy or the request is invalid.
 Status Cluster::State::call(const Request& request) {
   if (request.via != raft::kNoNode && !has_node(request.via)) {
     return Error{Code::kNotFound, "there is no node " + raft::node_name(request.via)};
@@ -203,7 +203,7 @@ void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
     return lose(message, Loss::kCopyOfEnded);
   }
   // Also drop a copy of an attempt that is still open. The copy could take effect after the
-  // original was refused. Runs with model version 5 keep the copy.
+  // original was refused. Model version 5 does not drop the copy.
   if (!slot.open_tries.insert(attempt).second && config.rules >= 6) {
     return lose(message, Loss::kCopyOfOpen);
   }
@@ -267,7 +267,7 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
   if (record.request.via != raft::kNoNode || header_wrong) {
     record.answered = message.from.node;
     // An earlier attempt that timed out may have taken effect, so the outcome is unknown. Model
-    // version 5 reports a refusal.
+    // version 5 reports a refusal instead.
     if (header_wrong && open.timeouts > 0 && config.rules >= 6) {
       return finish(client, Outcome::kUnknown);
     }

@@ -35,8 +35,8 @@ class Executor {
     RAFT_TRY(check_exists(command.node));
     RAFT_TRY_ASSIGN(const NodeId leader, leader_that_runs());
     NodeSlot& slot = acting(leader);
-    // A transfer to the leader itself, or one that is already running, changes nothing. Report it
-    // in a note.
+    // Nothing changes if the target is the leader itself, or if a transfer to the target is already
+    // running. Report these cases in a note.
     const NodeId before = slot.server->raft().status().transferee;
     RAFT_TRY(slot.server->raft().transfer_leader(command.node));
     if (command.node == leader) {
@@ -365,7 +365,8 @@ class Executor {
   }
 
  private:
-  // Returns the node. Resets last_fact, so that no older fact is named as the command's cause.
+  // Returns the node that will carry out the command. Resets its last_fact, so that the command's
+  // effects do not name an older fact as their cause.
   NodeSlot& acting(NodeId id) {
     NodeSlot& slot = state_.node(id);
     slot.last_fact = 0;
@@ -397,7 +398,8 @@ class Executor {
     state_.tell_node(FactKind::kNote, slot, {}, std::move(told));
   }
 
-  // Reports a refusal by the server as a fact. The command still succeeds.
+  // Runs the node's Ready loop after a command. If the server refused the command, first reports
+  // that as a fact. Returns ok in both cases.
   Status done_or_refused(NodeSlot& slot, kv::ErrorKind refused, kv::NoteKind does_not) {
     if (refused != kv::ErrorKind::kNone)
       note(slot, {.kind = does_not, .why = std::string(error_name(refused))});

@@ -93,7 +93,7 @@ Digest digest_of(const raft::Entry& entry) {
   out.number(entry.term.value);
   out.number(entry.index.value);
   out.number(static_cast<std::uint64_t>(entry.type));
-  // Long data adds its size twice, here and in text(). Recorded digests depend on that.
+  // For long data, the size is hashed twice: here and in text(). Recorded digests depend on that.
   if (entry.data.size() > kShortData) out.number(entry.data.size());
   out.text(entry.data);
   return out.finish();
@@ -344,7 +344,7 @@ Digest LogDigest::sum(const LogView& log, raft::Index first, raft::Index last) {
   return first == base_ ? whole : whole - sums_[first.value - base_.value - 1];
 }
 
-// Called once for each request, when it gets its outcome.
+// Adds the request's digest to `finished`. Called once for each request, when it gets its outcome.
 void Cluster::State::count_finished(const RequestView& record) {
   DigestBuilder out;
   out.number(record.id);

@@ -1,4 +1,4 @@
-// The nodes' disks: simulated ones with their faults, or plain files.
+// Manages the nodes' disks, which are either simulated disks with faults or real files.
 #include <algorithm>
 #include <utility>
 

@@ -10,7 +10,8 @@
 namespace sim {
 namespace {
 
-// The core stops counting votes once it has won. The view also shows the votes that arrive later.
+// Records a granted vote. The core stops counting votes once it has won, but the view also shows
+// the votes that arrive later.
 void count_vote(const raft::Message& message, NodeData::Votes& votes) {
   if (message.type != raft::MessageType::kVoteReply || message.reject) return;
   if (message.term > votes.term) votes = {message.term, 0};
@@ -90,8 +91,8 @@ void Cluster::State::put_on_wire(InFlight& message) const {
     message.message = std::make_shared<const raft::Message>(*std::move(read));
 }
 
-// Lists a candidate's vote requests among the messages, so that the user can select them. They are
-// sent only when its vote is durable. Requests on a cut link are not listed.
+// Adds a candidate's unsent vote requests to `messages`, so that the user can select them. They are
+// sent only when the candidate's own vote is durable. Requests on a cut link are left out.
 void Cluster::State::show_asks(const NodeSlot& from, std::uint64_t round) {
   for (raft::Message& ask : from.server->asks_behind(round)) {
     if (!has_node(ask.to) || link_or_default({from.id, 0}, {ask.to, 0}).cut) continue;
@@ -121,8 +122,8 @@ bool Cluster::State::leave_now(std::uint64_t id) {
   return messages.count(id) != 0;
 }
 
-// Sends the messages that waited for the disk. A message's cause is the fact that its write became
-// durable. If it only waited for an older write, its cause is the message that it answers.
+// Sends the messages that waited for the disk. A message's cause is the kDurable fact of its write.
+// If the message only waited for an older write, its cause is the message that it answers.
 void Cluster::State::send_synced(NodeSlot& slot) {
   for (kv::SyncedMessage& synced : slot.server->take_synced_messages()) {
     // If a full disk delayed the write, the cause is stored under a later Ready round.

@@ -53,7 +53,8 @@ NodeSlot& Cluster::State::add_node(NodeId id) {
 
 Status Cluster::State::boot(NodeSlot& slot) {
   RAFT_TRY(start(slot, true));
-  // Do not skip the syncs if the node runs a user's program, which waits to be notified of them.
+  // The code below finishes the initial syncs without notifying the core. Skip it for a user's
+  // program, which waits for that notification.
   if (config.program) return ok();
   slot.disk.complete_all();
   slot.syncs.clear();
@@ -67,7 +68,7 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   raft::Config core;
   core.id = slot.id;
   core.rules = config.rules;
-  // Model version 5 follows etcd in these three rules, including etcd's weaknesses.
+  // For these three settings, model version 5 behaves like etcd, including etcd's weaknesses.
   core.requests_after_sync = config.rules >= 6;
   core.any_term_resets_timer = config.rules < 6;
   core.narrow_on_refusal = config.rules >= 6;
@@ -342,7 +343,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
 }
 
 // Schedules the syncs that a transaction has just requested. They finish in order, after all older
-// syncs. The disk's latency is divided evenly among them.
+// syncs. The disk's latency is divided evenly among the new syncs.
 void Cluster::State::schedule_syncs(NodeSlot& slot, std::uint64_t epochs_before,
                                     PendingSync write) {
   // A real file is synced when drain() ends, but the node still waits for the simulated latency.

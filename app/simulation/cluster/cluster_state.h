@@ -27,7 +27,8 @@ namespace sim {
 // Returns the error's name in scenarios, such as "not-leader". Empty for kNone.
 std::string_view error_name(kv::ErrorKind kind);
 
-// Each use of random numbers has its own generator, so that an extra draw affects no other use.
+// Each part of the simulation has its own random generator, so that drawing an extra number in one
+// part does not affect the others.
 enum class Stream : std::uint64_t { kNetwork = 1, kCore, kTickPhase, kCrash, kWorkload };
 
 // True if only the built-in core has the option, so it cannot be set for a user's program.
@@ -41,7 +42,7 @@ struct QueueItem {
   Phase phase = Phase::kSync;
   std::uint64_t order = 0;    // a running number, or the node's id for a tick
   std::uint64_t subject = 0;  // the id of a node, message or client
-  std::uint64_t stamp = 0;    // the item is cancelled once the subject has another stamp
+  std::uint64_t stamp = 0;    // the item is cancelled when its subject's stamp changes
   auto operator<=>(const QueueItem&) const = default;
 };
 
@@ -105,7 +106,8 @@ struct PendingSync {
   raft::Index first;        // the first entry that the write replaced; 0: none
   raft::Index last;
   std::uint64_t cause = 0;
-  // The Ready round that started this write (`cause` led to it). Later rounds may share the write.
+  // The Ready round that started this write. `cause` is the fact that led to that round. Later
+  // rounds may share the write.
   std::uint64_t caused_round = 0;
   std::vector<raft::EntryPtr> entries;  // the entries from `first` to `last`
   raft::HardState hard_state;           // the state on the disk after this write
@@ -146,7 +148,7 @@ class LogDigest {
  private:
   raft::Index base_;           // the index of the first cached entry
   Chunked<Digest> sums_;       // sums_[i] covers the entries base_ to base_ + i
-  raft::EntryPtr last_known_;  // the last cached entry; detects a replaced log
+  raft::EntryPtr last_known_;  // the last cached entry, kept to detect a replaced log
 };
 
 // The part of a node that can be copied member by member.
@@ -167,8 +169,8 @@ struct NodeData {
   std::uint64_t sync_stamp = 0;
   std::list<PendingSync> syncs;  // oldest first
   std::uint64_t syncs_done = 0;
-  // For pending syncs, the sync's number and the last log index that its write leaves unchanged.
-  // The indexes ascend, so the first pair has the minimum over all pending writes.
+  // Each pair has the number of a pending sync and the last log index that its write keeps. The
+  // indexes ascend, so the first pair has the minimum over all pending writes.
   std::deque<std::pair<std::uint64_t, raft::Index>> kept_by_syncs;
   Instant last_sync_due;
   raft::Index durable;           // entries up to here are on the disk
@@ -182,8 +184,8 @@ struct NodeData {
   // The (request, attempt) pairs in `tickets`.
   std::set<std::pair<std::uint64_t, std::uint64_t>> open_tries;
   kv::Ticket next_ticket = 1;
-  // The (request, attempt) pairs that this node refused, or that were open when it stopped. The set
-  // stands for closed connections, so it survives a crash.
+  // The (request, attempt) pairs that this node refused, or that were open when it stopped. They
+  // model closed connections. A connection stays closed, so the set survives a crash.
   std::set<std::pair<std::uint64_t, std::uint64_t>> over;
   Instant role_since;
   raft::Role last_role = raft::Role::kFollower;
@@ -198,7 +200,8 @@ struct NodeData {
   std::shared_ptr<const kv::PastState> past;  // kv::Server::past(), kept across restarts
   std::string printed;                        // see NodeView::printed
   std::uint64_t printed_event = 0;
-  // A mistake that the user's program made during boot, kept until a fact sink can be set.
+  // A note that the user's program deviated from Raft during boot. It is reported later, because
+  // there is no fact sink during boot.
   std::optional<kv::Note> difference_at_boot;
   // For each Ready round whose messages wait for the disk, the fact that caused the round.
   std::map<std::uint64_t, std::uint64_t> round_causes;
@@ -238,7 +241,7 @@ struct Client {
   NodeId turn{1};
   NodeId known_leader;
   // The node at which an attempt timed out. The client avoids this node, even if a reply names it
-  // as leader. That ends at `silent_until`, because the node may really become the leader.
+  // as leader. It does so only until `silent_until`, because the node may really become the leader.
   NodeId silent;
   Instant silent_until;
   std::optional<OpenRequest> open;
@@ -268,7 +271,7 @@ struct ClusterData {
   std::map<std::uint64_t, Client> clients;
   std::uint64_t free_client = 1;  // all clients with a lower id have an open request
   // Each client's highest sequence number in the databases at boot. A new client with the same id
-  // counts on from that number, or servers would treat its requests as duplicates.
+  // continues from that number. Otherwise servers would treat its requests as duplicates.
   std::map<std::uint64_t, std::uint64_t> stored_sequences;
   WorkloadOptions workload;
   raft::MistakeSet mistakes;  // for nodes that are created later
@@ -282,8 +285,8 @@ struct ClusterData {
 };
 
 struct Cluster::State : ClusterData {
-  // Locks the folder of real database files. Copies of the cluster have no lock. It is declared
-  // before `nodes`, so that their databases are closed before the lock is released.
+  // Locks the folder of real database files. Copies of the cluster have no lock. The lock is
+  // declared before `nodes`, so that their databases are closed before the lock is released.
   std::optional<storage::FolderLock> folder;
   std::vector<std::unique_ptr<NodeSlot>> nodes;  // ordered by id; the ids may have gaps
   FactSink* sink = nullptr;                      // not owned
@@ -313,7 +316,8 @@ struct Cluster::State : ClusterData {
   // Reports a fact about the node, and makes it the cause of what follows.
   void tell_node(FactKind kind, const NodeSlot& node, std::string text = {}, Detail detail = {});
   void tell_note(const NodeSlot& node, kv::Note note, std::uint64_t caused_by);
-  // Returns the cause of what the node does next: its core's newest fact in this event, if any.
+  // Returns the cause of the node's next action. That is its core's newest fact in this event, or
+  // `cause` if there is no such fact.
   std::uint64_t cause_at(const NodeSlot& node) const {
     return node.last_fact != 0 ? node.last_fact : cause;
   }
@@ -336,7 +340,7 @@ struct Cluster::State : ClusterData {
   }
   std::size_t place(NodeId id) const;
   const NodeOptions& options_of(NodeId id) const { return config.options[id.value - 1]; }
-  // Returns a random generator for a node or client. Another `round` gives another sequence.
+  // Returns a random generator for a node or client. Each `round` gives a different sequence.
   raft::Rng rng_of(Stream stream, std::uint64_t owner, std::uint64_t round) const {
     return raft::Rng(config.seed, static_cast<std::uint64_t>(stream) << 32 | owner, round);
   }
@@ -416,7 +420,7 @@ struct Cluster::State : ClusterData {
   const RequestView& request(std::uint64_t id) const { return requests[id - 1]; }
   RequestView& edit_request(std::uint64_t id) { return requests.edit(id - 1); }
   Status call(const Request& request);
-  // Errors: the mode is a lease read, but a node has check-quorum off.
+  // Returns an error if `mode` is kLease and any node has check-quorum off.
   Status check_read_mode(ReadMode mode) const;
   void ask(Client& client);
   void client_timer(Client& client);

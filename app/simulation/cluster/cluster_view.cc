@@ -26,7 +26,7 @@ RoleName role_of(const raft::NodeStatus& status) {
   return RoleName::kNone;
 }
 
-// Overwrites `view`, and reuses the memory of its lists.
+// Fills `view` with the state of a running node, and reuses the memory of the view's lists.
 void view_running(const NodeSlot& slot, NodeView& view) {
   const kv::Server& server = *slot.server;
   const kv::Core& core = server.raft();

@@ -57,8 +57,8 @@ struct Request {
   std::optional<std::string> expect;   // the old value for cas; nullopt means absent
   ReadMode read = ReadMode::kDefault;  // for get and scan
   NodeId via;                // send once to this node, without retries; 0: the client chooses
-  std::uint64_t client = 0;  // 0: the lowest client without an open request
-  // If these three fields are set, the server checks them against its own state (kv::Header).
+  std::uint64_t client = 0;  // 0: use the lowest client id that has no open request
+  // The server checks each of these three fields, if set, against its own state (kv::Header).
   std::optional<std::uint64_t> term;
   std::optional<std::uint64_t> conf_version;
   std::optional<NodeId> store;
@@ -72,7 +72,8 @@ std::string describe(const Request& request);
 
 enum class Lose : std::uint8_t { kUnsynced, kNothing, kDisk };
 
-// The point at which a node crashes. The crash is cancelled if kTrapPatience passes first.
+// The point at which a node crashes. The crash is cancelled if the node does not reach that point
+// within kTrapPatience.
 enum class CrashPoint : std::uint8_t {
   kNow,
   kBeforeSync,     // the next log transaction is written, but none of it is durable

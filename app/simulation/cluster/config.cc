@@ -20,7 +20,7 @@ std::optional<std::uint64_t> parse_number(std::string_view text) {
   return value;
 }
 
-// "0.35" -> 350. At most three decimals.
+// Parses a number of ticks with at most three decimals. "0.35" gives 350 thousandths of a tick.
 std::optional<Duration> parse_duration(std::string_view text) {
   const std::size_t dot = text.find('.');
   const auto whole = parse_number(text.substr(0, dot));

@@ -18,7 +18,8 @@ class Program;
 
 namespace sim {
 
-// Increases whenever a change to the code alters a run's digests. Recordings keep their version.
+// Increases whenever a change to the code alters a run's digests. A recording is replayed with the
+// rules of the version that made it.
 inline constexpr std::uint64_t kModelVersion = raft::kNewestRules;
 inline constexpr std::uint64_t kMaxNodes = 9;
 
@@ -40,7 +41,7 @@ struct NodeOptions {
   bool conf_change_validation = true;
   bool answer_old_terms = false;
   std::uint64_t log_gc_count = 0;  // a leader compacts at this many applied entries; 0: never
-  std::uint64_t log_gc_bytes = 0;  // the same limit in bytes
+  std::uint64_t log_gc_bytes = 0;  // a leader compacts at this many bytes of log; 0: never
   std::uint64_t session_limit = 1000;
   std::uint64_t snapshot_chunk = 65536;  // bytes
   std::uint64_t snapshot_window = 4;     // unanswered chunks per transfer
@@ -71,9 +72,9 @@ struct ClusterConfig {
   bool operator==(const ClusterConfig&) const = default;
 };
 
-// Sets `key` for `node`. Node 0 means all nodes, and cluster-wide keys require it. `last_node` is
-// the highest existing node, or 0 for config.nodes. Errors name the key, the value and the allowed
-// values.
+// Sets the option `key` for `node`, or for all nodes if `node` is 0. Cluster-wide options require
+// node 0. `last_node` is the highest existing node id; pass 0 to use config.nodes. Errors name the
+// key, the value and the allowed values.
 Status set_option(ClusterConfig& config, raft::NodeId node, std::string_view key,
                   std::string_view value, std::uint64_t last_node = 0);
 

@@ -12,14 +12,14 @@ struct DigestBuilder::Hash {
   XXH3_state_t state;
 };
 
-// Clearing the buffer would cost more than most digests.
+// The buffer stays uninitialised, because clearing it would take longer than most digests do.
 // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init)
 DigestBuilder::DigestBuilder() {}
 DigestBuilder::~DigestBuilder() = default;
 
 void DigestBuilder::flush() {
   if (!hash_) {
-    hash_.reset(new Hash);  // NOLINT(modernize-make-unique): that would clear it, too
+    hash_.reset(new Hash);  // NOLINT(modernize-make-unique): make_unique would zero the state
     XXH3_INITSTATE(&hash_->state);
     XXH3_128bits_reset(&hash_->state);
   }

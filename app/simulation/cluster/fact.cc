@@ -141,7 +141,7 @@ std::uint64_t Cluster::State::tell_message(FactKind kind, const InFlight& messag
 
 void Cluster::State::tell_core(NodeId id, const raft::Event& event) {
   NodeSlot& slot = node(id);
-  // log_durable() reports the end of a write, with the right cause.
+  // Skip this event. log_durable() reports finished writes, because it knows their cause.
   if (event.kind == raft::EventKind::kDurable) return;
   if (!slot.server && config.program) return slot.events_of_start.push_back(event);
   if (event.kind == raft::EventKind::kCommitAdvanced) remember_commit(slot);

@@ -75,9 +75,9 @@ struct DiskLost {
   bool operator==(const DiskLost&) const = default;
 };
 
-// Data that does not come from the core. kDrop has a Loss, a finished kRequest an Ending, and
-// kCrash may have DiskLost. A kCommand at a node has a DiskFault. A kNote without `core` has a
-// kv::Note.
+// A fact's extra data that does not come from the core. A kDrop fact has a Loss. The kRequest fact
+// that ends a request has an Ending. A kCrash may have DiskLost. A kCommand at a node has a
+// DiskFault. A kNote without `core` has a kv::Note.
 using Detail = std::variant<std::monostate, Loss, Ending, DiskLost, DiskFault, kv::Note>;
 
 struct Fact {
@@ -106,8 +106,8 @@ struct Fact {
   raft::Term durable_term;
   raft::NodeId durable_vote;
   raft::Index durable_applied;
-  // For kStart and kRestart: the entry just before the log that was read. It is 0 unless the log
-  // was compacted or a snapshot was installed.
+  // For kStart and kRestart: the entry just before the log that was read. Its index and term are 0
+  // unless the log was compacted or a snapshot was installed.
   raft::Index base;
   raft::Term base_term;
   raft::ConfState config;  // the node's members, for kStart, kRestart and kConfig
@@ -116,7 +116,7 @@ struct Fact {
   raft::Role role = raft::Role::kFollower;
   raft::NodeId vote;
   raft::Index commit, applied, last;
-  // The disk reported data as durable that it has not stored.
+  // True if the node's disk has reported data as durable without storing it.
   bool disk_lied = false;
 };
 

@@ -10,7 +10,7 @@
 
 namespace sim {
 
-// numerator / denominator, never reduced, so that it prints as it was written. denominator > 0.
+// A fraction with a denominator above 0. It is never reduced, so that it prints as it was written.
 struct Ratio {
   std::uint64_t numerator = 0;
   std::uint64_t denominator = 1;
@@ -23,7 +23,7 @@ struct DelayRange {
   bool operator==(const DelayRange&) const = default;
 };
 
-// One direction of a link.
+// The delay, loss rate and duplication rate of one direction of a link.
 struct LinkQuality {
   DelayRange delay{{200}, {800}};
   Ratio loss{0, 1};

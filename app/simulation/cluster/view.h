@@ -90,11 +90,11 @@ class Untold {
   std::uint8_t why_ = 0;
 };
 
-// Says which values of a node must not be shown, because a lesson hides them or because a trace of
+// Marks which values of a node must not be shown, because a lesson hides them or because a trace of
 // another program did not report them.
 struct Unknown {
   Untold term, role, vote, leader, commit, applied, durable, last, disk, store, match,
-      majority;  // the number of votes or copies that make a majority
+      majority;  // how many votes or copies of an entry are needed for a majority
   bool operator==(const Unknown&) const = default;
 };
 
@@ -141,7 +141,8 @@ struct NodeView {
   std::uint64_t disk_bytes = 0;      // the size of its files
   std::uint64_t pending_epochs = 0;  // syncs that the disk has not finished yet
   Instant disk_busy_until;           // when the last of these syncs will be finished
-  // Counts what became of the 4 KiB blocks that were being written when the power last failed.
+  // Counts how many 4 KiB blocks were stored, lost or torn (partly written) when the power last
+  // failed during a write.
   struct Crashed {
     std::uint64_t stored = 0, lost = 0, torn = 0;
     bool operator==(const Crashed&) const = default;

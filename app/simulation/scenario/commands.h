@@ -16,14 +16,14 @@ namespace scenario {
 
 using What = Statement::What;
 
-// How to read and print the arguments of a command, which is everything after its word.
+// The functions that read and print a command's arguments (everything after its first word).
 struct Syntax {
-  // Reports errors through the cursor. The parser rejects any tokens that the reader leaves.
+  // Reads the arguments, and reports errors through the cursor. Any unread tokens are an error.
   What (*read)(Cursor& cursor, std::string_view expected) = nullptr;
-  // Returns nullopt if the statement belongs to another row.
+  // Prints the arguments. Returns nullopt if the statement belongs to another row.
   std::optional<std::string> (*print)(const What& what) = nullptr;
   std::uint64_t types = 0;      // one bit for each type of statement that `read` returns
-  std::string_view expected{};  // passed to `read`, for its error message: "the node to pause"
+  std::string_view expected{};  // for the error message of `read`, such as "the node to pause"
 };
 
 struct CommandRow {

@@ -30,7 +30,7 @@ constexpr std::array<std::string_view, 17> kMessageTypes = {"append",
                                                             "request",
                                                             "reply"};
 
-// Long values would push the end of the message off the screen.
+// Shortens a long value, which would push the end of the error message off the screen.
 std::string shortened(std::string_view text) {
   constexpr std::size_t kLongest = 40;
   if (text.size() <= kLongest) return std::string(text);

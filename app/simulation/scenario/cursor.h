@@ -14,7 +14,7 @@
 
 namespace scenario {
 
-// name=value, split at the first '='.
+// A token of the form name=value, split at the first '='.
 struct Option {
   std::string name;
   std::string value;
@@ -47,7 +47,7 @@ class Cursor {
   bool next_is(TokenKind kind) const;
   bool take(TokenKind kind);
 
-  // Each takes one token, or fails with "expected WHAT here, found …".
+  // Each of these functions consumes one token, or fails with "expected WHAT here, found …".
   std::string word(std::string_view what);    // unquoted only
   std::string value(std::string_view what);   // quoted or not: a key, a value
   std::string quoted(std::string_view what);  // quoted only
@@ -60,8 +60,8 @@ class Cursor {
   void expect(TokenKind kind, std::string_view what);
   void expect(std::string_view keyword, std::string_view what);
 
-  // Takes the next token and returns `parsed`, which the caller made from next_word(). If `parsed`
-  // is empty, it fails with "expected WHAT HINT here, found …".
+  // Consumes the next token and returns `parsed`, the result of the caller's parsing of
+  // next_word(). If `parsed` is empty, it fails with "expected WHAT HINT here, found …".
   template <class T>
   T accept(const std::optional<T>& parsed, std::string_view what, std::string_view hint = {}) {
     if (!parsed) fail_here(std::string(what) + std::string(hint));
@@ -71,14 +71,15 @@ class Cursor {
 
   // Consumes the next token if it is a bare name=value. Otherwise returns nullopt.
   std::optional<Option> option();
-  // Returns `parsed`, which the caller made from the option's value, or fails with "expected WHAT".
+  // Returns `parsed`, the result of the caller's parsing of the option's value. If `parsed` is
+  // empty, it fails with "expected WHAT".
   template <class T>
   T option_value(const Option& option, const std::optional<T>& parsed, std::string_view what) {
     if (!parsed) fail_at(option.value_column, "expected " + std::string(what));
     return parsed.value_or(T{});
   }
 
-  // The next token as it is, without taking it; null at the end.
+  // Returns the next token without consuming it, or null at the end of the line.
   const Token* peek() const;
   const Token* take_any();
 
@@ -105,7 +106,7 @@ std::optional<DirectedLink> to_link(std::string_view text);
 std::optional<sim::Ratio> to_ratio(std::string_view text);       // N/M or N
 std::optional<sim::Ratio> to_share(std::string_view text);       // a ratio from 0 to 1
 std::optional<sim::DelayRange> to_range(std::string_view text);  // A..B or A
-// Parses `letter` followed by a number from 1, such as "m3".
+// Parses `letter` followed by a positive number, such as "m3".
 std::optional<std::uint64_t> to_numbered(char letter, std::string_view text);
 
 // Returns the closest of `words` if `word` looks like a typo for it. Otherwise returns "".

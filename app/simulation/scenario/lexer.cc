@@ -10,7 +10,8 @@
 namespace scenario {
 namespace {
 
-// Limits memory, since a token takes 40 bytes. It still allows a predicate that lists a long log.
+// The maximum number of tokens in a line. It limits memory, since a token takes 40 bytes, but still
+// allows a predicate that lists a long log.
 constexpr std::size_t kMostWords = 100'000;
 
 std::optional<TokenKind> bracket_kind(char c) {
@@ -140,7 +141,7 @@ class Lexer {
     if (!done() && !at_blank() && !bracket_kind(here())) {
       const std::uint64_t column = column_;
       refuse_other_than_meant();
-      advance();  // reports an error of its own for a control character
+      advance();  // if this is a control character, advance() reports that error instead
       return fail(column, "expected a blank behind the closing quote");
     }
     out_.tokens.push_back(std::move(token));

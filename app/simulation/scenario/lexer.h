@@ -40,7 +40,7 @@ struct LexedLine {
 // meaning.
 enum class Written : std::uint8_t { kByPeople, kByUs };
 
-// Pass `line` without its '\n'. A trailing '\r' is ignored.
+// Splits `line` into tokens. Pass it without its '\n'. A trailing '\r' is ignored.
 LexedLine lex(std::string_view line, Written written = Written::kByPeople);
 
 }  // namespace scenario

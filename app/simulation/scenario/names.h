@@ -1,4 +1,4 @@
-// Tables that give each enumerator its word. Readers and printers use the same tables.
+// Tables that map enumerators to their words in scenarios. Parsing and printing share these tables.
 #pragma once
 
 #include <cstddef>

@@ -57,7 +57,7 @@ std::string did_you_mean(std::string_view line, const LexedLine& lexed, const Sy
   }
   const std::string other =
       std::string(line.substr(0, at)) + meant + std::string(line.substr(at + token->text.size()));
-  // Counting bytes as columns is safe, because a `meant` that is not ASCII is an error anyway.
+  // This counts bytes as columns. That is safe: if `meant` is not ASCII, it fails to parse anyway.
   const std::uint64_t end = token->column + meant.size();
   const LexedLine again = lex(other);
   if (again.error && again.error->column < end) return {};

@@ -33,18 +33,18 @@ Result<Predicate> parse_predicate(std::string_view text);
 struct Script {
   sim::ClusterConfig config;
   bool nodes_given = false;                // the header has a `nodes` line
-  std::optional<std::string> disk_images;  // the folder, as written
+  std::optional<std::string> disk_images;  // the folder from the `disk-images` line, as written
   Place disk_images_place;
   std::vector<Statement> statements;
 };
-// `nodes` is the size of the cluster if the header does not set it.
+// Parses a whole file. `nodes` is the size of the cluster if the header does not set it.
 Result<Script> parse_script(std::string_view text, std::string_view file, std::uint64_t nodes = 5);
 
 // The help for one command. command_help() lists the commands in the order of their table.
 struct CommandHelp {
-  std::string_view word;   // "crash"
-  std::string_view usage;  // "crash nX [lose=unsynced|nothing]"
-  std::string_view what;   // one sentence; zh.txt has its translation
+  std::string_view word;   // the command's name, such as "crash"
+  std::string_view usage;  // its syntax, such as "crash nX [lose=unsynced|nothing]"
+  std::string_view what;   // what it does, in one sentence; zh.txt has the translation
   bool in_files = true;    // false if only the console accepts it
 };
 std::span<const CommandHelp> command_help();

@@ -1,6 +1,6 @@
 // A predicate is a condition that `expect`, `until` and goals test on a sim::ClusterView. A
-// comparison is false if the view has no value for it, such as a missing node, an unknown request,
-// or progress at a node that is not the leader.
+// comparison is false if the view has no value to compare. That happens for a missing node, for an
+// unknown request, and for progress at a node that is not the leader.
 #pragma once
 
 #include <cstdint>
@@ -80,7 +80,7 @@ struct Predicate {
 
 bool evaluate(const Predicate& predicate, const sim::ClusterView& view);
 
-// The text parses back to an equal predicate.
+// Prints the predicate as text that parses back to an equal predicate.
 std::string print(const Predicate& predicate);
 
 // Describes the values that the predicate tests, for the message of a failed `expect`: "commit n1

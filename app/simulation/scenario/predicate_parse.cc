@@ -84,7 +84,7 @@ class PredicateParser {
 
   void expect_equals() { c_.expect("=", "="); }
 
-  // Reads "nX =".
+  // Reads a node and the equals sign after it, such as "n1 =", and returns the node.
   NodeId node_and_equals(std::string_view what = "a node") {
     const NodeId node = c_.node(what);
     expect_equals();

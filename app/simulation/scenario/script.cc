@@ -14,7 +14,8 @@ Error error_at(const Place& place, std::string_view message) {
 
 // Limits memory: each statement takes a few hundred bytes, however short its line is.
 constexpr std::uint64_t kMostLines = 1'000'000;
-// Enough for a `cas` with two values of 1 MiB, with each byte written as \xHH.
+// The longest allowed line. It fits a `cas` with two values of 1 MiB, even if each byte is written
+// as \xHH.
 constexpr std::size_t kMostLineBytes = 16u << 20;
 
 struct HeaderSet {
@@ -100,7 +101,8 @@ class ScriptParser {
     return ok();
   }
 
-  // Options may come before `nodes`, so they are applied once the header is complete.
+  // Ends the header and applies its `set` lines. They are not applied earlier, because they may
+  // come before the `nodes` line.
   Status close_header() {
     if (header_closed_) return ok();
     header_closed_ = true;
@@ -111,7 +113,8 @@ class ScriptParser {
     return ok();
   }
 
-  // Reports a wrong key or value as a syntax error, before anything runs.
+  // Applies the option to `config`. Reports a wrong key or value as a syntax error, before anything
+  // runs.
   static Status check_option(sim::ClusterConfig& config, const sim::SetOption& set,
                              const Place& place, std::uint64_t last_node = 0) {
     const Status status = sim::set_option(config, set.node, set.key, set.value, last_node);
@@ -122,7 +125,7 @@ class ScriptParser {
   std::string file_;
   Script script_;
   std::vector<HeaderSet> header_sets_;
-  sim::ClusterConfig options_later_;  // the options with all `set` commands so far applied
+  sim::ClusterConfig options_later_;  // the options after all `set` commands read so far
   std::uint64_t last_node_ = 0;       // the highest node that a `change` has named
   bool header_closed_ = false;
   std::set<std::string> header_words_;

@@ -28,7 +28,7 @@ struct Until              { Predicate predicate; sim::Duration within{500000}; }
 struct Expect             { Predicate predicate; };
 struct ExpectNoViolations {};
 struct ExpectLinearizable {};
-// With `first`, the earliest violation of the run must be of this property.
+// Expects that the property is violated. With `first`, that must be the run's earliest violation.
 struct ExpectViolation    { check::Property property = check::Property::kElectionSafety; bool first = false; };
 struct Bookmark           { std::string text; };
 struct Say                { std::string text; };

@@ -1,4 +1,5 @@
-// Readers and printers that are too long for commands.cc. Syntax in commands.h says what they do.
+// The functions that read and print command arguments, if they are too long for commands.cc. The
+// struct Syntax in commands.h describes what they must do.
 #pragma once
 
 #include <optional>

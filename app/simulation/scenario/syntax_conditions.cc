@@ -24,7 +24,7 @@ What parse_violation(Cursor& c, bool first) {
 
 }  // namespace
 
-// never leader any for 30
+// Reads the arguments in a line such as `never leader any for 30`.
 Never read_never(Cursor& c) {
   Predicate predicate = parse_predicate_at(c);
   c.expect("for", "and, or, or for N");
@@ -35,7 +35,7 @@ std::string print_never(const Never& never) {
   return print(never.predicate) + " for " + sim::short_text(never.lasting);
 }
 
-// until leader any within 50
+// Reads the arguments in a line such as `until leader any within 50`.
 Until read_until(Cursor& c) {
   Until until{parse_predicate_at(c)};
   if (c.take("within")) {
@@ -50,7 +50,8 @@ std::string print_until(const Until& until) {
   return print(until.predicate) + " within " + sim::short_text(until.within);
 }
 
-// expect commit n1 = 3, expect first violation election-safety, expect linearizable
+// Reads the arguments in a line such as `expect commit n1 = 3`, `expect linearizable` or `expect
+// first violation election-safety`.
 What read_expect(Cursor& c) {
   if (c.take("violation")) return parse_violation(c, false);
   if (c.take("first", "violation")) return parse_violation(c, true);

@@ -9,7 +9,8 @@
 namespace scenario {
 namespace {
 
-// Reads mK or TYPE FROM->TO. take_nth() reads the option nth=K.
+// Reads a message id such as `m12`, or a type and a link such as `append n1->n3`. The option nth=K
+// is left for take_nth().
 sim::MessageSelector parse_selector(Cursor& c) {
   sim::MessageSelector selector;
   if (const auto id = to_numbered('m', c.next_word())) {
@@ -63,7 +64,7 @@ std::string print_arrow(const DirectedLink& link) {
   return print(link.from) + "->" + print(link.to);
 }
 
-// cut n1->n2 (one direction), cut n1 n2 (both)
+// Reads the arguments of `cut n1->n2` (one direction) or `cut n1 n2` (both directions).
 sim::Cut read_cut(Cursor& c) {
   if (to_link(c.next_word())) {
     const DirectedLink link = read_arrow(c);
@@ -86,7 +87,7 @@ sim::Mend read_mend(Cursor& c) {
 
 std::string print_mend(const sim::Mend& mend) { return print_cut({mend.from, mend.to, mend.both}); }
 
-// partition {n1 n2} {n3 n4 n5}
+// Reads the arguments in a line such as `partition {n1 n2} {n3 n4 n5}`.
 sim::Partition read_partition(Cursor& c) {
   sim::Partition command;
   std::vector<raft::NodeId> seen;
@@ -118,7 +119,7 @@ std::string print_partition(const sim::Partition& command) {
   return out;
 }
 
-// links only n1-n2 n2-n3
+// Reads the arguments in a line such as `links only n1-n2 n2-n3`.
 sim::LinksOnly read_links(Cursor& c) {
   sim::LinksOnly command;
   c.expect("only", "the word only");
@@ -145,7 +146,7 @@ std::string print_links(const sim::LinksOnly& command) {
   return out;
 }
 
-// link n1->* delay=1..3 loss=1/10 dup=1/20
+// Reads the arguments in a line such as `link n1->* delay=1..3 loss=1/10 dup=1/20`.
 sim::SetLink read_link(Cursor& c) {
   sim::SetLink command;
   const DirectedLink link = read_arrow(c);
@@ -173,7 +174,7 @@ std::string print_link(const sim::SetLink& command) {
   return out;
 }
 
-// network wan
+// Reads the preset's name in a line such as `network wan`.
 sim::SetNetwork read_network(Cursor& c) {
   const std::uint64_t column = c.column();
   sim::SetNetwork command{c.word("perfect, lan, wan, lossy or adversarial")};
@@ -186,7 +187,7 @@ sim::SetNetwork read_network(Cursor& c) {
 
 std::string print_network(const sim::SetNetwork& command) { return command.preset; }
 
-// m12, append n1->n3 nth=2
+// Reads the words that select a message, such as `m12` or `append n1->n3 nth=2`.
 sim::MessageSelector read_selector(Cursor& c) {
   sim::MessageSelector selector = parse_selector(c);
   take_nth(c, selector);
@@ -197,7 +198,7 @@ std::string print_selector(const sim::MessageSelector& selector) {
   return selector_text(selector) + nth_text(selector);
 }
 
-// delay m12 5, delay append n1->n3 5 nth=2
+// Reads the arguments in a line such as `delay m12 5` or `delay append n1->n3 5 nth=2`.
 sim::DelayBy read_delay(Cursor& c) {
   sim::DelayBy command{parse_selector(c), c.duration("a time")};
   take_nth(c, command.message);

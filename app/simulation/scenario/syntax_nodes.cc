@@ -56,7 +56,7 @@ void parse_crash_point(Cursor& c, sim::Crash& crash, const Option& option) {
                                                  : "snapshot-chunk:K, the K-th chunk, K from 1");
 }
 
-// True for the faults that take after=N, once and always.
+// True for the faults that accept the options `after=N`, `once` and `always`.
 bool fails_calls(DiskFaultKind kind) {
   return kind == DiskFaultKind::kWriteError || kind == DiskFaultKind::kSyncError ||
          kind == DiskFaultKind::kReadError || kind == DiskFaultKind::kMisdirect;
@@ -88,7 +88,8 @@ void take_failing_calls(Cursor& c, sim::DiskFault& fault) {
 
 }  // namespace
 
-// change +n6 -n1 ~n5 joint=explicit, change add n6, change leave
+// Reads the arguments in a line such as `change +n6 -n1 ~n5 joint=explicit`, `change add n6` or
+// `change leave`.
 sim::Change read_change(Cursor& c) {
   constexpr std::string_view kChange =
       "a change such as +n6 (voter), -n1 (out) or ~n5 (learner), or add, remove, learner, leave,";
@@ -139,7 +140,7 @@ std::string print_change(const sim::Change& c) {
   return out + " joint=" + std::string(word_for(kTransitionWords, c.change.transition));
 }
 
-// crash n1 lose=nothing, crash n1 at=before-sync
+// Reads the arguments in a line such as `crash n1 lose=nothing` or `crash n1 at=before-sync`.
 sim::Crash read_crash(Cursor& c) {
   sim::Crash crash;
   crash.node = c.node("the node to crash");
@@ -168,7 +169,7 @@ std::string print_crash(const sim::Crash& crash) {
   return out + " lose=" + std::string(word_for(kLoseWords, crash.lose));
 }
 
-// disk n2 full, disk n2 full-at 65536, disk n2 write-error after=3 always, disk n2 ok
+// Reads the arguments in a line such as `disk n2 full` or `disk n2 write-error after=3 always`.
 sim::DiskFault read_disk(Cursor& c) {
   constexpr std::string_view kFaults =
       "full, full-at BYTES, write-error, sync-error, read-error, misdirect, lie, rot or ok";
@@ -204,7 +205,7 @@ std::string print_disk(const sim::DiskFault& fault) {
   return fault.always ? out + " always" : out;
 }
 
-// mistake vote-twice on, mistake ack-before-sync off n2
+// Reads the arguments in a line such as `mistake vote-twice on` or `mistake vote-twice off n2`.
 sim::SetMistake read_mistake(Cursor& c) {
   sim::SetMistake command;
   const std::uint64_t column = c.column();
@@ -233,7 +234,7 @@ std::string print_mistake(const sim::SetMistake& command) {
          (command.node == raft::kNoNode ? "" : " " + raft::node_name(command.node));
 }
 
-// set sync-latency 5, set n3 election-tick 20
+// Reads the arguments in a line such as `set sync-latency 5` or `set n3 election-tick 20`.
 sim::SetOption read_set(Cursor& c) {
   sim::SetOption command;
   if (to_node(c.next_word())) command.node = c.node("a node");

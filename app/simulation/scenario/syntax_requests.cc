@@ -54,14 +54,14 @@ void parse_named_option(Cursor& c, sim::Request& request, const Option& option) 
   }
 }
 
-// put,get,cas
+// Parses a list of operations, such as `put,get,cas`.
 std::vector<sim::Operation> parse_operations(Cursor& c, const Option& option) {
   std::vector<sim::Operation> operations;
   std::string_view rest = option.value;
   while (true) {
     const std::size_t comma = rest.find(',');
     auto operation = value_named(kOperationWords, rest.substr(0, comma));
-    if (operation == sim::Operation::kReadIndex) operation.reset();  // no workload sends it
+    if (operation == sim::Operation::kReadIndex) operation.reset();  // not allowed in a workload
     operations.push_back(c.option_value(option, operation,
                                         "operations with commas between, such as ops=put,get,cas"));
     if (comma == std::string_view::npos) return operations;
@@ -145,7 +145,7 @@ std::string workload_text(const sim::WorkloadOptions& o) {
 
 }  // namespace
 
-// put x 1 via n2, get x read=local, scan k0 k9, cas lock absent me, read-index n2
+// Reads the arguments of a request, such as `put x 1 via n2`, `get x read=local` or `scan k0 k9`.
 sim::Request read_request(Cursor& c, sim::Operation operation) {
   sim::Request request;
   request.operation = operation;
@@ -170,7 +170,7 @@ sim::Request read_request(Cursor& c, sim::Operation operation) {
       break;
     case sim::Operation::kReadIndex:
       request.via = c.node("the node whose core is asked");
-      return request;  // it takes no options
+      return request;  // `read-index` has no options
   }
   parse_request_options(c, request);
   return request;
@@ -187,7 +187,7 @@ std::string print_request(const sim::Request& r) {
   return out;
 }
 
-// clients 3 reads=1/4 keys=2 think=1..5 ops=put,get read=local, clients 0
+// Reads the arguments in a line such as `clients 3 reads=1/4 keys=2 ops=put,get` or `clients 0`.
 sim::Workload read_clients(Cursor& c) {
   sim::Workload workload;
   workload.clients = c.number("a number of clients, 0 to end the workload,", 0, UINT64_MAX);
