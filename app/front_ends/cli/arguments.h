@@ -42,7 +42,8 @@ class Arguments {
   Result<std::string> language(const std::string& usual) const;
   // Reads --size WxH, which defaults to `usual`. W and H must be between 1 and `most`.
   Result<PixelSize> size(PixelSize usual, std::uint64_t most, const std::string& example) const;
-  // Reads --at. The default is the moment stored in a link, or the end of a file.
+  // Reads --at. Without it, the target is the end of the run. If the first argument is a link, the
+  // link's own position is the default instead.
   Result<session::Target> target() const;
 
  private:
@@ -57,7 +58,8 @@ std::optional<std::pair<std::uint64_t, std::uint64_t>> number_pair(std::string_v
 // The number of CPU cores, which is the default for --jobs.
 std::uint64_t core_count();
 
-// A handler that returns one of these errors ends with Exit::kUsage or Exit::kFile.
+// If a handler returns usage_error(), the exit code is Exit::kUsage. For file_error() it is
+// Exit::kFile.
 inline Error usage_error(std::string message) {
   return {Code::kInvalidArgument, std::move(message)};
 }

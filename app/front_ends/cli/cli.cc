@@ -88,7 +88,8 @@ Exit run_words(const std::vector<std::string>& words) {
   return run_spec(commands().front(), words);
 }
 
-// A file within the size limits can still exhaust memory. Printing this message allocates nothing.
+// Reports that memory ran out, without allocating any. This can happen even if the input files are
+// within their size limits.
 Exit tell_no_memory() {
   std::fputs(
       "raftarium: there is not enough memory for that; let it have more, or try something "

@@ -7,7 +7,8 @@
 namespace cli {
 namespace {
 
-// The benchmark library cannot depend on the window, so this group is run from here.
+// Runs the window's benchmarks. They are started here because the benchmark library must not depend
+// on the window.
 Exit run_window_group() {
 #ifdef RAFTARIUM_HAS_PICTURES
   const ui::BenchEmit emit = [](const std::string& name, const std::string& metric, double value,

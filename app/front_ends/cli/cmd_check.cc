@@ -23,7 +23,8 @@ std::string hint(const check::History& history, std::uint64_t operation) {
   return "; an absent key is null here: if this store answers \"\" for it, add --absent ''";
 }
 
-// A shell does not remove curly quotes, so they would silently become part of the value.
+// Rejects a value that begins with a curly quote. A shell does not remove such quotes, so they
+// would silently become part of the value.
 Status check_quotes(std::string_view value) {
   if (value.empty()) return ok();
   const characters::Meant first = characters::meant_by(characters::character_at(value, 0).code);

@@ -50,7 +50,8 @@ std::vector<std::string> handed_in_files(const std::vector<std::string>& places)
   return out;
 }
 
-// If one learner has handed in several files, only the most complete one counts.
+// The files that a class has handed in. If one learner has handed in several, only the most
+// complete one counts.
 class Class {
  public:
   const std::vector<Received>& all() const { return all_; }

@@ -12,7 +12,7 @@
 namespace cli {
 namespace {
 
-// How long booted nodes are given to agree, unless --ticks says otherwise.
+// The default for --ticks: how long `disk boot` waits for the nodes to agree.
 constexpr std::uint64_t kBootTicks = 200;
 constexpr std::uint64_t kMostBootTicks = 1'000'000;
 

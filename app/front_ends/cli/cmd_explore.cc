@@ -47,7 +47,7 @@ constexpr std::array kBounds = {
 };
 
 Status read_bounds(const Arguments& arguments, explore::Bounds& out) {
-  // With three crashes, a computer with two CPU cores finishes the search within ten minutes. A
+  // The default of three crashes lets a computer with two CPU cores finish within ten minutes. A
   // search for --mistake or --until seldom needs more than one crash.
   const bool looks_for_something = arguments.has("--mistake") || arguments.has("--until");
   out.crashes = looks_for_something ? 1 : 3;

@@ -65,7 +65,8 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
 
 volatile std::sig_atomic_t stopped_by = 0;
 
-// While this object exists, Ctrl+C only stops the export, which then removes its unfinished file.
+// While this object exists, Ctrl+C does not kill the program at once. It stops the export, which
+// can then remove its unfinished file.
 class Interruptible {
  public:
   Interruptible() {

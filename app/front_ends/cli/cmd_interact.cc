@@ -1,4 +1,5 @@
-// raftarium interact: plays an etcd interaction file on Raft cores, and prints it with the outputs.
+// raftarium interact: plays an etcd interaction file on Raft cores, and prints each command with
+// its output.
 #include <iostream>
 
 #include "app/checking/explore/interaction_trace.h"

@@ -163,8 +163,9 @@ void look_for_pictures(const std::string& path, Verdict& verdict) {
   }
 }
 
-// Compares a lesson with its version in the other language. An original is skipped if its
-// translation is `among` the checked files, so that each difference is reported once.
+// Compares a lesson with its version in the other language. `among` holds all files being checked.
+// If it holds both versions, only the translation is compared, so that each difference is reported
+// once.
 void compare(Verdict& verdict, const std::set<std::string>& among) {
   const bool translation = lesson::is_translation(verdict.path);
   const std::string other =
@@ -236,7 +237,7 @@ void print_verdict(const Verdict& verdict, bool json) {
     print_line_now("```solution\n" + verdict.shortest + "```");
 }
 
-// A puzzle is found by its path or name. A number always means a lesson.
+// Returns the path of the lesson or puzzle that the user named. A number always means a lesson.
 Result<std::string> find_to_play(const std::string& name) {
   const std::string folder = puzzle::puzzles_folder();
   const std::string puzzle = folder + "/" + name + ".md";

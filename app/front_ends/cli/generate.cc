@@ -47,7 +47,8 @@ std::string replaced(std::string_view text, char special, std::string_view by) {
 
 // ---------------------------------------------------------------- the manual page
 
-// Escapes a text, so that troff does not read it as a request and prints plain hyphens.
+// Escapes a text for troff. Hyphens stay plain hyphens, and a leading dot or quote is not read as a
+// troff command.
 std::string roff(std::string_view text) {
   std::string out = replaced(replaced(text, '\\', "\\e"), '-', "\\-");
   if (!out.empty() && (out[0] == '.' || out[0] == '\'')) out.insert(0, "\\&");

@@ -1,4 +1,4 @@
-// Generates the manual page and the shell completions of a package from the table of commands.
+// Generates the man page and the shell completions from the table of commands, for use in packages.
 #pragma once
 
 #include <string>

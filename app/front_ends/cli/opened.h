@@ -19,7 +19,7 @@ struct Opened {
 Opened open_run(const std::string& file, const session::Target& target,
                 const std::string& core = {});
 Opened open_recording(const std::string& file, const session::Target& target);
-// Prints a note if the recording's tail is missing. Errors: kIo.
+// Reads a recording without replaying it. Prints a note if the file was cut short. Errors: kIo.
 Result<session::Recording> load_recording(const std::string& file);
 
 // True if the names are equal, or name the same existing file.

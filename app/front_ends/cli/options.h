@@ -25,8 +25,8 @@ struct OptionSpec {
 };
 
 struct CommandSpec {
-  std::string_view name;   // "run", "disk check"; empty: the window
-  std::string_view usage;  // follows the name: "FILE [OPTIONS]"
+  std::string_view name;   // such as "run" or "disk check"; empty for the window
+  std::string_view usage;  // what the help shows after the name, such as "FILE OUT.png"
   std::string_view summary;
   std::string_view example;
   std::span<const OptionSpec> options;

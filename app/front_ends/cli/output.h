@@ -35,7 +35,8 @@ class StatusLine {
   StatusLine(const StatusLine&) = delete;
   StatusLine& operator=(const StatusLine&) = delete;
   void show(const std::string& text);
-  // Returns a callback that shows "WHAT 42 %" and never stops the work.
+  // Returns a progress callback that shows `what` and a percentage, such as "replaying 42 %". The
+  // callback never cancels the work.
   session::Progress percent(const char* what);
   void hide();
 
@@ -45,7 +46,8 @@ class StatusLine {
   std::uint64_t percent_ = 0;
 };
 
-// Returns "1 seed" or "2 seeds". If `several` is empty, the plural is `one` with an s.
+// Returns a count with its noun, such as "1 seed" or "2 seeds". If `several` is empty, the plural
+// is `one` with an s.
 std::string counted(std::uint64_t count, const std::string& one, const std::string& several = "");
 std::string joined(const std::vector<std::string>& parts, std::string_view between);
 // Returns "; did you mean NAME?" if the word looks like a typo for one of the names, and else "".

@@ -9,7 +9,7 @@
 namespace cli {
 namespace {
 
-// Sums over all files.
+// The counts from all files, added together.
 struct Totals {
   std::uint64_t lines = 0, events = 0, words = 0, titles = 0, without_server = 0;
   std::vector<bool> used;

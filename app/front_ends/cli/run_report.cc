@@ -18,7 +18,8 @@ namespace {
 
 constexpr const char* kFileOptions[] = {"--record", "--history", "--trace"};
 
-// If stdout is not a terminal, the narration is buffered up to this time or this size.
+// If stdout is not a terminal, the narration is buffered. These two constants limit the delay and
+// the size of the buffer.
 constexpr std::chrono::milliseconds kTellEvery{50};
 constexpr std::size_t kMostHeldBytes = 1 << 14;
 constexpr std::uint64_t kEventsPerLook = 8;

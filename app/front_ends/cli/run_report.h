@@ -14,7 +14,7 @@
 
 namespace cli {
 
-// The session points to this listener, so it must not move after begin().
+// The session keeps a pointer to the report, so the report must not be moved after begin().
 class RunReport : public session::Listener {
  public:
   explicit RunReport(const Arguments& arguments);

@@ -17,8 +17,8 @@ struct Doubts {
   std::string why_nothing;  // the error message if no line can be checked
 };
 
-// Checks the runs [first, end). A terminal gets a short report that ends with the verdict. A pipe
-// gets a line for each property.
+// Checks the runs [first, end). If stdout is a terminal, it prints a short report that ends with
+// the verdict. Otherwise it prints a line for each property.
 Exit check_runs(const std::vector<check::ToldRun>& runs, std::size_t first, std::size_t end,
                 const Doubts& doubts);
 

@@ -27,7 +27,8 @@ constexpr std::array<std::pair<std::string_view, int>, 12> kPlaces = {{
     {"Backquote", '`'},
 }};
 
-// Non-printing keys by KeyboardEvent.key, so that a Caps Lock mapped to Esc acts as Esc.
+// The keys that print no character. They are looked up by meaning (KeyboardEvent.key) and not by
+// position, so that a Caps Lock remapped to Esc acts as Esc.
 constexpr std::array<std::pair<std::string_view, int>, 19> kNamed = {{
     {"Escape", key::kEscape},
     {"Enter", key::kEnter},
@@ -65,7 +66,8 @@ int code_of(std::string_view place) {
   return find(kPlaces, place, -1);
 }
 
-// Returns the code of a named key such as "F1". Returns 0 for a printing or unused key.
+// Returns the code of a named key such as "F1". Returns 0 if the key prints a character or we do
+// not use it.
 int named_key(std::string_view name) {
   if (name.size() >= 2 && name[0] == 'F' && name[1] >= '1' && name[1] <= '9') {
     const int number = name.size() == 2 ? name[1] - '0' : 10 + (name[2] - '0');
@@ -74,7 +76,8 @@ int named_key(std::string_view name) {
   return find(kNamed, name, 0);
 }
 
-// Browsers do not report the keyboard layout, so guess it from the last letter typed.
+// Returns true if the keyboard layout has Latin letters. Browsers do not report the layout, so we
+// guess it from the last letter typed.
 bool prints_latin(std::string_view prints) {
   static bool latin = true;
   const auto head = static_cast<unsigned char>(prints.empty() ? '\0' : prints[0]);
@@ -98,7 +101,8 @@ bool is_for_field(int code, bool control) {
   if (!control) return true;
   if (code < key::kEscape)
     return std::string_view("ACXYZ").find(static_cast<char>(code)) != std::string::npos;
-  // With Ctrl, the keys excluded here switch tabs or reload the page.
+  // Leave Ctrl with Tab, Page Up, Page Down or a function key to the browser. It uses them to
+  // switch tabs or reload the page.
   return code <= key::kEnd && code != key::kTab && code != key::kPageUp && code != key::kPageDown;
 }
 

@@ -1,5 +1,5 @@
-// The window in a browser. The page owns display and input, and calls the extern "C" functions. It
-// asks for a frame only when something may have changed.
+// Runs the window in a browser. The web page handles display and input, and calls the extern "C"
+// functions below. The page asks for a frame only when something may have changed.
 #include <emscripten.h>
 #include <emscripten/html5.h>
 #include <imgui.h>
@@ -168,8 +168,8 @@ EMSCRIPTEN_KEEPALIVE const char* web_begin(double ratio, const char* language, c
 // Plays the first election for a visitor whose link holds no run.
 EMSCRIPTEN_KEEPALIVE void web_first_start() { window->app.begin_first_start(); }
 
-// Sizes are in pixels of the screen. Returns the milliseconds until the next frame is due, or -1 to
-// wait for the next input.
+// Draws a frame. Sizes are in pixels of the screen. Returns the milliseconds until the next frame
+// is due, or -1 to wait for the next input.
 EMSCRIPTEN_KEEPALIVE int web_frame(double seconds, int width, int height, double ratio) {
   web::follow_ratio(ratio);
   const ImVec2 size{static_cast<float>(width), static_cast<float>(height)};
@@ -240,7 +240,8 @@ EMSCRIPTEN_KEEPALIVE void web_open_by_hand(const char* path) {
   window->frame.heard();
 }
 
-// Opens a run for our page or an embedding page. Returns "" on success, or else the error.
+// Opens a run from a file or a link. Our own page calls this, and so may a page that embeds it.
+// Returns "" on success, or else the error.
 EMSCRIPTEN_KEEPALIVE const char* web_open(const char* path_or_link) {
   const std::string what = path_or_link;
   session::Target at = session::AtEnd{};
@@ -262,7 +263,8 @@ EMSCRIPTEN_KEEPALIVE const char* web_open_lesson(const char* wished) {
       lesson::find_lesson(std::string(words.substr(0, colon)), lesson::lessons_folder());
   const Status opened = path ? window->app.open_file(*path) : Status(path.error());
   ui::Guide& guide = window->app.guide();
-  // Skip to the step, using the answers in the lesson file. The learner can still answer later.
+  // Skip to the step. Questions on the way get the answers from the lesson file, and the learner
+  // can still answer them later.
   if (opened && step) guide.pass_to(*step);
   window->frame.heard();
   return web::answer(opened);
@@ -316,7 +318,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_state() {
   return web::answer(session::state_json(window->session, {}));
 }
 
-// Returns "r=…&at=…" for the run at its current moment.
+// Returns the part of a link after the '#' ("r=…&at=…"), for the run at its current moment.
 EMSCRIPTEN_KEEPALIVE const char* web_fragment() { return web::answer(web::kept_run()); }
 
 // Returns a number that changes when a run is started or opened, or the user does something in it.

@@ -15,7 +15,7 @@ namespace {
 
 // The target size of a record before compression. A single long call may exceed it.
 constexpr std::size_t kRecordOf = 4 << 20;
-// The limit for one record. No single call or answer is longer than this.
+// The size limit for one record after decompression. No single call or answer is longer than this.
 constexpr std::size_t kMostInRecord = 256 << 20;
 
 Error damaged(std::string what) { return {Code::kCorruption, std::move(what)}; }
@@ -32,7 +32,8 @@ std::uint64_t bytes_beside_texts(const std::string& calls) {
   const std::uint32_t call = text(recording::Calls::kCallsFieldNumber);
   const std::uint32_t line = text(recording::Call::kPrintedFieldNumber);
   std::uint64_t bytes = 0;
-  // Read each call's fields as if they were top-level fields. Their tags differ from the call's.
+  // Read the fields inside each call as if they were top-level fields. This works because none of
+  // them has the same tag as a call.
   while (const std::uint32_t tag = in.ReadTag()) {
     std::uint32_t length = 0;
     if (tag == call) bytes += kBytesOfCall;

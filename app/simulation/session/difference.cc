@@ -15,7 +15,8 @@ namespace {
 
 using Json = nlohmann::json;
 
-// Compare the runs at this interval of events. After a mismatch, compare event by event.
+// The number of events between two comparisons. After a mismatch, we go back and compare the runs
+// event by event.
 constexpr std::uint64_t kStride = 256;
 
 // One of the two runs.
@@ -39,7 +40,8 @@ struct Run {
     }
     return ok();
   }
-  // Returns the full state after this many events. Printing it needs a Session, so it replays.
+  // Returns the full state after this many events. state_json() needs a Session, so this replays
+  // the run from the start.
   Result<Json> state(std::uint64_t events) const {
     RAFT_TRY_ASSIGN(Session session, Session::replay(log.get(), AtEvent{events}));
     Json state = Json::parse(state_json(session, {}));

@@ -11,8 +11,10 @@ namespace session {
 
 struct Difference {
   bool equal = true;
-  sim::Position at;   // where the runs first differ, or their end if they are equal
-  std::string field;  // path into the state as `--state` prints it: "nodes/2/term"; or "end"
+  sim::Position at;  // where the runs first differ, or their end if they are equal
+  // The differing field of the `--state` JSON, such as "nodes/2/term"; "end" if only the lengths
+  // differ.
+  std::string field;
   std::string first, second;  // the two values as JSON; for "end", the two positions
 };
 

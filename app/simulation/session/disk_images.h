@@ -1,5 +1,5 @@
-// The nodes' databases as files in a folder: n1.sqlite and so on. `disk extract` writes them, and
-// `disk-images` and `disk boot` start from them.
+// The nodes' databases as files in a folder: n1.sqlite and so on. The command `disk extract` writes
+// them. The header line `disk-images` and the command `disk boot` start a cluster from them.
 #pragma once
 
 #include <string>
@@ -30,8 +30,8 @@ Status check_disk_images(const DiskImages& images);
 std::vector<check::Operation> earlier_writes(const sim::ClusterView& booted);
 
 // Returns the clients' requests and answers so far. The history starts with the databases' content
-// at boot: puts without a client, and writes with an unknown outcome for entries that no node had
-// applied.
+// at boot. Each stored key appears as a put without a client. Each log entry that no node had
+// applied appears as a write with an unknown outcome.
 check::History history_of(Session& session);
 
 }  // namespace session

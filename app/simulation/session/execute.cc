@@ -13,7 +13,7 @@ std::string tick_text(const Session& session) {
   return sim::short_text({session.position().at.millis});
 }
 
-// Runs one statement. Its error messages do not include the statement's place.
+// Runs one statement. The caller adds the statement's file and line to any error message.
 struct Executor {
   Session& session;
   sim::Instant begin;  // when the statement began
@@ -135,7 +135,8 @@ struct Executor {
     return false;
   }
 
-  // Like Session::run_until(), but fails as soon as a trap reaches its deadline without firing.
+  // Like Session::run_until(), but fails as soon as a trap reaches its deadline without firing. A
+  // trap is a crash command that waits for a certain event on its node.
   Status run_to(sim::Instant end) const {
     if (end.millis > kMaxInstantMillis) {
       return failure("a run has at most " + std::to_string(kMaxInstantMillis / 1000) +

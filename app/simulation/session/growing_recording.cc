@@ -30,7 +30,8 @@ Status GrowingRecording::follow(Session& session) {
   return Error{Code::kIo, problem_};
 }
 
-// Gives the older file at `target` a second name, so that it survives when it is replaced.
+// Gives the older file at `target` a second name, so that its content survives when the new
+// recording replaces it.
 Status GrowingRecording::keep_what_was_there(const std::string& target) {
   if (::access(target.c_str(), F_OK) != 0) return ok();
   // Do not keep an unfinished recording from a killed program. This run replaces it.

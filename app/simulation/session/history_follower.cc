@@ -30,7 +30,8 @@ bool HistoryFollower::follow(const Recording& recording, const Line& line, std::
   if (watch_.upto() < event) {
     const Before was{watch_.upto(), watch_.unexplained(), watch_.undecided()};
     watch_.follow(requests, event, steps);
-    // A refused request can make the check start over. Keep the earlier results meanwhile.
+    // A request that the cluster has refused can force the check to start over. Keep the earlier
+    // results meanwhile.
     if (watch_.upto() < was.upto && was.upto > before_.upto) before_ = was;
   }
   const bool knows_more = watch_.upto() >= std::min(event, before_.upto);

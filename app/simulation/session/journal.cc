@@ -18,7 +18,7 @@ namespace session {
 namespace {
 
 constexpr double kSyncSeconds = 1;
-constexpr double kFullSeconds = 60;  // wait this long before storing an oversized run again
+constexpr double kFullSeconds = 60;  // the delay before we retry a run that was too large to store
 constexpr const char* kEnding = ".raftrec";
 
 bool is_at(int file, const std::string& path) {

@@ -32,8 +32,8 @@ class Journal : public JournalSink {
   Journal(const Journal&) = delete;
   Journal& operator=(const Journal&) = delete;
 
-  // If `urgent`, the record is on the disk when this returns. Other records are synced about once a
-  // second. Returns false if the file would exceed the reader's limits.
+  // An urgent record is on the disk when this returns. Other records are synced about once a
+  // second. Returns false if the file would become too large for read_recording().
   bool append(std::string_view record, bool urgent) override;
   // Replaces the file atomically. Returns false if that fails or the new file would be too long. In
   // the latter case the old file stays readable, and no rewrite is tried for a minute.

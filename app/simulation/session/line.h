@@ -11,8 +11,9 @@ namespace session {
 class Line {
  public:
   Line() = default;
-  // `recording` must outlive the line, and keep the line's branches. Records that are later added
-  // to `branch` become part of the line. Those added to an ancestor after the fork do not.
+  // `recording` must outlive the line, and the line's branches must not be deleted from it. Records
+  // that are later added to `branch` become part of the line. Those added to an ancestor after the
+  // fork do not.
   Line(const Recording& recording, std::size_t branch);
 
   std::size_t branch() const { return stretches_.back().branch; }
@@ -23,7 +24,7 @@ class Line {
   struct Stretch {
     std::size_t branch = 0;
     sim::Position end;                      // unlimited for the last stretch
-    std::size_t commands = 0, digests = 0;  // how many of each come before this stretch
+    std::size_t commands = 0, digests = 0;  // the line's totals before this stretch
   };
   const std::vector<Stretch>& stretches() const { return stretches_; }
 

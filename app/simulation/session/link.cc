@@ -10,7 +10,8 @@
 namespace session {
 namespace {
 
-// A run made by hand takes only a few kilobytes.
+// The size limit for a link's recording after decompression. A run made by hand takes only a few
+// kilobytes.
 constexpr std::size_t kMostRecordingBytes = 64u << 20;
 
 // Returns the value of NAME=VALUE in a list separated by '&', or nullopt.
@@ -66,7 +67,7 @@ Result<LinkedRun> read_link(std::string_view text) {
       Code::kCorruption,
       "the link is cut or damaged: its run cannot be read; copy all of it again, up "
       "to its last letter"};
-  const std::string_view rest = text.substr(text.find('#') + 1);  // no '#': the whole text
+  const std::string_view rest = text.substr(text.find('#') + 1);  // all of it if there is no '#'
   const auto run = field(rest, "r");
   if (!run) return damaged;
   const auto packed = own::from_base64(*run);

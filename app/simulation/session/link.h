@@ -9,7 +9,8 @@
 
 namespace session {
 
-// Mail and chat programs cut longer URLs, so a file is better for those.
+// Mail and chat programs truncate URLs with more characters than this. Such a run is better shared
+// as a file.
 inline constexpr std::size_t kLongestLink = 8000;
 // The web page freezes while it replays a link's run, so the length of that run is limited.
 inline constexpr std::uint64_t kMostLinkTicks = 200'000;
@@ -19,7 +20,8 @@ inline constexpr std::size_t kMostLinkBytes = 16u << 20;
 // Checks that the run can be shared as a link. Errors: kInvalidArgument, with the reason.
 Status check_for_link(const Recording& recording);
 
-// Returns "r=…&at=event:N&tick=T": the recording and the position to show.
+// Returns the part of a link after the '#', in the form "r=…&at=event:N&tick=T". It holds the
+// recording and the position to show.
 std::string link_fragment(const Recording& recording, const sim::Position& at);
 // `address` is the page's URL, with or without a '#'.
 std::string link_to(std::string_view address, const Recording& recording, const sim::Position& at);

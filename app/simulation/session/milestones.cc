@@ -11,7 +11,8 @@ bool is_moment(MilestoneKind kind) {
 
 namespace {
 
-// Returns the milestone kind of a command, or nullopt if it has none or a fact reports it.
+// Returns the milestone kind for a command that writes, cuts links or restores links. Returns
+// nullopt for all others.
 std::optional<MilestoneKind> kind_of(const sim::Command& command) {
   if (const auto* request = std::get_if<sim::Request>(&command)) {
     const bool reads =
@@ -137,7 +138,8 @@ MilestoneFinder MilestoneFinder::up_to(const sim::Position& at) const {
   out.seen_ = std::min(seen_, at.events);
   out.printed_ = printed_.up_to(at);
   for (const Milestone& milestone : list_) {
-    // A command's milestone has the position before the command. If that is `at`, drop it too.
+    // A command's milestone holds the position just before the command. So a command whose
+    // milestone is at `at` runs after the fork, and is left out.
     const bool command = milestone.kind == MilestoneKind::kWrite ||
                          milestone.kind == MilestoneKind::kCut ||
                          milestone.kind == MilestoneKind::kHeal;

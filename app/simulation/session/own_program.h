@@ -10,9 +10,10 @@ inline const std::shared_ptr<own::Program>& program_of(const Session& session) {
   return session.cluster().config().program;
 }
 
-// Runs the same commands at the same instants, up to `at`, on the current build of the program. A
-// command that has become impossible is skipped, with a note in the new run. `made` is called with
-// the program before it runs. Errors: those of Session::start(), and kUnavailable if cancelled.
+// Repeats the session's commands at the same instants, up to `at`, with the current build of the
+// user's program. A command that has become impossible is skipped, with a note in the new run. The
+// callback `made` receives the new program before it runs. Errors: those of Session::start(), and
+// kUnavailable if cancelled.
 Result<Session> play_into_new_build(const Session& session, const sim::Position& at,
                                     const Progress& progress = {},
                                     const std::function<void(own::Program&)>& made = {});

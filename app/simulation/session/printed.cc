@@ -17,7 +17,7 @@ void PrintedFinder::see(const sim::Fact& fact) {
     }
   }
   if (!printed) return;
-  // Join the output of several calls in one event.
+  // If a node prints several times during one event, join the lines into one item.
   if (!list_.empty() && list_.back().at.events == fact.event && list_.back().node == fact.node) {
     list_.back().lines += "\n" + note->why;
     return;

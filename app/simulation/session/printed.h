@@ -10,7 +10,8 @@
 
 namespace session {
 
-// Describes what caused an event, using the event's first fact. An idle tick has no such fact.
+// Describes what caused an event. The fields come from the event's first fact. They keep their
+// defaults if nothing happened before the program printed, as on an idle tick.
 struct Occasion {
   sim::FactKind kind = sim::FactKind::kNote;
   std::string_view message_type;  // points to static storage

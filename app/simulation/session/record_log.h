@@ -18,8 +18,9 @@ class JournalSink {
   virtual bool append(std::string_view record, bool urgent) = 0;
   // Replaces all records. If it returns false, the content is outdated and nothing may be appended.
   virtual bool rewrite(const Recording& recording) = 0;
-  // A sink may hold back printed output until it has stored the events. The session calls this
-  // after each event. If it returns true, the session appends its position and calls tell().
+  // A sink may delay printing until it has stored the events that the output describes. The session
+  // calls output_is_due() after each event. If that returns true, the session appends its position
+  // and then calls tell(), which prints the output.
   virtual bool output_is_due() { return false; }
   virtual void tell() {}
 };

@@ -34,7 +34,8 @@ class Reader {
     }
     if (ended_ && at_ != bytes_.size()) return corrupt(at_, "there is more behind the end record");
     RAFT_TRY(check_forks());
-    // Reject a higher version than the content needs, so that a changed version byte is detected.
+    // The writer uses the lowest format version that the content allows. A higher version therefore
+    // means that the file is damaged.
     if (version_ > kPlainFormatVersion && !out_.recording.config.program) {
       return corrupt(kMagic.size(), "a format version for answers that the file does not have");
     }

@@ -48,7 +48,7 @@ struct DigestMark {
 enum class MarkKind : std::uint8_t {
   kBookmark,
   kNote,
-  kExpectation,  // `expect [first] violation NAME`; the text is the line
+  kExpectation,  // the mark's text is a statement `expect [first] violation NAME`
 };
 
 struct Mark {
@@ -125,7 +125,8 @@ std::string encode_recording(const Recording& recording);
 // saying which limit the run exceeds and what the user can do.
 Result<std::string> encode_storable(const Recording& recording);
 
-// These encode the parts of a growing recording: all records so far, one record, or the end.
+// These encode a recording piece by piece while it grows. encode_unfinished() returns all records
+// so far, and each of the others returns one record.
 std::string encode_unfinished(const Recording& recording);
 std::string encode_branch_begin(const Recording& recording, std::size_t branch);
 std::string encode(const RecordedCommand& command);

@@ -105,7 +105,7 @@ std::string encode_branch(const Recording& recording, std::size_t number) {
   std::string out = encode_branch_begin(recording, number);
   const Branch& branch = recording.branch(number);
   put_items(out, branch);
-  // Only a branch without an end stores how far it has run.
+  // `reached` says how far the branch has run. It is set only if the branch has no `end`.
   if (branch.reached.events > 0 || branch.reached.at.millis > 0) {
     out += encode_reached(branch.reached);
   }
@@ -138,7 +138,8 @@ Error beyond(const std::string& what, const std::string& most, const std::string
           "the run has " + what + ", and a recording holds at most " + most + "; " + remedy};
 }
 
-// Checks the limits of a recording. The messages speak of branches and the like, not of records.
+// Checks the limits of a recording. The error messages use terms that users know, such as branches,
+// and do not mention records.
 Status check_limits(const Recording& recording) {
   if (recording.branches() > kMaxBranches) {
     return beyond(number_of(recording.branches(), "branches"), std::to_string(kMaxBranches),

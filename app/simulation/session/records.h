@@ -13,7 +13,7 @@ namespace session {
 // that was damaged by a transfer in text mode.
 inline constexpr std::string_view kMagic = "\x89RAFTREC";
 inline constexpr std::size_t kPreambleBytes = 12;      // magic, format version
-inline constexpr std::size_t kRecordHeaderBytes = 9;   // type, length, checksum of both
+inline constexpr std::size_t kRecordHeaderBytes = 9;   // type, length, and a checksum of those two
 inline constexpr std::size_t kRecordTrailerBytes = 4;  // checksum of type, length and body
 inline constexpr std::size_t kImageRecordBytes = 4 << 20;
 inline constexpr std::uint64_t kMaxRecords = 10'000'000;
@@ -34,7 +34,7 @@ enum class RecordType : std::uint8_t {
 // Adds the header and the checksum to a body.
 std::string encode_record(RecordType type, std::string_view body);
 
-// The limit for sim::Fingerprint::parts. Nine nodes need far less.
+// The size limit for sim::Fingerprint::parts. Even a cluster of nine nodes stays far below it.
 inline constexpr std::size_t kMaxPartsBytes = 1024;
 
 // Reads a little-endian number.

@@ -39,8 +39,9 @@ Result<DiskImages> disk_images_of(const scenario::Script& script, std::string_vi
   return images;
 }
 
-// Counts the nodes that have a database in the directory or are members in one of those databases.
-// (A member may have lost its disk.) Returns 0 if there are no databases.
+// Returns the number of nodes in the cluster whose databases are in the directory. A node that has
+// lost its database still counts if another database lists it as a member. Returns 0 if there are
+// no databases.
 Result<std::uint64_t> nodes_on_files(const std::string& directory) {
   RAFT_TRY_ASSIGN(const auto looking, storage::FolderLock::look(directory));
   const auto file = [&](std::uint64_t id) {

@@ -14,7 +14,7 @@ namespace session {
 enum class Exit : int {
   kOk = 0,
   kUsage = 1,            // wrong usage, or a syntax error in a scenario
-  kFile = 2,             // a file cannot be read or written, or is damaged; no display
+  kFile = 2,             // a file is unreadable, unwritable or damaged, or there is no display
   kReplay = 3,           // a replay differs
   kViolated = 4,         // a property was violated
   kNotLinearizable = 5,  // no order of the requests explains the answers
@@ -48,8 +48,9 @@ struct RunOutcome {
   std::optional<Session> session = {};  // where the run stopped; none for kUsage and kFile
 };
 
-// Continues a recording at the target with the statements of a scenario that has no header. They
-// extend the active branch, or start a new branch if the target is in its past.
+// Replays a recording up to the target, and then runs the scenario at `path`, which must have no
+// header. Its statements extend the active branch, or start a new branch if the target lies before
+// the end.
 RunOutcome run_scenario_onto(const std::string& path, const std::string& recording,
                              const Target& target, const RunOptions& options);
 RunOutcome run_scenario(const std::string& path, const RunOptions& options);

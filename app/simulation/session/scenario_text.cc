@@ -87,7 +87,7 @@ class Writer {
 
 Result<std::string> scenario_text(const Recording& recording, const std::string& images_folder) {
   std::string head;
-  // Escape the title, or its further lines would be read as commands.
+  // Escape line breaks in the title, or the text after them would be read as commands.
   if (!recording.title.empty()) head += "# " + scenario::printable(recording.title) + "\n";
   head += line_of(scenario::Seed{recording.config.seed});
   head += line_of(scenario::Nodes{recording.config.nodes});
@@ -99,7 +99,8 @@ Result<std::string> scenario_text(const Recording& recording, const std::string&
   Writer writer(std::move(booted));
   const Line line(recording, recording.active);
   const std::vector<Mark> marks = line.marks();
-  // A `set` at the very start would become part of the header instead of an event.
+  // A `set` command at the very start would be read as part of the header. Put a `say` before it,
+  // which ends the header.
   const auto first = line.commands() > 0 ? scenario::parse_command(line.command(0).line)
                                          : Result<sim::Command>(Error{});
   if (first && std::holds_alternative<sim::SetOption>(*first)) {
@@ -112,7 +113,7 @@ Result<std::string> scenario_text(const Recording& recording, const std::string&
   std::size_t mark = 0;
   for (std::size_t i = 0; i < line.commands(); ++i) {
     const RecordedCommand& command = line.command(i);
-    // Marks set before a command come first.
+    // Write the marks up to the command's position before the command itself.
     while (mark < marks.size() && !is_before(command.at, marks[mark].at)) {
       writer.mark(marks[mark++]);
     }

@@ -8,10 +8,10 @@
 
 namespace session {
 
-// Prints the active branch from boot to end: the header, the commands with `tick` and `step`
-// between them, bookmarks, notes (as `say`) and expected violations. The scenario ends with the
-// same digest. If the run booted from databases, `disk-images` names `images_folder`, and the
-// caller must write them there. Errors: those of Session::replay().
+// Returns the whole active branch as a scenario that ends with the same digest. It holds the
+// header, the commands with `tick` and `step` between them, bookmarks, notes (as `say`) and
+// expected violations. If the run booted from existing databases, the scenario reads them from
+// `images_folder`, so the caller must write them there. Errors: those of Session::replay().
 Result<std::string> scenario_text(const Recording& recording, const std::string& images_folder);
 
 }  // namespace session

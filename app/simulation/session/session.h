@@ -37,13 +37,14 @@ enum class MilestoneKind : std::uint8_t {
   kHeal,   // the commands `heal` and `mend`
   kWrite,  // put, delete, cas or append; `text` is the command
   kBookmark,
-  kViolation,    // `text` is the property
-  kDifference,   // the user's program first broke a Raft rule, on `node`
-  kOverwrite,    // `node` overwrote entries; `text` is the first index
+  kViolation,    // `text` names the violated property
+  kDifference,   // the user's program on `node` broke a Raft rule for the first time
+  kOverwrite,    // `node` overwrote entries; `text` is the index of the first one
   kFirstCommit,  // a leader's first commit in `term`
 };
 
-// True for the turning points of a run, which are the places that Landmark::kMoment finds.
+// True for the turning points of a run. previous() and next() look for these when they are given
+// Landmark::kMoment.
 bool is_moment(MilestoneKind kind);
 
 // A notable event, which the window marks on its tape (the time axis).
@@ -61,7 +62,8 @@ class Listener {
  public:
   virtual ~Listener() = default;
   virtual void on_fact(const sim::Fact& fact) = 0;
-  // Called before and after a statement, with its facts in between. `done` is true if it succeeded.
+  // Called before and after a statement. In between, on_fact() receives the statement's facts.
+  // `done` is true if it succeeded.
   virtual void on_begin(const scenario::Statement& statement, const sim::Position& at) = 0;
   virtual void on_done(const scenario::Statement& statement, const sim::Position& at,
                        bool done) = 0;
@@ -120,16 +122,16 @@ class Session {
   // - kUnavailable: it was cancelled.
   static Result<Session> replay(const Recording& recording, const Target& target = AtEnd{},
                                 const Progress& progress = {});
-  // Like replay(), but a difference is not an error. The session stops at the last position that
-  // matched, drops the rest, and explains that in the note.
+  // Like replay(), but it is not an error if the replay differs. The session then stops at the last
+  // position that matched and drops the rest of the recording. Opened::note explains this.
   static Result<Opened> replay_what_agrees(const Recording& recording,
                                            const Target& target = AtEnd{});
   Session(Session&&) noexcept;
   Session& operator=(Session&&) noexcept;
   ~Session();
 
-  // Runs a command and records it. If the session is in its past, this starts a new branch, and the
-  // old one keeps its later events. After an error nothing has changed.
+  // Runs a command and records it. If the session has been rewound, this starts a new branch, and
+  // the old branch keeps its later events. After an error nothing has changed.
   Status act(const sim::Command& command);
 
   // Runs the next event: the recorded one if there is one, or else the next one in the queue.
@@ -142,15 +144,16 @@ class Session {
   void run_until(sim::Instant at);
   void tick(sim::Duration by) { run_until(position().at + by); }
 
-  // Runs any statement of the language. Errors: an expectation or a command failed. The message
-  // begins with the statement's place.
+  // Runs any statement of the scenario language. Errors: an expectation or a command failed. The
+  // message begins with the statement's file and line.
   Status execute(const scenario::Statement& statement);
   bool holds(const scenario::Predicate& predicate);
 
   // --- Moving through time. None of this is recorded.
   sim::Position tip() const;  // the end of the active branch
   bool in_past() const;       // the next event is already recorded
-  // Returns how far the active branch was searched for milestones, or nullopt if to its end.
+  // Returns the instant up to which the active branch has been searched for milestones. Returns
+  // nullopt if the whole branch has been searched.
   std::optional<sim::Instant> known() const;
   // Moves to a position of the active branch. Errors: kNotFound if there is no such position,
   // kUnavailable if cancelled, kCorruption if the replay differs. After an error nothing has
@@ -161,7 +164,8 @@ class Session {
   Status begin_seek(const Target& target);
   bool seeking() const;
   std::uint64_t seek_permille() const;
-  // Continues while `more` returns true. Returns true on arrival. Errors: the same as for seek().
+  // Continues the seek for as long as `more` returns true. Returns true once the target is reached.
+  // Errors: the same as for seek().
   Result<bool> continue_seek(const std::function<bool()>& more);
   void cancel_seek();
   // Finds the nearest landmark before or after the current position, among the known milestones.
@@ -169,11 +173,11 @@ class Session {
   std::optional<sim::Position> next(Landmark kind) const;
   // Goes back by this many events, at most to the boot.
   Status back(std::uint64_t events = 1);
-  // Moves to the first event of the active branch after which the predicate holds. If there is
-  // none, it returns kNotFound and stays at the end.
+  // Moves to the first position of the active branch where the predicate holds. If there is none,
+  // it returns kNotFound and leaves the session at the end of the branch.
   Status find(const scenario::Predicate& predicate, const Progress& progress = {});
-  // Runs until `at` or until a breakpoint becomes true, and returns that breakpoint's index. It
-  // calls `more` every few events, and stops if that returns false.
+  // Runs until `at`. If a breakpoint becomes true first, it stops there and returns the
+  // breakpoint's index. It also stops if `more`, which it calls every few events, returns false.
   std::optional<std::size_t> run(sim::Instant at, const std::function<bool()>& more = {});
   std::vector<scenario::Predicate>& breakpoints();
   // Says how the replay differed from the recording. Empty if it did not.
@@ -189,9 +193,10 @@ class Session {
   Status open_branch(std::size_t number, const Target& target = AtEnd{},
                      const Progress& progress = {});
   Status begin_open_branch(std::size_t number, const Target& target = AtEnd{});
-  // Starts a new branch here and makes it active. An empty name selects the next free one.
+  // Starts a new branch here and makes it active. If `name` is empty, the branch gets an unused
+  // name such as "branch-2".
   Result<std::size_t> fork(std::string name = {});
-  // Both fail with kInvalidArgument and the reason.
+  // If the change is not allowed, these two return kInvalidArgument with the reason.
   Status rename_branch(std::size_t number, std::string name);
   Status delete_branch(std::size_t number);
   // Undoes the last command before the current position, by starting a new branch just before it.
@@ -202,8 +207,8 @@ class Session {
   bool can_redo() const;
 
   void set_about(std::string title, std::string author);
-  // Returns a number that changes whenever the user does something that a recording keeps. It shows
-  // whether there is unsaved work. Passing time does not change it.
+  // Returns a counter of the user's changes to the recording. Compare it with its value at the last
+  // save to detect unsaved work. Passing time does not change it.
   std::uint64_t work() const;
 
   // Sets the journal, or null for none. The session does not own it.
@@ -223,13 +228,14 @@ class Session {
   // Checks whether some order of the requests explains all answers so far, and records a violation
   // if none does. This can take seconds.
   check::LinearizabilityReport check_linearizability();
-  // Continues the same check up to the current position, for about `steps` steps. Returns true when
-  // it is finished. The first unexplained answer is recorded as a violation.
+  // Checks linearizability a little at a time: each call does about `steps` steps of work. Returns
+  // true once the check has reached the current position. The first non-linearizable answer is
+  // recorded as a violation.
   bool follow_history(std::uint64_t steps);
   // The results of follow_history().
   const HistoryKnown& history_known() const;
-  // Marks all past and future violations of the property as expected, or of all properties if
-  // `first` is set. The expectation is recorded as a mark.
+  // Marks all past and future violations of the property as expected. If `expectation.first` is
+  // set, this applies to every property. The expectation is recorded as a mark.
   void expect_violation(const scenario::ExpectViolation& expectation);
 
   // The databases' content at boot, expressed as the first writes of the clients' history.
@@ -242,10 +248,11 @@ class Session {
   sim::Position position() const;
   // The view is built once per event, and is valid until the next non-const call.
   const sim::ClusterView& view();
-  const std::deque<sim::Fact>& facts() const;  // the latest kFactWindow, oldest first
+  const std::deque<sim::Fact>& facts() const;  // the latest facts, oldest first
   // The milestones of the active branch, including those after the current position.
   const std::vector<Milestone>& milestones() const;
-  // The output of the user's program on the active branch, also after the current position.
+  // What the user's program printed on the active branch, including lines after the current
+  // position.
   const std::vector<Printed>& printed() const;
   // Returns the recording with all branches, each up to its end.
   Recording recording() const;

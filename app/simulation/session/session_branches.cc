@@ -54,7 +54,7 @@ void Session::State::fork_here(std::string name) {
   walk->change_line(to);
 }
 
-// Reverts a fork_here() whose branch was not used.
+// Removes the branch that fork_here() has just made, when nothing was recorded on it.
 void Session::State::unfork(std::size_t before) {
   finders.erase(log.get().branches() - 1);
   log.edit().forks.pop_back();
@@ -179,7 +179,7 @@ Status Session::undo() {
   state_->fork_here({});
   state_->undo_branch = branch(active_branch()).name;
   state_->undone.push_back(from);
-  // Delete the branch of an earlier undo if it is still empty.
+  // Delete the branch that the previous undo() made, if it is still empty.
   if (const auto left = find_empty_branch(state_->log.get(), unused)) {
     std::erase_if(state_->undone, [&](const State::Place& at) { return at.branch == unused; });
     (void)delete_branch(*left);

@@ -8,14 +8,15 @@
 namespace session {
 namespace {
 
-// Replay this many events before the goal, so that their facts can be shown.
+// A seek starts at least this many events before its goal, so that their facts can be shown.
 constexpr std::uint64_t kFactsBefore = 400;
 
 Error past_end(const std::string& what, const sim::Position& end) {
   return {Code::kNotFound, what + " lies past the end, " + position_text(end)};
 }
 
-// Builds an error that lists this branch's bookmarks, and those of other branches by branch name.
+// Builds the error for a bookmark that is not on this branch. The message names the branches that
+// have it, or else lists all bookmarks.
 Error no_bookmark(const Recording& recording, const Line& on, const std::string& text) {
   std::string known, elsewhere;
   const auto add = [](std::string& list, const std::string& item) {
@@ -74,7 +75,8 @@ Seek::Seek(Walk on_the_way, Goal to, MilestoneFinder& found)
 
 void Seek::on_fact(const sim::Fact& fact) {
   finder->see(fact);
-  // Skip facts over kFactWindow events before the goal. Newer facts would push them out anyway.
+  // Skip facts that lie more than kFactWindow events before the goal. Newer facts would push them
+  // out of the window anyway.
   if (goal.kind != Goal::Kind::kTick && fact.event + kFactWindow < goal.at.events) {
     facts_join = false;
     return;
@@ -86,7 +88,8 @@ bool Seek::arrived() const {
   const sim::Position at = walk.position();
   switch (goal.kind) {
     case Goal::Kind::kPosition:
-      // If a link's time is too early for its event, the event number takes priority.
+      // A goal read from a URL may have a time that is too early for its event number. In that case
+      // the event number decides.
       return !is_before(at, goal.at);
     case Goal::Kind::kEvent:
       return at.events >= goal.at.events;
@@ -165,7 +168,7 @@ Status Session::State::begin_seek(const Line& to, const Target& target) {
     // Skip a checkpoint at the goal's event, because its clock may have moved past that event.
     const bool boot = at == sim::Position{};
     if (goal.kind == Goal::Kind::kEvent && at.events == goal.at.events && !boot) return false;
-    // Do not skip events whose milestones have not been found yet.
+    // A later checkpoint would skip events that have not been searched for milestones yet.
     return at.events <= found.seen();
   };
   const sim::Position shared = to.shared_with(walk->line());

@@ -23,7 +23,8 @@ struct Goal {
   sim::Position at;  // kEvent uses only `at.events`, and kTick only `at.at`
 };
 
-// Replays from a checkpoint to a goal on its own copy of the cluster. The session does not move.
+// A Seek replays from a checkpoint to a goal. It works on its own copy of the cluster, so the
+// session stays at its position meanwhile.
 struct Seek : sim::FactSink {
   Seek(Walk on_the_way, Goal to, MilestoneFinder& found);
   void on_fact(const sim::Fact& fact) override;
@@ -38,7 +39,7 @@ struct Seek : sim::FactSink {
   bool facts_join = false;   // these facts continue the session's facts without a gap
   std::uint64_t begun = 0;   // the checkpoint's event count
   std::size_t reported = 0;  // how many violations `finder` has seen
-  bool back = false;         // a step backwards, which takes extra checkpoints
+  bool back = false;         // the seek goes backwards, so it saves extra checkpoints
 };
 
 struct Session::State : sim::FactSink {
@@ -93,7 +94,7 @@ struct Session::State : sim::FactSink {
     std::string branch;
     sim::Position at;
   };
-  std::vector<Place> undone;  // where each undo() began
+  std::vector<Place> undone;  // the places that redo() returns to, newest last
   std::string undo_branch;    // the branch that the last undo() made, if any
 };
 

@@ -95,7 +95,8 @@ void add_command(OrderedJson& out, const kv::Command& command) {
   }
 }
 
-// Returns a list such as ["+6","~5"]. It is empty for an entry that leaves a joint configuration.
+// Returns the membership changes in an entry, such as ["+6","~5"]. The list is empty for an entry
+// that leaves a joint configuration.
 OrderedJson changes(const raft::Entry& e) {
   OrderedJson out = OrderedJson::array();
   const auto change = raft::decode_conf_change(e.type, e.data);
@@ -131,7 +132,8 @@ OrderedJson log(const sim::NodeView& node, std::uint64_t tail) {
   return out;
 }
 
-// Builds a JSON object. The keys are unique, so it skips the library's search for duplicates.
+// Builds a JSON object. The keys are known to be unique, so we bypass the JSON library's search for
+// duplicates.
 template <class Rows, class ValueOf>
 OrderedJson object_of(const Rows& rows, const ValueOf& value_of) {
   OrderedJson out = OrderedJson::object();
@@ -235,7 +237,8 @@ OrderedJson network(const sim::ClusterView& view) {
   return out;
 }
 
-// Returns the answer as in a history file: a string, null (absent key), or a bool (cas, delete).
+// Returns a request's answer in the format of a history file. That is a bool for cas and delete,
+// null for an absent key, and otherwise a string.
 OrderedJson output(const sim::RequestView& request) {
   if (!request.output) return nullptr;
   const bool boolean = request.request.operation == sim::Operation::kCas ||
@@ -297,8 +300,8 @@ void add_texts(OrderedJson& json) {
   json = std::move(out);
 }
 
-// Marks the non-linearizable answers. It does not add to the session's violations, which come only
-// from checks that the user requested.
+// Marks the non-linearizable answers. They are not recorded as violations of the session, because
+// the user did not request this check.
 void mark_unexplained(const Session& session, const sim::ClusterView& view, OrderedJson& requests) {
   constexpr std::uint64_t kSteps = 50'000'000;  // about a second
   check::HistoryWatch watch(session.held_at_boot());

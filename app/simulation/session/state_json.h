@@ -23,7 +23,8 @@ std::string json_string(std::string_view bytes);
 std::string without_unseen(std::string_view json);
 
 using check::json_number;
-// Returns "seed":7,"seed_text":"7". The text is always there, because a seed can have 64 bits.
+// Returns the seed as two JSON fields, such as "seed":7,"seed_text":"7". The string is needed
+// because some JSON readers round 64-bit numbers.
 std::string json_seed(std::uint64_t seed);
 
 }  // namespace session

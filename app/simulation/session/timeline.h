@@ -15,7 +15,8 @@ namespace session {
 
 class Timeline {
  public:
-  // Returns the latest checkpoint on `line` that is not after `last` and passes `fits`, or null.
+  // Returns the latest checkpoint on `line`, up to position `last`, for which `fits` returns true.
+  // Returns null if there is none.
   const World* latest(const Line& line, const sim::Position& last,
                       const std::function<bool(const sim::Position&)>& fits) const;
   // Adds a sparse or a dense checkpoint, unless there is one at that position.
@@ -39,7 +40,8 @@ class Timeline {
     std::uint64_t bytes = 0;  // memory not shared with the previous checkpoint
     std::uint64_t dense = 0;  // 0 if sparse; dense ones are numbered from 1
   };
-  using Key = std::pair<std::uint64_t, std::uint64_t>;  // events, thousandths of a tick
+  // A position: event count, then time in thousandths of a tick.
+  using Key = std::pair<std::uint64_t, std::uint64_t>;
   using Checkpoints = std::map<Key, Checkpoint>;
 
   std::uint64_t& sum_of(const Checkpoint& checkpoint) {

@@ -13,7 +13,8 @@ Walk::Walk(RecordLog& log, Line line, std::unique_ptr<World> world)
 void Walk::find_place() {
   command_ = line_.commands_before(position().events);
   digest_ = line_.digests_up_to(position());
-  // A periodic digest precedes the events of its instant, so the next one is at a later instant.
+  // A periodic digest is taken before the events of its instant. So if one was due at the current
+  // instant, it has already been taken.
   constexpr std::uint64_t kInterval = kDigestIntervalTicks * 1000;
   digest_due_ = {(position().at.millis / kInterval + 1) * kInterval};
 }
@@ -147,9 +148,10 @@ void Walk::note_digest() {
   digest_ = line_.digests();
 }
 
-// Takes a digest every n commands, where n is the state's size divided by kItemsOfCommand. A digest
-// reads the whole state, so one per command would take quadratic time. The rule depends only on the
-// commands and the state, so a replay picks the same places.
+// Takes a digest after a command if one is due. Computing a digest reads the whole state, so one
+// per command would take quadratic time. Instead, we take one every n commands, where n is the
+// number of items in the state divided by kItemsOfCommand. The rule depends only on the commands
+// and the state, so a replay picks the same places.
 void Walk::note_command() {
   constexpr std::uint64_t kItemsOfCommand = 1000;
   const std::size_t last =

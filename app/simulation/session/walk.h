@@ -40,9 +40,10 @@ class Walk {
 
   // How the run differs from the recording. Empty if it does not.
   const std::string& difference() const { return difference_; }
-  // The last position whose digest matched the recording.
+  // The last position at which the cluster's digest matched the recorded one.
   const std::optional<sim::Position>& agreed() const { return agreed_; }
-  // The command that the last step() ran, or nullopt if it ran an event from the queue.
+  // The recorded command that the last step() ran. Nullopt if that step ran an event from the
+  // cluster's queue instead.
   const std::optional<std::pair<sim::Command, RecordedCommand>>& repeated() const {
     return repeated_;
   }

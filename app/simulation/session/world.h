@@ -1,5 +1,5 @@
-// A World is a cluster together with the checkers that have followed it since the boot. A copy of
-// it is a checkpoint. The clients' history is part of the cluster.
+// A World is a cluster together with the checkers that have watched it since the boot. A checkpoint
+// is a copy of a World. The clients' history is part of the cluster.
 #pragma once
 
 #include <memory>
@@ -10,8 +10,8 @@
 
 namespace session {
 
-// Returns the start facts of a newly booted cluster, with each node's log and members. The cluster
-// cannot report them itself, because nothing listens to it while it boots.
+// Returns the kStart facts of a newly booted cluster, which hold each node's log and members. The
+// cluster cannot report them itself, because nothing listens to it while it boots.
 std::vector<sim::Fact> start_facts(const sim::Cluster& booted);
 
 class World : private sim::FactSink {
