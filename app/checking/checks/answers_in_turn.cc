@@ -6,8 +6,8 @@
 namespace check {
 namespace {
 
-// Some histories write the text `nothing` for an absent value, which KeyOrders does not support.
-// Rewrites `op` without that text. Returns false if that is impossible.
+// Some histories use a special text, given here as `nothing`, for an absent value. KeyOrders does
+// not support that, so this rewrites `op` without the text. Returns false if that is impossible.
 bool without_text_for_nothing(const std::string& nothing, Operation& op) {
   if (op.output == nothing) op.output.reset();
   if (op.expect == nothing) op.expect.reset();

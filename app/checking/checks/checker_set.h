@@ -29,7 +29,7 @@ class CheckerSet {
   // Sorted by event, then by property. The list is final once the event is over.
   const std::vector<Violation>& violations() const { return findings_.list(); }
 
-  // The checks of a trace read the same model and add to the same findings.
+  // These let the extra checks for traces (trace_causes.h) share the model and the findings.
   const Model& model() const { return model_; }
   Findings& findings() { return findings_; }
   // Adds a violation that was found elsewhere, for example by the linearizability check.

@@ -67,7 +67,8 @@ std::optional<Phrase> own_vote_fault(const sim::Fact& fact, const NodeModel& dis
                 fact.term);
 }
 
-// Describes the vote or acknowledgement in `fact` if `disk` lacks it. Otherwise returns nullopt.
+// Returns the text of a violation if `fact` promises a vote or an entry that `disk` does not hold.
+// Otherwise returns nullopt.
 std::optional<Phrase> fault_of(const sim::Fact& fact, const NodeModel& node,
                                const NodeModel& disk) {
   if (fact.kind == sim::FactKind::kSend && fact.content && fact.node != raft::kNoNode) {

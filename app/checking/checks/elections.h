@@ -13,7 +13,8 @@ namespace check {
 class ElectionChecks {
  public:
   void on_fact(const sim::Fact& fact, const Model& model, Findings& findings);
-  // Records a vote that counts (see ballots_). Reports a second candidate in the same term.
+  // Records a vote that counts (see ballots_). Reports a violation if the node has already voted
+  // for another candidate in that term.
   void voted(const sim::Fact& now, Term term, NodeId candidate, Findings& findings);
   // Forgets a recorded vote that a crash erased before any node could rely on it.
   void forget_vote(NodeId node, Term term) { ballots_.erase({node, term}); }

@@ -34,9 +34,9 @@ class EntryMatcher {
   void match(const sim::Fact& fact, const raft::EntryPtr& entry, Term previous, Findings& findings);
 
   Property property_;
-  // The first copy seen of each (index, term). For each index, first_ has the copy seen first, and
-  // others_ has those of other terms, sorted. Other terms are rare, unless many leaders in a row
-  // commit nothing.
+  // These two tables keep one copy of each entry, by index. first_ has the first entry seen at an
+  // index. others_ has the entries with that index but another term, sorted by term. Other terms
+  // are rare, unless many leaders in a row commit nothing.
   sim::SparseTable<Known> first_;
   sim::SparseTable<std::vector<Known>> others_;
 };

@@ -9,7 +9,8 @@
 namespace check {
 
 struct Fingerprint {
-  std::uint64_t first = 0, second = 0;  // both 0: no value; the hash of "" is different
+  // Both are 0 for an absent value. The empty text has a different hash.
+  std::uint64_t first = 0, second = 0;
   auto operator<=>(const Fingerprint&) const = default;
 };
 

@@ -40,7 +40,7 @@ struct Operation {
 
 struct History {
   std::vector<Operation> operations;
-  // A text that means the same as null in an answer: the key is absent.
+  // If this is set, an answer with this text means that the key is absent, just as null does.
   std::optional<std::string> absent = {};
   bool operator==(const History&) const = default;
 };

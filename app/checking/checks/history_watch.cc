@@ -45,8 +45,8 @@ void HistoryWatch::begin_again(std::uint64_t event) {
   begin();
 }
 
-// Keeps the answers that the new pass explains but the previous pass did not. They count as
-// unexplained until the event at which the new pass began.
+// After begin_again(), some answers that were unexplained may have an explanation. This keeps them
+// in unexplained_, but only for the events before that call.
 void HistoryWatch::keep_withdrawn() {
   for (Unexplained& one : before_) {
     one.until = std::min(one.until, again_at_);
@@ -110,7 +110,7 @@ void HistoryWatch::call(const sim::RequestView& request) {
     }
     key(request.request.key);
   }
-  // In a repeated pass, skip the writes that are already known to be refused.
+  // When the history is checked again, skip the writes that are already known to be refused.
   if (effect == Effect::kNever && request.return_event <= again_at_) return;
   const bool open = request.outcome == sim::Outcome::kPending;
   if (open) open_.push_back(request.id);

@@ -1,6 +1,6 @@
 // Checks linearizability during a run, one answer at a time. At each event it gives the verdict of
 // check_linearizability(), with much less work. If a key would take too much work, it reports the
-// key as undecided. It can be copied.
+// key as undecided. A HistoryWatch can be copied.
 #pragma once
 
 #include <cstdint>
@@ -48,7 +48,8 @@ class HistoryWatch {
 
   // Processes the calls and answers up to and including `event`. `requests` are the run's requests
   // after that event. Stops after about `steps` steps, and returns true if it has processed
-  // everything. REQUIRES: `requests` are from the same run as in the previous call, and not older.
+  // everything. REQUIRES: `requests` come from the same run as in the previous call, at the same or
+  // a later event.
   bool follow(const sim::Requests& requests, std::uint64_t event, std::uint64_t steps);
 
   // Returns the last event that is completely processed.
@@ -62,7 +63,8 @@ class HistoryWatch {
     bool decided = true;
     bool known = false;  // a request has named the key, or a scan has found it
   };
-  using End = std::pair<std::uint64_t, std::uint64_t>;  // event, request
+  // The event that ends a request, and the request's id.
+  using End = std::pair<std::uint64_t, std::uint64_t>;
 
   void begin();
   void begin_again(std::uint64_t event);
@@ -82,7 +84,7 @@ class HistoryWatch {
   std::map<std::string, Key> keys_;
   std::uint64_t next_ = 0;           // the position of the first request that is not processed yet
   std::vector<std::uint64_t> open_;  // ids of the pending requests
-  // Request id -> number of the open write in its KeyOrders.
+  // Maps the request id of each open write to the number that KeyOrders::called() gave it.
   std::map<std::uint64_t, std::uint32_t> writes_;
   // Answers that are waiting to be processed.
   std::priority_queue<End, std::vector<End>, std::greater<>> ends_;

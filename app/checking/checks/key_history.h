@@ -13,7 +13,8 @@ namespace check {
 struct KeyOperation {
   std::uint64_t place = 0;  // position in History::operations
   HistoryOp op = HistoryOp::kGet;
-  bool done = false;  // it has an answer; otherwise it may take effect at any time, or never
+  // True if the operation has an answer. Without one, it may take effect at any time, or never.
+  bool done = false;
   bool has_output = false;
   bool truth = false;
   std::uint32_t value_bytes = 0;
@@ -23,7 +24,7 @@ struct KeyOperation {
 
 // The call or the return of an operation.
 struct KeyMoment {
-  std::uint32_t subject = 0;  // position in the operations
+  std::uint32_t subject = 0;  // position in KeyHistory::operations
   bool is_return = false;
 };
 
@@ -34,8 +35,9 @@ struct KeyHistory {
   Fingerprint nothing;  // the hash of History::absent; empty if that is not set
 };
 
-// `places` are ascending positions in the history. Leaves out the operations that no answer can
-// depend on: unanswered reads, and writes with an unknown outcome whose value was never read.
+// Builds one key's history from the operations at the ascending positions `places`. Leaves out the
+// operations that no answer can depend on: unanswered reads, and writes with an unknown outcome
+// whose value was never read.
 KeyHistory key_history(const History& history, const std::vector<std::uint64_t>& places);
 
 }  // namespace check

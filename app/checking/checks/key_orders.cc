@@ -72,7 +72,8 @@ std::optional<KeyOrders::Value> KeyOrders::effect(const Op& op, const Value& sta
 
 // ---------------------------------------------------------------- one answer
 
-// For each open operation, finds the mark that leaves the most orders possible, for covers().
+// Finds each open operation's best mark, which is the mark that leaves the most orders possible.
+// covers() uses these marks to compare configurations.
 void KeyOrders::find_best_marks() {
   best_marks_.clear();
   for (const std::uint32_t number : now_.open) {
@@ -84,7 +85,7 @@ void KeyOrders::find_best_marks() {
   }
 }
 
-// Returns true if `a` can continue in every way that `b` can.
+// Returns true if `a` explains all future answers that `b` could explain, so `b` is not needed.
 bool KeyOrders::covers(const Configuration& a, const Configuration& b) {
   ++steps_;
   for (std::size_t i = 0; i < a.marks.size(); ++i) {
@@ -128,8 +129,8 @@ KeyOrders::Configuration KeyOrders::after(const Configuration& before, std::size
   return next;
 }
 
-// Returns true if an open operation other than `not_by` could need `state`, either as it is or
-// after some appends.
+// Returns true if some open operation could need the key to have the value `state`, possibly
+// followed by appends. Ignores the operation in the slot `not_by`.
 bool KeyOrders::is_wanted(const Configuration& now, std::size_t not_by, const Value& state) {
   bool appends = false;
   for (std::size_t i = 0; i < now.marks.size(); ++i) {
@@ -239,8 +240,8 @@ std::size_t KeyOrders::place_of(std::uint64_t call) const {
       moments_.begin());
 }
 
-// Processes the calls and answers again, because more is known about moments_[from]. If some answer
-// is then unexplained, restores the previous state.
+// Repeats the search from moments_[from] on, because that operation has just got its answer. If
+// some answer is then unexplained, restores the previous state.
 Fit KeyOrders::explain(std::size_t from) {
   const auto later =
       std::find_if(bases_.begin(), bases_.end(), [&](const Base& base) { return base.at > from; });

@@ -1,5 +1,5 @@
 // Tracks the orders of one key's operations that explain all answers so far (Lowe 2017,
-// just-in-time linearization). HistoryWatch keeps one KeyOrders per key. It can be copied.
+// just-in-time linearization). HistoryWatch keeps one KeyOrders per key. A KeyOrders can be copied.
 //
 // An order is stored as its result, called a configuration: the key's value, and which open writes
 // have taken effect. A write is placed in the order only when an answer needs it. The cost of an
@@ -19,14 +19,16 @@ namespace check {
 enum class Fit : std::uint8_t {
   kExplained,
   kUnexplained,
-  kUndecided,  // no kept order explains the answer, but one that was dropped at a limit might
+  // The stored orders do not explain the answer, but some orders were dropped at kMost or
+  // kMostSteps.
+  kUndecided,
 };
 
 class KeyOrders {
  public:
   // The most configurations that are kept. A key needs a few dozen when many clients write at once.
   static constexpr std::size_t kMost = 256;
-  // The most steps that one answer may take, so that the window does not stall.
+  // The most search steps that checking one answer may take, so that the window does not stall.
   static constexpr std::uint64_t kMostSteps = 60000;
 
   // REQUIRES: the following functions are called in the order of events. Within an event, calls
@@ -72,7 +74,7 @@ class KeyOrders {
   struct Front {
     std::vector<std::uint32_t> open;  // positions in ops_ of the open operations
     std::vector<Configuration> configurations{{}};
-    bool cut = false;  // some configurations were dropped at a limit
+    bool cut = false;  // some configurations were dropped at kMost or kMostSteps
   };
   // The search state as it was before moments_[at]. explain() starts again from such a copy.
   struct Base {

@@ -15,9 +15,9 @@ struct Judgement {
   std::size_t moment = 0;     // otherwise the position in `moments` of the first unexplained answer
 };
 
-// Decides a key that is only written and read, where no value that was read was written twice. Each
-// read then identifies its write, so no search is needed, however many clients write at once
-// (Gibbons and Korach 1997). Returns nullopt for any other key.
+// Checks a key that has only plain writes and reads, provided that each value read was written at
+// most once. Each read then identifies its write, so no search is needed, however many clients
+// write at once (Gibbons and Korach 1997). Returns nullopt for any other key.
 std::optional<Judgement> judge_register(const KeyHistory& key);
 
 // Searches for an order that explains the first `moments` calls and returns. Operations that return

@@ -66,7 +66,8 @@ std::string shown(const std::string& text) {
 
 using Keys = std::map<std::string, std::vector<std::uint64_t>>;
 
-// Returns Fit::kUndecided if the searches run out of steps.
+// Decides whether the operations on one key are linearizable. The result is Fit::kUndecided if the
+// searches run out of steps.
 Judgement decide(const History& history, const KeyHistory& key, std::uint64_t limit,
                  std::uint64_t max_steps, std::uint64_t& steps) {
   if (const auto judged = judge_register(key)) {
@@ -130,7 +131,8 @@ Phrase unexplained_text(const Operation& op, bool of_process) {
       what, shown(op.key), who, op.call, op.returned, output);
 }
 
-// All keys first get a few steps, so that one hard key cannot use up the steps of the others.
+// The first round gives each key only a few search steps, so that one hard key cannot use up the
+// steps of the others.
 LinearizabilityReport check_linearizability(const History& history, std::uint64_t max_steps) {
   LinearizabilityReport report;
   Keys open;

@@ -119,8 +119,8 @@ void LivenessChecks::after_event(const sim::ClusterView& view, Findings& finding
 
 // A follower that catches up counts as progress. Finding where its log matches may take one round
 // trip per entry (paper section 5.3, without its optimization). Sending the missing entries may
-// take as long again. Both phases end, because probing stops at the start of the log, and the match
-// index only counts up to CatchUp::goal.
+// take as long again. Neither phase can count as progress for ever: probing stops at the start of
+// the log, and a match index beyond CatchUp::goal is ignored.
 void LivenessChecks::track_catch_ups(const sim::ClusterView& view) {
   std::erase_if(catch_ups_,
                 [&](const auto& known) { return !has_open_request(known.first, {UINT64_MAX}); });
@@ -148,7 +148,7 @@ void LivenessChecks::see_logs_grow(const sim::NodeView& leader, sim::Instant now
     const raft::Progress& progress = peer.progress;
     if (peer.node.value > catch_up.peers.size()) continue;
     CatchUp::Peer& known = catch_up.peers[peer.node.value - 1];
-    // The match index falls if the follower was removed and added again.
+    // The match index decreases if the follower was removed and added again.
     if (!known.known || progress.match < known.match) {
       known.known = true;
       known.next = progress.next;

@@ -14,8 +14,8 @@
 //
 // If several majorities are healthy, a leader in one of them is enough. A leader may also be
 // outside all of them, because its links or its disk are slow or a disk fault is pending. It counts
-// as long as a majority answers it. It must answer requests in time if a majority is fast, with or
-// without the leader itself.
+// as long as a majority answers it. It must answer requests in time only if a majority has fast
+// disks and good links to it. That majority need not include the leader.
 //
 // Plain Raft violates the property in some topologies (Howard 2020). Pre-vote and check-quorum
 // prevent that.
@@ -73,12 +73,13 @@ class LivenessChecks {
       raft::Index snapshot;      // the last snapshot that was sent to the follower
       std::uint64_t chunks = 0;  // the most chunks of that snapshot that it has acknowledged
     };
-    raft::Index goal;  // the leader's last index at `goal_set`; progress counts only up to here
+    // The leader's last index at the time `goal_set`. Only entries up to it count as progress.
+    raft::Index goal;
     sim::Instant goal_set;
     std::vector<Peer> peers;  // peers[0] is n1
   };
 
-  // Returns true if the situation has changed.
+  // Updates situation_ from the view. Returns true if it has changed.
   bool update_situation(const sim::ClusterView& view);
   static bool is_healthy(const Situation& situation, Nodes nodes);
   static bool is_majority(const raft::ConfState& config, Nodes nodes);
@@ -87,7 +88,7 @@ class LivenessChecks {
   void see_logs_grow(const sim::NodeView& leader, sim::Instant now, CatchUp& catch_up) const;
   static void see_chunks_arrive(const sim::NodeView& leader, sim::Instant now, CatchUp& catch_up);
   bool has_open_request(sim::NodeId leader, sim::Instant at) const;
-  // Returns true if another leader is now responsible for the open requests.
+  // Updates outside_leader_ and outside_must_answer_. Returns true if either has changed.
   bool find_outside_leader(const sim::ClusterView& view);
   void look_for_outside_leader(const sim::ClusterView& view);
   sim::Instant waits_since(const Majority& majority, sim::NodeId leader, sim::Instant since) const;
@@ -98,8 +99,9 @@ class LivenessChecks {
 
   Situation situation_;
   std::vector<Majority> majorities_;
-  bool led_ = false;                  // a healthy majority has a leader
-  sim::NodeId outside_leader_;        // if !led_: a leader in no healthy majority; 0: none
+  bool led_ = false;  // a healthy majority has a leader
+  // The leader, if it is outside all healthy majorities and led_ is false. Otherwise this is 0.
+  sim::NodeId outside_leader_;
   bool outside_must_answer_ = false;  // that leader must answer its requests in time
   sim::Instant outside_since_;        // when one of the two fields above last changed
   sim::Duration outside_timeout_;     // that leader's election timeout

@@ -9,8 +9,8 @@ using words::Phrase;
 
 namespace {
 
-// A commit is checked against this many of the newest elections. An old leader would have to miss
-// more elections than that for a violation to go unnoticed.
+// How many of the newest elections are kept, to check that their winners hold each committed entry.
+// An old leader would have to miss more elections than that for a violation to go unnoticed.
 constexpr std::uint64_t kElectionsKept = 64;
 
 }  // namespace

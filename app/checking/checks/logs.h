@@ -1,6 +1,6 @@
 // leader-append-only (paper 5.3): a leader never overwrites or deletes entries of its log.
 // log-matching (5.3): two logs that hold an entry of the same index and term agree up to it.
-// disk-log-matching: the same for the entries of each finished write, and those read at a start.
+// disk-log-matching: log matching also holds for entries written to a disk or read from it.
 // leader-completeness (5.4): an entry committed in a term is in the log of every leader of a later
 // term.
 #pragma once

@@ -61,7 +61,7 @@ bool tells_state(const sim::Fact& fact) {
     case sim::FactKind::kCrash:  // a node that is down has no state
     case sim::FactKind::kHalt:
     case sim::FactKind::kDrop:
-    case sim::FactKind::kDuplicate:  // an act of the network, even if the sender is down
+    case sim::FactKind::kDuplicate:  // the network does this, and the sender may be down
     case sim::FactKind::kCommand:
     case sim::FactKind::kRequest:
       return false;

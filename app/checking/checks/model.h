@@ -77,7 +77,7 @@ struct NodeModel {
   Term term;
   Role role = Role::kFollower;
   Index commit, applied;
-  Source term_source, commit_source, applied_source;  // the facts that last changed them
+  Source term_source, commit_source, applied_source;  // the facts that last changed each value
   NodeLog log;
   // What the disk certainly holds. After a crash it may hold more, but never less.
   NodeLog disk;

@@ -12,7 +12,7 @@ namespace check {
 namespace {
 
 constexpr std::uint64_t kLooksBack = 4096;  // how many requests the search looks back
-constexpr std::size_t kMostProofs = 64;     // how many of those it tests as proof of a stale read
+constexpr std::size_t kMostProofs = 64;     // how many requests it tries as proof of a stale read
 constexpr std::size_t kMostWriters = 16;
 
 using Value = std::optional<std::string>;

@@ -12,7 +12,8 @@ bool has_value(HistoryOp op);
 Effect effect_of(const sim::RequestView& request);
 // Returns the request as one operation. A scan becomes a get of its first key, without an output.
 Operation operation_of(const sim::RequestView& request);
-// Returns a sentence such as "get of "x" by client 1 (called 5, returned 9) gave "a"; no order …".
+// Describes an operation that no order explains. The sentence begins like this: `get of "x" by
+// client 1 (called 5, returned 9) gave "a"`.
 words::Phrase unexplained_text(const Operation& operation, bool of_process = false);
 
 }  // namespace check

@@ -27,7 +27,7 @@ bool changes_nothing(const KeyOperation& answered) {
 // has pseudo-random bits, and these are combined with XOR. Collisions are very unlikely.
 using OrderHash = Fingerprint;
 
-// A hash set with open addressing. A node-based set would take most of the search's time and
+// A hash set with open addressing. std::unordered_set would take most of the search's time and
 // memory.
 class TriedOrders {
  public:
@@ -121,7 +121,7 @@ class OrderSearch {
     std::uint32_t next = kEnd;
     std::uint32_t previous = kEnd;
     std::uint32_t partner = kEnd;  // the return of this call; kEnd: the operation has no answer
-    std::uint32_t subject = 0;     // position in the operations
+    std::uint32_t subject = 0;     // position in KeyHistory::operations
     bool is_return = false;
   };
   struct Placed {

@@ -9,7 +9,8 @@ using words::phrase;
 using words::Phrase;
 
 void MonotonicChecks::on_fact(const sim::Fact& fact, const Model& model, Findings& findings) {
-  // A match index may decrease if the leader learns that disk rot destroyed acknowledged entries.
+  // A match index may decrease if the leader learns that a follower's disk lost acknowledged
+  // entries.
   if (fact.has_core && fact.core.reason == raft::Reason::kEntriesLost) {
     for (Match& known : matches_[fact.node]) {
       if (known.peer == fact.core.peer) known = {known.peer, {}, {}, {}};

@@ -28,8 +28,9 @@ class MonotonicChecks {
   // Updates `matches` to list the leader's current peers, in the same order.
   static void follow_members(const sim::NodeView& leader, std::vector<Match>& matches);
 
-  std::map<NodeId, std::vector<Match>> matches_;  // by leader, from when it last led
-  std::map<NodeId, Source> last_;                 // each node's newest fact
+  // For each node, the match indexes from the last time that it was leader.
+  std::map<NodeId, std::vector<Match>> matches_;
+  std::map<NodeId, Source> last_;  // each node's newest fact
 };
 
 }  // namespace check

@@ -49,10 +49,11 @@ std::optional<Register> register_of(const KeyHistory& key) {
   return out;
 }
 
-// Each value has a zone, which runs from the first return to the last call of the operations that
-// write or read it. If that return comes before that call, the key must hold the value all that
-// time, so no two such zones may overlap. Otherwise the operations all overlap and can take effect
-// at one moment. That moment must not lie inside a zone where the key holds another value.
+// Returns true if the first `moments` calls and returns are linearizable. Each value has a zone,
+// which is the time from the first return to the last call of the operations that write or read it.
+// If that return comes before that call, the key must hold the value all that time, so no two such
+// zones may overlap. Otherwise the operations all overlap and can take effect at one moment. That
+// moment must not lie inside a zone where the key holds another value.
 bool zones_fit(const KeyHistory& key, const Register& reg, std::size_t moments) {
   struct Zone {
     std::uint32_t first_return = kMissing;

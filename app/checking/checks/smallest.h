@@ -7,10 +7,10 @@
 
 namespace check {
 
-// Returns ascending positions in the history, all on the key of the unexplained operation. No order
-// explains these operations, and every value that they read has its write among them. Removing one
-// of them would break one of these two conditions. Returns nothing if the report found no
-// violation, or if the key has too many operations.
+// Returns the ascending positions of some operations, all on the same key as the unexplained one.
+// No order explains these operations, and every value that they read has its write among them.
+// Removing one of them would break one of these two conditions. Returns nothing if the report found
+// no violation, or if the key has too many operations.
 std::vector<std::size_t> smallest_unordered(const History& history,
                                             const LinearizabilityReport& report);
 

@@ -1,6 +1,6 @@
 // state-machine-safety (paper 5.4.3): no two nodes apply different entries at one index.
 // applied-equals-log: a node's rows are the result of the entries that it has applied. The check
-// has its own, separately written state machine, which applies each entry when the first node does.
+// has its own, separately written state machine, which applies an entry as soon as any node has.
 #pragma once
 
 #include <map>
@@ -46,8 +46,9 @@ class Replay {
   void write(const std::string& key, Index index, std::shared_ptr<const std::string> value);
 
   std::map<std::string, sim::Chunked<Version>> versions_;
-  std::map<std::uint64_t, Session> sessions_;    // by client
-  std::map<Index, std::uint64_t> session_ages_;  // each session's last index -> its client
+  std::map<std::uint64_t, Session> sessions_;  // by client
+  // Maps the index of a client's last command to that client.
+  std::map<Index, std::uint64_t> session_ages_;
   sim::Chunked<std::uint64_t> rows_at_;  // element i is the number of rows after entry i + 1
   std::uint64_t row_count_ = 0;
   bool lost_ = false;

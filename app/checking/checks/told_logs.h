@@ -1,5 +1,6 @@
 // Tracks where each node's log ends according to a trace. If lines are missing from the trace, the
-// model's log is wrong. That shows when a line states a different last index.
+// model's log is wrong. We notice that when a line states a last index that differs from the
+// model's.
 #pragma once
 
 #include <map>

@@ -46,7 +46,8 @@ struct TraceRecord {
   std::vector<TraceEntry> entries;  // append, apply, send; restart: the entries that were read back
   std::optional<raft::Index> from_index;  // truncate
   // For a snapshot, this is its last index. For a sent append, it is the index before the new
-  // entries. An append-reply has the acknowledged index, and a vote the candidate's last index.
+  // entries. For an append-reply, it is the acknowledged index. For a vote request, it is the
+  // candidate's last index.
   std::optional<raft::Index> index;
   std::optional<raft::Term> entry_term;      // the term at `index`; not set for an append-reply
   std::optional<raft::Index> leader_commit;  // send of an append or a heartbeat
@@ -84,13 +85,15 @@ struct TraceReport {
   std::vector<Violation> violations;
   std::vector<Property> checked;  // empty if the trace has nothing to check
   std::vector<NotChecked> not_checked;
-  std::vector<std::string> remarks;  // for people, such as "line N: …" if a line contradicts others
+  // Notes for the user, for example about a line that contradicts other lines.
+  std::vector<std::string> remarks;
   // The first remark about a line that could not be understood. Empty if there is none.
   std::string unread;
 };
 
-// Runs the checks over the trace, line by line. Missing information counts as harmless: without
-// `durable` lines, for example, everything counts as stored at once.
+// Runs the checks over the trace, line by line. Where information is missing, they assume that the
+// nodes behaved correctly. Without `durable` lines, for example, everything counts as stored at
+// once.
 TraceReport check_trace(const std::vector<TraceRecord>& trace);
 
 }  // namespace check

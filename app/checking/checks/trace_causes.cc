@@ -9,11 +9,12 @@ using words::Phrase;
 namespace {
 
 // How often a leader may repeat a refused append. Some repeats are normal, because messages cross
-// and can be duplicated. Without receive lines the limit is higher, because replies may be lost.
+// and can be duplicated. kMostSeen applies if the trace shows that the leader received the
+// refusals. Otherwise kMostSent applies, which is higher because refusals may be lost.
 constexpr std::uint64_t kMostSeen = 5;
 constexpr std::uint64_t kMostSent = 10;
-// A program that commits one entry at a time reports the entries of older terms first. That is safe
-// if the leader commits an entry of its own term within this time (one tick).
+// A program that commits one entry at a time reports the entries of older terms first. We accept
+// that if the leader commits an entry of its own term within this time (one tick).
 constexpr std::uint64_t kSameMoment = 1000;
 
 bool is_append_reply(const TraceRecord& record) {

@@ -3,8 +3,8 @@
 // - an entry of an older term that is committed by counting replicas (5.4.2, figure 8);
 // - a vote that is lost in a restart;
 // - a leader that never backs up to where a follower's log matches its own (5.3).
-// Each mistake is reported under the property that it would break. Missing information counts as
-// harmless.
+// Each mistake is reported under the property that it would break. Where information is missing,
+// the checks assume that the nodes behaved correctly.
 #pragma once
 
 #include <map>
@@ -46,8 +46,9 @@ class TraceCauses {
     bool refused = false;         // the follower has refused since that append
     std::uint64_t times = 0;      // how often the follower has refused that append
     Source first;                 // the first of those refusals
-    // `open` counts the unanswered appends, and `late` those sent with an earlier value of
-    // `before`. Their refusals may still arrive, and few traces say which append a refusal answers.
+    // `open` counts the unanswered appends. `late` counts those among them that had an earlier
+    // value of `before`. Few traces say which append a refusal answers, so the next `late` refusals
+    // are taken to answer those older appends.
     std::uint64_t open = 0, late = 0;
 
     void begin(Term in, std::optional<Index> entry);
@@ -78,7 +79,8 @@ class TraceCauses {
   // The terms in which each node has been a candidate without winning, since its last start.
   std::map<NodeId, std::set<Term>> candidacies_;
   std::map<NodeId, Candidacy> candidates_;
-  // Votes that have no reply line. Such a vote counts unless its node crashes or starts next.
+  // Votes that are not counted yet, in a trace without vote replies. Such a vote counts unless the
+  // node's next line is a crash, a halt or a start.
   std::map<NodeId, sim::Fact> votes_;
   std::map<NodeId, Term> leads_;  // the last term in which a line showed the node as leader
   std::map<NodeId, OldCommit> old_commits_;

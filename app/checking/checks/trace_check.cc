@@ -63,8 +63,8 @@ class Adapter {
         if (!record.index) return remark_unread(record, "a snapshot line without 'index'");
         fact.core.index = *record.index;
         fact.core.term = record.entry_term.value_or(Term{});
-        // Keep the commit and applied indexes if the line states them. The log and the state
-        // machine may install a snapshot at different times, as ours do.
+        // Raise the commit and applied indexes only if the line does not state them. The log and
+        // the state machine may install a snapshot at different times, as in our server.
         if (!record.commit) fact.commit = std::max(fact.commit, *record.index);
         if (!record.applied) fact.applied = std::max(fact.applied, *record.index);
         node.snapshot = *record.index;
@@ -113,7 +113,7 @@ class Adapter {
     Index snapshot;                        // the last index of the snapshot that replaced its log
     bool applies = false;                  // it has had an apply line since it started
     std::optional<Index> checked_applied;  // the applied index that the checks last saw
-    std::string crash_line;                // such as "line 7"; empty unless the node is down
+    std::string crash_line;                // where it crashed, such as "line 7"; empty if up
   };
 
   void remark(const TraceRecord& record, const std::string& text) {
@@ -298,7 +298,8 @@ class Adapter {
   std::shared_ptr<const raft::Message> message(const TraceRecord& record, const sim::Fact& fact) {
     const bool vote = sends(record, "vote-reply");
     if (!vote && !(sends(record, "append-reply") && record.index)) return nullptr;
-    // Skip the reply if a durable line covers these entries but no append line does.
+    // Skip the reply if the trace says that these entries were stored but never shows them
+    // appended.
     const Node& node = nodes_[record.node];
     if (!vote && *record.index > node.last && *record.index <= node.stored_last) return nullptr;
     raft::Message reply;

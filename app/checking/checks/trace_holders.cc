@@ -89,8 +89,8 @@ void TraceHolders::see_removal(const sim::Fact& fact) {
                         Removal{index, term, std::move(violation), lost, node.log.term_at(lost)});
 }
 
-// Reports a removal before a crash only if it included a committed entry, because programs often
-// panic at that point. Otherwise the node may have been about to append the entries again.
+// Handles a crash right after a removal. The node may have been about to append the entries again,
+// so this reports only the removal of a committed entry. Programs often panic after such a removal.
 void TraceHolders::settle_removal_at_crash(NodeId node) {
   const auto waiting = removals_.find(node);
   if (waiting == removals_.end()) return;
@@ -102,7 +102,8 @@ void TraceHolders::settle_removal_at_crash(NodeId node) {
   removals_.erase(waiting);
 }
 
-// Some programs truncate their log and at once append the same entries again. That is harmless.
+// Reports the node's pending removal, unless the entry is back in its log. Some programs truncate
+// their log and at once append the same entries again, which is harmless.
 void TraceHolders::settle_removal(NodeId node, std::optional<Index> last) {
   const auto waiting = removals_.find(node);
   if (waiting == removals_.end()) return;

@@ -1,6 +1,6 @@
 // Finds a follower in a trace that acknowledges an append of a leader whose term is over (paper
-// 5.1). That leader may then commit an entry which the new leader lacks. A reply that only waited
-// for the disk while the term changed is no such mistake.
+// 5.1). That leader may then commit an entry which the new leader lacks. It is not a mistake if the
+// follower accepted the append in time, and its reply then waited for the disk.
 #pragma once
 
 #include <cstdint>
@@ -36,7 +36,8 @@ class TraceOldLeaders {
   std::optional<Term> deposed_in(NodeId leader, Term term) const;
   void see_request(const TraceRecord& record, const sim::Fact& fact);
   void see_reply(const TraceRecord& record, const sim::Fact& fact);
-  // Subtracts the request that a reply answers. Returns the request's term if that term was over.
+  // Removes one request from the counts, because a reply has answered it. Returns the request's
+  // term if that term was over.
   static std::optional<Term> answer(Requests& requests, bool acknowledges);
   bool took_later(NodeId follower, Term term, Index index) const;
   void report(const sim::Fact& fact, NodeId leader, Term old_term);

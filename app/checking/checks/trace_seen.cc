@@ -45,8 +45,8 @@ struct Requirement {
   words::Phrase why_not = phrase("a trace does not hold what it needs");
 };
 
-// Returns, indexed by property, whether the trace has the lines that the check needs. A property
-// that is not listed here counts as not checked.
+// For each property, returns whether the trace has the lines that its check needs. A property that
+// is not listed here counts as not checked.
 std::array<Requirement, kProperties> requirements(const Seen& seen) {
   std::array<Requirement, kProperties> all;
   const auto add = [&all](Property property, bool met, words::Phrase why_not) {

@@ -19,7 +19,7 @@ struct FactNote {
   std::uint64_t id = 0;  // 0: there is none
   sim::NodeId node;
   sim::Instant at;
-  words::Phrase text;  // "n4 granted n3 its vote"
+  words::Phrase text;  // describes the fact, such as "n4 granted n3 its vote"
   bool operator==(const FactNote&) const = default;
 };
 

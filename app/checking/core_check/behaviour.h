@@ -16,9 +16,9 @@
 namespace core_check {
 
 struct Behaviour {
-  std::string name;   // "one-vote"; also the name of its recording
+  std::string name;   // a short name such as "one-vote"; its recording has this name too
   std::string part;   // the part of TinyKV's lab, such as "2AA"
-  std::string title;  // "a node votes once in a term"
+  std::string title;  // states the rule, such as "a node votes once in a term"
   std::string_view scenario;
 };
 std::vector<Behaviour> all();

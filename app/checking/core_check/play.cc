@@ -15,7 +15,7 @@ struct Trouble {
   std::uint64_t event = 0;
 };
 
-// Remembers the program's first error and its last refusal.
+// Remembers the first error of the user's core, and the last command that the core refused.
 class Watcher : public session::Listener {
  public:
   void on_fact(const sim::Fact& fact) override {

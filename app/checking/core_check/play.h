@@ -13,11 +13,12 @@ namespace core_check {
 
 struct Outcome {
   bool holds = false;
-  // Describes the first halted node, difference from the reference core, or violated property. If
-  // there is none, it describes the failed expectation. It is empty if the behaviour holds.
+  // Describes the first problem: a node halted, the core differed from the reference core, or a
+  // property was violated. If none of these happened, it describes the failed expectation. It is
+  // empty if the behaviour holds.
   std::string why;
   std::uint64_t event = 0;  // the event at which that happened
-  // True if the program answered more than its first request. If not, every behaviour will fail.
+  // True if the program answered any request after the first. If not, every behaviour will fail.
   bool answers = false;
   std::optional<session::Session> session;  // positioned where the run stopped
 };

@@ -16,7 +16,8 @@ struct Outcome {
   std::optional<check::Property> property;  // the violated property
   std::uint64_t event = 0;                  // the event in which it was violated
   sim::Instant at;
-  std::string text;  // one sentence; for kOk, what could not be decided, if anything
+  // One sentence about the failure. For kOk it is empty, or says which check was undecided.
+  std::string text;
 };
 
 struct Played {
@@ -29,7 +30,7 @@ Played play(const RunSpec& spec);
 // Returns the command that repeats the run: "raftarium fuzz --seeds 7..7 --profile network".
 std::string command_of(const RunSpec& spec);
 
-// Checks the clients' history too, and returns the first violation of the run, if any.
+// Checks linearizability, then returns the run's outcome with its first unexpected violation.
 Outcome outcome_of(session::Session& session);
 
 }  // namespace fuzz

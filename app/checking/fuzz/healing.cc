@@ -31,9 +31,9 @@ void try_to(session::Session& session, const sim::Command& command) { (void)sess
 void mend_everything(session::Session& session) {
   try_to(session, sim::Heal{});
   try_to(session, sim::SetNetwork{"lan"});
-  // Without this, catching up entry by entry could take as long as the whole run.
+  // Without fast backtracking, a follower could need as long as the whole run to catch up.
   try_to(session, sim::SetOption{{}, "fast-backtracking", "on"});
-  // Crash each node that waits for a crash point (a trap), so that it cannot crash later.
+  // A trap crashes its node at some later point. Crash those nodes now, so that no trap is left.
   for (const sim::ArmedTrap& trap : session.cluster().traps()) {
     try_to(session, sim::Crash{trap.crash.node});
   }

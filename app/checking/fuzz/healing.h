@@ -15,8 +15,8 @@ inline constexpr char kHealingBookmark[] = "everything heals";
 // Runs every event before `at`, then sets the time to `at`. Stops right after an event with an
 // unexpected violation. Returns false if the run has such a violation, new or old.
 bool run_safely(session::Session& session, sim::Instant at);
-// Returns the earliest unexpected violation, or null. Linearizability counts only after the session
-// has checked it.
+// Returns the earliest unexpected violation, or null. Violations of linearizability appear only
+// after the session has run that check.
 const check::Violation* first_violation(const session::Session& session);
 
 // Sets the bookmark, repairs all faults and lets the clients finish. Then it requires a leader, the

@@ -129,7 +129,8 @@ void Nemesis::trap() {
   if (counted) crash.nth = rng_.between(1, crash.at == CrashPoint::kIo ? 40 : 3);
   if (rng_.chance(1, 6)) crash.lose = sim::Lose::kNothing;
   if (!issue(crash)) return;
-  // A trap that expires unused counts as a failed expectation, so crash the node before then.
+  // If the node does not reach the crash point within kTrapPatience, that counts as a failed
+  // expectation. So crash the node shortly before that time is up.
   const std::uint64_t patience = sim::kTrapPatience.millis - 1000;
   const std::uint64_t back = patience + some_time().millis;
   later(sim::Crash{crash.node}, {patience}, true);
@@ -202,8 +203,8 @@ void Nemesis::message() {
   const sim::ClusterView& view = session_.view();
   if (view.messages.empty()) return;
   const sim::MessageView& chosen = view.messages[rng_.below(view.messages.size())];
-  // Select the message by type and position, and not by id. That stays valid when shrinking removes
-  // earlier commands.
+  // Select the message by type and position, because its id changes when shrinking removes earlier
+  // commands.
   sim::MessageSelector selector{0, std::string(chosen.type), chosen.from, chosen.to, 0};
   for (const sim::MessageView& other : view.messages) {
     const bool alike =

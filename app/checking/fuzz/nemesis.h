@@ -31,7 +31,7 @@ class Nemesis {
   void link();       // one link is slow, or loses or duplicates messages
   void hold();       // the messages on a link are held back and arrive late
   void message();    // one message is dropped, duplicated, delayed or delivered early
-  void duel();       // timers of several nodes fire together
+  void duel();       // the election timers of up to three nodes expire together
   void campaign() { issue(sim::Campaign{any_node()}); }
   void transfer() { issue(sim::Transfer{any_node()}); }
   void forget() { issue(sim::ForgetLeader{any_node()}); }

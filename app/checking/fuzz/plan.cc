@@ -92,8 +92,8 @@ class Planner {
         if (taken && !has(kind)) plan_.troubles.emplace_back(kind, weight);
       }
     }
-    // Only a minority may lose data, and a membership change could make those nodes a majority. So
-    // a run with such changes has no data loss.
+    // Only a minority of the nodes may lose data, but a membership change could make them a
+    // majority. So a run with such changes has no data loss.
     if (!has(&Nemesis::change)) return;
     std::erase_if(plan_.troubles, [](const Weighted& entry) {
       return entry.first == &Nemesis::rot || entry.first == &Nemesis::misdirect;

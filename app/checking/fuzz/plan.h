@@ -37,9 +37,9 @@ inline constexpr std::uint64_t kDefaultTicks = 2000;
 // Everything that decides a run.
 struct RunSpec {
   std::uint64_t seed = 1;
-  std::uint64_t ticks = kDefaultTicks;  // the time with faults; healing comes after it
+  std::uint64_t ticks = kDefaultTicks;  // how long faults occur before they are all repaired
   Profile profile = Profile::kAll;
-  std::optional<raft::Mistake> mistake;  // switched on at tick 0
+  std::optional<raft::Mistake> mistake;  // a deliberate bug in the core, switched on at tick 0
 };
 
 class Nemesis;

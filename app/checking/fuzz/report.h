@@ -14,8 +14,8 @@ struct SeedReport {
 };
 
 std::string encode_report(const Played& run, bool with_recording);
-// If `signal` is not 0, it killed the child. The outcome then has the exit code that a shell would
-// give.
+// Decodes the bytes from encode_report(). `signal` is the signal that killed the child, or 0. For a
+// killed child, the exit code is 128 plus the signal, as in a shell.
 SeedReport decode_report(std::string_view bytes, int signal);
 
 }  // namespace fuzz

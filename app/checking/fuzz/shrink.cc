@@ -73,7 +73,7 @@ class Shrinker {
   bool given_up() const { return given_up_; }
 
  private:
-  // If the candidate fails in the same way, makes it the best so far and returns true.
+  // Plays the candidate. If it fails as goal_ requires, stores it in best_ and returns true.
   bool accept(const Candidate& candidate) {
     if (given_up_) return false;
     ++runs_;

@@ -33,7 +33,8 @@ struct Shrunk {
 // Called after each run with the smallest size so far. Return false to stop.
 using ShrinkProgress = std::function<bool(const RunSize& smallest, std::uint64_t runs)>;
 
-// Errors: those of Session::replay(); kInvalidArgument if nothing fails in the recording.
+// Errors: those of Session::replay(); kInvalidArgument if nothing fails in the recording, or if its
+// nodes run a user's own core.
 Result<Shrunk> shrink(const session::Recording& recording, const ShrinkProgress& progress = {});
 
 }  // namespace fuzz

@@ -35,13 +35,14 @@ struct Goal {
 
 // The result of playing a candidate that fails.
 struct Failure {
-  session::Session session;  // stopped right after the violation, or where the healing gave up
-  std::vector<Step> steps;   // the steps that could be carried out
-  sim::Instant end;          // the next candidate need not run beyond this time
+  // Stopped right after the violation, or when the wait for convergence timed out.
+  session::Session session;
+  std::vector<Step> steps;  // the steps that could be carried out
+  sim::Instant end;         // the next candidate need not run beyond this time
 };
 
-// Plays the candidate and skips the commands that are impossible. Returns nullopt if it does not
-// fail in the same way.
+// Plays the candidate and skips the commands that are impossible. Returns nullopt if the run does
+// not fail as `goal` requires.
 std::optional<Failure> play(const Candidate& candidate, const Goal& goal);
 
 // Converts the active branch to a candidate. Errors: those of Session::start(), and kCorruption for

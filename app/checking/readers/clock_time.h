@@ -10,7 +10,8 @@
 namespace check {
 
 struct ClockTime {
-  sim::Instant at;  // a tick is 10 ms; never 0; only differences are meaningful
+  // Only differences between these times are meaningful. The value is never 0. A tick is 10 ms.
+  sim::Instant at;
   // The time after which the clock wraps around, such as a day if it has no date. 0: never.
   sim::Duration period;
 };

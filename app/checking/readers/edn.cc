@@ -12,7 +12,8 @@ namespace {
 using Kind = JsonValue::Kind;
 
 constexpr std::uint64_t kMaxEdnDepth = 16;
-// The limit for one top-level value. A value of 2 bytes in the file takes 80 bytes of memory.
+// The most values that one top-level value may contain. This limits memory use, because a value of
+// 2 bytes in the file takes 80 bytes in memory.
 constexpr std::uint64_t kMaxEdnValues = 1000000;
 
 bool ends_word(char c) {
@@ -112,7 +113,8 @@ Result<JsonValue> EdnReader::items(char end, bool object) {
   return out;
 }
 
-// Accepts 'a' for "a", because people type it. No word in EDN data begins with a quote.
+// Reads a string in single quotes, which people often type instead of double quotes. That is
+// unambiguous, because no word in EDN data begins with a quote.
 std::optional<JsonValue> EdnReader::single_quoted() {
   const std::size_t begin = at_ + 1;
   const std::size_t end = text_.find_first_of("'\n", begin);

@@ -200,8 +200,8 @@ Error at_line(std::uint64_t line, const Error& error) {
   return {error.code, "line " + std::to_string(line) + ": " + error.message};
 }
 
-// Returns a line of Jepsen's printed log from the process number on. Returns an empty text if the
-// line is not an event.
+// Removes everything before the process number from a line of Jepsen's printed log. Returns an
+// empty text if the line is not an event.
 std::string_view event_in_log(std::string_view line) {
   const auto place = line.find(kPrinter);
   if (place == std::string_view::npos) return {};
@@ -216,7 +216,7 @@ std::string_view event_in_log(std::string_view line) {
 }
 
 // Reads the printed log or history.txt. Their columns are process, type, function, value and
-// sometimes an error. history.txt has the same meaning as history.edn.
+// sometimes an error. Events in history.txt are interpreted like those in history.edn.
 Result<History> read_columns(std::string_view file, bool printed) {
   JepsenReader reader;
   RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view line) -> Status {

@@ -14,7 +14,8 @@ namespace {
 using Kind = JsonValue::Kind;
 
 constexpr std::uint64_t kMaxDepth = 8;
-// The limit for one line. A value of 2 bytes in the file takes 80 bytes of memory.
+// The most values that one line may contain. This limits memory use, because a value of 2 bytes in
+// the file takes 80 bytes in memory.
 constexpr std::uint64_t kMaxValues = 1000000;
 
 // Builds values from the parser's events, so that numbers keep their digits and depth has a limit.
@@ -104,7 +105,7 @@ std::string other_word(std::string_view word) {
 }
 
 // Returns a hint for a line that is not JSON, such as "; column 2 has a curly quote “ (U+201C),
-// JSON has \"". It looks for invalid UTF-8, and for look-alike characters and common slips outside
+// JSON has \"". It looks for invalid UTF-8, and for look-alike characters and common typos outside
 // of strings. Returns an empty text if it finds none.
 std::string other_than_meant(std::string_view line) {
   bool in_text = false;

@@ -17,7 +17,7 @@
 namespace check {
 
 inline constexpr std::uint64_t kMaxFileBytes = 268435456;
-// Room for a cas with two escaped values of 1 MiB.
+// A line must have room for a cas operation with two escaped values of 1 MiB each.
 inline constexpr std::uint64_t kMaxLineBytes = 16777216;
 inline constexpr std::uint64_t kMaxLines = 10000000;
 
@@ -33,7 +33,7 @@ struct JsonValue {
   const JsonValue& operator[](std::string_view name) const;
   bool is(Kind k) const { return kind == k; }
 
-  // These convert the value. Errors call the member by the name `what` and describe a valid value.
+  // The next three functions convert the value. `what` is the member's name for error messages.
   Result<std::uint64_t> number(std::string_view what) const;  // a whole number, not negative
   // Reads a time and drops anything finer than 0.001 ticks. The number times 10^power is the time
   // in thousandths of ticks.
@@ -44,9 +44,9 @@ struct JsonValue {
 // Describes the value for an error message: its beginning, or "a list", "nothing" and so on.
 std::string shown_value(const JsonValue& value);
 
-// Returns the whole part of a number such as "1.5e3", multiplied by 10^power. Returns nullopt if
-// the text is not a number, or if the result is negative or 2^63 or more. With `whole_only`, it
-// also returns nullopt if the result has a fraction.
+// Parses a number such as "1.5e3", multiplies it by 10^power and drops the fraction. Returns
+// nullopt if the text is not a number, or if the result is negative or 2^63 or more. With
+// `whole_only`, it also returns nullopt if the result has a fraction.
 std::optional<std::uint64_t> scaled_number(std::string_view text, int power,
                                            bool whole_only = false);
 

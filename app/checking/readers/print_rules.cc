@@ -79,7 +79,7 @@ std::size_t colon_in(std::string_view line) {
 
 Result<PrintRule> read_rule(std::string_view line, PrintRules& rules) {
   const std::size_t colon = colon_in(line);
-  // Look for mistyped characters only before the colon, because a pattern may contain any.
+  // Look for mistyped characters only before the colon, because a pattern may hold any character.
   const std::string other = characters::first_meant_otherwise(line.substr(0, colon));
   if (!other.empty()) return bad_rule(other + ", where a rule has characters of ASCII");
   if (colon == std::string_view::npos) return bad_rule("expected KIND FIELD=VALUE … : PATTERN");

@@ -23,7 +23,8 @@ struct PrintRule {
   std::vector<std::pair<std::string, std::string>> fields;
   Pattern pattern;
   std::uint64_t line = 0;  // its line in the rules file
-  // A hint if a character in the pattern only looks like ASCII: "column 9 has a dash – (U+2013)".
+  // If a character in the pattern only looks like ASCII, this is a hint for the user, such as
+  // "column 9 has a dash – (U+2013)".
   std::string other;
 };
 
@@ -59,8 +60,9 @@ struct PrintedTrace {
 // Maps server numbers that are too long for a trace to their short replacements.
 using LongNumbers = std::map<std::string, std::uint64_t>;
 
-// `servers` holds the long numbers of earlier files, and this call adds to it. `name` is the file's
-// name, for `file` rules. Errors: kInvalidArgument if the file exceeds the limits of a trace.
+// Converts one printed log to a trace. `servers` holds the long server numbers from earlier files,
+// and this call adds to it. `name` is the file's name, for `file` rules. Errors: kInvalidArgument
+// if the file exceeds the limits of a trace.
 Result<PrintedTrace> trace_of_print(const PrintRules& rules, std::string_view printed,
                                     LongNumbers& servers, std::string_view name = {});
 

@@ -84,7 +84,8 @@ class Printer {
     });
   }
 
-  // Returns true if a word was taken for a server's name, although only numbered servers print.
+  // Returns true if some field was read as a server's name, although every line comes from a server
+  // with a number. That name is then probably an ordinary word.
   bool took_stray_word() const { return other_is_named_ && !own_is_named_; }
   PrintedTrace take_trace() { return std::move(out_); }
   LongNumbers take_servers() { return std::move(servers_); }
@@ -133,7 +134,8 @@ class Printer {
     return ok();
   }
 
-  // Converts one line. Returns true if its invalid values, if any, were harmless.
+  // Converts one printed line. Returns false if an invalid value may have cost the trace an event
+  // or a field (see UnreadValue::harmless).
   bool take(const std::string& line) {
     Values common;
     for (std::size_t i = 0; i < rules_.rules.size(); ++i) {
@@ -190,7 +192,7 @@ class Printer {
     const auto term = values.find("term");
     const bool has_term = term != values.end();
     // A server prints its start message again after every crash. If `run` lines separate the runs,
-    // only its first start in a run is a real start.
+    // treat each further start within a run as a restart.
     if (kind == "start" && out_.titles > 0 && !server.term.empty() && !has_term) kind = "restart";
     if (server.term.empty() || kind == "start") server = {"0", ""};
     if (has_term) server.term = json(FieldForm::kTerm, term->second);
@@ -226,7 +228,8 @@ class Printer {
     return values.contains("term") && !(candidate && server.voted_in == server.term);
   }
 
-  // A file has one clock. A line whose time has another format keeps the time of the previous line.
+  // The first time in a file sets the format. A line whose time has another format gets the time of
+  // the previous line.
   void set_tick(const std::string& time) {
     const auto clock = is_counted_time(time) ? std::nullopt : read_clock_time(time);
     const auto form = clock ? std::optional(clock->period) : std::nullopt;

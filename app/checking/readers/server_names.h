@@ -35,8 +35,8 @@ class ServerNames {
   const std::string& name_of(raft::NodeId id) const;
 
   // Assigns numbers to the provisional ids in `used`. Names that differ only in a trailing number,
-  // like "s0" and "s1", get that number. Other names get the lowest free numbers in alphabetical
-  // order.
+  // like "s0" and "s1", get that number. Other names are sorted alphabetically and get the lowest
+  // free numbers.
   std::map<raft::NodeId, raft::NodeId> numbers_for(const std::set<raft::NodeId>& used) const;
 
  private:

@@ -288,8 +288,8 @@ std::size_t most_records(std::string_view file) {
   return std::min(lines, file.size() / kShortest);
 }
 
-// Lines before the first line with a time, such as a test's title, have tick 0. This gives them the
-// time of that first line.
+// A file may begin with lines that have no time, such as a test's title. This gives them the first
+// time that appears in the file, instead of tick 0.
 void give_time_to_first_lines(std::vector<TraceRecord>& records) {
   const auto timed = std::find_if(records.begin(), records.end(),
                                   [](const TraceRecord& record) { return record.at.millis > 0; });

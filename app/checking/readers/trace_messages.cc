@@ -13,7 +13,8 @@ namespace {
 using sim::Endpoint;
 using sim::FactKind;
 
-// Lost messages are never matched and pile up, so compare a receive with only this many old sends.
+// The most unmatched send lines that a receive line is compared with. The limit is needed because
+// the send lines of lost messages are never matched and pile up.
 constexpr std::size_t kMostCompared = 64;
 
 bool of_message(const TraceRecord& record) {

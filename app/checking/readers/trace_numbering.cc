@@ -23,7 +23,7 @@ Error at_line(const TraceFile& file, const TraceRecord& record, const std::strin
   return {Code::kCorruption, file.name + ": line " + std::to_string(record.line) + ": " + what};
 }
 
-// Stops at INT64_MAX, because a larger number could not be read back.
+// Adds 1, but stops at INT64_MAX, because a larger number could not be read back.
 std::uint64_t one_higher(std::uint64_t number) { return number < INT64_MAX ? number + 1 : number; }
 
 // ---------------------------------------------------------------- servers
@@ -104,7 +104,8 @@ void find_servers_among_clients(TraceRecord& record, const ServerNames& names) {
   }
 }
 
-// Returns the number that each name was given.
+// Replaces the servers' names with numbers in all lines. Returns the number for each provisional
+// id.
 Result<Numbers> replace_names(Files& files, const ServerNames& names) {
   const bool named = any_record(files, [](const TraceRecord& record) {
     return record.kind != kRunKind && ServerNames::is_provisional(record.node);
@@ -153,7 +154,8 @@ Status number_servers(Files& files, bool from_0) {
   return ok();
 }
 
-// Returns an empty text if every name is already the one that the window shows, such as "n1".
+// Returns a remark that says how each named server is shown. The remark is empty if all servers
+// already have the names that the window shows, such as "n1".
 std::string remark_on_names(const Numbers& numbers, const ServerNames& names, bool from_0) {
   std::map<std::uint64_t, std::string_view> in_order;
   for (const auto& [id, number] : numbers) {
@@ -175,7 +177,8 @@ bool has_entry_0(const TraceRecord& record) {
   return !record.entries.empty() && record.entries.front().index.value == 0;
 }
 
-// A dummy entry 0 has no term and is never committed or applied.
+// Returns true if the program's log really begins at index 0. In contrast, a dummy entry 0 has no
+// term and is never committed or applied.
 bool entry_0_is_real(const Files& files) {
   return any_record(files, has_entry_0) && any_record(files, [](const TraceRecord& record) {
            const bool applies = record.known == FactKind::kApply;

@@ -10,7 +10,7 @@ namespace {
 using Kind = JsonValue::Kind;
 
 // Returns the digits of a whole number beyond 2^53. Returns an empty text for any other number,
-// because a double holds that exactly enough.
+// which needs no copy as text (see json_number()).
 std::string large_number(const std::string& text) {
   const std::size_t sign = text.starts_with('-') ? 1 : 0;
   if (text.find_first_not_of("0123456789", sign) == std::string::npos) {

@@ -31,7 +31,7 @@ std::vector<Records> parts_by_clock(Records records) {
   return parts;
 }
 
-// Merges by time. The lines of one file keep their order.
+// Merges the lines of several files by time. The lines of one file keep their order.
 Records merged(std::vector<Records> files) {
   std::vector<std::tuple<sim::Instant, std::size_t, std::size_t>> order;  // time, file, line
   for (std::size_t file = 0; file < files.size(); ++file) {

@@ -21,9 +21,9 @@ Result<std::vector<std::string>> number_from_1(std::vector<TraceFile>& files,
 
 // A test often prints several clusters one after the other.
 // Returns the runs in the order in which they begin. Each `group` is a separate cluster. A new run
-// begins at a line of kind `run`. It also begins when known nodes start again in term 0: at least
-// two nodes and at least half of them, while the others fall silent. (A node that restarts from its
-// disk has a higher term.) A killed server may print a little longer; its lines belong to the
+// begins at a line of kind `run`. It also begins when at least half of the known nodes, and at
+// least two, start again in term 0 while the others print nothing more. (A node that restarts from
+// its disk has a higher term.) A killed server may print a little longer; its lines belong to the
 // previous run until it starts again.
 std::vector<std::vector<TraceRecord>> split_runs(std::vector<TraceRecord> records);
 

@@ -11,7 +11,8 @@ namespace {
 
 using sim::FactKind;
 
-// Returns short content as text and long content as a hash. Either form distinguishes entries.
+// Returns short content as text and long content as a hash. In both forms, different entries get
+// different texts.
 std::string content_text(const raft::Entry& entry) {
   constexpr std::uint64_t kLongest = 120;
   if (entry.type != raft::EntryType::kNormal) {
