@@ -26,7 +26,7 @@ std::vector<raft::NodeNames> all_namings(std::uint64_t nodes) {
 
 std::uint64_t sum_of(const std::string& bytes) { return XXH3_64bits(bytes.data(), bytes.size()); }
 
-// Notices when a core refuses something under the rule that the search looks for.
+// Records whether a core applies the wanted safety rule (see Defence).
 class Watch : public raft::Observer {
  public:
   explicit Watch(std::optional<Defence> wanted) : wanted_(wanted) {}

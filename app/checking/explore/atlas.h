@@ -56,8 +56,8 @@ struct Reaction {
   std::uint32_t first_message = 0;  // where its messages start in Atlas::sent_
   std::uint16_t messages = 0;
   std::uint16_t reads = 0;  // four bits per read request: its read index + 1; 0: unanswered
-  std::uint8_t broken = 0;  // the violated check::Property + 1; 0: none
-  bool defended = false;    // the core refused something under the rule Bounds::refused
+  std::uint8_t broken = 0;  // 1 + the check::Property that was violated; 0: none
+  bool defended = false;    // the core applied the safety rule that Bounds::refused names
   bool refused = false;     // the core refused the move
 };
 
@@ -90,7 +90,7 @@ class Shelf {
 
 class Atlas {
  public:
-  // Unless `named` is set, cluster states that differ only in node ids count as equal.
+  // Cluster states that differ only in node ids count as equal. If `named` is true, they do not.
   Atlas(const Bounds& bounds, const Base& base, bool named);
 
   // The number of ways to rename the nodes.
@@ -100,7 +100,8 @@ class Atlas {
   const MessageFacts& message_facts(MessageNumber message) const { return message_facts_[message]; }
   const raft::Message& message(MessageNumber message) const { return messages_[message]; }
   const Member& member(MemberNumber member) const { return *members_[member]; }
-  // These two return an array of hashes, one for each way to rename the nodes.
+  // These two return an array of hashes of the member or message. The array has one hash for each
+  // way to rename the nodes.
   const std::uint64_t* member_sums(MemberNumber member) const {
     return &member_sums_[member * stride_];
   }
@@ -111,7 +112,8 @@ class Atlas {
     return &sent_[reaction.first_message];
   }
 
-  // Each stores a new node, a copy of a running node, or a message, and returns its number.
+  // booted() stores a newly started node, going_on() a copy of a running node, and number_of() a
+  // message. Each returns the number of what it stored.
   MemberNumber booted(raft::NodeId node);
   MemberNumber going_on(const sim::Cluster& cluster, raft::NodeId node);
   MessageNumber number_of(const raft::Message& message);

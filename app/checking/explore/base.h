@@ -21,7 +21,8 @@ struct Base {
   }
 };
 
-// Errors: kInvalidArgument if the nodes differ too much. REQUIRES: make_ready() was called.
+// Computes the base for a search that starts from this run. Errors: kInvalidArgument if a node
+// lacks entries that another node has compacted. REQUIRES: make_ready() was called.
 Result<Base> base_of(session::Session& session);
 
 }  // namespace explore

@@ -24,7 +24,7 @@ enum class MoveKind : std::uint8_t {
   kDuplicate,  // the message
 };
 
-// A bit for each property.
+// A set of properties, with one bit for each check::Property.
 using Properties = std::uint32_t;
 static_assert(check::kProperties < 32);
 inline constexpr Properties kEveryProperty = (1u << check::kProperties) - 1;
@@ -35,7 +35,7 @@ constexpr Properties only(check::Property property) {
 inline constexpr std::uint64_t kMostNodes = 5;
 inline constexpr std::uint64_t kMostTerms = 7;
 inline constexpr std::uint64_t kMostEntries = 12;
-inline constexpr std::uint64_t kMostOfAKind = 9;  // the highest bound for crashes, duplicates, …
+inline constexpr std::uint64_t kMostOfAKind = 9;  // the highest allowed limit on each kind of move
 inline constexpr std::uint64_t kMostReads = 4;
 
 struct Bounds {
@@ -56,7 +56,7 @@ struct Bounds {
   bool lost_disks = false;           // a crash erases the node's disk
   bool each_sync = false;            // each disk write finishes in a move of its own
   Properties ends = kEveryProperty;  // only a violation of these properties ends the search
-  std::optional<Defence> refused;    // the goal: a core refuses something under this rule
+  std::optional<Defence> refused;    // if set, the goal is to make a core apply this safety rule
   raft::MistakeSet mistakes;
   bool operator==(const Bounds&) const = default;
 };

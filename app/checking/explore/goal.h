@@ -12,7 +12,7 @@ namespace explore {
 
 class Goal {
  public:
-  // REQUIRES: check_goal(predicate).
+  // REQUIRES: check_goal(predicate) succeeds.
   Goal(const scenario::Predicate& predicate, const Atlas& atlas, std::uint64_t nodes);
   ~Goal();
   Goal(const Goal&) = delete;

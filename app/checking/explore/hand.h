@@ -14,13 +14,14 @@ std::string header_of(const Bounds& bounds);
 
 class Hand {
  public:
-  // `session` and `bounds` must outlive this object. `crashes` and `writes` count earlier moves.
+  // `session` and `bounds` must outlive this object. `crashes` and `writes` are the numbers of
+  // crashes and client writes that the run has already had.
   Hand(session::Session& session, const Bounds& bounds, std::uint64_t crashes = 0,
        std::uint64_t writes = 0);
 
-  // Plays one move with its consequences: a crashed node restarts, a client's request arrives, and
-  // writes that no crash can lose become durable. An error says where the simulation behaved
-  // differently from the search.
+  // Plays one move. A crashed node restarts at once, and a client's request is delivered at once.
+  // If no crash can lose the pending writes, they become durable. An error says where the
+  // simulation behaved differently from the search.
   Status make(const Step& step);
   // Delivers the answers to clients that are still in flight.
   Status answer_clients();

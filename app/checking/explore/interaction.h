@@ -1,5 +1,5 @@
-// Writes a schedule as a file for `raftarium interact`. Some schedules violate a property only on
-// cores without a server, because the server and disk of a simulated node hide the mistake.
+// Writes a schedule as a file for `raftarium interact`. That command runs cores without servers.
+// Some violations appear only there, because a simulated node's server and disk hide the mistake.
 #pragma once
 
 #include <string>

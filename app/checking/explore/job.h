@@ -17,7 +17,8 @@ class Job {
   // Reads the child's reports. Returns true while the search runs.
   bool poll();
   const Survey& survey() const { return survey_; }
-  // REQUIRES, for all below: !poll(). result() says why the search failed, if it did.
+  // REQUIRES, for all functions below: poll() has returned false. result() says why the search
+  // failed, if it did.
   const Status& result() const { return result_; }
   End end() const { return end_; }
   // The schedule that the search found, as a scenario. Empty if it found none.

@@ -42,7 +42,7 @@ void append_voters(const raft::ConfState& members, const raft::NodeNames& names,
 
 }  // namespace
 
-// Writes to the disk, sends messages and applies entries for raft::Driver.
+// raft::Driver calls this host to write to the disk, send messages and apply entries.
 struct Member::Host {
   Status write(raft::Ready& ready) {
     member.start_write(ready);

@@ -23,29 +23,33 @@ struct Effects {
   Properties heeded = kEveryProperty;
   std::vector<raft::Message> sent;
   std::vector<raft::ReadState> reads;  // reads that were answered
-  // A property that this member violated by itself. The class Rules checks all other properties.
+  // A violation that can be detected from this member alone. The class Rules checks the properties
+  // that involve several members.
   std::optional<check::Property> broken;
 };
 
-// Returns a read's ReadIndex context: "a", "b", … These cannot collide with the servers' numbers.
+// Returns a read's ReadIndex context: "a", "b", … Servers use numbers as contexts, so the two
+// cannot collide.
 inline std::string read_name(std::uint64_t number) {
   return std::string(1, static_cast<char>('a' + number - 1));
 }
 
 class Member {
  public:
-  // Creates a new node. `nowhere` is an empty storage for running cores, and must outlive all
-  // members. REQUIRES: the bounds are valid.
+  // Creates a new node. `nowhere` is an empty placeholder storage, which is enough because a
+  // running core keeps its log in memory. It must outlive all members. REQUIRES: the bounds are
+  // valid.
   Member(raft::NodeId id, const Bounds& bounds, const raft::MemoryStorage& nowhere);
-  // Continues from a core whose writes are all durable.
+  // Creates a member from a running core. All of that core's writes must be durable.
   Member(raft::RawNode core, const Bounds& bounds, const raft::MemoryStorage& nowhere);
-  // `observer` may be null. It receives the events of the copy's core until the copy crashes.
+  // Copies the member. `observer` may be null. It receives the events of the copy's core until the
+  // copy crashes.
   Member clone(raft::Observer* observer = nullptr) const;
 
   // Makes the move, and returns false if the core refuses it. A delivery needs `message`. For the
   // other kinds, `with` is the move's argument.
   bool act(MoveKind kind, std::uint32_t with, const raft::Message* message, Effects& out);
-  // The oldest write becomes durable. REQUIRES: writes() > 0.
+  // Makes the oldest pending write durable. REQUIRES: writes() > 0.
   void sync(Effects& out);
 
   std::size_t writes() const { return driver_.pending().size(); }
@@ -57,8 +61,8 @@ class Member {
   raft::Term term_at(raft::Index index) const;
   // Returns the index of the last client write that this leader has applied in its term, or 0.
   raft::Index answered() const;
-  // Appends all state that affects future behaviour or checks (raft/conduct.h). If `settled`, no
-  // more crashes can happen, so the disk is left out.
+  // Serializes into `out` all state that can affect later behaviour or a later check
+  // (raft/conduct.h). If `settled` is true, no more crashes can happen, so the disk is left out.
   void append_conduct(const raft::NodeNames& names, bool settled, std::string& out) const;
 
  private:
@@ -76,7 +80,7 @@ class Member {
     raft::ConfState members;
     raft::Index compacted;                // the log is compacted up to here
     raft::SnapshotPtr snapshot;           // replaces the whole log
-    std::optional<raft::Message> staged;  // a snapshot message for the core, after this write
+    std::optional<raft::Message> staged;  // a snapshot message to give to the core after this write
   };
   using Driver = raft::Driver<Write>;
   struct Host;
@@ -90,7 +94,7 @@ class Member {
   static Disk new_disk(const Bounds& bounds);
   raft::Config config() const;
   raft::RawNode start() const;
-  // The leader proposes to remove the member, or to add it again.
+  // Proposes to remove `member` if it is a voter, and to add it otherwise.
   Status propose_change(raft::NodeId member);
   // The leader proposes that all members compact their logs up to its applied index.
   bool compact(Effects& out);

@@ -23,10 +23,10 @@ struct Step {
 struct Question {
   Bounds bounds;
   // The search starts at the current moment of this run, or with new nodes if `from` is null. Call
-  // make_ready() first. With a run, the bounds count only new terms and entries. The run is not
-  // owned, and must not advance during the search.
+  // make_ready() first. If `from` is set, the bounds count only the terms and entries that the
+  // search adds. The run is not owned, and must not advance during the search.
   session::Session* from = nullptr;
-  // The goal to look for besides violations, if any.
+  // An optional goal. The search ends when this predicate holds, as well as at a violation.
   std::optional<scenario::Predicate> until;
   // Moves to make before the search starts. They count against the bounds.
   std::vector<Step> made{};
@@ -37,7 +37,8 @@ struct Question {
 // `bounds`. Errors: kInvalidArgument, with the reason why a search cannot start here.
 Status make_ready(session::Session& session, Bounds& bounds);
 
-// Errors: kInvalidArgument if the predicate asks for something that a search does not model.
+// Checks that a search can evaluate the goal. Errors: kInvalidArgument if the predicate asks for
+// something that a search does not model.
 Status check_goal(const scenario::Predicate& goal);
 
 }  // namespace explore

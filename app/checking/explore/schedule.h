@@ -11,7 +11,7 @@
 namespace explore {
 
 struct Played {
-  std::string scenario;                   // from the boot to the last move that worked
+  std::string scenario;                   // the commands from boot to the last successful move
   std::optional<check::Property> broken;  // the first violation; if empty, see `problem`
   std::string text;                       // that violation in one sentence
   std::string problem;                    // where the simulation differed from the search

@@ -22,7 +22,7 @@ std::uint32_t packed(const std::array<std::uint8_t, 4>& numbers) {
   return out;
 }
 
-// A packed list of worlds (cluster states). Each takes only as many integers as it needs.
+// A list of worlds (cluster states), packed into 32-bit words. Unused fields take no space.
 class Worlds {
  public:
   Worlds() = default;
@@ -41,7 +41,7 @@ class Worlds {
                   world.members.begin() + static_cast<std::ptrdiff_t>(nodes_));
     both(world.applied);
     both(world.commits);
-    words_.push_back(world.leaders | world.compactions);  // `leaders` leaves bits 0-3 free
+    words_.push_back(world.leaders | world.compactions);  // bits 0-3 of `leaders` are unused
     if (reads_) {
       words_.push_back(packed({world.reads, 0, world.answered, 0}) |
                        std::uint32_t{world.answered_before} << 16);
@@ -94,7 +94,8 @@ class Worlds {
   std::vector<std::uint32_t> words_;
 };
 
-// For each world at one depth: its parent's position, and the move that led from the parent to it.
+// Records how each world at one depth was reached: the index of its parent among the worlds of the
+// previous depth, and the move made there.
 struct Origins {
   std::vector<std::uint32_t> before;
   std::vector<std::uint16_t> move;
@@ -163,8 +164,8 @@ class Search {
     return world;
   }
 
-  // Makes a move of Question::made. Skips it if it is not possible here, such as the delivery of a
-  // message that the search has dropped.
+  // Replays one of the moves in Question::made. Skips the move if it is impossible here, for
+  // example because the search has dropped the message to deliver.
   void repeat(const Step& step, World& world) {
     Rules& rules = *rules_.front();
     std::optional<Move> found;

@@ -49,7 +49,8 @@ class Seen {
     std::vector<std::uint64_t> places;  // 0: free
     std::size_t size = 0;
 
-    // The table grows by half, so its size is not a power of two. Scale the hash, don't mask it.
+    // Returns the first slot to probe. The table's size is not a power of two, so the hash is
+    // scaled to that size instead of masked.
     std::size_t first(std::uint64_t fingerprint) const {
       return static_cast<std::size_t>((fingerprint & UINT32_MAX) * places.size() >> 32);
     }

@@ -156,7 +156,8 @@ void Rules::look_at_reads(const World& world, const Reaction& reaction, Next& ou
 void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, Next& out) const {
   const MemberFacts& now = atlas_.facts(world.members[node]);
   if (now.last > most_entries_) out.outside = true;
-  // A correct core never halts. If mistakes are on, report a halt only if it is the goal.
+  // A correct core never halts. A core with deliberate mistakes may halt, so report that only if
+  // the search looks for liveness violations alone.
   const bool counts = bounds_.mistakes.empty() || bounds_.ends == only(Property::kLiveness);
   if (now.halted && !before.halted && counts) found(out, Property::kLiveness);
   const std::uint64_t term = now.term;
@@ -184,7 +185,8 @@ void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, 
           found(out, Property::kLeaderCompleteness);
         }
       }
-      // This commit implies earlier commits up to the same index, so drop their records.
+      // Forget the recorded commits of this and older terms that are at or below the new commit
+      // index. The new record covers them.
       for (std::uint64_t older = 1; older <= term; ++older) {
         if ((world.commits >> (8 * older) & 0xF) <= now.commit) {
           world.commits &= ~(0xFFull << (8 * older));
@@ -209,7 +211,8 @@ void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, 
 bool Rules::is_spent(const MessageFacts& message, const MemberFacts& to) const {
   if (message.term > to.durable_term || message.term == 0) return false;
   if (message.term < to.durable_term) {
-    // With pre-vote, the member answers these types, which tells the sender the newer term.
+    // With pre-vote, a member replies to outdated messages of these types. They still have an
+    // effect, because the sender learns the newer term from the reply.
     const bool has_answer = message.type == MessageType::kAppend ||
                             message.type == MessageType::kHeartbeat ||
                             message.type == MessageType::kPreVote;
@@ -244,7 +247,8 @@ bool Rules::leads_newest(const World& world, std::uint8_t node) const {
 }
 
 std::uint64_t Rules::fingerprint(const World& world) const {
-  // Three nodes can be renamed in six ways. A small fixed loop count makes that case faster.
+  // Three nodes can be renamed in only six ways. That case is faster with a loop whose length, 8,
+  // is known at compile time.
   return atlas_.namings() <= 8 ? fingerprint_of<8>(world) : fingerprint_of<128>(world);
 }
 

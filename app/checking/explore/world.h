@@ -29,7 +29,8 @@ struct World {
   std::uint8_t changes = 0;
   std::uint8_t transfers = 0;
   std::uint8_t compactions = 0;
-  // `answered_before` has four bits per read request: the value of `answered` when that read began.
+  // `reads` counts the read requests so far. For each request, four bits of `answered_before` hold
+  // the value that `answered` had when the request began.
   std::uint8_t reads = 0;
   std::uint16_t answered_before = 0;
   std::uint8_t answered = 0;  // index of the last client write that was answered
@@ -41,8 +42,9 @@ struct Move {
   MoveKind kind = MoveKind::kCampaign;
   std::uint8_t node = 0;   // the member's position, from 0
   std::uint32_t with = 0;  // the argument; see MoveKind
-  // Before the move, this many writes of member `syncs_at` become durable. That member either sent
-  // the message, which waits for those writes, or is about to crash.
+  // Before the move, `syncs` pending writes of the member `syncs_at` become durable. In a delivery,
+  // that member is the sender, and its message was waiting for those writes. In a crash, it is the
+  // member that crashes.
   std::uint8_t syncs = 0;
   std::uint8_t syncs_at = 0;
 };
@@ -51,7 +53,7 @@ struct Move {
 struct Next {
   World world;
   std::optional<check::Property> broken;
-  bool defended = false;  // a core refused something under the rule Bounds::refused
+  bool defended = false;  // a core applied the safety rule that Bounds::refused names
   bool outside = false;   // a log is longer than the bounds allow
   bool crowded = false;   // more than kMostMessages are in flight
 };
@@ -64,8 +66,9 @@ class Rules {
   // Returns the world at the current moment of the run.
   World begin(session::Session& from);
   // Calls `take` for each possible move, always in the same order. Finishing a write is usually a
-  // move of its own. But on a follower with no entries to apply, it is part of a move that depends
-  // on the write: the delivery of a waiting message, or a crash. This reduces the number of states.
+  // move of its own. The exception is a follower with no entries to apply. Its writes finish as
+  // part of a crash, or of the delivery of a message that waits for them. This exception reduces
+  // the number of states.
   template <class Take>
   void moves(const World& world, const Take& take) {
     for (std::uint8_t node = 0; node < bounds_.nodes; ++node) own_moves(world, node, take);
@@ -135,7 +138,8 @@ class Rules {
       member = reaction.next;
     }
   }
-  // True if no node is leader in a higher term. Only this leader gets changes and transfers.
+  // True if no node is leader in a higher term. The search asks only the newest leader for
+  // membership changes and leadership transfers.
   bool leads_newest(const World& world, std::uint8_t node) const;
   template <std::size_t kNamings>
   std::uint64_t fingerprint_of(const World& world) const;

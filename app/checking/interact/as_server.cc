@@ -8,7 +8,8 @@
 
 namespace interact {
 
-// Writes, sends and applies for raft::Driver, and prints each of these actions in etcd's format.
+// raft::Driver calls this host to write to storage, send messages and apply entries. The host
+// prints these actions in etcd's format.
 struct Environment::ServerHost {
   Status write(const raft::Ready& ready) {
     std::vector<Envelope> shown = envelopes_of(ready.messages);

@@ -204,8 +204,8 @@ Status Environment::process_ready_sync(Node& node, const raft::Ready& ready) {
   RAFT_TRY(write_storage(node, ready.hard_state, ready.entries, ready.snapshot));
   RAFT_TRY(apply(node, ready.committed_entries));
   in_flight_.add(messages);
-  // Use the order of etcd's Advance: step the node's messages to itself, report the write, and
-  // report the applied index.
+  // Follow the order of etcd's Advance(). First pass the core the messages that it sent to itself,
+  // then report the write, then report the applied index.
   for (const raft::Message& message : ready.messages_after_sync) {
     if (message.to == node.id) node.core->step_own(message);
   }
@@ -521,7 +521,7 @@ Status Environment::restart(raft::NodeId id) {
   return ok();
 }
 
-// Copies the node's state into `look`. Of the log, it copies only the part that has changed.
+// Copies the node's state into `look`. It copies only the log entries that have changed.
 void Environment::look_at(const Node& node, NodeLook& look) const {
   look.stored = node.storage->hard_state();
   look.leads = false;

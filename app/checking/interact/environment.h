@@ -27,7 +27,7 @@ struct NodeOptions {
   raft::Config core;
   bool async_storage_writes = false;
   bool as_server = false;   // the node behaves like kv/server.cc
-  raft::Snapshot snapshot;  // at index 0, the log is empty and has no configuration
+  raft::Snapshot snapshot;  // the node's initial state; index 0 means an empty log
   bool bootstrap = false;   // at least one field of the snapshot was given
 };
 
@@ -53,7 +53,7 @@ class Witness {
 
 class Environment {
  public:
-  // The same limit as in a trace.
+  // A trace file has the same limit on the number of nodes.
   static constexpr std::uint64_t kMostNodes = 1000;
 
   Environment() = default;
@@ -82,7 +82,8 @@ class Environment {
   // These two always return ok. They print any error instead.
   Status process_append(raft::NodeId id);
   Status process_apply(raft::NodeId id);
-  // Returns how many messages it delivered or dropped. `type` selects only messages of that type.
+  // Delivers or drops the recipients' messages, and returns their number. If `type` is set, other
+  // types of message stay in flight.
   std::size_t deliver(const std::vector<Recipient>& recipients,
                       std::optional<raft::MessageType> type);
   // Delivers only the node's nth message, counted from 1. Returns false if there are fewer.
@@ -106,10 +107,11 @@ class Environment {
   // Tells the witness which messages were sent since the last call.
   void tell_sent();
 
-  // Errors: kNotFound if there is no such node, kUnavailable if it is down.
+  // Checks that the node exists and is up. Errors: kNotFound if there is no such node, kUnavailable
+  // if it is down.
   Status find(raft::NodeId id) const;
   bool exists(raft::NodeId id) const { return id.value >= 1 && id.value <= nodes_.size(); }
-  // REQUIRES: find(id).
+  // REQUIRES: find(id) succeeds.
   raft::RawNode& core(raft::NodeId id) { return *node(id).core; }
 
  private:
@@ -167,7 +169,7 @@ class Environment {
   static std::vector<Envelope> envelopes_of(const std::vector<raft::Message>& messages);
   // Builds a Ready's MsgStorageAppend. Its responses are the messages that wait for the write.
   static Envelope append_work_of(raft::NodeId id, const raft::Ready& ready);
-  // In as_server.cc.
+  // These three are defined in as_server.cc.
   Status process_ready_as_server(Node& node);
   Status finish_write_as_server(Node& node);
   void crash_as_server(Node& node);

@@ -21,7 +21,8 @@ std::string_view trimmed(std::string_view text) {
   return text;
 }
 
-// Ignores trailing blanks and invisible characters, which come with text copied from web pages.
+// True if the line is `----`. Ignores trailing blanks and invisible characters, which come with
+// text copied from web pages.
 bool is_separator(std::string_view line) { return characters::shown_part(line) == kSeparator; }
 bool is_empty(std::string_view line) { return characters::shown_part(line).empty(); }
 

@@ -28,16 +28,17 @@ struct Directive {
 struct File {
   std::vector<Directive> directives;
   std::string tail;  // the text after the last directive
-  // Warnings ("line N: …") about data in curly quotes, where the author probably meant straight
-  // ones.
+  // Warnings ("line N: …") about commands whose data is in curly quotes. The author probably meant
+  // straight quotes.
   std::vector<std::string> remarks;
 };
 
-// Skips the expected outputs. Errors: kInvalidArgument, "line N: …".
+// Parses an interaction file, ignoring the expected outputs in it.
+// Errors: kInvalidArgument, "line N: …".
 Result<File> parse_file(std::string_view text);
 
-// Prints a directive: its lead, its head, `----`, and the output. If the output has a blank line,
-// the separators are doubled. A blank line follows unless `last` is set.
+// Returns the text of a directive: `lead`, `head`, the separator `----`, and the output. If the
+// output has a blank line, the separators are doubled. A blank line follows unless `last` is set.
 std::string fill_in(const Directive& directive, std::string_view output, bool last);
 
 }  // namespace interact

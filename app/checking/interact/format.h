@@ -12,7 +12,7 @@
 
 namespace interact {
 
-// The two storage threads of a node, as senders and receivers of messages.
+// Special ids that stand for a node's two storage threads in a message's `from` and `to`.
 inline constexpr raft::NodeId kAppendThread{UINT64_MAX};
 inline constexpr raft::NodeId kApplyThread{UINT64_MAX - 1};
 inline bool is_thread(raft::NodeId id) { return id >= kApplyThread; }
@@ -27,12 +27,13 @@ struct Envelope {
   std::uint64_t number = 0;  // identifies the message for the Witness
 };
 
-// The letter of each raft::ConfChangeType, as in `v2 r3 u4 l5`.
+// The letter that stands for each raft::ConfChangeType. For example, `v2 r3` adds node 2 as a voter
+// and removes node 3.
 inline constexpr std::string_view kChangeLetters = "vrul";
 
 inline Error invalid(std::string text) { return {Code::kInvalidArgument, std::move(text)}; }
 
-// `names` must be in the order of the enum.
+// Returns the name of an enum value. `names` must be in the order of the enum.
 template <class Enum, std::size_t kCount>
 std::string name_of(Enum value, const std::array<const char*, kCount>& names) {
   return names[static_cast<std::size_t>(value)];
@@ -49,14 +50,14 @@ std::string message_text(const Envelope& envelope, const std::string& indent = "
 // Formats the Ready, but lists `messages` in place of the Ready's own messages.
 std::string ready_text(const raft::Ready& ready, const std::vector<Envelope>& messages);
 std::string progress_text(const raft::Progress& progress, const raft::Config& config);
-// For example: `voters=(1 2)&&(1) learners=(3) autoleave`.
+// Formats a configuration, such as `voters=(1 2)&&(1) learners=(3) autoleave`.
 std::string config_text(const raft::ConfState& config);
 std::string role_text(raft::Role role);
 
 // Parses one line in the format of message_text(). It may hold at most one entry, of type
 // EntryNormal. Errors: kInvalidArgument.
 Result<raft::Message> parse_message(std::string_view text);
-// The inverse of raft::core_name().
+// Returns the message type with this etcd name, such as "MsgApp". See raft::core_name().
 std::optional<raft::MessageType> type_named(std::string_view name);
 
 }  // namespace interact

@@ -29,6 +29,7 @@ std::string last_entry(const Step& step) {
          ", index: " + decimal(log.last_index().value);
 }
 
+// Formats a log line about a vote request, in this form:
 // `1 [logterm: 1, index: 11, vote: 1] VERB MsgVote PREPOSITION 2 [logterm: 1, index: 11] at term 1`
 std::string vote_text(const Step& step, const char* verb, const char* preposition) {
   return me(step) + " [" + last_entry(step) + ", vote: " + hex(step.core->vote().value) + "] " +
@@ -37,6 +38,7 @@ std::string vote_text(const Step& step, const char* verb, const char* prepositio
          ", index: " + decimal(step.message->index.value) + "] at term " + term(step);
 }
 
+// Formats a log line about a message from a higher or lower term, in this form:
 // `1 [term: 1] VERB a MsgVote message with WHICH term from 2 [term: 2]`
 std::string other_term_text(const Step& step, const char* verb, const char* which) {
   return me(step) + " [term: " + term(step) + "] " + verb + " a " + type(step) + " message with " +

@@ -13,7 +13,7 @@ namespace interact {
 enum class Level { kDebug, kInfo, kWarn, kError, kFatal, kNone };
 
 std::string level_name(Level level);
-// Ignores upper and lower case.
+// Finds a level by its name, such as "INFO", ignoring case.
 std::optional<Level> level_named(std::string_view name);
 
 Level log_level_of(raft::StepKind kind);

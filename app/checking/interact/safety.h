@@ -30,7 +30,8 @@ struct NodeLook {
   std::string halted;  // why the core has halted; empty if it runs
 };
 
-// Checks only what has changed since the last command, because a file may have many commands.
+// Checks the safety properties and collects the violations. A file may have many commands, so each
+// check examines only what the last command changed.
 class SafetyBook {
  public:
   void became_leader(raft::NodeId id, raft::Term term);
@@ -68,8 +69,9 @@ class SafetyBook {
   std::map<raft::NodeId, raft::Term> terms_;
   std::map<raft::NodeId, Looked> looked_;
   raft::Index newly_committed_;  // the lowest index that the last command committed
-  // Every entry seen, by index and term. If an index and term always come with the same content and
-  // previous term, log matching holds (paper 5.3). The logs then need not be compared.
+  // Every entry seen so far, by index and term. Log matching (paper 5.3) holds as long as all
+  // entries with one index and term have the same content and the same previous term. The logs are
+  // compared only after two such entries differ.
   std::map<std::pair<raft::Index, raft::Term>, Seen> entries_;
   bool entries_differ_ = false;
   std::vector<std::string> violations_;

@@ -165,7 +165,8 @@ class PredictReader {
     out_.choices.push_back(std::move(current_));
   }
 
-  // Removes the label "holds:". "Holds:" may be plain prose, so it counts only before a predicate.
+  // Removes the label "holds:" from the start of `text`, and returns whether it was there. With a
+  // capital letter the word may be prose, so it is a label only if a valid predicate follows.
   static bool take_holds_label(std::string_view& text) {
     const bool exact = text.starts_with("holds");
     std::string_view behind = text;
@@ -242,7 +243,7 @@ Result<FocusItem> read_focus_item(std::string_view text) {
 
 // --- `cover` blocks
 
-// In the order of Coverable.
+// The word for each Coverable in a `cover` block, in the order of the enum.
 constexpr std::array<std::string_view, kCoverables> kCoverWords = {
     "term",    "vote",    "log",      "commit",   "store", "match",
     "clients", "message", "forecast", "majority", "checks"};

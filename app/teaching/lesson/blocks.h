@@ -12,8 +12,8 @@ namespace lesson {
 
 // True if `word`, the first word after a fence, names a special block such as `raft` or `goal`.
 bool is_special(std::string_view word);
-// Returns "raft" for near misses such as `raft;` or `{raft}`, which count as plain code. Returns an
-// empty string for anything else.
+// Detects a mistyped name of a special block, such as `raft;` or `{raft}`, and returns the name
+// that was probably meant ("raft"). Returns an empty string if `info` is not such a typo.
 std::string_view likely_meant(std::string_view info);
 
 // Each reads one fenced block, and appends its mistakes to `complaints`.

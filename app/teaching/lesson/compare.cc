@@ -15,7 +15,7 @@ struct Shared {
   const Predict* predict = nullptr;
 };
 
-// In the order of Doing.
+// The text after the opening fence for each value of Doing, in the order of the enum.
 constexpr const char* kFences[] = {"raft", "raft do", "raft hidden"};
 
 std::vector<Shared> shared_blocks(const Lesson& lesson) {
@@ -77,7 +77,8 @@ class Comparison {
     errors_.push_back(at_line(translation_.file, line, what));
   }
 
-  // Returns false if the two are different blocks altogether.
+  // Reports the differences between two blocks. Returns false if they are of different kinds or in
+  // different steps.
   bool compare(const Shared& theirs, const Shared& ours) {
     if (theirs.name != ours.name) {
       complain(ours.line, "the block `" + ours.name + "` stands where " + place(theirs.line) +

@@ -19,7 +19,8 @@ class Covers {
  public:
   void add(const CoverItem& item);
   bool any() const { return *this != Covers(); }
-  // True if `what` is hidden for the node. Node 0 asks whether it is hidden anywhere.
+  // True if `what` is hidden for the node. If `node` is 0, true if `what` is hidden for any node or
+  // for the whole run.
   bool hides(Coverable what, sim::NodeId node = {}) const;
   // True if a sentence about the fact would reveal a hidden value.
   bool hides(const sim::Fact& fact) const;
@@ -32,14 +33,17 @@ class Covers {
   void cover(sim::NodeView& node) const;
   void cover(sim::MessageView& message) const;
 
-  std::array<std::uint16_t, kCoverables> nodes_{};  // bit i: node i; bit 0: all nodes, or the run
+  // For each Coverable, bit i is set if it is hidden for node i. Bit 0 hides it for all nodes, or
+  // for the whole run.
+  std::array<std::uint16_t, kCoverables> nodes_{};
 };
 
 // Returns the `cover` blocks between the previous question and the given part of the step.
 std::vector<const Cover*> covers_before(const Lesson& lesson, std::size_t step, std::size_t part);
-// Returns what is hidden for the next question when the lesson has reached `part`. A later `cover`
-// block applies too if no command lies between, because the screen will look the same. Forecasts of
-// what a message will do are always hidden if no command comes before the question.
+// Returns what is hidden for the next question when the lesson has reached `part`. A `cover` block
+// after `part` already applies if no command comes before it, because the screen will not change
+// until then. If no command comes before the question, the window's forecasts of what each message
+// will do are hidden too.
 Covers covers_at(const Lesson& lesson, std::size_t step, std::size_t part);
 // Like covers_at(), at the learner's position. An answered or skipped question hides nothing.
 Covers covers_of(const Walkthrough& walk);

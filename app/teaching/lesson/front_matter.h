@@ -22,7 +22,7 @@ using Complaint = std::pair<std::size_t, std::string>;
 // Returns the complaints as "FILE:LINE: …" or "FILE:LINE:COL: …", sorted by line.
 std::vector<std::string> errors_of(const std::string& file, std::vector<Complaint> complaints);
 
-// Appends the mistakes to `complaints`.
+// Parses the front matter at the top of `text`, and appends its mistakes to `complaints`.
 FrontMatter read_front_matter(std::string_view text, std::vector<Complaint>& complaints);
 
 }  // namespace lesson

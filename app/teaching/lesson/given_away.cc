@@ -11,8 +11,8 @@
 namespace lesson {
 namespace {
 
-// Returns the values that reveal the result of a simple predicate. A lesson must hide them all. The
-// list is empty if the result cannot be hidden.
+// Returns the values on the screen that reveal whether a predicate without `and`, `or` or `not`
+// holds. A lesson must hide them all. The list is empty if no `cover` block can hide the result.
 std::vector<CoverItem> places_of(const scenario::Predicate::What& what) {
   using scenario::Number;
   if (const auto* p = std::get_if<scenario::NumberIs>(&what)) {
@@ -130,7 +130,8 @@ bool told_apart(const Predict& predict, const sim::ClusterView& view, const Cove
   return (right_true && !wrong_true) || (wrong_false && !right_false);
 }
 
-// A restart does not count as acting, because the node only loads what its disk holds.
+// True if the statement is a command to the cluster. A restart does not count, because the node
+// only loads what its disk holds.
 bool acts(const scenario::Statement& statement) {
   const auto* command = std::get_if<sim::Command>(&statement.what);
   return command && !std::holds_alternative<sim::Restart>(*command);

@@ -11,9 +11,10 @@ namespace lesson {
 
 // Watches a lesson while it is played. A question is given away in any of these cases:
 // - The prose before it contains the right option word for word.
-// - The screen already shows which option holds, and nothing happens until the options are tested:
+// - The screen already shows which option holds, and nothing happens until answers are checked:
 //   less than a tick passes, the only commands are restarts, and only heartbeats arrive.
-// - The screen shows which option holds, and Checks lists the violation that is expected next.
+// - The screen shows which option holds, and the Checks panel already lists the violation that the
+//   lesson's next commands expect.
 class GivenAway {
  public:
   explicit GivenAway(const Lesson& lesson) : lesson_(lesson) {}
@@ -22,7 +23,8 @@ class GivenAway {
   void ask(session::Session& session, std::size_t step, std::size_t part);
   // Call before these commands are played.
   void act(const Commands& commands);
-  // Call when the options are tested. Returns the errors, each with its file and line.
+  // Call when the lesson checks which answers were right. Returns an error, with file and line, for
+  // each question that was given away.
   std::vector<std::string> test(const session::Session& session);
 
  private:

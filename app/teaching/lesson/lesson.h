@@ -18,7 +18,8 @@
 
 namespace lesson {
 
-// After the model answer, the goal must hold within this time.
+// A step's goal must hold within this time after the author's solution (the "model answer") has
+// been played.
 inline constexpr sim::Duration kGoalPatience{200'000};
 
 struct Prose {
@@ -134,7 +135,7 @@ struct Lesson {
   std::vector<std::uint64_t> needs;
   std::vector<Step> steps;  // one or more
 
-  // These come from the header lines of the first block of commands.
+  // These three fields come from header lines, such as `nodes 3`, in the first block of commands.
   sim::ClusterConfig config;
   bool nodes_given = false;
   std::optional<std::string> disk_images;  // a folder, relative to the lesson's folder

@@ -13,13 +13,15 @@ namespace lesson {
 // Returns an empty string if there is none.
 std::string lessons_folder();
 
-// For lessons/01-first-election.md, these return "01-first-election" and 1.
+// These return a lesson's name and its number. For lessons/01-first-election.md, they are
+// "01-first-election" and 1.
 std::string name_of(const std::string& path);
 std::optional<std::uint64_t> number_of(const std::string& path);
 
 // Lists the lessons in a folder and its subfolders, sorted, without README.md. Errors: kNotFound.
 Result<std::vector<std::string>> lessons_in(const std::string& folder);
-// The same, but lists each lesson once. With `chinese`, a translation replaces its original.
+// Like the function above, but lists each lesson in one language only. If `chinese` is true, it
+// lists the Chinese translation where there is one.
 Result<std::vector<std::string>> lessons_in(const std::string& folder, bool chinese);
 
 // Returns the next lesson by name in the same folder, or an empty string.
@@ -42,7 +44,7 @@ Result<std::string> read_lesson_file(const std::string& path);
 // Reads only the front matter. It ignores mistakes, which are reported when the lesson is opened.
 FrontMatter front_matter_of(const std::string& path);
 
-// `error` is set if the file cannot be read.
+// The result of reading and parsing a lesson file. `error` is set if the file cannot be read.
 struct Loaded {
   Parsed parsed;
   std::optional<Error> error;

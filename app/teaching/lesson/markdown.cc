@@ -194,10 +194,11 @@ class MarkdownReader {
   std::size_t line() const { return line_; }
 
  private:
-  // A negative result makes md4c stop.
+  // Enters a list or quote. Returns -1, which makes md4c stop, if they are nested too deeply.
   int deeper() { return ++depth_ > kMaxDepth ? -1 : 0; }
 
-  // Counts lines up to `at`. Ignores text that is not in the source, such as md4c's own line ends.
+  // Advances `line_` to the line that contains `at`. Does nothing if `at` points outside the
+  // source, as it does for the line ends that md4c adds.
   void found_at(const char* at) {
     const std::less<const char*> before{};
     const char* const begin = source_.data();
@@ -215,7 +216,8 @@ class MarkdownReader {
     }
   }
 
-  // In a list without blank lines, md4c does not report the paragraph of an item.
+  // Starts a paragraph if no block is open. md4c reports no paragraphs for the items of a list
+  // without blank lines.
   void begin_implied() {
     if (open_) return;
     begin(BlockKind::kParagraph);

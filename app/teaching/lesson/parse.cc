@@ -95,7 +95,7 @@ class LessonReader {
     std::get<Prose>(parts.back()).blocks.push_back(std::move(block));
   }
 
-  // Returns false if the block is plain code.
+  // Reads a special block, such as `raft` or `goal`. Returns false if the block is plain code.
   bool take_code(const Block& block) {
     if (!block.closed) {
       complain(block.line, "no fence ends the block that begins here");

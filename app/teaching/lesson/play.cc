@@ -27,7 +27,8 @@ class Check {
   }
 
  private:
-  // Returns false after a failure, because the later steps would fail for the same reason.
+  // Plays one step. Returns false if it fails. The check then stops, because the later steps would
+  // fail for the same reason.
   bool run(std::size_t number) {
     const Step& step = lesson_.steps[number];
     const Part* goal_at = last_of_goal(step);

@@ -12,7 +12,8 @@ namespace lesson {
 // Starts the cluster that the lesson's header describes. Errors name the lesson's file.
 Result<session::Session> boot(const Lesson& lesson);
 
-// Returns the later of the step's goal and model answer, or null. The goal is tested at that part.
+// Returns the step's `goal` block or its `raft do` block, whichever comes later. The goal is tested
+// when the lesson reaches that part. Returns null if the step has neither.
 const Part* last_of_goal(const Step& step);
 
 // Runs the commands until one fails. The error begins with that command's file and line.
@@ -20,7 +21,8 @@ Status play(session::Session& session, const Commands& commands);
 // Runs a statement that the learner typed. A `tick` stops early when the goal holds.
 Status execute_up_to(session::Session& session, const scenario::Statement& statement,
                      const Goal& goal);
-// Lets time pass until the goal holds. Fails after kGoalPatience, naming the goal's line.
+// Lets time pass until the goal holds. Fails if that takes longer than kGoalPatience. The error
+// gives the goal's line.
 Status reach(session::Session& session, const Goal& goal);
 
 // check_run() plays the whole lesson with its model answers. Failed commands, unreached goals and

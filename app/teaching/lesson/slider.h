@@ -21,10 +21,11 @@ namespace lesson {
 // The reader waits for the results, so these limits keep a slider's runs to a second or two.
 inline constexpr std::size_t kMostValues = 40;
 inline constexpr std::uint64_t kMostRuns = 1000;  // runs for each value
-// The limit for all runs together. An `until` counts as if it waited until its timeout.
+// The most ticks that all runs of a slider may take together. An `until` counts as if it waited
+// until its timeout.
 inline constexpr std::uint64_t kMostTicks = 1'000'000;
 
-// One result that is measured in the runs. Results are stored in thousandths, as times are.
+// One result that is measured in the runs. Results are stored as integers, multiplied by 1000.
 struct Measure {
   std::string name;
   bool counts = false;  // true: count the runs in which a predicate holds; false: average
@@ -32,7 +33,8 @@ struct Measure {
   std::size_t line = 1;
 };
 
-// One side of a Claim: a number, or a result such as "split at 2" (measure "split", value 2).
+// One side of a Claim: a number or a measured result. For example, "split at 2" is the result of
+// the measure "split" when the slider is set to 2.
 struct Operand {
   std::optional<std::size_t> measure;
   std::size_t value = 0;  // index into Slider::values
@@ -62,7 +64,7 @@ struct Slider {
   std::string rules;                   // the lines below the sentence, as written
   std::size_t rules_line = 1;          // the line number where `rules` begins
   std::string name;                    // the name of the number that the reader moves
-  std::vector<sim::Duration> values;   // two or more, ascending; they need not be times
+  std::vector<sim::Duration> values;   // two or more, ascending; any numbers, despite the type
   std::size_t at = 0;                  // index of the initial value
   std::uint64_t runs = 100;            // for each value, with the seeds 1, 2, …
   std::vector<Measure> measures;       // one or more
@@ -78,8 +80,9 @@ using Totals = std::vector<std::uint64_t>;
 // The results indexed by value; nullopt: not known yet.
 using Curve = std::vector<std::optional<Totals>>;
 
-// Plays `runs` runs of one value and adds their results to `sums`. Calls `more` before each run,
-// and fails with kUnavailable if it returns false. Also fails if a command or an `expect` fails.
+// Runs the script `runs` times with one slider value, and adds the results to `sums`. Calls `more`
+// before each run, and fails with kUnavailable if it returns false. Also fails if a command or an
+// `expect` fails.
 // That error begins with the file and line.
 Status play_runs(const Slider& slider, std::size_t value, std::uint64_t first_seed,
                  std::uint64_t runs, Totals& sums, const std::function<bool()>& more = {});

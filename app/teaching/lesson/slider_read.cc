@@ -13,7 +13,7 @@ namespace {
 
 using scenario::Cursor;
 
-// More plots would not fit side by side.
+// Each measure gets a plot, and only two plots fit side by side.
 constexpr std::size_t kMostMeasures = 2;
 constexpr std::size_t kLongestLine = 1000;
 constexpr std::string_view kExample =

@@ -13,7 +13,7 @@
 namespace lesson {
 namespace {
 
-// For comparison, a run of a few hundred ticks has a few thousand events.
+// The most events that one run may have. A run of a few hundred ticks has only a few thousand.
 constexpr std::uint64_t kMostEvents = 100'000;
 
 // True if the predicate needs the whole view. The view of the nodes alone is cheaper.

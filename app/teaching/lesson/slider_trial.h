@@ -26,7 +26,7 @@ struct Trial {
   std::vector<Question> questions;  // one for each measure
 };
 
-// Appends the mistakes to `complaints`.
+// Parses the trial for Slider::values[value], and appends its mistakes to `complaints`.
 Trial read_trial(const Slider& slider, std::size_t value, std::vector<Complaint>& complaints);
 
 // A name between braces, such as `{delay}`. A set of nodes, such as `{n1}`, is not a slot.

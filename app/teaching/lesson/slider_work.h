@@ -9,8 +9,8 @@
 
 namespace lesson {
 
-// How many runs one child process plays. A browser has no child processes, so the window freezes
-// during the runs. There the number must be small.
+// How many runs one child process plays. In a browser there are no child processes and the runs
+// block the window, so it plays only a few at a time.
 #ifdef __EMSCRIPTEN__
 inline constexpr std::uint64_t kRunsAtATime = 5;
 #else

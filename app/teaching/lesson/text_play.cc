@@ -123,7 +123,7 @@ class TextPlayer {
     lines(wrapped(text, width_));
   }
 
-  // nullopt: there is no more input.
+  // Reads one line from the learner. Returns nullopt at the end of the input.
   std::optional<std::string> ask() {
     const auto text = in_.line();
     return text ? std::optional(std::string(trimmed(*text))) : std::nullopt;
@@ -138,7 +138,8 @@ class TextPlayer {
     return walk_.start_over(session_);
   }
 
-  // Call before the step's blocks are played, so that their narration follows the heading.
+  // Prints the step's heading. Call it before the step's blocks are played, so that their narration
+  // follows the heading.
   void heading(std::size_t step) {
     const std::vector<Step>& steps = walk_.lesson().steps;
     prose(filled(words_.heading,

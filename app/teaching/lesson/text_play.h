@@ -15,9 +15,9 @@ struct TextOptions {
   std::size_t width = 78;
 };
 
-// `out` gets whole lines, also for prompts. After `in` ends, questions are skipped and the model
-// answers are played. Fails if a line of `in` is too long, or if a block fails even with the model
-// answers. That error begins with the file and line.
+// `out` is called with one whole line at a time, even for a prompt. After `in` ends, questions are
+// skipped and the model answers are played. Fails if a line of `in` is too long, or if a block
+// fails even with the model answers. That error begins with the file and line.
 Status play_as_text(const Lesson& lesson, std::istream& in,
                     const std::function<void(std::string_view line)>& out,
                     const TextOptions& options);

@@ -28,7 +28,7 @@ class TimeAlone : private sim::FactSink {
   const sim::Position& from() const { return from_; }
   // The event after which the goal holds, or nullopt.
   const std::optional<sim::Position>& reached() const { return reached_; }
-  // The facts up to that event.
+  // The facts that the copy has reported so far. They end at reached() if the goal was reached.
   const std::deque<sim::Fact>& facts() const { return facts_; }
 
  private:

@@ -1,4 +1,5 @@
-// Tracks a learner in a lesson: the shown step, the answers, and each step's position in the run.
+// Tracks a learner's way through a lesson. It stores the current step, the learner's answers, and
+// the position in the run that each step has reached.
 // The walkthrough plays the blocks on the caller's session. If the session has moved between two
 // calls, the walkthrough moves it back to the lesson's position.
 #pragma once
@@ -55,7 +56,8 @@ class Walkthrough {
   bool finished() const { return at_last_step() && waits_ == Waits::kNothing; }
 
   const Predict* asked() const;  // null: nothing is asked
-  // Returns a skipped question of the shown step that the learner has come back to, or null.
+  // A learner who returns to a step may answer the questions skipped there. Returns the first such
+  // question that is still unanswered, or null.
   const Predict* open_again() const;
   bool is_open_again(const Predict& predict) const { return open_again_.contains(predict.index); }
   // Returns the chosen option, or nullopt if there is no answer.
@@ -67,7 +69,7 @@ class Walkthrough {
   std::size_t done_parts() const { return progress().cursor; }  // in the shown step
   bool goal_reached() const { return progress().reached; }      // in the shown step
   bool goal_shown() const { return progress().showed; }         // the model answer was played
-  // Returns the last focus among the visible parts, or null.
+  // Returns the last `focus` block among the visible parts, or null.
   const Focus* focus() const;
 
   // The lesson's position in the run. During a task, it is where the task began.
@@ -93,7 +95,8 @@ class Walkthrough {
   std::size_t reached_step() const { return furthest_; }
   // Moves the session to here().
   Status return_to(session::Session& session) const;
-  // Plays the lesson up to here with the model answers, as a new branch from the beginning.
+  // Rewinds the run to its beginning and replays the lesson up to the current part, on a new
+  // branch. The model answers replace the learner's own commands.
   Status start_over(session::Session& session);
 
   // Call instead of begin() after the author has edited the file. Continues at the step that the

@@ -15,7 +15,8 @@ class FileStore : public Store {
   Result<std::string> read() override;
   // Also fails with kUnavailable if another program holds the lock for several seconds.
   Status change(const Make& make) override;
-  // Uses the names learning.damaged.jsonl, learning.damaged-2.jsonl, and so on.
+  // Saves the damaged text under the first free name of learning.damaged.jsonl,
+  // learning.damaged-2.jsonl, and so on.
   Status set_aside(const std::string& damaged) override;
   Status forget_set_aside() override;
   std::string stamp() override;

@@ -21,7 +21,8 @@ struct Answer {
 };
 
 struct Question {
-  // Where the question was when it was last answered: its step, and its number there. Both from 1.
+  // The question's position in the lesson when it was last answered: the step, and the question's
+  // number within that step. Both count from 1.
   std::uint64_t step = 1, number = 1;
   std::vector<Answer> answers;  // sorted by time
   bool operator==(const Question&) const = default;
@@ -32,7 +33,7 @@ struct LessonLearnt {
   bool finished = false;                      // finished at least once
   Seconds at = 0;                             // time of the last progress
   std::string file;                           // path of the lesson; empty if it is bundled
-  std::map<std::string, Question> questions;  // by QuestionPlace::marks
+  std::map<std::string, Question> questions;  // by question id (QuestionPlace::marks)
   bool operator==(const LessonLearnt&) const = default;
 };
 

@@ -25,7 +25,7 @@ void Memory::tell(const Status& done) {
   told_ = problem;
 }
 
-// Fails if the text was written by a newer version.
+// Parses the stored text. Fails if a newer version of Raftarium wrote it.
 Result<Learnt> Memory::read(const std::string& text) const {
   Read read = read_learnt(text);
   if (read.version <= kVersion) return std::move(read.learnt);

@@ -46,8 +46,8 @@ class Memory {
   void refresh();
   // Deletes all progress, including the damaged files that were set aside.
   Status forget();
-  // Returns a new problem with saving or reading, or an empty string. Each problem is returned
-  // once.
+  // Returns the message of the latest error in saving or reading, and clears it. Returns an empty
+  // string if there is no new error.
   std::string take_problem() { return std::exchange(problem_, {}); }
 
  private:

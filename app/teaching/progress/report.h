@@ -17,7 +17,7 @@ struct WrongAnswer {
 
 struct QuestionReport {
   std::string marks;                   // see QuestionPlace::marks
-  std::uint64_t step = 1, number = 1;  // its position according to most learners' files
+  std::uint64_t step = 1, number = 1;  // the position that most of the learners' files give it
   std::uint64_t answered = 0, right = 0;
   std::vector<WrongAnswer> wrong;  // the most frequent first
 };

@@ -15,8 +15,8 @@ inline constexpr std::array<std::uint64_t, 4> kDaysBetween = {1, 3, 7, 21};
 // time do not count, because the learner has just read the explanation.
 std::optional<Seconds> asked_again_at(const std::vector<Answer>& answers);
 
-// Returns true if the question is due now. An answer dated in the future comes from a wrong clock,
-// and must not postpone the question for years.
+// Returns true if the question is due now. It is also due if its last answer is dated more than a
+// day ahead, so that a wrong clock cannot postpone it for years.
 bool is_due(const std::vector<Answer>& answers, Seconds now);
 
 // Returns the days from `now` until `then`, rounded up, and at least 1.

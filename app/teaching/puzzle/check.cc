@@ -48,7 +48,8 @@ class Check {
     }
   }
 
-  // The search is breadth first, so it finds a shortest solution.
+  // Searches for a solution with fewer moves than the file claims. The search is breadth first, so
+  // it finds a shortest one.
   void look_for_less(const explore::Question& question) {
     const auto outcome = explore::search(question, limits_);
     if (!outcome) return complain(outcome.error().message);

@@ -11,11 +11,13 @@ namespace puzzle {
 
 struct Checked {
   std::vector<std::string> errors;  // "FILE:LINE: …"
-  std::string shortest;             // a shortest solution if the file lacks one, one move per line
+  // A shortest solution, with one move per line. It is set only if the file has no solution, or a
+  // longer one.
+  std::string shortest;
 };
 
-// The result does not depend on the number of threads. A search that exceeds `limits.bytes` proves
-// nothing.
+// The result does not depend on the number of threads. If the search needs more memory than
+// `limits.bytes`, it stops and cannot prove that the solution is the shortest.
 Checked check_puzzle(const Puzzle& puzzle, const explore::Limits& limits);
 
 }  // namespace puzzle

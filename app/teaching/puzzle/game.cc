@@ -35,10 +35,12 @@ const sim::MessageView* message_of(const sim::ClusterView& view,
   return nullptr;
 }
 
-// A simulated node sends a snapshot in chunks. In a puzzle it fits into one.
+// True if the message carries a snapshot. A simulated node sends a snapshot in chunks, but a
+// puzzle's snapshot fits into one chunk.
 bool is_state(const sim::MessageView& message) { return message.type == "snapshot-chunk"; }
 
-// Selects a message by type, sender, receiver and position, which are the same in every run.
+// Returns a selector that identifies the message by its type, sender, receiver and position among
+// such messages. Unlike the message's id, these are the same in every run.
 sim::MessageSelector selector_of(const sim::ClusterView& view, const sim::MessageView& wanted) {
   sim::MessageSelector out{0, std::string(wanted.type), wanted.from, wanted.to, 0};
   for (const sim::MessageView& message : view.messages) {
@@ -61,8 +63,9 @@ raft::ConfChangeType change_for(const sim::ClusterView& view, raft::NodeId node)
   return votes ? raft::ConfChangeType::kRemoveNode : raft::ConfChangeType::kAddNode;
 }
 
-// Makes a snapshot behave like one message: waits until it is made, delivers the answers to it and
-// drops its copies. A simulated node needs time to make one, and resends it until it is answered.
+// The player should see a snapshot as one message. But a simulated node needs time to make a
+// snapshot, and resends it until it gets a reply. So this function waits until the snapshots are
+// made, delivers the replies to them, and drops the resent copies.
 Status settle_snapshots(session::Session& session) {
   constexpr int kLongest = 20;  // ticks
   const auto makes = [](const sim::NodeView& node) { return node.making_snapshot; };

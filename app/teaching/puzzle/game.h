@@ -56,9 +56,11 @@ class Game {
   // Returns the command for a step of the search. Fails if the simulation cannot repeat that step.
   Result<sim::Command> command_of(session::Session& session, const explore::Step& step) const;
 
-  // Forgets the moves after the session's position, because the player may have gone back.
+  // Forgets the moves that end after the session's current position. There are such moves if the
+  // player has rewound the run.
   void look(const session::Session& session);
-  // Like look(), and also seeks to the end of the last move, so that moves never overlap.
+  // Calls look(), then moves the session to the end of the last remaining move. So the next move
+  // cannot start in the middle of another.
   Status resume(session::Session& session);
   // Undoes the last move. Returns false if there is none.
   bool step_back(session::Session& session);

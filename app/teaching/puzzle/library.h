@@ -11,7 +11,7 @@ namespace puzzle {
 // Returns the folder of the bundled puzzles, or an empty string if there is none.
 std::string puzzles_folder();
 
-// `error` is set if the file cannot be read.
+// The result of reading and parsing a puzzle file. `error` is set if the file cannot be read.
 struct Loaded {
   Parsed parsed;
   std::optional<Error> error;

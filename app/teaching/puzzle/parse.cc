@@ -106,7 +106,7 @@ class Reader {
     (block_line_ == 0 ? out_.story : out_.behind).push_back(std::move(block));
   }
 
-  // Returns false if the block is plain code.
+  // Reads a special block, such as `puzzle` or `hint`. Returns false if the block is plain code.
   bool take_fenced(const Block& block) {
     const std::string word =
         characters::in_small_letters(characters::with_plain_blanks(trimmed(block.info)));

@@ -16,7 +16,7 @@ namespace puzzle {
 // The goal is tested after every move. Exactly one of the three optionals is set.
 struct Goal {
   std::optional<check::Property> violation;
-  std::optional<explore::Defence> refused;  // a core must refuse something under this rule
+  std::optional<explore::Defence> refused;  // the player must make a core apply this safety rule
   std::optional<scenario::Predicate> predicate;
   std::string source;  // as written
 };
