@@ -1,4 +1,4 @@
-// Draws a display list with Cairo: pictures, vector files, frames of films.
+// Draws a display list with Cairo, for bitmaps, vector files and the frames of films.
 #pragma once
 
 #include <cairo.h>

@@ -54,7 +54,8 @@ std::vector<std::string> words_of(const Encoder::Film& film, const std::string& 
     add({"-vf", "split[a][b];[a]palettegen=stats_mode=single[p];[b][p]paletteuse=new=1:dither=none",
          "-f", "gif"});
   } else {
-    // Convert to BT.709 and tag the file. Otherwise players guess the colour space from the size.
+    // Convert the colours to BT.709 and record that in the file. Otherwise players guess the colour
+    // space from the picture's size.
     add({"-vf", "pad=ceil(iw/2)*2:ceil(ih/2)*2,scale=out_color_matrix=bt709:out_range=tv"});
     add({"-color_primaries", "bt709", "-color_trc", "bt709"});
     add({"-colorspace", "bt709", "-color_range", "tv"});

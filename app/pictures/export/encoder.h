@@ -1,4 +1,4 @@
-// ffmpeg as a child process that reads pictures from a pipe and writes a film.
+// Runs ffmpeg as a child process that reads pictures from a pipe and writes a film.
 #pragma once
 
 #include <sys/types.h>
@@ -34,8 +34,8 @@ class Encoder {
   Error failed() const;
 
   pid_t child_ = -1;
-  int pipe_ = -1;      // its standard input
-  int messages_ = -1;  // a temporary file with its error messages
+  int pipe_ = -1;      // ffmpeg's standard input
+  int messages_ = -1;  // a temporary file with ffmpeg's error messages
 };
 
 }  // namespace exporter

@@ -16,7 +16,7 @@ Result<std::string> bytes_of(session::Session& session, const Options& options, 
     case Format::kPng:
     case Format::kPdf: {
       auto bytes = still(session, options, range);
-      // To callers, kNotFound means a missing position, so report a missing font as kIo.
+      // Callers take kNotFound for a position outside the run, so report a missing font as kIo.
       if (!bytes) return Error{Code::kIo, bytes.error().message};
       return bytes;
     }

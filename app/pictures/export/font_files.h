@@ -14,8 +14,8 @@ namespace exporter {
 
 struct FaceFile {
   const char* file;
-  const char* folder;   // Debian's path below a fonts folder
-  const char* package;  // Debian's package
+  const char* folder;   // the subfolder of the fonts folder in which Debian puts the file
+  const char* package;  // the Debian package that contains the file
   const char* like;     // the fontconfig pattern for a substitute
   char32_t must_have = U'A';
 };
@@ -48,11 +48,12 @@ struct FontData {
 };
 
 // Looks for the file in the user's and the system's folders (XDG base directories), then for the
-// most similar system font. The result is cached until the program ends. Errors: kNotFound names
-// the font, the folders searched and the package.
+// most similar system font. The result is cached until the program ends. Errors: kNotFound, with a
+// message that names the font, the folders searched and the package.
 Result<const FontData*> font_for(const FaceFile& face);
 
-// Measures texts in these fonts. Errors: kNotFound and kCorruption name the font and its package.
+// Returns an object that measures text in these fonts. Errors: kNotFound or kCorruption, with a
+// message that names the font and its package.
 Result<std::unique_ptr<scene::TextMeasure>> load_text_measure();
 
 }  // namespace exporter

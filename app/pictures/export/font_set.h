@@ -13,7 +13,7 @@ namespace exporter {
 
 class FontSet final : public scene::TextMeasure {
  public:
-  // Errors: kNotFound and kCorruption name the font and its package.
+  // Errors: kNotFound or kCorruption, with a message that names the font and its package.
   static Result<std::unique_ptr<FontSet>> load();
   ~FontSet() override;
   FontSet(const FontSet&) = delete;
@@ -21,8 +21,8 @@ class FontSet final : public scene::TextMeasure {
 
   // Returns the width in scene units. A missing character has the width of a hollow box.
   float width(std::string_view text, float size, scene::Face face, int weight) const override;
-  // `x` and the baseline `y` are in Cairo's user space. Vector files keep the text with its glyphs,
-  // so that it can be searched and copied.
+  // Draws the text. `x` and the baseline `y` are in Cairo's user space. Vector files store the
+  // characters as well as the glyphs, so that the text can be searched and copied.
   void show(cairo_t* to, std::string_view text, double x, double y,
             const scene::Style& style) const;
 

@@ -11,7 +11,7 @@ enum class Format : std::uint8_t { kHtml, kApp, kSvg, kPng, kPdf, kGif, kMp4, kJ
 inline constexpr Format kFormats[] = {Format::kHtml, Format::kApp,  Format::kSvg,
                                       Format::kPng,  Format::kPdf,  Format::kGif,
                                       Format::kMp4,  Format::kJson, Format::kTrace};
-// "html", "svg", …: the option without its dashes.
+// Returns the name of the format's command-line option without the dashes, such as "svg".
 std::string_view format_name(Format format);
 // The file extension, without the dot.
 std::string_view format_ending(Format format);

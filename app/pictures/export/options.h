@@ -18,10 +18,10 @@ struct Options {
   std::optional<session::Target> at;
   // The part of the run to export (default: all of it).
   std::optional<session::Target> from, to;
-  int width = 0, height = 0;               // pixels; 0: the format's default
+  int width = 0, height = 0;               // in pixels; 0: the format's default
   const scene::Theme* theme = nullptr;     // null: the format's default
   std::uint64_t fps = 25;                  // frames per second, for films
-  std::uint64_t millis_per_second = 1000;  // speed: thousandths of a tick in a second of playback
+  std::uint64_t millis_per_second = 1000;  // thousandths of a tick per second of playback
 };
 
 // Checks that the options fit together. Errors: kInvalidArgument, naming the option.
@@ -33,8 +33,9 @@ struct Range {
     return !session::is_before(position, from) && !session::is_before(to, position);
   }
 };
-// Leaves the session at `to`. Errors: those of Session::seek(); kInvalidArgument if `from` lies
-// after `to`.
+// Finds the positions in the run that the options name, and leaves the session at `to`. Errors:
+// those of Session::seek(); kInvalidArgument if `from` lies after `to`, or `at` is not between
+// them.
 Result<Range> find_range(session::Session& session, const Options& options,
                          const session::Progress& progress);
 

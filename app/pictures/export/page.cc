@@ -13,7 +13,7 @@
 namespace exporter {
 namespace {
 
-// The file's hash in the form for a Content-Security-Policy: sha256-…
+// Returns the file's hash as a Content-Security-Policy needs it: "sha256-" and then base64.
 std::string hash_source(const PlayerFile& file) {
   std::string bytes;
   const auto digit = [](char c) { return c <= '9' ? c - '0' : c - 'a' + 10; };
@@ -60,7 +60,7 @@ Result<std::string> app_page(const session::Session& session, const sim::Positio
   const std::size_t place = html.find(kPlace);
   if (place == std::string::npos)
     return Error{Code::kIo, path + ": has no place for a run; scripts/web builds it anew"};
-  // The page may already hold another run.
+  // Replace the tag's contents, because the page may already hold another run.
   const std::size_t begin = place + kPlace.size();
   html.replace(begin, html.find('<', begin) - begin,
                session::link_fragment(session.recording(), at));

@@ -1,4 +1,4 @@
-// A run as one HTML file that needs no network.
+// Exports a run as one HTML file that needs no network.
 #pragma once
 
 #include "app/pictures/export/options.h"

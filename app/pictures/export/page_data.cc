@@ -32,7 +32,7 @@ std::string head_of(std::string_view text, std::size_t most) {
   return text.size() > most ? out + "…" : out;
 }
 
-// "snapshot 3:2 | 4:2 5:2": the snapshot and the newest entries, each as index:term.
+// Lists the snapshot and the newest entries, each as index:term, such as "snapshot 3:2 | 4:2 5:2".
 std::string log_words(const sim::NodeView& node) {
   constexpr std::uint64_t kMost = 16;
   std::string out;
@@ -122,7 +122,7 @@ class PageData {
  private:
   static Themes themes_of(const Options& options) {
     if (options.theme == &scene::projector_theme()) return {options.theme};
-    // The first theme is shown if the reader has no preference.
+    // The page shows the first theme if the browser prefers neither light nor dark.
     if (options.theme == &scene::light_theme())
       return {&scene::light_theme(), &scene::dark_theme()};
     return {&scene::dark_theme(), &scene::light_theme()};

@@ -12,7 +12,7 @@ using scene::DisplayList;
 using scene::Shape;
 using scene::ShapeKind;
 
-// Rounds to tenths of a unit, because smaller differences are invisible.
+// Returns the value as a whole number of tenths. Smaller differences are invisible.
 std::string tenths(float value) { return std::to_string(std::lround(value * 10)); }
 
 bool same_shape(const DisplayList& a, std::size_t i, const DisplayList& b, std::size_t j) {

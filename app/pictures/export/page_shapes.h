@@ -17,7 +17,7 @@ namespace exporter {
 class Dictionary {
  public:
   std::size_t number(const std::string& json);
-  std::string json() const;  // "[…]"
+  std::string json() const;  // all values as a JSON array
 
  private:
   std::map<std::string, std::size_t> numbers_;
@@ -30,7 +30,7 @@ using Build = std::function<void(const scene::Theme&, scene::DisplayList&)>;
 using Ids = std::vector<std::size_t>;
 
 std::string list_json(const Ids& ids);
-// "#rrggbb" in quotes, with two more digits if the colour is not opaque.
+// Returns the colour as the JSON string "#rrggbb", or "#rrggbbaa" if it is not opaque.
 std::string color_json(scene::Color c);
 
 class ShapeBook {
@@ -48,7 +48,7 @@ class ShapeBook {
   void append_ids(const scene::DisplayList& main, std::size_t first, std::size_t end,
                   const Build& build, Ids& out);
   // Returns the JSON fields geoms, paints, forms, looks, texts and colors. The geometry of shape i
-  // is geoms[forms[0] + … + forms[i]]. Its paint is paints[looks[i]], or none for -1.
+  // is geoms[forms[0] + … + forms[i]]. Its paint is paints[looks[i]]; a look of -1 means no paint.
   std::string json() const;
 
  private:
@@ -60,8 +60,8 @@ class ShapeBook {
   const scene::TextMeasure* measure_;
   Themes themes_;  // not empty
   Dictionary geoms_, paints_, shapes_, texts_, colors_;
-  Ids forms_;          // the geometry of each shape
-  std::string looks_;  // the paint of each shape, as JSON
+  Ids forms_;          // for each shape, its number in geoms_
+  std::string looks_;  // for each shape, its number in paints_, separated by commas
 };
 
 // A picture that changes from moment to moment.
@@ -70,8 +70,8 @@ class Layer {
   Layer(ShapeBook& book, std::string name, float w, float h)
       : book_(&book), name_(std::move(name)), w_(w), h_(h), shown_(book.measure()) {}
 
-  // Call this for each moment in order. It calls `build` for the first theme, and for the others
-  // only if the picture has changed.
+  // Records how the picture has changed. Call this for each moment in order. It calls `build` for
+  // the first theme, and for the other themes only if the picture has changed.
   void add(std::size_t moment, const Build& build);
   std::string json() const;
 
@@ -81,7 +81,7 @@ class Layer {
   float w_, h_;
   scene::DisplayList shown_;  // in the first theme
   Ids ids_;
-  std::string changes_;   // JSON; each change starts with its moment, relative to the previous
+  std::string changes_;   // as JSON; each starts with the number of moments since the last one
   std::size_t last_ = 0;  // the moment of the last change
 };
 

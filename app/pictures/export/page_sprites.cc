@@ -11,8 +11,8 @@ namespace {
 
 using scene::DisplayList;
 
-// A message drawn at `share` (0 to 1) of its way. Its shapes are [first, end) of `list`, just
-// before the ring's final pop_clip().
+// A picture of a message that has flown the fraction `share` (0 to 1) of its way. The message's
+// shapes are [first, end) of `list`, just before the ring's final pop_clip().
 struct Pose {
   double share = 0;
   DisplayList list;
@@ -186,7 +186,8 @@ void Sprites::add(std::size_t moment, session::Session& session) {
 }
 
 std::string Sprites::json() const {
-  // One array of differences for each field compresses to less than half the size of plain rows.
+  // Write one array for each field, mostly of differences. Compressed, that takes less than half
+  // the space of one array for each object.
   std::string sprites, firsts, lengths, ages, lasts;
   std::size_t before = 0;
   for (const Object& object : objects_) {

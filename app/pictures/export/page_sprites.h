@@ -36,7 +36,7 @@ class Sprites {
     sim::Instant from, to;
   };
   struct Flying {
-    std::optional<std::size_t> object;  // nullopt: the ring does not show it
+    std::optional<std::size_t> object;  // an index into objects_; nullopt: the message is not drawn
     sim::Instant due;
   };
   std::optional<std::size_t> sprite_of(const sim::ClusterView& view,

@@ -26,7 +26,7 @@ const scene::Theme& theme_of(const Options& options) {
 
 std::pair<int, int> pixels_of(const Options& options) {
   if (options.width != 0) return {options.width, options.height};
-  if (options.format == Format::kPdf) return {1123, 794};  // A4 landscape at 96 pixels an inch
+  if (options.format == Format::kPdf) return {1123, 794};  // A4 landscape at 96 dpi
   if (is_film(options.format)) return {1280, 720};
   return {1600, 1000};
 }

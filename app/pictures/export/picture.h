@@ -11,12 +11,12 @@
 
 namespace exporter {
 
-// The headline of a picture or page: "term 2 · leader n3 · commit 7".
+// Returns the headline of a picture or page, such as "term 2 · leader n3 · commit 7".
 std::string summary_of(const sim::ClusterView& view);
 
-// The author's latest note up to `at`; empty if there is none.
+// Returns the author's last note at or before `at`, or an empty text if there is none.
 std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Position& at);
-// Wraps the text at `room` into at most `most` lines. The last line takes all the rest.
+// Wraps the text into at most `most` lines of width `room`. The last line takes all the rest.
 std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
                                  float room, std::size_t most, const scene::Style& style);
 
@@ -46,7 +46,7 @@ class Picture {
   bool film_;
   const scene::Theme& theme_;
   int width_, height_;
-  std::string title_;                  // above the picture; empty: none
+  std::string title_;                  // shown above the picture; may be empty
   std::vector<session::Mark> notes_;   // the author's `say` commands, by position
   std::optional<sim::Position> from_;  // the start of the sequence view in a still picture
   double scale_ = 1;

@@ -20,7 +20,8 @@ std::string position_json(const sim::Position& at) {
   return "\"tick\":" + sim::short_text({at.at.millis}) + ",\"event\":" + std::to_string(at.events);
 }
 
-// The fact as a line of a trace, followed by the fields in `more` and its sentence.
+// Returns the fact as a line of a trace. It adds the fields in `more`, and a field "text" that
+// describes the fact in English.
 std::string fact_json(const sim::Fact& fact, const std::string& more) {
   std::string line = check::write_trace(fact);
   line.pop_back();

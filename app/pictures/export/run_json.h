@@ -1,4 +1,4 @@
-// A run as data: one JSON object, or a trace with vector clocks (docs/formats.md).
+// Exports a run as one JSON object, or as a trace with vector clocks (docs/formats.md).
 #pragma once
 
 #include "app/pictures/export/options.h"

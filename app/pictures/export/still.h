@@ -1,4 +1,4 @@
-// One moment as a picture: PNG, SVG, PDF.
+// Exports one moment of a run as a PNG, SVG or PDF picture.
 #pragma once
 
 #include "app/pictures/export/options.h"

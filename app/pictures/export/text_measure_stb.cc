@@ -1,4 +1,5 @@
-// Measures texts in the browser, which has no FreeType. stb reads the same widths from the files.
+// Measures text in the browser build, which has no FreeType. It uses stb_truetype, which reads the
+// same widths from the font files.
 #include <stb/stb_truetype.h>
 
 #include <array>

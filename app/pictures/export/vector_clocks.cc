@@ -16,7 +16,8 @@ std::string VectorClocks::host(const sim::Fact& fact) {
 
 std::string VectorClocks::count(const sim::Fact& fact) {
   using sim::FactKind;
-  // Find the clock that the message carries. The cause of a receipt, loss or copy is its send.
+  // Find the clock that the message carries. For a received, lost or duplicated message, `cause` is
+  // the id of the fact that sent it.
   const auto carried = sent_.find(fact.cause);
   const bool ends = fact.kind == FactKind::kReceive || fact.kind == FactKind::kDrop;
   if (fact.kind == FactKind::kDuplicate && carried != sent_.end()) {

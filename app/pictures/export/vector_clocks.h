@@ -12,17 +12,19 @@ namespace exporter {
 
 class VectorClocks {
  public:
-  // Returns "n3" or "c1"; empty for the network and the user, which have no clock.
+  // Returns the name of the node or client at which the fact happened, such as "n3" or "c1". The
+  // name is empty for the network and the user, which have no clock.
   static std::string host(const sim::Fact& fact);
-  // Counts the fact and returns the clock after it as JSON, such as {"c1":2,"n1":7}; empty if it
-  // has no host. REQUIRES: it gets every fact once, in order.
+  // Advances the clock of the fact's host and returns it as JSON, such as {"c1":2,"n1":7}. Returns
+  // "" if the fact has no host. REQUIRES: it is called once for every fact, in order.
   std::string count(const sim::Fact& fact);
 
  private:
   using Clock = std::map<std::string, std::uint64_t>;
 
   std::map<std::string, Clock> clocks_;
-  std::map<std::uint64_t, Clock> sent_;  // by send fact; kept until the message arrives or is lost
+  // The clock that each message in flight carries, by the id of the fact that sent it.
+  std::map<std::uint64_t, Clock> sent_;
 };
 
 }  // namespace exporter

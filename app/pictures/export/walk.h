@@ -20,9 +20,9 @@ inline Status approach(session::Session& session, const sim::Position& at) {
   return approach(session, at, {at.at.millis - std::min(at.at.millis, kBefore)});
 }
 
-// Calls `each` at the start of the range and after every event, then lets time pass up to its end.
-// `each` gets the new facts. The first call gets none, unless the range starts at boot. Errors:
-// those of Session::seek() and same_run(); kUnavailable if `progress` returns false.
+// Calls `each` with the new facts, at the start of the range and after every event. Then advances
+// the time to the end of the range. The first call gets no facts, unless the range starts with the
+// run. Errors: those of Session::seek() and same_run(); kUnavailable if `progress` returns false.
 Status walk(session::Session& session, const Range& range, const session::Progress& progress,
             const std::function<void(const std::deque<sim::Fact>&)>& each);
 

@@ -5,7 +5,7 @@ namespace {
 
 constexpr float kRadius = 8.5f;
 
-// A clock with two hands, whose rim is an anticlockwise arrow.
+// Draws a clock with two hands. Its rim is an anticlockwise arrow.
 void draw_clock_back(const Pen& pen, float x, float y, Color color) {
   const Paint line = pen.rounded(color, 1.9f);
   pen.list.arc(x, y, kRadius, -70, 215, line);

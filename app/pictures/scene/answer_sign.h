@@ -8,9 +8,9 @@ namespace scene {
 
 enum class AnswerSign : std::uint8_t {
   kCheck,      // a correct answer
-  kClockBack,  // an old value
+  kClockBack,  // the answer is an outdated value
   kWarning,
-  kDotted,  // not judged
+  kDotted,  // the answer was not checked
   kDots,    // no answer yet
   kMinus,
   kQuestion,

@@ -152,8 +152,8 @@ class Plot {
     return std::max(most, 1.0);
   }
 
-  // The y at which a row's value is printed: beside the line's end if it is the only row, or else
-  // at the row's bottom.
+  // Returns the y at which a row's value is printed. That is the height of the line's end in a step
+  // chart with one row, and the bottom of the row in all other charts.
   float words_y(const ChartRow& row, float base, float high, double most) const {
     if (in_.rows.size() > 1 || in_.kind != ChartKind::kSteps || row.points.empty()) return base - 1;
     const auto up = static_cast<float>(row.points.back().value / most) * high;

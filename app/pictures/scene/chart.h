@@ -14,18 +14,18 @@ namespace scene {
 struct ChartDot {
   double tick = 0;
   double value = 0;
-  raft::Term term;  // 0: grey
+  raft::Term term;  // gives the colour; term 0 is grey
 };
 
 // A row that is drawn as a step line or as bars. Its points are sorted by tick.
 struct ChartRow {
   std::string label;
   std::string now;     // the current value
-  bool leads = false;  // a crown beside the label
+  bool leads = false;  // true: draw a crown beside the label
   std::vector<ChartDot> points;
 };
 
-// A stretch of time above the rows. Its label is shown if it fits.
+// A leader's time in office, drawn as a bar above the rows. Its label is shown if it fits.
 struct ChartBand {
   double from = 0, to = 0;  // ticks
   raft::Term term;

@@ -10,7 +10,7 @@ namespace scene {
 
 struct Parting {
   std::vector<std::pair<NodeId, NodeId>> links;  // working links that will be cut both ways
-  std::vector<std::vector<NodeId>> islands;      // after the cut
+  std::vector<std::vector<NodeId>> islands;      // the groups of connected nodes after the cut
   bool parts = false;  // true: the network splits; false: only a link is cut
   bool empty() const { return links.empty(); }
 };

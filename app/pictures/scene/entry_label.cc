@@ -8,7 +8,8 @@
 namespace scene {
 namespace {
 
-// A value may be as large as a mebibyte, and labels are drawn in every frame.
+// The most bytes of a key or value that a label shows. A value may be as large as a mebibyte, and
+// labels are drawn in every frame.
 constexpr std::size_t kMost = 40;
 std::string cut(const std::string& text) {
   if (text.size() <= kMost) return text;
@@ -49,7 +50,7 @@ std::string entry_label(const raft::Entry& entry) {
     if (!change) return "?";
     if (change->changes.empty()) return "C-new";  // ends a joint configuration (paper §6)
     std::string changes;
-    // "+n4", as in the console.
+    // Write each change as the console does, such as "+n4".
     for (const raft::ConfChangeSingle& one : change->changes)
       changes += (changes.empty() ? "" : " ") + sim::change_text(one).insert(1, "n");
     return changes;

@@ -1,4 +1,4 @@
-// A very short label for a log entry: "x=1", "no-op", "+n6".
+// Makes a very short label for a log entry, such as "x=1", "no-op" or "+n6".
 #pragma once
 
 #include <string>

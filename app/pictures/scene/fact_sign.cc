@@ -31,7 +31,7 @@ void draw_role(const Pen& pen, float x, float y, const Fact& fact, float r) {
 
 const Fact* find_fact(const std::deque<Fact>& facts, std::uint64_t id) {
   if (facts.empty() || id < facts.front().id) return nullptr;
-  // The ids nearly always have no gaps.
+  // The ids are nearly always consecutive, so try the direct position before searching.
   const std::uint64_t place = id - facts.front().id;
   if (place < facts.size() && facts[static_cast<std::size_t>(place)].id == id)
     return &facts[static_cast<std::size_t>(place)];

@@ -42,7 +42,7 @@ struct Pen {
 enum class Answer : std::uint8_t { kRequest, kYes, kNo, kUnknown };
 
 struct MessageGlyph {
-  std::string_view type{};  // scenario name: append, vote-reply, …
+  std::string_view type{};  // the name used in scenarios, such as "append" or "vote-reply"
   raft::Term term{};
   raft::Term sender_term{};  // for pre-votes: the sender's current term
   Answer answer = Answer::kRequest;
@@ -57,12 +57,13 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph);
 void draw_crown(const Pen& pen, float x, float y, float width, Color color);  // y: bottom
 // The crown of a leader that has no majority.
 void draw_hollow_crown(const Pen& pen, float x, float y, float width, Color color);
-// The match index is a disc. The next index is a filled triangle in replicate state, a hollow one
-// in probe state, and a hollow square in snapshot state.
+// These draw a leader's match and next index for a follower. The match index is a disc. The next
+// index is a filled triangle in replicate state, a hollow one in probe state, and a hollow square
+// in snapshot state.
 enum class NextKind : std::uint8_t { kProbe, kReplicate, kSnapshot };
 void draw_match_mark(const Pen& pen, float x, float y, float r);
 void draw_next_mark(const Pen& pen, float x, float y, NextKind kind, float r);
-// Two short bars across a lane that runs in the direction `degrees`.
+// Marks a cut link with two short bars across it. The link runs in the direction `degrees`.
 void draw_cut_mark(const Pen& pen, float x, float y, float degrees, float scale);
 void draw_warning(const Pen& pen, float x, float y, float scale, Color color, bool solid);
 // Four short arcs around something that is selected.

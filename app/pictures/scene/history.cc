@@ -19,7 +19,7 @@ float clamped(const HistoryLayout& g, sim::Instant at) {
 }
 
 void draw_axis(const HistoryLayout& g, const Pen& pen) {
-  // Steps of 1, 2 or 5 times a power of ten, at least 60 units apart.
+  // Choose a step of 1, 2 or 5 times a power of ten, so that labels are at least 60 units apart.
   double step = 0.001;
   for (int i = 0; g.plot.w * step / (g.to - g.from) < 60 && i < 40; ++i)
     step *= i % 3 == 1 ? 2.5 : 2;

@@ -1,5 +1,5 @@
-// The clients' requests as bars from call to return, one row for each client. A mark shows when
-// each took effect. A last row shows the key's value, which is the correct answer at each moment.
+// Draws the clients' requests as bars from call to return, with one row for each client. A mark on
+// a bar shows when the request took effect. The last row shows the key's value at each moment.
 #pragma once
 
 #include <optional>
@@ -16,12 +16,12 @@ enum class BarLook : std::uint8_t {
   kOpen,     // not answered yet
   kUnknown,  // the client gave up; the bar is open to the right
   kRefused,  // never took effect; the label is struck out
-  kNoPlace   // no order explains it
+  kNoPlace   // no order of the requests explains this answer
 };
 
 struct HistoryBar {
   std::uint64_t request = 0;
-  std::string label;  // "put x 1", "get x = 1"
+  std::string label;  // such as "put x 1" or "get x = 1"
   sim::Instant from{}, to{};
   BarLook look = BarLook::kDone;
   bool read = false;
@@ -44,7 +44,7 @@ struct HistoryValue {
 struct HistoryInput {
   Box box;
   bool small = false;
-  double from = 0, to = 1;  // ticks that are shown
+  double from = 0, to = 1;  // the visible range, in ticks
   sim::Instant now;
   std::string key;
   std::vector<HistoryLane> lanes;
@@ -63,7 +63,7 @@ struct HistoryLayout {
 };
 HistoryLayout layout_history(const HistoryInput& input);
 
-// The area of a bar, for the mouse.
+// The area in which the mouse can select a request's bar.
 struct HistoryHit {
   std::uint64_t request = 0;
   Box box;

@@ -109,7 +109,8 @@ std::vector<NodeId> turned(std::vector<NodeId> nodes, const std::vector<Point>& 
   return best;
 }
 
-// Larger islands are wider. None is narrower than `least`, the width that one node needs.
+// Divides the total width `lands` among the islands. Those with more nodes get more, and none gets
+// less than `least`, the width that one node needs.
 std::vector<float> widths_of(const std::vector<Island>& islands, float lands, float least) {
   std::vector<float> out(islands.size(), 0);
   const auto share = [](const Island& island) {
@@ -195,8 +196,8 @@ std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups
 
 namespace {
 
-// The configuration that these nodes use. It may differ from that of other nodes during a change of
-// members, or if a partition kept the change from them.
+// Returns the configuration that these nodes use. Other nodes may use a different one during a
+// membership change, or if a partition has kept the change from reaching some nodes.
 const raft::ConfState* members_among(const sim::ClusterView& view,
                                      const std::vector<NodeId>& nodes) {
   if (const sim::NodeView* leader = leader_among(view, nodes)) return &leader->config;
@@ -307,7 +308,7 @@ void draw_island_words(const RingContext& c) {
     const std::string title = tr(strength.majority ? "Majority" : "No majority");
     Point at = island.words;
     if (covers_majority(c.view)) {
-      // The lesson asks which part can go on, so do not show the answer.
+      // The lesson asks which island has a majority, so do not show the answer.
       c.list.text(at.x, at.y, tr("A majority?"),
                   {.size = island.below ? 14.0f : 20.0f,
                    .color = c.t.ink2,

@@ -11,8 +11,8 @@ namespace scene {
 
 struct RingContext;
 
-// Returns groups of nodes between which all links are cut both ways. A connected network is one
-// group.
+// Splits the nodes into islands. All links between two islands are cut in both directions. A
+// connected network is one island.
 std::vector<std::vector<raft::NodeId>> islands_of(const sim::ClusterView& view);
 
 struct Island {
@@ -34,7 +34,8 @@ std::vector<Island> place_islands(const std::vector<std::vector<raft::NodeId>>& 
 // Whether a group of nodes can elect a leader and commit. In a joint configuration, the group needs
 // a majority of both sets of voters.
 struct Strength {
-  // `here` of all `of` voters are up in this group. The `_too` fields count the outgoing voters.
+  // `of` is the number of voters, and `here` counts those that are up and in this group. `of_too`
+  // and `here_too` are the same counts for the outgoing voters of a joint configuration.
   std::size_t here = 0, of = 0, here_too = 0, of_too = 0;
   bool majority = false;
 };

@@ -19,10 +19,10 @@ enum class Leadership : std::uint8_t {
 };
 Leadership leadership_of(const sim::ClusterView& view);
 
-// The names of all leaders except one, with blanks between them.
+// Returns the names of all leaders other than `except`, separated by spaces.
 std::string leader_names(const sim::ClusterView& view, sim::NodeId except = {});
 
-// The text after the word "leader" in a headline: "n1", "n1 of term 1", "n1, no majority".
+// Returns the text after the word "leader" in a headline, such as "n1" or "n1, no majority".
 words::Phrase leader_words(const sim::ClusterView& view);
 
 }  // namespace scene

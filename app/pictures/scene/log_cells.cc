@@ -55,7 +55,7 @@ void find_conflict(const sim::NodeView& node, raft::Index index, const sim::Node
     return;
   }
   if (leader == nullptr || leader->id == node.id || leader->log == nullptr) return;
-  // A deposed leader cannot replace newer entries. If a lesson hides its term, skip this test.
+  // A deposed leader cannot replace newer entries. Skip this test if that leader's term is unknown.
   if (leader->term < std::min(cell.term, node.term) && !leader->unknown.term) return;
   // Past the end of the leader's log there is nothing to compare the entry with.
   if (index < leader->first || index > leader->last) return;

@@ -11,7 +11,7 @@ namespace scene {
 enum class CellState : std::uint8_t {
   kMissing,
   kCompacted,
-  kUnsynced,  // appended, the disk may still lose it
+  kUnsynced,  // appended but not yet synced, so a crash may lose it
   kDurable,
   kCommitted,  // as far as this node knows
   kApplied,
@@ -33,7 +33,7 @@ void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term 
                          bool tight);
 // Returns the number as text, a dash if a trace omits it, or a question mark if a lesson hides it.
 std::string figure_text(std::uint64_t value, sim::Untold untold);
-// At most four characters for values below a billion: 9999, 10k, 1M.
+// Abbreviates a number, such as 10k or 1M. Below a billion, it needs at most four characters.
 std::string short_count(std::uint64_t value);
 // Draws a hatched box in place of something that a lesson hides.
 void draw_covered(const Pen& pen, Box box);
@@ -49,7 +49,7 @@ void draw_strip(const Pen& pen, float x, float y, const sim::NodeView& node,
 
 enum class DiskLook : std::uint8_t { kOk, kFull, kError, kLies };
 DiskLook disk_look(const sim::NodeView& node);
-// `x` and `y` give the top left corner.
+// Draws a disk as a cylinder that is filled to `level` (0 to 1). (x, y) is the top left corner.
 void draw_cylinder(const Pen& pen, float x, float y, float w, float h, DiskLook look, float level);
 
 }  // namespace scene

@@ -29,8 +29,8 @@ struct TermSpan {
   raft::Term term;
 };
 
-// Samples the terms of a log of `last` entries at up to `places` points. Terms only grow along a
-// log, so there is no need to look between two points that have the same term.
+// Finds where the term changes in a log of `last` entries, by sampling it at up to `places` points.
+// Terms never decrease along a log, so it does not look between two points with the same term.
 std::vector<TermSpan> term_spans(const sim::NodeView& node, std::uint64_t last, int places) {
   constexpr int kApart = 32;  // the largest distance between two samples
   const int end = std::max(1, places);
@@ -223,7 +223,8 @@ void Drawing::draw_columns() const {
   }
 }
 
-// If the numbers are wider than a column, show only every second, fifth or tenth.
+// Draws the index above each column. If the numbers are wider than a column, it draws only every
+// second, fifth or tenth index.
 void Drawing::draw_indexes() const {
   const Style index_style{
       .size = 13, .color = theme.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle};

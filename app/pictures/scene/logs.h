@@ -1,5 +1,5 @@
-// All logs as rows with shared index columns. Only the visible part is built, so a log of a million
-// entries costs as much as one of twenty.
+// Draws each node's log as a row, with one column for each index. Only the visible part is built,
+// so a log of a million entries costs as much as one of twenty.
 #pragma once
 
 #include <cstdint>
@@ -33,14 +33,14 @@ struct LogsInput {
 };
 
 struct LogsLayout {
-  float x0 = 0;       // left of the first column
+  float x0 = 0;       // the left edge of the first column
   float column = 50;  // width of a column
   float cell_h = 28;
   float top = 0, step = 0;  // the top of the first row; the distance between rows
   std::uint64_t columns = 0;
   float numbers = 0;  // the right edge of the column headed "durable"
   float number_step = 72;
-  bool figures = true;  // there is room for durable, commit and applied
+  bool figures = true;  // true if the columns "durable", "commit" and "applied" fit
   float gap = 2;
   float left = 0;  // where the names begin
   Box bar;         // an overview of the whole log, shown if the log does not fit
@@ -51,12 +51,15 @@ LogsLayout layout_logs(const sim::ClusterView& view, Box panel, bool small);
 std::uint64_t last_index(const sim::ClusterView& view);
 // The node with the longest log, or null if no log is known.
 const sim::NodeView* longest_log(const sim::ClusterView& view);
-// The term of the entry, or of the snapshot if that covers it; 0 if a trace omits it.
+// Returns the entry's term, or the snapshot's term if the entry is compacted. Returns 0 if a trace
+// omits the entry.
 raft::Term term_at(const sim::NodeView& node, std::uint64_t index);
-// The term badge, name and crown at the start of a node's row. They shrink to fit `height`.
+// Draws the term badge, name and crown at the start of a node's row. The badge and the name shrink
+// to fit `height`. `in_vain` marks a leader without a majority.
 void draw_row_name(const Pen& pen, Point at, const sim::NodeView& node, bool small, float height,
                    bool in_vain);
-// The leftmost index that makes the end of the logs visible; 1 while everything fits.
+// Returns the index to show in the leftmost column so that the end of the logs is visible. Returns
+// 1 if everything fits.
 std::uint64_t log_scroll_end(const sim::ClusterView& view, const LogsLayout& layout);
 
 struct LogsHit {

@@ -51,7 +51,7 @@ void draw_role_ring(const Pen& pen, float x, float y, float r, const NodeGlyph& 
   }
 }
 
-// A node that is down has only its disk, so no term is shown.
+// A node that is down has no state in memory, so no term is shown.
 void draw_down(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
   DisplayList& list = pen.list;
   const float r = glyph.r, k = r / 36;

@@ -1,5 +1,5 @@
-// Draws a node of the ring. The disc has the colour of its term, the ring around it shows its role,
-// and the arc shows its election timer.
+// Draws one node of the ring view as a disc in the colour of its term. The outline around the disc
+// shows the node's role, and an arc shows its election timer.
 #pragma once
 
 #include <optional>
@@ -38,7 +38,7 @@ struct VotePips {
   float size = 6;          // radius
   float gap = 8;
 };
-// Returns the right end.
+// Draws the dots, and returns the x of their right end.
 float draw_pips(const Pen& pen, float x, float y, const VotePips& votes);
 VotePips vote_pips(const sim::NodeView& node);
 

@@ -115,7 +115,7 @@ void draw_nodes(const RingContext& c) {
   }
 }
 
-// Shows below a node's card how many requests wait there.
+// Draws the number of requests that wait at a node, below the node's card.
 void draw_waiting_count(const RingContext& c, NodeId node, std::size_t requests) {
   const auto place = c.layout.places.find(node);
   if (place == c.layout.places.end() || inner_card(c, node)) return;
@@ -267,8 +267,8 @@ float message_share(const sim::MessageView& message, sim::Instant now) {
 
 namespace {
 
-// Places on a unit circle, clockwise from the top. More than kFew nodes are spaced evenly in
-// height, so that their cards do not overlap.
+// Returns positions for `n` nodes around a unit circle, clockwise from the top. If there are more
+// than kFew nodes, they are spaced evenly in height, so that their cards do not overlap.
 std::vector<Point> ring_places(std::size_t n) {
   std::vector<Point> places;
   if (n <= kFew) {

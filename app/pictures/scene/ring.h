@@ -42,8 +42,8 @@ struct RingInput {
   // How far each held message has flown towards the place where it waits, from 0 to 1.
   std::map<std::uint64_t, float> departed;
   std::vector<LostMessage> lost;
-  // The part of a tick that has passed since each node's last tick. It makes the timers run
-  // smoothly.
+  // For each node, the fraction of a tick that has passed since its last tick. It lets the arcs of
+  // the election timers move smoothly.
   std::map<NodeId, float> tick_share;
   Told told;
   bool labels = true;
@@ -53,7 +53,7 @@ struct RingInput {
   NodeId differs_first;           // the node where the runs first differ
 };
 
-// An area for the mouse: a disc, or a lane of some width.
+// An area in which the mouse points at `target`. It is a disc, or a strip along a line (a lane).
 struct HitRegion {
   Target target;
   bool is_lane = false;
@@ -71,7 +71,7 @@ struct RingLayout {
   std::map<NodeId, Point> places;
   std::vector<Island> islands;  // only in the story view of a partitioned network
   std::uint64_t cells = 8;      // the number of log entries that a card shows
-  bool figures = true;          // there is room for commit and applied in a card
+  bool figures = true;          // true if a card has room for the commit and applied indexes
   bool below = false;           // cards lie below their nodes, because the stage is narrow and tall
   // A card is wide enough for its log entries and for the longest role name.
   float card_width() const {
@@ -101,12 +101,12 @@ float message_share(const sim::MessageView& message, sim::Instant now);
 void build_ring(const sim::ClusterView& view, const RingInput& input, const Theme& theme,
                 DisplayList& list, std::vector<HitRegion>& hits);
 
-// Words for a message: "asks for a vote", "n3 holds 20".
+// Returns a short label for a message, such as "asks for a vote" or "n3 holds 20".
 std::string message_words(const sim::MessageView& message);
 // The sign of a message, in the colour of its term.
 MessageGlyph glyph_of(const sim::ClusterView& view, const sim::MessageView& message);
 std::string endpoint_name(const sim::Endpoint& endpoint);
-// "n3", or "none" in the chosen language.
+// Returns the node's name, such as "n3". For node 0, returns "none" in the user's language.
 std::string node_label(NodeId node);
 bool is_reply_type(std::string_view type);
 // True for a heartbeat and for its reply.

@@ -1,4 +1,4 @@
-// The cards: the text beside each node of the ring.
+// Draws the cards of the ring view. A card is the text beside a node.
 #include <algorithm>
 #include <cmath>
 
@@ -17,7 +17,7 @@ namespace {
 using sim::NodeState;
 using sim::RoleName;
 
-// The words after the role that say how a change of members affects the node.
+// Returns the text that follows the role during a membership change, such as ", joins".
 std::string change_label(const RingContext& c, NodeId id) {
   const raft::ConfState* members = c.view.members();
   if (members == nullptr || members->outgoing.empty()) return "";
@@ -48,7 +48,7 @@ void draw_indexes(const RingContext& c, const sim::NodeView& node, Point at, con
               anchor);
 }
 
-// Shows the last line of the user's program, if it printed that line in the current event.
+// Shows the last line that the user's program printed, if it did so in the current event.
 void draw_just_printed(const RingContext& c, const sim::NodeView& node, float x, float y) {
   const bool now = !node.printed.empty() && node.printed_event == c.view.position.events;
   if (!now || !has_room_down_to(c, node.id, y + 4)) return;
@@ -62,7 +62,7 @@ void draw_just_printed(const RingContext& c, const sim::NodeView& node, float x,
   c.list.text(from, y, line, style);
 }
 
-// Says what the disk of a crashed node keeps, in the longest form that fits.
+// Describes what is still on a crashed node's disk, in the longest wording that fits.
 std::string down_note(const RingContext& c, const sim::NodeView& node, float room) {
   if (node.unknown.term.is_covered() || node.unknown.last.is_covered()) return tr("disk keeps ?");
   const std::uint64_t held =

@@ -32,10 +32,10 @@ Box inbox_place(const RingContext& c, NodeId node, std::size_t rows) {
   const float room = left ? near - c.input.stage.x - 6 : c.input.stage.right() - near - 6;
   const float w = std::min(wish, std::max(90.0f, room));
   const float h = row * static_cast<float>(rows) + 8;
-  // The list lies below the role, and stays above the narration.
+  // The list starts below the line that names the node's role, and ends above the narration.
   const sim::NodeView* view = c.view.node(node);
   const bool follows = view->role == sim::RoleName::kFollower && view->state == sim::NodeState::kUp;
-  // In the story view, all nodes except followers have a second line.
+  // In the story view, a card has a second line of text unless its node is a running follower.
   const float role = card_baseline(c, node) + (c.input.story && !follows ? 22.0f : 0.0f);
   const float foot = c.input.stage.bottom() - (c.input.small ? 34.0f : 48.0f);
   const float y = std::min(role + 9, foot - h);

@@ -69,8 +69,8 @@ class LabelPlaces {
       if (free(box)) return put(box, words, style);
     }
     if (!force) return;
-    // A selected message always gets its label. It may cover another message, but should avoid
-    // nodes and labels.
+    // A selected message always gets its label. The label may cover another message, but should
+    // avoid nodes and other labels.
     taken_.resize(nodes_);
     taken_.insert(taken_.end(), labels_.begin(), labels_.end());
     for (const Box& box : {left, below, above}) {
@@ -418,7 +418,8 @@ class Traffic {
     }
   }
 
-  // Adds to `taken` the boxes of signs that are wider than their hit regions.
+  // Draws the messages in flight, and adds their labels to `labels`. If a message's sign is wider
+  // than its hit region, the sign's box is added to `taken`.
   void draw_glyphs(std::vector<Label>& labels, std::vector<Box>& taken) const {
     for (const Flying& one : flying_) {
       const MessageView& message = *one.message;
@@ -457,7 +458,7 @@ class Traffic {
   }
 
   std::optional<std::size_t> road_of(const MessageView& message) {
-    // All clients of a node share one place.
+    // All clients of a node are drawn at the same point, so they share a lane.
     const Ends ends{message.from.node, is_client(message.from), message.to.node,
                     is_client(message.to)};
     auto known = numbers_.find(ends);
@@ -535,7 +536,7 @@ std::vector<Point> draw_broken(const RingContext& c, std::vector<Label>& labels)
     draw_message(c.pen(), p.x, p.y, glyph);
     c.list.pop_alpha();
     broken.push_back(p);
-    if (at_water(c, lost)) continue;  // no label: the gap between the islands shows why
+    if (at_water(c, lost)) continue;  // the gap between the islands explains the loss
     const std::string why = words::loss_words(lost.why).text();
     labels.push_back({p,
                       lost.why == sim::Loss::kOnTheWay ? tr("m{1} {2}", lost.id, why)
@@ -550,7 +551,7 @@ std::vector<Point> draw_broken(const RingContext& c, std::vector<Label>& labels)
 void draw_messages(const RingContext& c) {
   std::vector<Label> labels;
   const Traffic traffic(c);
-  // Draw the trails first, so that none crosses a sign.
+  // Draw the trails first, so that none is drawn over a message.
   traffic.draw_ways();
   std::vector<Box> wide;
   traffic.draw_glyphs(labels, wide);

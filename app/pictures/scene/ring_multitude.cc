@@ -1,4 +1,4 @@
-// A ring with too many nodes for cards. A trace may have a thousand.
+// Draws a ring that has too many nodes for cards. A trace may have a thousand nodes.
 #include <algorithm>
 #include <cmath>
 
@@ -8,7 +8,7 @@
 namespace scene {
 namespace {
 
-// The smallest radius at which a role can be drawn.
+// The smallest radius at which a node's role can still be seen.
 constexpr float kLeastGlyph = 12;
 
 bool is_chosen(const RingContext& c, const sim::NodeView& node) {

@@ -15,10 +15,11 @@ struct RingContext {
   Pen pen() const { return {list, t}; }
 };
 
-// Where a client's messages come from: beside the node, above its card.
+// Returns the point at which the node's clients are drawn. It lies beside the node, above its card.
 Point client_place(const RingContext& c, NodeId node);
 bool holds(const std::vector<NodeId>& nodes, NodeId id);
-// The result is positive on one side of the line from a to b, and negative on the other.
+// Returns a positive number if `p` lies on one side of the line from `a` to `b`, and a negative
+// number if it lies on the other.
 float side_of(Point a, Point b, Point p);
 // Returns the convex hull of circles around the nodes. Each circle has `corners` points.
 std::vector<Point> outline_of(const RingLayout& layout, const std::vector<NodeId>& nodes, float r,
@@ -36,15 +37,15 @@ bool has_room_down_to(const RingContext& c, NodeId node, float y);
 bool crowded(const RingContext& c);
 // True if this node's card lies inside the ring.
 bool inner_card(const RingContext& c, NodeId node);
-// The card shows the log entries from index `first` on.
+// Draws the text beside a node. It shows the log entries from index `first` on.
 void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeView* leader,
                std::uint64_t first);
 // The box of a card that lies inside the ring or below its node; nullopt for a card at the side.
 std::optional<Box> inner_words(const RingContext& c, const sim::NodeView& node);
 // Draws a badge on the node's lower rim if it runs the user's own program.
 void draw_yours(const RingContext& c, NodeId node);
-// True if there are too many nodes for cards. They are drawn as dots without links, and only the
-// leader and the selected node have names.
+// True if there are too many nodes for cards. The nodes are then drawn as dots without links, and
+// only the leader and the selected node have names.
 bool is_multitude(const sim::ClusterView& view);
 RingLayout layout_multitude(const sim::ClusterView& view, Box stage);
 void draw_multitude(const RingContext& c);

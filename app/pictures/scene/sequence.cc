@@ -15,12 +15,12 @@ namespace {
 
 using sim::FactKind;
 
-constexpr std::size_t kMostArrows = 4000;  // nobody can follow more than this
+constexpr std::size_t kMostArrows = 4000;  // nobody can follow more arrows than this
 constexpr float kDim = 0.3f, kDimLabel = 0.55f;
-constexpr float kCell = 24;          // the cell size of the grid that finds free places
+constexpr float kCell = 24;          // the cell size of the grid used to find free places
 constexpr float kMostRadius = 12;    // the largest radius of a sign in that grid
-constexpr float kRoomForWords = 44;  // the least gap between two nodes' lines that fits a label
-constexpr float kRoomForArrow = 6;   // height for each arrow that is in flight at once
+constexpr float kRoomForWords = 44;  // a label needs this much space between two nodes' lines
+constexpr float kRoomForArrow = 6;   // the height needed for each arrow in flight
 constexpr float kRoomForSign = 45;   // the side of the square that a sign needs
 
 std::vector<LineState>::const_iterator state_after(const std::vector<LineState>& line,
@@ -36,8 +36,8 @@ struct Seen {
   bool thin = false;  // true if too many arrows are in flight at once
 };
 
-// Makes arrows thin and omits their signs where too many are in flight at once. It decides once for
-// all arrows sent in a tick, so that old arrows keep their look while the picture scrolls.
+// Makes arrows thin and omits their signs where too many are in flight at once. All arrows sent in
+// one tick get the same look, so that old arrows do not change while the picture scrolls.
 class Crowd {
  public:
   // There is room for `at_once` arrows in flight, and for `sent` signs in each tick.
@@ -55,7 +55,8 @@ class Crowd {
       ended_ += 1;
       flights_ += flight;
     } else if (ended_ > 0) {
-      flight = std::max(flight, flights_ / ended_);  // in flight: assume at least the average time
+      // The message is still in flight. Assume that it takes at least the average time.
+      flight = std::max(flight, flights_ / ended_);
     }
     at_once_ += flight;
     sent_ += 1;
@@ -71,8 +72,8 @@ class Crowd {
   float most_at_once_, most_sent_;
   sim::Instant now_;
   std::uint64_t tick_ = 0;
-  float sent_ = 0, at_once_ = 0;   // arrows sent in this tick, and their total flight time
-  float ended_ = 0, flights_ = 0;  // arrows that have ended, and their total flight time
+  float sent_ = 0, at_once_ = 0;   // the number of this tick's arrows; their total flight time
+  float ended_ = 0, flights_ = 0;  // the number of ended arrows; their total flight time
   std::size_t next_ = 0;           // the index in `seen_` of this tick's first arrow
 };
 
@@ -252,7 +253,8 @@ class Picture {
     const Point a{x(arrow.sent), ya};
     Point b{x(arrow.ended), yb};
     if (arrow.end == 0) {
-      // The message is in flight, or its end is unknown. Draw at most half a tick of its way.
+      // The message is in flight, or its end is unknown. Its arrow grows for half a tick, and stops
+      // half way to the receiver.
       const std::uint64_t since =
           in_.now > arrow.sent ? std::min<std::uint64_t>((in_.now - arrow.sent).millis, 500) : 0;
       b.x = x({arrow.sent.millis + since});
@@ -314,7 +316,7 @@ class Picture {
     }
   }
 
-  // Reserves a disc and returns true, unless it touches another sign or a label.
+  // Reserves a circular area for a sign. Returns false if it would touch another sign or a label.
   bool take_place(Point p, float r) {
     const float far = r + kMostRadius;
     const std::size_t left = column_of(p.x - far), right = column_of(p.x + far),
@@ -356,7 +358,7 @@ class Picture {
     taken_.push_back(box);
   }
 
-  // Points outside the stage belong to its outermost cells.
+  // Returns the grid column or row of `at`. A point outside the stage gets the nearest one.
   static std::size_t cell_of(float from, float at, std::size_t count) {
     const float place = (at - from) / kCell;
     return place <= 0 ? 0 : std::min(count - 1, static_cast<std::size_t>(place));
@@ -420,7 +422,7 @@ class Picture {
   }
 
   void draw_glyph(const Arrow& arrow, Point a, Point b) {
-    // If the arrow crosses another line, put the sign near its far end.
+    // If the arrow crosses another node's line, put the sign near the receiver.
     const bool crosses = std::abs(b.y - a.y) > g_.step * 1.2f;
     const float wanted = arrow.end == 0 ? 1 : crosses && !arrow.lost ? 0.8f : 0.5f;
     const bool bare = zoom() < 60 || !has_room_for_words();

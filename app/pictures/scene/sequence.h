@@ -15,7 +15,7 @@ namespace scene {
 struct SequenceInput {
   Box stage;
   bool small = false;
-  bool below = false;  // true if it lies below another view, away from the controls
+  bool below = false;  // true if this view lies below another, away from the controls
   const SequenceModel* model = nullptr;          // never null
   const std::deque<sim::Fact>* facts = nullptr;  // never null; what the model was made from
   const TimeAxis* axis = nullptr;                // never null
@@ -29,7 +29,7 @@ struct SequenceInput {
   const std::vector<std::uint64_t>* lit = nullptr;
   // Gives the label of the selected fact.
   std::function<words::Phrase(const sim::Fact&)> words;
-  std::function<bool(const sim::Fact&)> hides;  // true: the fact gets no mark; may be empty
+  std::function<bool(const sim::Fact&)> hides;  // optional; true for facts that get no mark
 };
 
 struct SequenceLayout {

@@ -9,14 +9,16 @@ namespace {
 
 using sim::FactKind;
 
-// The axis folds (compresses) a quiet span but keeps kRim at each end. The rest must exceed kQuiet.
+// The axis folds (compresses) a time span in which nothing happens, except for kRim at each end. It
+// does so only if the part in between is longer than kQuiet.
 constexpr std::uint64_t kQuiet = 4000, kRim = 1000;  // thousandths of a tick
 
 bool is_folded(sim::Instant from, sim::Instant to) {
   return to.millis > from.millis + kQuiet + 2 * kRim;
 }
 
-// True if the fact gets a mark on its node's line. Sends and receipts are the ends of arrows.
+// True if the fact gets a mark on its node's line. Sending and receiving get none, because the
+// arrows show them.
 bool is_mark(const sim::Fact& fact) {
   switch (fact.kind) {
     case FactKind::kNote:

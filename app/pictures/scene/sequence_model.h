@@ -1,5 +1,5 @@
-// The data of the sequence view. It is extracted from each fact once, so that a frame costs only as
-// much as the facts in sight.
+// The data of the sequence view. Each fact is processed only once, so the time to draw a frame
+// depends only on the visible facts.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +24,7 @@ struct LineState {
   sim::NodeState state = sim::NodeState::kUp;
 };
 
-// A message from its send to its end.
+// A message, from when it is sent until it is received or lost.
 struct Arrow {
   std::uint64_t message = 0;
   std::uint64_t send = 0;  // the id of the send fact
@@ -42,7 +42,7 @@ struct Arrow {
   MessageGlyph glyph(float r) const;
 };
 
-// A fact on a node's line.
+// A fact that is drawn as a small sign on a node's line.
 struct Mark {
   std::uint64_t fact = 0;
   sim::Instant at;
@@ -52,7 +52,7 @@ struct Mark {
 
 class SequenceModel {
  public:
-  // Adds the new facts and drops those that are no longer kept. Starts over if time went back.
+  // Adds the new facts, and forgets those that `facts` no longer holds. Starts over after a rewind.
   void update(const std::deque<sim::Fact>& facts);
 
   const std::map<NodeId, std::vector<LineState>>& lines() const { return lines_; }
@@ -77,12 +77,13 @@ class SequenceModel {
   void forget(const std::deque<sim::Fact>& facts);
 
   std::map<NodeId, std::vector<LineState>> lines_;
-  // This is a vector because each frame reads hundreds of arrows. The first `arrows_old_` are no
-  // longer needed, and are erased once they are more than half.
+  // This is a vector because each frame reads hundreds of arrows. The first `arrows_old_` arrows
+  // are no longer needed. They are erased once they make up more than half of the vector.
   std::vector<Arrow> arrows_;
   std::size_t arrows_old_ = 0;
-  std::uint64_t arrows_gone_ = 0;                  // the number of arrows erased so far
-  std::map<std::uint64_t, std::uint64_t> flying_;  // by message id: its arrow's number
+  std::uint64_t arrows_gone_ = 0;  // the number of arrows erased so far
+  // For each message in flight, maps its id to arrows_gone_ plus its index in arrows_.
+  std::map<std::uint64_t, std::uint64_t> flying_;
   std::deque<Mark> marks_, commands_;
   std::deque<sim::Instant> busy_;
   std::deque<Gap> gaps_;
@@ -91,8 +92,8 @@ class SequenceModel {
   std::uint64_t last_ = 0;  // id of the newest fact seen
 };
 
-// The time axis. A span with nothing but heartbeats is folded to a length of kFoldTicks. A place is
-// a position on the folded axis, in ticks.
+// The time axis. A span with nothing but heartbeats is folded, which means compressed to a length
+// of kFoldTicks. A "place" is a position on the folded axis, in ticks.
 class TimeAxis {
  public:
   struct Fold {

@@ -10,7 +10,7 @@ namespace {
 
 constexpr float kAgreed = 0.64f;      // relative width of a column on which all nodes agree
 constexpr float kWidest = 330;        // a wider card would show nothing more
-constexpr std::uint64_t kNewest = 5;  // the newest entries, folded only if room runs out
+constexpr std::uint64_t kNewest = 5;  // this many newest entries are folded only if room runs out
 constexpr std::size_t kMostBlocks = 4;
 constexpr float kLeastBlock = 64;
 
@@ -26,7 +26,7 @@ bool same_term(const sim::ClusterView& view, std::uint64_t index) {
   return true;
 }
 
-// True if every node has the same entry there, and knows that it is committed.
+// True if every node has the same entry at this index, and knows that it is committed.
 bool agreed(const sim::ClusterView& view, std::uint64_t index) {
   for (const sim::NodeView& node : view.nodes) {
     if (node.log == nullptr || index > node.last.value || index > node.commit.value) return false;
@@ -34,8 +34,8 @@ bool agreed(const sim::ClusterView& view, std::uint64_t index) {
   return same_term(view, index);
 }
 
-// Folds the entries up to `end` into one block for each term, found by binary search because terms
-// only grow along a log. If there are many terms, the oldest share a block.
+// Folds the entries up to `end` into one block for each term. If there are many terms, the oldest
+// share a block. Terms never decrease along a log, so a binary search finds where each one starts.
 std::vector<StoryColumn> blocks(const sim::NodeView& node, std::uint64_t end) {
   std::vector<StoryColumn> out;
   std::uint64_t last = end;

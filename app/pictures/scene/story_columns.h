@@ -25,8 +25,8 @@ struct StoryPiece {
   std::uint64_t first = 0, last = 0;
   CellView cell;
 };
-// Splits a node's entries in a column into at most `most` pieces. If the last piece has to take all
-// the rest, its term is 0.
+// Splits a node's entries in a column into at most `most` pieces. If more would be needed, the last
+// piece takes all remaining entries and gets term 0.
 std::vector<StoryPiece> pieces_of(const sim::NodeView& node, const sim::NodeView* leader,
                                   const StoryColumn& column, std::size_t most);
 

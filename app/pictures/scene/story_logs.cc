@@ -45,7 +45,7 @@ Safety safety_of(CellState state) {
   return Safety::kStored;
 }
 
-// Shortens the key rather than the value if both do not fit: "c…=green".
+// Shortens a label to fit `room`. It cuts the key before it cuts the value, as in "c…=green".
 std::string fitting(const TextMeasure& measure, const std::string& words, float room,
                     const Style& style) {
   std::string all = shortened(measure, words, room, style);
@@ -63,7 +63,8 @@ std::string span_text(const StoryColumn& column) {
   return grouped(column.first) + "–" + grouped(column.last);
 }
 
-// The text on a column's cards. Most logs have the same entry there, so it is fitted only once.
+// The text on a column's cards. Most logs have the same entry in a column, so the text is fitted to
+// the card's width once and then reused.
 struct StoryLabel {
   raft::EntryPtr entry{};
   std::string text{};
@@ -83,7 +84,7 @@ struct StoryDrawing {
   const Theme& t;
   DisplayList& list;
   Pen pen{list, t};
-  // Marks that were drawn, for the legend.
+  // The kinds of marks that were drawn. The legend explains only these.
   std::set<Safety> seen{};
   bool replaced = false, crashed = false, contradicted = false;
   std::vector<StoryLabel> labels = std::vector<StoryLabel>(layout.columns.size());
@@ -205,14 +206,15 @@ void StoryDrawing::piece(const StoryPiece& piece, Box box) {
   const float mid = box.y + box.h / 2;
   if (list.width(number, small) + 8 < box.w) list.text(box.x + 5, mid + 4.5f, number, small);
   if (piece.cell.state != CellState::kConflict) return;
-  // Strike it out only if the conflicting entry is committed, as it always is without a leader.
+  // Strike the piece out only if the entry that it conflicts with is committed. Without a leader,
+  // cell_view() reports only conflicts with committed entries.
   const sim::NodeView* leader = view.node(view.leader);
   if (leader != nullptr && leader->commit.value < piece.last) return;
   contradicted = true;
   list.line({box.x + 18, mid}, {box.right() - 6, mid}, pen.stroked(t.danger, 2));
 }
 
-// Draws as much of a folded block as this node's log has.
+// Draws the part of a folded block that this node's log contains.
 void StoryDrawing::block(const sim::NodeView& node, const StoryColumn& column, Box box) {
   if (node.last.value < column.first) {
     list.circle(box.x + box.w / 2, box.y + box.h / 2, 1.5f * t.line, {.fill = t.control});
@@ -289,7 +291,8 @@ void StoryDrawing::gone(const GoneEntry& entry, const StoryRow& row) {
   strike(under.x + under.w / 2, box.bottom() + kPeek / 2 - 1, under.w - 12);
 }
 
-// Draws one block over all columns that the node's snapshot covers. Returns their last index.
+// Draws one block over all columns that the node's snapshot covers. Returns the last index in those
+// columns, or 0 if there are none.
 std::uint64_t StoryDrawing::snapshot(const sim::NodeView& node, const StoryRow& row) {
   if (node.first.value < 2 || layout.columns.empty()) return 0;
   const StoryColumn* end = nullptr;
@@ -426,14 +429,14 @@ void StoryDrawing::legend() {
   }
 }
 
-// The width of the columns "commit" and "applied".
+// Returns the width of each of the two columns "commit" and "applied".
 float figure_width(const sim::ClusterView& view, const StoryLogsInput& input) {
   const float head = is_slim(input) ? 32.0f : 56.0f;
   const auto letters = static_cast<float>(index_text(last_index(view), input).size());
   return std::max(head, 9 * letters + 10);
 }
 
-// Returns the nodes in groups of rows, from the top.
+// Returns the nodes from top to bottom, in one group for each island.
 std::vector<std::vector<raft::NodeId>> groups_of(const sim::ClusterView& view,
                                                  const StoryLogsInput& input) {
   std::size_t grouped_nodes = 0;

@@ -38,7 +38,7 @@ struct StoryLogsInput {
   std::vector<std::vector<raft::NodeId>> islands;
 };
 
-// Entries `first` to `last`: one, or a folded block of one term.
+// A column for the entries `first` to `last`. It shows a single entry or a folded block.
 struct StoryColumn {
   std::uint64_t first = 0, last = 0;
   raft::Term term;  // a block's term; 0 if it has several

@@ -147,7 +147,8 @@ void draw_kept(const Pen& pen, const TapeInput& input, std::size_t i, float lane
   pen.list.rect({box.x + bend, cy - 6, std::max(2.0f, box.w - bend), 12}, 3, {.fill = faded});
 }
 
-// Hatches the times without a leader, up to `end`. The hatching extends under the bands' corners.
+// Hatches the periods without a leader, up to `end`. The hatching extends under the rounded corners
+// of the leaders' bands.
 void draw_gaps(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y, float tip,
                float end) {
   float free = scale.x0;
@@ -170,7 +171,7 @@ void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, 
   float last_drawn = -1;
   for (const TapeBand& band : input.bands) {
     const float from = scale.x_of(band.from), to = std::min(tip, scale.x_of(band.to));
-    // Draw at most one band for each unit of width.
+    // Of many very short bands, draw at most one in each scene unit.
     if (to - from < 1 && to - last_drawn < 1) continue;
     last_drawn = to;
     Paint paint = pen.filled(pen.t.term(band.term));
@@ -211,8 +212,8 @@ void draw_axis(const Pen& pen, const TapeScale& scale, float y) {
   }
 }
 
-// Marks closer than 1.2 em merge into one that shows their count. Writes never merge, but at most
-// one is drawn for each unit of width.
+// Draws the events as marks. Marks closer than 1.2 em merge into one that shows their count. The
+// marks of writes never merge, but at most one is drawn in each scene unit.
 void draw_events(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y) {
   float last_write = -10;
   std::vector<std::pair<float, TapeMark>> group;

@@ -34,7 +34,7 @@ struct TapeEvent {
   TapeMark mark = TapeMark::kWrite;
 };
 
-// A branch that is not open. It is drawn as a thin lane from its fork to its end.
+// A branch other than the current one. It is drawn as a thin lane from its fork to its end.
 struct KeptBranch {
   std::string name;
   std::size_t number = 0;

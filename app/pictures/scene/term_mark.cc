@@ -8,8 +8,9 @@
 namespace scene {
 namespace {
 
-// The directions of hatching, as unit vectors. Horizontal and vertical lines already mean "struck
-// out" and "next entry". Rising lines also mark a conflict, so falling ones come first.
+// The directions of hatching, as unit vectors. None is horizontal or vertical, because such lines
+// strike out or separate entries. Lines that rise to the right also mark a conflict, so the first
+// direction falls to the right.
 constexpr std::array<Point, 4> kDirections = {
     {{0.707f, 0.707f}, {0.707f, -0.707f}, {0.342f, 0.940f}, {0.342f, -0.940f}}};
 
@@ -34,7 +35,7 @@ Paint paint_of(const Pen& pen, raft::Term term, TermGround ground) {
 // The gap between hatching and outline. Without it, the outline would look dashed.
 float edge_of(const Pen& pen) { return pen.t.outlined ? 1.2f * pen.t.line : 0; }
 
-// The gap between lines. It is small enough for two lines to cross the smallest shape.
+// The gap between hatching lines. It is small enough that even the smallest shape gets two lines.
 float gap_for(float size) { return std::clamp(size / 3, 4.0f, 9.0f); }
 
 // The part of a line that lies inside a shape, as distances along it.
@@ -42,8 +43,8 @@ struct Stretch {
   float from = 0, to = 0;
 };
 
-// Draws parallel lines up to `reach` on both sides of the centre. `inside` clips each line. It gets
-// a point on the line, relative to the centre, and the line's direction.
+// Draws parallel lines up to `reach` on both sides of the centre. `inside` returns the part of a
+// line to draw. Its arguments are a point on the line, relative to the centre, and the direction.
 template <class Inside>
 void draw_lines(const Pen& pen, Point centre, Point along, float reach, float gap, Paint paint,
                 const Inside& inside) {

@@ -13,9 +13,9 @@ namespace scene {
 
 struct Theme {
   std::string_view name;
-  float line = 1;         // factor on the widths of lines
-  float zoom = 1;         // factor on all sizes, for example for a lecture hall
-  bool outlined = false;  // filled shapes have a thin edge, so that pale terms keep their contrast
+  float line = 1;         // multiplies the widths of lines
+  float zoom = 1;         // multiplies all sizes, for example for a lecture hall
+  bool outlined = false;  // true: filled shapes get a thin edge, so that pale colours stand out
   Color canvas, panel, raised, sunken, select;
   Color divider, mesh, control;
   Color ink, ink2, ink3, accent, on_accent;
