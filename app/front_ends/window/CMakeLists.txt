@@ -1,4 +1,4 @@
-# A browser does not need these: they draw without a display, or start other programs.
+# The browser build leaves out these files, which draw without a display or start other programs.
 set(on_desktops platform/bench_frames.cc platform/outside.cc platform/rasteriser.cc platform/shot.cc)
 if(EMSCRIPTEN)
   set(on_desktops)
@@ -114,7 +114,7 @@ if(RAFTARIUM_UI AND NOT EMSCRIPTEN)
     target_link_libraries(ui_window PRIVATE "-framework OpenGL")
   else()
     set(GLAD_DIR ${CMAKE_CURRENT_BINARY_DIR}/glad)
-    # --reproducible: from the packaged registry, without the network.
+    # With --reproducible, glad reads its packaged OpenGL registry and does not use the network.
     add_custom_command(OUTPUT ${GLAD_DIR}/src/gl.c ${GLAD_DIR}/include/glad/gl.h
       COMMAND ${GLAD_EXECUTABLE} --quiet --reproducible --api gl:core=3.3 --extensions ""
               --out-path ${GLAD_DIR} c VERBATIM)

@@ -180,7 +180,8 @@ void App::frame(double seconds) {
 }
 
 Status App::complete_frame(float width, float height, const std::function<void()>& loaded) {
-  // Missing characters show as wide boxes. Once they load, more text fits and may lack others.
+  // Missing characters show as wide boxes. Once they are loaded, more text fits, and that text may
+  // need further characters. So try several times.
   constexpr int kTries = 3;
   for (int i = 0; i < kTries && look_.waits(); ++i) {
     RAFT_TRY(prepare(width, height));
@@ -195,7 +196,7 @@ void App::draw_panels() {
   // Drop the result of the history check if the user has rewound to an earlier event.
   if (state_.history_check && state_.history_check->event > view().position.events)
     state_.history_check.reset();
-  // Mark in the history view any linearizability violation that the continuous check found.
+  // If the continuous check has found a linearizability violation, mark it in the history view.
   if (state_.stage_view == StageView::kHistory && !state_.history_check && run.found_unordered())
     check_history(session_, state_);
   playback_.lay_tape();

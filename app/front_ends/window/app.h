@@ -41,8 +41,9 @@ class App {
   // Advances time and draws one frame into ImGui. `seconds` is the time since the last frame.
   // REQUIRES: prepare().
   void frame(double seconds);
-  // Call after frame(). If the fonts lack characters of the frame, such as pasted Chinese, loads
-  // them and redraws the frame. Calls `loaded` after each rebuild of the font atlas.
+  // Call after frame(). If the frame used characters that are not loaded yet, such as pasted
+  // Chinese text, loads them and redraws the frame. Calls `loaded` after each rebuild of the font
+  // atlas.
   Status complete_frame(float width, float height, const std::function<void()>& loaded);
   // Sets the callback that displays the waiting screen and returns whether to keep waiting. Without
   // this callback the user cannot cancel a wait.
@@ -61,9 +62,9 @@ class App {
 
   // Skips to just before the first election, and starts playing so that the user can watch it.
   void begin_first_start();
-  // Opens a recording, scenario, trace or lesson, depending on the file's extension. `core` is a
-  // program that the user allows the nodes to run; a recording continues with it. On an error
-  // nothing changes.
+  // Opens a recording, scenario, trace or lesson, depending on the file's extension. `core` is the
+  // command line of a program that the user allows the nodes to run. A recording uses that program
+  // to continue past its end. On an error nothing changes.
   Status open_file(const std::string& path, const session::Target& at = session::AtEnd{},
                    const std::string& core = {});
   // Like open_file(), but first asks the user whether to save the current run.

@@ -9,7 +9,7 @@
 namespace ui {
 namespace {
 
-// During the tour, keys only go forward, go back or end it.
+// During the tour, the keys can only go to the next step, go to the previous step, or end the tour.
 void tour_keys(UiState& state, const Gui& gui) {
   const auto any = [](std::initializer_list<int> codes) {
     return std::any_of(codes.begin(), codes.end(),
@@ -48,7 +48,8 @@ void choose_by_digit(App& app) {
 
 }  // namespace
 
-// Tab moves the focus, and Enter presses the focused widget. In the console, Tab completes instead.
+// Tab moves the focus, and Enter presses the focused widget. In the console, Tab completes the word
+// being typed instead.
 void App::handle_focus() {
   const ImGuiIO& io = ImGui::GetIO();
   gui_.press = gui_.focus_moved = false;
@@ -94,7 +95,7 @@ void App::handle_keys() {
     if (typing && (row.action == Action::kUndo || row.action == Action::kRedo)) continue;
     if (state_.dialog.open != Dialog::kNone) continue;
     if (slider_takes(gui_.focus, row.code)) continue;
-    // While a menu is open, arrow keys must not move through time.
+    // While a menu is open, the arrow and page keys must not step or rewind the run.
     if (gui_.menu_open && row.code >= key::kRight && row.code <= key::kEnd) continue;
     const bool repeats = row.action == Action::kOneEvent || row.action == Action::kOneTick ||
                          row.action == Action::kEventBack || row.action == Action::kTickBack ||

@@ -1,6 +1,6 @@
 // The positions of all parts of the window, in units of 1/16 em. The stage is the central area with
-// the ring of nodes, and the tape is the timeline below it. Below a width of 70 em the side panes
-// become tabs, and below 45 em these tabs also replace the logs.
+// the ring of nodes, and the tape is the timeline below it. In a window narrower than 70 em, the
+// side panes become tabs. In one narrower than 45 em, these tabs also take the place of the logs.
 #pragma once
 
 #include "app/pictures/scene/tape.h"
@@ -46,8 +46,8 @@ struct LayoutWishes {
   bool quick = false;     // show the quick actions
   bool notes = false;     // show the lecturer's notes; the class sees a second window
   bool compare = false;   // two branches are compared; a small window hides the right pane
-  // The sizes that the user dragged, or 0 for the defaults. The layout clamps them to fit the
-  // window.
+  // The sizes that the user set by dragging, or 0 for the defaults. The layout clamps them to fit
+  // the window.
   float pane_width = 0, logs_height = 0;
 };
 

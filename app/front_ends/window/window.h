@@ -14,7 +14,7 @@ namespace ui {
 struct ShotOptions {
   int width = 1920;  // pixels
   int height = 1080;
-  double scale = 1;             // UI scale: 1 is 16 pixels per em
+  double scale = 1;             // at scale 1, an em is 16 pixels
   std::string theme = "dark";   // dark, light, projector
   std::string view = "ring";    // ring, sequence, both, history, demo, notes
   std::string language = "en";  // en, zh
@@ -36,8 +36,8 @@ Status render_trace_png(const std::string& trace, const session::Target& target,
 Status render_lesson_png(const std::string& lesson, std::uint64_t step, const ShotOptions& options,
                          const std::string& path);
 
-// Checks that the file is a PNG or JPEG that a lesson can show. Errors name the file: it is
-// missing, is not a picture, or is too large.
+// Checks that the file is a PNG or JPEG that a lesson can show. Fails, with the file's name in the
+// message, if the file is missing, is not a picture, or is too large.
 Status check_picture(const std::string& path);
 
 // Returns the base address for links to runs from the settings, or an empty string if it is not
@@ -58,7 +58,7 @@ Status bench_window(const BenchEmit& emit);
 struct WindowOptions {
   session::Target target = session::AtEnd{};
   bool trace = false;                     // read the file as a trace, whatever its name
-  std::optional<std::string> language{};  // en, zh: overrides the setting for this start
+  std::optional<std::string> language{};  // "en" or "zh"; overrides the saved setting
   std::string core{};  // command line of the nodes' program; empty for the built-in core
 };
 int run_window(std::optional<std::string> file, const WindowOptions& options);

@@ -142,7 +142,7 @@ bool scene_is_over(App& app) {
   return !app.playback().has_next(page_landmark(app));
 }
 
-// A puzzle move consists of several commands, so a puzzle has its own undo.
+// Undoes the last command. In a puzzle, undoes the last move, which consists of several commands.
 void undo(App& app) {
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
   app.playback().undo();

@@ -1,6 +1,6 @@
-// The action table, which menus, keys, tooltips and help all read. Each row has an action's key,
-// its texts, a function that explains why it is disabled, and its effect. An action works on the
-// window, the cluster, a node or a message.
+// The action table. Menus, shortcuts, tooltips and the help are all built from it. Each row has an
+// action's key, its texts, a function that explains why it is disabled, and its effect. An action
+// works on the window, the cluster, a node or a message.
 #pragma once
 
 #include <cstdint>
@@ -160,8 +160,9 @@ inline constexpr int kHome = 268, kEnd = 269, kF1 = 290, kF2 = 291, kF3 = 292, k
 inline constexpr int kFirstModifier = 340, kLastModifier = 347;
 }  // namespace key
 
-// The situation in which a shortcut applies. A key can change its meaning while a message is
-// selected, the inbox or the lecturer's notes are shown, or two branches are compared.
+// The situation in which a shortcut applies. A key can have another meaning in four situations: a
+// message is selected, the inbox is shown, two branches are compared, or the lecturer's notes are
+// shown.
 enum class KeyScope : std::uint8_t { kAlways, kMessage, kInbox, kCompare, kLecture };
 
 // What the shown run must support for an action. A trace supports neither commands nor saving.
@@ -228,7 +229,8 @@ void name_key(int code, std::string keys);
 struct KeyScopes {
   bool message = false, inbox = false, compare = false, lecture = false;
 };
-// Returns the action that the key triggers, if any. If several match, the highest KeyScope wins.
+// Returns the action that the key triggers, if any. If several match, the one whose scope comes
+// last in KeyScope wins.
 std::optional<Action> action_of_key(int code, bool control, const KeyScopes& scopes = {});
 
 }  // namespace ui

@@ -112,7 +112,8 @@ std::optional<Request> Choosing::follow() {
   if (answer.kind == os::FileAnswer::Kind::kFailed) return std::nullopt;
   dialog.path = answer.path;
   if (dialog.open == Dialog::kOpen) return OpenFile{answer.path};
-  // If we add an extension, the desktop's dialog has not asked about overwriting that file.
+  // The desktop's dialog has confirmed overwriting only for the name as typed. If we add an
+  // extension, we must ask the user ourselves.
   const std::string whole = with_ending(answer.path, dialog.ending);
   return SaveFile{whole, whole == answer.path};
 }

@@ -21,8 +21,8 @@ std::uint64_t newest_fact(const ShownRun& run) {
   return run.facts().empty() ? 0 : run.facts().back().id;
 }
 
-// Inserts the leader's name into `compact` and `compact to 5`. Returns nullopt if the line needs a
-// leader and there is none.
+// If the line is `compact` or `compact to N`, which name no node, inserts the leader's name.
+// Returns nullopt if the line needs a leader and there is none.
 std::optional<std::string> with_leader_named(const std::string& line,
                                              const sim::ClusterView& view) {
   constexpr std::string_view kCompact = "compact";

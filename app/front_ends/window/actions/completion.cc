@@ -39,8 +39,8 @@ void add_words(std::string_view usage, std::size_t nodes, std::vector<std::strin
   }
 }
 
-// Returns the values for a NAME or KEY placeholder at this position, or nothing if the command has
-// none there.
+// Returns the words that can follow the text `before`: the names of mistakes for `mistake`, or the
+// keys of options for `set`. Returns an empty list in all other cases.
 std::vector<std::string> names_for(std::string_view command, std::string_view before) {
   std::vector<std::string> out;
   const std::size_t words = static_cast<std::size_t>(std::count(before.begin(), before.end(), ' '));

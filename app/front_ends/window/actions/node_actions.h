@@ -16,7 +16,7 @@ std::optional<sim::Command> node_command(Action action, const sim::NodeView& nod
                                          const sim::ClusterView& view);
 // Returns why the action is disabled for this node, or an empty string if it is enabled.
 std::string why_node_off(Action action, const sim::NodeView& node, const sim::ClusterView& view);
-// Returns the label for the node's own menu, such as "Restart it" for a node that is down.
+// Returns the label for the node's own menu, such as "Restart it" if the node is down.
 std::string node_label(const OnNode& action, const sim::NodeView& node);
 // Returns the label with the node's name in it, such as "Let n3's timer fire".
 std::string named_label(const OnNode& action, const sim::NodeView& node);

@@ -32,7 +32,8 @@ class OwnCores {
   // of a second.
   OwnCores(session::Session& session, UiState& state, Files& files, Wait wait);
 
-  // there() is true if the run uses a program. runs() is true if that program may also start.
+  // there() is true if the run uses a program. runs() is true if the user has also allowed that
+  // program to run.
   bool there() const;
   bool runs() const;
 
@@ -42,7 +43,8 @@ class OwnCores {
   Status begin(const std::string& command, bool go_on);
   // Starts a new run without asking about unsaved changes, as when the window opens.
   Status start(const std::string& command, std::uint64_t seed, std::uint64_t nodes);
-  // Lets the user's program `command` continue a run that was recorded with a program.
+  // Allows the program `command` to continue the current run. Fails if the run was recorded with
+  // the built-in core.
   Status allow(const std::string& command);
   // Replays the run with the current build of the program, up to again_at(). Errors appear in the
   // console's line. REQUIRES: runs(), which ensures that the user has seen the command.
@@ -63,8 +65,8 @@ class OwnCores {
   std::weak_ptr<own::Program> followed_;
 };
 
-// Returns where a replay with a new build stops: at the first difference from the recording or at
-// the current position, whichever comes first.
+// Returns where a replay with a new build stops: at the program's first deviation from Raft's rules
+// or at the current position, whichever comes first.
 sim::Position again_at(const session::Session& session);
 
 // If all nodes have halted, fails with the reason why the first node halted.

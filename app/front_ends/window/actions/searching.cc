@@ -16,7 +16,8 @@ using words::tr;
 
 namespace {
 
-// Errors: kInvalidArgument, naming the field.
+// Parses a number from `least` to `most` into `out`. Errors: kInvalidArgument, with the field's
+// name in the message.
 Status read_bound(const std::string& text, const char* field, std::uint64_t least,
                   std::uint64_t most, std::uint64_t& out) {
   const char* end = text.data() + text.size();

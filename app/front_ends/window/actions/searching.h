@@ -23,7 +23,8 @@ class Searching {
   Searching(session::Session& session, UiState& state, Files& files);
   ~Searching();
 
-  // Starts the search. A schedule that it finds opens as a run. Fails if a field is invalid.
+  // Starts the search. If the search finds a schedule of events, the window opens it as a run.
+  // Fails if a field is invalid.
   Status begin();
   void follow();  // call once per frame
 

@@ -100,7 +100,8 @@ void Guide::show_movement(const sim::Position& from, LessonRun::Movement movemen
   // The seek fails if the run's disks are real files, because such a run cannot go back.
   if (pace.seconds() == 0 || !session_.seek(session::AtPosition{from})) return;
   if (movement.same_step) {
-    // Hide the text after the commands during the animation, because it describes their outcome.
+    // During the animation, hide the text that follows the commands, because it describes their
+    // outcome.
     const std::vector<lesson::Part>& parts = walk.shown_step().parts;
     while (movement.parts < walk.shown_parts() &&
            !std::holds_alternative<lesson::Commands>(parts[movement.parts]))
@@ -124,8 +125,8 @@ void Guide::pass_missing_time() {
   std::optional<explain::Pace> way = missing_.look(session_, walk.shown_step());
   if (missing_.busy()) state_.stale = true;
   if (!way) return;
-  // If the task is only to wait, give the learner time to read the text first. Space starts at
-  // once.
+  // If the task is only to wait, give the learner time to read the text first. The learner can
+  // press Space to skip this delay.
   playback_.move(*std::move(way), task_is_to_wait(walk.shown_step()) ? 4 : 1);
   state_.notice = tr("The goal only needs more time, so time is running");
 }
@@ -174,8 +175,8 @@ void Guide::after(const Status& done, bool own_run) {
   state_.stale = true;
 }
 
-// Keeps the current goal among the session's breakpoints, so that time stops at the event that
-// reaches it.
+// Sets a breakpoint for the current goal, and removes the one for the previous goal. Time then
+// stops at the event that reaches the goal.
 void Guide::stop_at_goal() {
   auto& stops = session_.breakpoints();
   const auto old = std::find_if(stops.begin(), stops.end(),
@@ -257,7 +258,7 @@ bool Guide::reload() {
   return true;
 }
 
-// If the file is invalid, the old version of the lesson stays open.
+// Reloads the lesson from its file. If the file is invalid, the old version stays open.
 Status Guide::read_again() {
   if (lesson() == nullptr) return ok();
   RAFT_TRY_ASSIGN(LessonRun::Opened opened, LessonRun::open(lesson()->path()));
@@ -275,7 +276,8 @@ Status Guide::read_again() {
   return ok();
 }
 
-// If the right pane hides the lesson, closes the pane and returns true. The caller then stops.
+// If the right pane hides the lesson, closes the pane and returns true. The caller then does
+// nothing else, so the key press only uncovers the lesson.
 bool Guide::comes_back() { return shares_pane() && std::exchange(state_.pane_open, false); }
 
 void Guide::pass_to(std::size_t step) {

@@ -51,7 +51,8 @@ class Guide {
 
   // Advances to `step`, or as far as possible, without animation. Skips the questions on the way.
   void pass_to(std::size_t step);
-  // Like pass_to(), but stops when `there` returns true. It is called before each part is played.
+  // Like pass_to(), but stops when `there` returns true. `there` is called before each part of a
+  // step is played.
   void pass_until(const std::function<bool(const lesson::Walkthrough& walk)>& there);
 
   // --- The learner's actions. They do nothing if no lesson is open. During an animation, next()
@@ -69,8 +70,8 @@ class Guide {
  private:
   bool comes_back();
   void expect(const std::string& path);
-  // go_on() calls `step` to run the lesson's commands, and then animates the run starting at
-  // `from`. `reached` is true if the learner has just reached the goal.
+  // go_on() calls `step` to run the lesson's commands, and then replays the run from position
+  // `from` as an animation. `reached` is true if the learner has just reached the goal.
   using Step = std::function<Status(lesson::Walkthrough&)>;
   void go_on(const sim::Position& from, bool reached, const Step& step);
   void show_movement(const sim::Position& from, LessonRun::Movement movement);

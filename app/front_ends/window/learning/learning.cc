@@ -197,7 +197,8 @@ const std::vector<AskedAgain>& Learning::to_ask_again() {
     if (std::none_of(lesson.questions.begin(), lesson.questions.end(), due)) continue;
     const std::string path = path_of(name, lesson.file);
     if (path.empty()) continue;
-    // A question that the author has changed has a different id, so it is not asked again.
+    // If the author has changed a question, its id (`marks`) is different, so it is not asked
+    // again.
     for (const progress::QuestionPlace& question : catalogued(path).questions) {
       const auto found = lesson.questions.find(question.marks);
       if (found != lesson.questions.end() && due(*found))

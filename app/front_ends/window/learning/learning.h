@@ -1,5 +1,5 @@
-// Tracks the learner's progress in the window. It records answers in the open lesson, knows which
-// questions are due again, and opens them.
+// Tracks the learner's progress in the window. It records answers in the open lesson, and opens the
+// questions that are due to be asked again.
 #pragma once
 
 #include <chrono>
@@ -69,8 +69,8 @@ class Learning {
   // Returns begun() if there is one. Otherwise returns the lesson after the last finished lesson,
   // or the first unfinished lesson. Returns nullopt if all are finished.
   std::optional<NextLesson> next(const std::vector<LessonEntry>& entries);
-  // Opens begun() at the step that the learner reached. Earlier steps are replayed with the
-  // lesson's own answers.
+  // Opens the lesson that begun() returns, at the step that the learner reached. Earlier steps are
+  // replayed with the lesson's model answers.
   Status go_on();
 
   // Returns the questions that are due, sorted by lesson and step.
@@ -104,8 +104,8 @@ class Learning {
   void look_at_puzzle();
   const Catalogued& catalogued(const std::string& path);
   std::string path_of(const std::string& lesson, const std::string& file) const;
-  // lead() opens the lesson and plays it with its own answers until `there` is true. It fails if
-  // that never happens.
+  // lead() opens the lesson and plays it with its model answers until `there` returns true. It
+  // fails if that never happens.
   using There = std::function<bool(const lesson::Walkthrough& walk)>;
   Status lead(const std::string& path, const There& there);
   Status lead_to(const AskedAgain& question);

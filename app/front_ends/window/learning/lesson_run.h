@@ -45,7 +45,8 @@ class LessonRun {
   // Starts recording which events belong to the lesson's hidden command blocks. `session` must
   // outlive this object.
   void watch_blocks(session::Session& session);
-  // Set while the lesson's commands are animated. Their outcome stays hidden until the end.
+  // Set while the lesson's commands are animated. Their outcome stays hidden until the animation
+  // ends.
   struct Movement {
     std::size_t parts = 0;   // how many parts of the step to show during the animation
     std::size_t done = 0;    // number of parts played before the animation
@@ -55,13 +56,13 @@ class LessonRun {
   std::optional<Movement> movement;
   // Returns how many parts of the shown step are visible now.
   std::size_t parts_in_sight() const;
-  // Returns true if the outcome of the prediction may be shown. REQUIRES: it belongs to the shown
-  // step.
+  // Returns true if the outcome of the prediction may be shown. REQUIRES: `predict` belongs to the
+  // shown step.
   bool tells_verdict(const lesson::Predict& predict) const;
   // Returns true if the last step and its animation are over.
   bool finished() const { return walk_.finished() && !movement; }
-  // Returns the shown step's open question, or else its last question if the outcome is shown.
-  // Returns null otherwise.
+  // Returns the shown step's unanswered question. If there is none, returns the step's last
+  // question, provided that its outcome is shown. Returns null otherwise.
   const lesson::Predict* question() const;
   // Returns the last page that the shown step asks the learner to look at.
   std::optional<Page> focused_page() const;

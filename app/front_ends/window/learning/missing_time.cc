@@ -34,7 +34,7 @@ std::optional<explain::Pace> MissingTime::look(session::Session& session,
   // The result is outdated if the learner has acted since the look-ahead started.
   if ((first && !waits) || work_ != session.work()) return std::nullopt;
   if (!goal || !session::is_before(session.position(), *goal)) return std::nullopt;
-  // If the learner's actions have not brought the goal forward, the task is not done yet.
+  // If the goal is reached no sooner than without the learner's actions, the task is not done yet.
   if (!waits && anyway_ && *anyway_ <= goal->at) return std::nullopt;
   return explain::Pace(known->facts(), session.position(), *goal);
 }

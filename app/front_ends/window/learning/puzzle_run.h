@@ -27,8 +27,8 @@ class PuzzleRun {
   // Plays the command as a move, or fails if the puzzle does not allow it.
   Status act(session::Session& session, const sim::Command& command);
   bool step_back(session::Session& session) { return game_.step_back(session); }
-  // Call once per frame. Follows jumps in the run, and collects the result of the background
-  // search.
+  // Call once per frame. Updates the game if the run has jumped in time, and collects the result of
+  // the background search.
   void follow(session::Session& session);
 
   // The number of moves from here to the goal, found by a background search.
@@ -43,7 +43,7 @@ class PuzzleRun {
   // --- The state of the puzzle pane.
   std::size_t hints = 0;  // hints shown; an extra last hint gives the distance to the goal
   bool to_top = true;     // scroll to the top in the next frame
-  double moved_at = -1;   // window time in seconds of the last click on a row
+  double moved_at = -1;   // ImGui::GetTime() when the player last clicked a move
   Departures departures;
 
  private:

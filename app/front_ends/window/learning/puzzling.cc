@@ -93,7 +93,7 @@ void Puzzling::start_again() {
 void Puzzling::hint() {
   if (puzzle() == nullptr) return;
   PuzzleRun& run = *puzzle();
-  // One extra hint after the last shows the distance to the goal.
+  // After the puzzle's own hints, one extra hint shows the number of moves to the goal.
   if (run.hints <= run.game().puzzle().hints.size()) ++run.hints;
   state_.stale = true;
 }

@@ -188,7 +188,8 @@ class Ours {
   double in_flight_ = 0, frames_ = 0;
 };
 
-// Five nodes with a leader and slow links, so that about 200 messages are in flight.
+// Returns a session of five nodes with a leader and slow links, so that about 200 messages are in
+// flight.
 Result<session::Session> busy_session() {
   RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
   const auto play = [&](const std::string& line) -> Status {
@@ -203,7 +204,8 @@ Result<session::Session> busy_session() {
   return session;
 }
 
-// Writes a trace in which each of five nodes gets `entries` entries in `appends` appends.
+// Writes a trace in which each of five nodes gets a log of length `entries`, spread over `appends`
+// append events.
 Status write_trace(const std::string& path, std::uint64_t entries, std::uint64_t appends) {
   std::ofstream out(path);
   for (int node = 1; node <= 5; ++node)

@@ -14,7 +14,7 @@ void connect(Outside outside);
 const char* get();
 void set(const char* text);
 
-// A text field holds substitutes for some characters (stand_ins.h). While an InField exists,
+// A text field holds substitutes for some characters (stand_ins.h). While an InField object exists,
 // copying restores the real characters, and pasting inserts substitutes.
 class InField {
  public:

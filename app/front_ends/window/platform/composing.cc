@@ -37,7 +37,8 @@ void Composing::given_back(int scancode, std::uint64_t time) {
   // The window repeats held keys by itself, so drop a repeat that arrives after the release.
   const bool late = waited.press.action != kFirstPress && told_.count(scancode) != 0 &&
                     down_.count(scancode) == 0;
-  // Drop a released modifier too. The keys pressed with it still have its bit in `mods`.
+  // Also drop the press of a modifier key that has already been released. The keys that were
+  // pressed with it still have its bit in `mods`.
   if (late || (modifier_of(waited.press.code) != 0 && waited.release)) return;
   hand_on(waited.press);
   if (!waited.release) return;
@@ -53,7 +54,8 @@ int Composing::held_modifiers() const {
   return mods;
 }
 
-// A key may still be held when a composition ends. Its first repeat then counts as the press.
+// Passes the event to the window. If a key is still held when a composition ends, its first repeat
+// counts as the press.
 void Composing::hand_on(Keyboard::Event event) {
   if (event.down) {
     if (down_.insert({event.scancode, event.code}).second) event.action = kFirstPress;

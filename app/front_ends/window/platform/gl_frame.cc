@@ -10,8 +10,9 @@
 namespace ui {
 namespace {
 
-// The number of frames to draw after the last change. A very short click takes one extra frame, a
-// popup that it opens is invisible for two more, and hovering and scrolling need to settle.
+// The number of frames to draw after the last change. A very short click takes one extra frame, and
+// a popup that the click opens is invisible for two more frames. Hovering and scrolling also take a
+// few frames to settle.
 constexpr int kSettle = 6;
 
 }  // namespace
@@ -23,8 +24,8 @@ void GlFrame::heard() { settle_ = kSettle; }
 std::optional<double> GlFrame::rest(const Keyboard& keyboard) {
   if (app_.moving() || keyboard.waiting()) settle_ = kSettle;
   if (settle_ > 0) return 0;
-  // Progress, the caret, the clock and a pending tooltip need occasional frames. Otherwise wait for
-  // input.
+  // A progress display, the blinking caret, the lecturer's clock and a pending tooltip each need an
+  // occasional frame. Otherwise wait for input.
   constexpr double kProgress = 0.1, kCaret = 0.4;
   if (app_.state().exporting.running || app_.state().search.running) return kProgress;
   if (app_.state().dialog.on_desktop) return kProgress;

@@ -32,7 +32,8 @@ KeyGives gives_alone(int place, int scancode) {
   return out;
 }
 
-// Returns the keys that type `sign`, or an empty string if they are unknown or as on a US keyboard.
+// Returns the keys that type `sign`, such as "Shift+7". An empty string means that the caller
+// should use the US name.
 std::string keys_for(char sign) {
   if (x_keyboard::listens()) return x_keyboard::keys_for(sign);
   for (int place = GLFW_KEY_SPACE; place <= GLFW_KEY_WORLD_2; ++place) {

@@ -36,7 +36,7 @@ ImVec2 in_pixels(GLFWwindow* window, double x, double y);
 std::uint64_t x_window_of(GLFWwindow* window);
 
 // Returns what the key means in the user's layout. If x_keyboard::listens() is false, the result
-// ignores Shift, and the character event that follows corrects it.
+// ignores Shift, and the character event that follows corrects the key code.
 // REQUIRES: called from GLFW's key callback, with that callback's arguments.
 x_keyboard::AtHand key_at_hand(int place, int scancode);
 

@@ -75,7 +75,8 @@ void listen_for_keys(GLFWwindow* window) {
     if (os::kMacOs && (mods & mod::kSuper) != 0) mods = (mods & ~mod::kSuper) | mod::kControl;
     listener.composing.key({false, action != GLFW_RELEASE, key, scancode, action, mods, 0},
                            pressed.taken, pressed.time);
-    // Set this now, because the next key may arrive before the frame that opens the field.
+    // Enable the input method now, because the next key may arrive before the frame that opens the
+    // field.
     if (listener.keyboard.leads_to_text()) x_keyboard::set_typing(true);
   });
   glfwSetCharCallback(window, [](GLFWwindow* at, unsigned int character) {
@@ -113,7 +114,7 @@ class SettingsKeeper {
     if (last_ == kept_) return;
     const Status saved = save_settings(last_, settings_path());
     if (!saved) app.state().notice = saved.error().message;
-    kept_ = last_;  // even after an error, so that the error is reported only once
+    kept_ = last_;  // also after an error, so that the error is reported only once
   }
 
  private:

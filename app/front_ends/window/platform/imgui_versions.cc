@@ -217,7 +217,7 @@ bool build(ImFontAtlas& atlas, int /*least_width*/, ImWchar fallback) {
       }
     }
     font->Flags |= ImFontFlags_LockBakedSizes | ImFontFlags_NoLoadGlyphs;
-    glyphs.FindGlyph(IM_UNICODE_CODEPOINT_MAX);  // no font has it, so this sets up the fallback
+    glyphs.FindGlyph(IM_UNICODE_CODEPOINT_MAX);  // a missing glyph sets up the fallback
   }
   return true;
 }

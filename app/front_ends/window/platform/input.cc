@@ -8,7 +8,8 @@
 namespace ui {
 namespace {
 
-// For a modifier key, X reports the modifiers as they were before the event.
+// Returns the modifiers that are down after the event. For a modifier key, X reports the modifiers
+// as they were before the event.
 int modifiers_after(const Keyboard::Event& event) {
   const int own = modifier_of(event.code);
   return event.down ? event.mods | own : event.mods & ~own;

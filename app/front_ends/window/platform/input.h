@@ -22,7 +22,8 @@ class Pointer {
   // `to` is in framebuffer pixels.
   void move(ImVec2 to) { at_ = to; }
   void leave();
-  // 0 is the left button, 1 the right one. Returns true if the button's state changed.
+  // `button` is 0 for the left button and 1 for the right one. Returns true if the button's state
+  // changed.
   bool press(int button, bool down);
   void scroll(ImVec2 by) { wheel_ = {wheel_.x + by.x, wheel_.y + by.y}; }
 

@@ -41,7 +41,8 @@ bool opens_field(const Keyboard::Event& event) {
 
 int modifier_of(int code) {
   if (code < key::kFirstModifier || code > key::kLastModifier) return 0;
-  // The codes run Shift, Ctrl, Alt, Super, in the order of their bits: left keys, then right keys.
+  // The key codes are left Shift, Ctrl, Alt, Super, then the same four on the right. The modifier
+  // bits have the same order.
   return 1 << ((code - key::kFirstModifier) % 4);
 }
 
@@ -50,13 +51,14 @@ int meant_key(int place, const KeyGives& gives) {
   if (!gives.latin && is_letter(place)) return place;
   if (const int known = key_of_sign(gives.sign); known != 0) return known;
   if (place > kLastPrinting || !gives.latin || is_figure(place)) return place;
-  // The key prints another character than on a US keyboard, so it must not act as the US key.
+  // The key prints a different character than it does on a US keyboard, so it must not act as the
+  // US key.
   return is_shifted_there(place, gives.sign) ? place : 0;
 }
 
 void Keyboard::add(Event event) {
-  // Drop repeats, because ImGui repeats held keys by itself. A queued repeat would also delay the
-  // key's release.
+  // Drop the repeat events of non-printing keys, because ImGui repeats held keys by itself. A
+  // queued repeat would also delay the key's release.
   if (event.down && event.repeated() && event.code >= key::kEscape) return;
   // Alt+F is for a menu and Super+L is for the desktop. They must not act as plain F and L.
   const bool others = (event.mods & (mod::kAlt | mod::kSuper)) != 0;
@@ -114,7 +116,8 @@ void Keyboard::feed(const UiState& state, bool typing,
       continue;
     }
     const bool modifier = modifier_of(event.code) != 0;
-    // ImGui has one set of modifiers per frame. Changing it now would turn Ctrl+A into a plain A.
+    // ImGui has one set of modifiers per frame. Changing them later in the same frame would turn
+    // Ctrl+A into a plain A.
     if (pressed_with && (modifier || event.mods != *pressed_with)) return;
     if (!touched.insert(event.code).second) return;
     events_.pop_front();

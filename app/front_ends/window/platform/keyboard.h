@@ -25,10 +25,11 @@ struct KeyGives {
   bool latin = true;  // the layout has Latin letters
 };
 // Maps a physical key to a key code of the action table, or to 0 if there is none. `place` is
-// GLFW's code for the key's position on a US keyboard, or -1 if GLFW has none. A shortcut follows
-// the character that the key prints: a French `a` is at the position of the US `q`, and a German
-// `/` is Shift+7. Layouts without Latin letters, such as Russian and Hebrew, use the US positions
-// instead. Digits that need Shift also use the US positions.
+// GLFW's code for the key's position on a US keyboard, or -1 if GLFW has none. A shortcut depends
+// on the character that the key prints, not on the key's position. For example, a French `a` is at
+// the position of the US `q`, and a German `/` is Shift+7. Layouts without Latin letters, such as
+// Russian and Hebrew, use the US positions instead. So do the digit keys of layouts in which digits
+// need Shift.
 int meant_key(int place, const KeyGives& gives);
 
 class Keyboard {
@@ -65,7 +66,7 @@ class Keyboard {
   void drop_character();
 
   std::deque<Event> events_;
-  std::map<int, int> held_;  // the key code of each held scancode, reused for its release
+  std::map<int, int> held_;  // each held key's code, by scancode; its release gets the same code
   bool skip_ = false;        // skip the next character, which a shortcut produced
   int shortcut_ = 0;         // scancode of the last shortcut; holding it must not type text
   int hold_ = 0;             // frames to wait for a field that is about to get the focus

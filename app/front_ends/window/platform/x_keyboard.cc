@@ -83,7 +83,7 @@ char sign_of(KeySym symbol) {
   if (symbol >= XK_KP_Multiply && symbol <= XK_KP_9)
     return static_cast<char>(symbol - XK_KP_Multiply + '*');
   if (symbol == XK_KP_Equal) return '=';
-  if (symbol == XK_idotless || symbol == XK_Iabovedot) return 'i';  // a Turkish keyboard has both
+  if (symbol == XK_idotless || symbol == XK_Iabovedot) return 'i';  // Turkish ı and İ
   return symbol >= XK_space && symbol <= XK_asciitilde ? static_cast<char>(symbol) : '\0';
 }
 
@@ -110,8 +110,8 @@ bool prints_latin(Display* display, int group) {
 }
 
 // Returns the layout (XKB group) for shortcuts: the active layout if it has Latin letters, or else
-// the first layout that has them. For example, a French and Arabic keyboard uses the French layout.
-// Returns nullopt if no layout has Latin letters.
+// the first layout that has them. For example, a user with French and Arabic layouts always gets
+// the French shortcuts. Returns nullopt if no layout has Latin letters.
 std::optional<int> meant_group(Display* display, int on) {
   if (prints_latin(display, on)) return on;
   for (int group = 0; group < XkbNumKbdGroups; ++group) {
@@ -234,7 +234,8 @@ Bool XFilterEvent(XEvent* event, Window window) {
   const Time time = event->xkey.time;
   std::deque<Time>& sent = watch.sent[{event->type, scancode}];
   const bool again = std::find(sent.begin(), sent.end(), time) != sent.end();
-  // An event without a scancode carries composed text.
+  // Outside a text field, keep new keys from the input method. An event without a scancode carries
+  // composed text, so it still goes through.
   if (!watch.typing && !again && scancode != 0) return False;
   const Bool taken = next(event, window);
   if (taken != False) {

@@ -2,9 +2,10 @@
 // modifiers, and whether an input method has taken it. GLFW reports every key, including those that
 // compose Chinese text.
 //
-// To do so, the program defines four Xlib functions that GLFW calls, and the dynamic linker prefers
-// ours. GLFW 3.4 loads them by name instead, and Wayland and macOS do not have them. In those cases
-// listens() is false, and composing keys look like ordinary keys.
+// To get these facts, the program defines its own versions of four Xlib functions that GLFW calls.
+// The dynamic linker prefers our versions to Xlib's. This does not work with GLFW 3.4, which loads
+// the functions directly from Xlib, or on Wayland and macOS. There listens() is false, and keys
+// that compose text look like ordinary keys.
 #pragma once
 
 #include <cstdint>
@@ -35,8 +36,8 @@ void set_typing(bool typing);
 // Sets where the input method shows its candidates, in window pixels.
 void set_caret(int x, int y);
 
-// Returns the keys that type `sign` in this layout, such as "/" or "Shift+7". An empty string means
-// to use the US name. REQUIRES: listens().
+// Returns the keys that type the character `sign` in the user's layout, such as "/" or "Shift+7".
+// An empty string means that the caller should use the US name. REQUIRES: listens().
 std::string keys_for(char sign);
 
 }  // namespace ui::x_keyboard

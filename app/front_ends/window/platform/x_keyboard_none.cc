@@ -1,4 +1,5 @@
-// Replaces x_keyboard.cc in builds without X11, or with a GLFW that would not call our functions.
+// Replaces x_keyboard.cc in builds without X11, or with GLFW 3.4 or later, which would not call our
+// replacements for Xlib's functions.
 #include "app/front_ends/window/platform/x_keyboard.h"
 
 namespace ui::x_keyboard {

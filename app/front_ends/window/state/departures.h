@@ -12,8 +12,8 @@ namespace ui {
 
 class Departures {
  public:
-  // Returns the progress of each flying message, from 0 to 1. `now` is in seconds. `jumps` turns
-  // the animation off.
+  // Returns the progress of each flying message, from 0 to 1. `now` is in seconds. If `jumps` is
+  // true, there is no animation.
   std::map<std::uint64_t, float> follow(const sim::ClusterView& view, double now, bool jumps);
   bool moving() const { return !flying_.empty(); }
 

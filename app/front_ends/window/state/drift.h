@@ -11,8 +11,8 @@ namespace ui {
 
 class Drift {
  public:
-  // Replaces the positions in `to` with the animated ones at `now` (seconds). `jumps` turns the
-  // animation off.
+  // Replaces the nodes' final positions in `to` with their animated positions at time `now`, in
+  // seconds. If `jumps` is true, there is no animation.
   void follow(scene::RingLayout& to, double now, bool jumps);
   bool moving() const { return share_ < 1; }
 

@@ -25,7 +25,8 @@ using words::tr;
 
 namespace {
 
-// The file name comes first, because a long notice is cut off at its end.
+// Returns the notice for a saved file. The file name comes before the folder, because a long notice
+// is cut off at its end.
 std::string saved_words(const std::string& path) {
   if (kInBrowser) return tr("saved {1}", path);
   const TypedPath place = split_path(absolute_path(path));
@@ -88,7 +89,8 @@ Status Files::open_scenario(const std::string& path, const session::Target& at,
     RAFT_TRY_ASSIGN(outcome.session, session::Session::replay(outcome.session->recording(), at));
   }
   begin(*std::move(outcome.session));
-  // A failed expectation only stops the run there, and the notice shows why.
+  // If an expectation fails, the scenario still opens. It stops at that expectation, and the notice
+  // shows why.
   state_.notice = outcome.message;
   state_.file.clear();
   return ok();

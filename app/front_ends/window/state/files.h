@@ -27,14 +27,14 @@ class Files {
   // The arguments must outlive this object.
   Files(session::Session& session, UiState& state, Playback& playback);
 
-  // `leaves` is called whenever the current run is replaced.
+  // Sets the callback `leaves`, which is called whenever the current run is replaced.
   void watch(std::function<void()> leaves) { leaves_ = std::move(leaves); }
 
   // Replaces the current run. The new run counts as saved.
   void begin(session::Session run);
-  // Each of these replaces the current run; on an error nothing changes. `program` is the program
-  // that the nodes run, or null for the built-in core. It is an error if the program does not
-  // start.
+  // Each of these functions replaces the current run; on an error nothing changes. `program` is the
+  // program that the nodes run, or null for the built-in core. It is an error if the program does
+  // not start.
   Status start(std::uint64_t seed, std::uint64_t nodes,
                std::shared_ptr<own::Program> program = nullptr);
   Status open_recording(const std::string& path, const session::Target& at);
@@ -45,7 +45,8 @@ class Files {
   // Opens a trace from any Raft implementation. The session stays in memory while the trace is
   // shown.
   Status open_trace(const std::string& path, const session::Target& at);
-  // Runs one of etcd's interaction files on Raft cores alone, and shows the result as a trace.
+  // Runs one of etcd's interaction files on bare Raft cores (without servers or disks), and shows
+  // the result as a trace.
   Status open_interaction(const std::string& path, const session::Target& at);
   // Saves a recording, or a lesson if `path` ends in .md.
   Status save(const std::string& path);

@@ -14,7 +14,8 @@ namespace ui {
 
 namespace {
 
-// Enlarges `natural` by up to the factor `most`, as long as `w` x `h` em still fit in the window.
+// Returns the scale `natural`, enlarged by a factor of at most `most`. The enlargement stops where
+// an area of `w` x `h` em fills the window.
 float scale_within(float natural, float width, float height, float w, float h, float most) {
   return natural *
          std::clamp(std::min(width / (natural * w * 16), height / (natural * h * 16)), 1.0f, most);

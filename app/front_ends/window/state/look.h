@@ -52,7 +52,7 @@ class Look {
   // Returns why Chinese is unavailable, or an empty string if it is available.
   std::string why_no_chinese();
 
-  // Sets the screen's scale in per cent. It is the default until the user chooses a scale.
+  // Records the screen's own scale, in per cent. It is the default until the user chooses a scale.
   void set_natural_scale(int percent) { natural_scale_ = percent; }
   // Like set_natural_scale(), but also applies the scale unless the user has chosen one.
   void follow_screen(int percent);

@@ -14,7 +14,7 @@ namespace {
 
 using words::tr;
 
-// Returns a function that is true until this frame's time budget is used up.
+// Returns a function that returns true until this frame's time budget is used up.
 std::function<bool()> frame_share() {
   constexpr std::chrono::milliseconds kSlice{8};
   return [end = std::chrono::steady_clock::now() + kSlice] {
@@ -84,7 +84,8 @@ void Playback::move_on(double seconds) {
     if (moved_ < 0) return;
     state_.playing = true;
   }
-  // Space just after an automatic start must not pause, because the user meant to start.
+  // If the user presses Space just after an automatic start, they meant to start the movement. Do
+  // not pause it.
   constexpr double kMeant = 1;
   if (by_itself_ && moved_ < kMeant) state_.playing = true;
   if (!state_.playing) return;

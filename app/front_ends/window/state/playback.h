@@ -53,8 +53,8 @@ class Playback {
   void follow();
   bool busy() const;
   void lay_tape();
-  // Sets demo mode's title to the last bookmark, and its note to the last `say` command. The note
-  // stays empty if a later event has been narrated.
+  // Sets demo mode's title to the name of the last bookmark, and its note to the text of the last
+  // `say` command. The note stays empty if the caption already describes a later event.
   void tell_demo();
 
   // --- Steps. Errors appear as a notice in the console's line.
@@ -71,7 +71,7 @@ class Playback {
   bool has_next(session::Landmark kind) { return run().landmark(kind, true).has_value(); }
   // Starts a "movement", which plays the session's run to the end of `pace` slowly enough to
   // follow. Space pauses and resumes it, and a manual step or jump cancels it. If `rest` > 0, the
-  // movement starts after that many seconds, or earlier on Space.
+  // movement starts after that many seconds, or earlier if the user presses Space.
   void move(explain::Pace pace, double rest = 0);
   bool moves() const { return pace_.has_value(); }
   // Jumps to the end of the movement.
@@ -85,7 +85,7 @@ class Playback {
   // Drops the data cached from earlier frames. Call it after a jump in time.
   void arrive();
   void bookmark();
-  // Runs until the predicate is true.
+  // Adds the predicate as a breakpoint, and starts playing.
   Status stop_when(const std::string& predicate);
 
   // --- Branches
@@ -123,7 +123,7 @@ class Playback {
   std::optional<Walk> walk_;
   std::optional<explain::Pace> pace_;  // the movement in progress, if any
   double moved_ = 0;                   // seconds into the movement; negative before it starts
-  bool by_itself_ = false;             // the movement starts without Space
+  bool by_itself_ = false;             // the movement starts automatically
   double backlog_ = 0;                 // thousandths of a tick still to simulate
   std::unique_ptr<explain::Comparison> compare_;
   bool compare_there_ = false;  // the other branch has reached the shown time

@@ -24,7 +24,7 @@ class PuzzleRun;
 
 class Run : public ShownRun {
  public:
-  // The view is valid until the next move or command.
+  // The view is valid until the run moves in time or a command runs.
   virtual const sim::ClusterView& view() = 0;
   virtual explain::ChecksView checks(const std::optional<explain::HistoryCheck>& asked) const = 0;
   // Returns true if the clients' history was found not to be linearizable.
@@ -54,7 +54,8 @@ class Run : public ShownRun {
   virtual Passed pass(std::uint64_t millis) = 0;
   // The session may still be seeking when this returns. Fails if the run has no such position.
   virtual Status go_to(const session::Target& target) = 0;
-  // Returns the next landmark of this kind, or the previous one if `ahead` is false.
+  // Returns the next landmark (such as an election or a bookmark) of this kind, or the previous one
+  // if `ahead` is false.
   virtual std::optional<session::Target> landmark(session::Landmark kind, bool ahead) = 0;
 };
 
@@ -96,7 +97,8 @@ class SessionRun final : public Run {
   bool hides(std::uint64_t event) const override;
   session::Session& session_;
   mutable explain::Forecasts forecasts_;
-  // A cached copy of the view without the parts that a lesson hides. `covers` and `at` are its key.
+  // A cached copy of the view without the parts that a lesson hides. It is rebuilt when `covers` or
+  // `at` changes.
   struct Covered {
     lesson::Covers covers;
     sim::Cluster::Moment at;

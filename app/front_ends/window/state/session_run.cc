@@ -101,7 +101,8 @@ RunWords SessionRun::speech() const {
           tr_later("{1} is broken; the run goes on")};
 }
 
-// As a side effect, continues the linearizability check within a time budget per frame.
+// Returns the results of the checks. Also continues the linearizability check within a time budget
+// per frame.
 explain::ChecksView SessionRun::checks(const std::optional<explain::HistoryCheck>& asked) const {
   if (covers().hides(lesson::Coverable::kChecks)) {
     explain::ChecksView covered;
@@ -125,7 +126,7 @@ bool SessionRun::found_unordered() const {
   });
 }
 
-// Lists the other branches, sorted so that the one that ends latest comes first.
+// The other branches are sorted by the time at which they end, latest first.
 Run::Futures SessionRun::futures() {
   Futures futures{
       session_.tip().at, session_.known(), session_.branch(session_.active_branch()).name, {}};
@@ -184,7 +185,8 @@ Run::Passed SessionRun::pass(std::uint64_t millis) {
     millis -= piece;
     if (std::chrono::steady_clock::now() - start > kSlice) break;
   }
-  // Drop the time that did not fit the budget. The run slows down, and the window reports that.
+  // Drop the simulated time that did not fit into this frame's budget. The run slows down, and the
+  // window reports that.
   return {false, millis > 0, ""};
 }
 

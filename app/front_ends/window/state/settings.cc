@@ -65,7 +65,8 @@ bool read_value(std::string_view section, std::string_view key, std::string_view
   return true;  // an unknown key may come from a newer version
 }
 
-// A folder name may contain a line break, and the text after it would be read back as settings.
+// Returns true if `text` is safe to write as one line. If a folder name contained a line break, the
+// text after the break would be read back as settings.
 bool is_one_line(std::string_view text) {
   for (std::size_t at = 0; at < text.size();) {
     const characters::Character one = characters::character_at(text, at);

@@ -22,8 +22,8 @@ struct Settings {
   bool welcomed = false;  // the user has closed the welcome card
   std::string folder;     // where a file was last opened or written
   std::string page;       // base address for links to runs, up to the '#'
-  // The last program that the user started as a core. It only prefills a field and is never started
-  // automatically.
+  // The last program that the user started as the nodes' Raft core. It only prefills the dialog's
+  // field, and is never started automatically.
   std::string core;
 
   bool operator==(const Settings&) const = default;
@@ -35,7 +35,8 @@ Settings parse_settings(std::string_view text, const Settings& before,
                         std::vector<std::string>& remarks);
 std::string print_settings(const Settings& settings);
 
-// $XDG_CONFIG_HOME/raftarium/settings.ini, or the same below ~/.config; empty if there is no home.
+// Returns $XDG_CONFIG_HOME/raftarium/settings.ini, or else ~/.config/raftarium/settings.ini.
+// Returns an empty string if there is no home folder either.
 std::string settings_path();
 
 struct LoadedSettings {

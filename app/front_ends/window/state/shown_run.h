@@ -36,9 +36,9 @@ enum class Part : std::uint8_t { kRequests, kDisks, kStores };
 
 // Texts that differ between a simulated run and a trace. Pass them to tr().
 struct RunWords {
-  const char* place;   // "event {1}"
-  const char* held;    // "{1} properties hold since event 1."
-  const char* broken;  // "{1} is broken; the run goes on"
+  const char* place;   // names a position, such as "event {1}"
+  const char* held;    // reports success, such as "{1} properties hold since event 1."
+  const char* broken;  // reports a violation, such as "{1} is broken; the run goes on"
 };
 
 class ShownRun {
@@ -49,7 +49,7 @@ class ShownRun {
   virtual const std::vector<session::Milestone>& milestones() const = 0;
   virtual words::Narration words(const sim::Fact& fact) const = 0;
   // Predicts what the receiver will do with a message from the view. The result is valid until the
-  // next move, command or call.
+  // run moves in time, a command runs, or this function is called again.
   virtual const explain::Forecast& forecast(const sim::MessageView& message) const = 0;
   // Returns the sentence shown below the stage.
   scene::Told told(const sim::Position& now) const;
@@ -59,7 +59,8 @@ class ShownRun {
   virtual lesson::Covers covers() const { return {}; }
   // Returns a number that changes whenever covers() does. Cached texts must then be rebuilt.
   virtual std::uint64_t telling() const { return 0; }
-  // Returns why the run does not support what an action needs, or an empty string if it does.
+  // Returns why the run cannot meet `needs`, such as "A trace is read-only". Returns an empty
+  // string if it can.
   virtual std::string why_not(Needs needs) const = 0;
   // Returns why this part cannot be shown, or an empty string if it can.
   virtual std::string why_untold(Part part) const = 0;

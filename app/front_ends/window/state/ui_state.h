@@ -1,4 +1,5 @@
-// The window's own state: the selection, open panes and typed text. The cluster is in the session.
+// The window's own state: the selection, open panes and typed text. The session holds the cluster's
+// state.
 #pragma once
 
 #include <imgui.h>
@@ -94,10 +95,10 @@ struct LogsState {
 enum class StageView : std::uint8_t { kRing, kSequence, kBoth, kHistory };
 
 struct SequenceState {
-  float zoom = 84;     // layout units per tick
+  float zoom = 84;     // the width of one tick, in 1/16 em
   double left = 0;     // the time at the left edge
   bool follow = true;  // keep the current time in view
-  bool fold = true;    // collapse spans that have only heartbeats
+  bool fold = true;    // collapse periods that have only heartbeats
   bool dragged = false;
   std::uint64_t shown = 0;         // id of the selected fact that the view last scrolled to
   std::vector<std::uint64_t> lit;  // ids of that fact and its causes, ascending
@@ -108,7 +109,7 @@ struct HistoryState {
   double left = 0, ticks = 24;
   bool follow = true;     // keep the current time in view
   bool charts = false;    // if lanes and charts do not both fit, show the charts
-  bool terms = false;     // show the chart of terms alone
+  bool terms = false;     // show only the chart of terms
   std::size_t chart = 0;  // the first chart shown, if not all fit
   bool dragged = false;
   std::string key;
@@ -143,7 +144,7 @@ struct CoreState {
   std::string started;               // last started command; saved in the settings
   bool go_on = true;                 // dialog option: continue the current run
   bool asked = false;                // the last action needs the program, which is not running
-  bool closed = false;               // the user closed the note about the first difference
+  bool closed = false;               // the user closed the note about a deviation from Raft
   std::string find;                  // search text for the program's output
   std::uint64_t shown = 0;           // the current event when that output was last drawn
   std::set<std::uint64_t> unfolded;  // events whose lines are all shown
@@ -186,12 +187,12 @@ struct UiState {
   words::Language language = words::Language::kEnglish;
   scene::Target selected, hovered;
   std::optional<scene::Point> cut_from;  // the start of a line being dragged across the ring
-  scene::Target menu_target;             // what the open context menu is about
+  scene::Target menu_target;             // the target of the open context menu
   bool keyboard_focus = false;
   bool playing = false;
   int speed = 3;
   bool reduced_motion = false;
-  float pane_width = 0, logs_height = 0;  // dragged sizes in 1/16 em; 0: the default
+  float pane_width = 0, logs_height = 0;  // set by dragging; in 1/16 em; 0: the default
   std::optional<std::size_t> tour;        // the step of the tour that is shown
   bool slowed = false;                    // the simulation is slower than the chosen speed
   bool faults_open = false;
@@ -219,7 +220,7 @@ struct UiState {
     bool frozen = false;  // the second window keeps its picture
     bool black = false;   // the second window shows nothing
     ImVec2 size{0, 0};    // the second window's size in pixels; 0 while it is closed
-    std::string hands;    // how many raised their hands for each answer, as typed
+    std::string hands;    // the typed counts of raised hands, one per answer
     bool bars = false;    // the class sees those counts as bars
   };
   Presenter presenter;
