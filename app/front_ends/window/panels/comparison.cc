@@ -1,5 +1,5 @@
-// Two branches side by side, read-only. Each has a stage and logs. The pane beside them is in
-// differences.cc.
+// Shows two branches side by side, read-only, each with its stage and its logs. differences.cc
+// draws the pane beside them.
 #include <algorithm>
 #include <cmath>
 

@@ -9,7 +9,7 @@
 namespace ui {
 namespace {
 
-// Up and Down recall earlier lines, Tab completes.
+// The text field's callback. Up and Down recall earlier lines, and Tab completes a word.
 int edit(ImGuiInputTextCallbackData* data) {
   ConsoleState& console = *static_cast<ConsoleState*>(data->UserData);
   if (data->EventFlag == ImGuiInputTextFlags_CallbackAlways) {
@@ -107,7 +107,7 @@ void draw_help(PanelContext& c, Surface& s, const scene::Box& box) {
   draw(list, *ImGui::GetForegroundDrawList(), s.at(0, 0), *c.gui.fonts);
 }
 
-// While the console has the keyboard, the hint shows more commands.
+// Returns the text for an empty console. It lists more commands while the console has the focus.
 std::string console_hint(Surface& s, bool active, float room) {
   const std::string all =
       active ? tr("put KEY VALUE, get KEY, crash n2, …   Tab completes, Esc leaves")

@@ -14,7 +14,8 @@ struct Typed {
   std::size_t caret = 0;
 };
 
-// What an entry does. monostate: a separator or a disabled entry. NodePage: opens that page.
+// What choosing an entry does. A separator or a disabled entry holds monostate. A NodePage opens
+// that page of the node's menu.
 using Chosen = std::variant<std::monostate, sim::Command, NodePage, Typed>;
 struct Entry {
   MenuItem item;
@@ -65,7 +66,7 @@ void node_entries(Builder& b, NodePage page, const sim::NodeView& node,
   }
   page_entries(b, page, node, view);
   b.separator();
-  // Write a unique value, so that the entry needs no typing.
+  // This menu entry makes up a new value to write, so the user does not have to type one.
   sim::Request put;
   put.key = "x";
   put.value = std::to_string(view.requests.size() + 1);

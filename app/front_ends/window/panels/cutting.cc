@@ -1,4 +1,4 @@
-// A line drawn across the ring with the mouse cuts what it crosses.
+// The user can drag a line across the ring to cut every link that the line crosses.
 #include "app/pictures/scene/cutting.h"
 
 #include <algorithm>
@@ -11,7 +11,8 @@
 namespace ui {
 namespace {
 
-// True if no link within one of the `islands` is cut. `partition` would restore such a link.
+// Returns true if no link inside any of the `islands` is cut. The caller checks this because the
+// `partition` command would restore such a link.
 bool is_whole(const sim::ClusterView& view, const std::vector<std::vector<raft::NodeId>>& islands) {
   return std::none_of(view.links.begin(), view.links.end(), [&](const sim::LinkView& link) {
     return link.cut && std::any_of(islands.begin(), islands.end(), [&](const auto& island) {

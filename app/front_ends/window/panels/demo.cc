@@ -14,7 +14,7 @@
 namespace ui {
 namespace {
 
-// The headline without its last word, which is the highest term.
+// Returns the start of the headline, such as "n1 leads term". The caller adds the term's number.
 std::string words_before_term(const sim::ClusterView& view) {
   const std::string leader = scene::node_label(view.leader);
   switch (scene::leadership_of(view)) {
@@ -34,7 +34,7 @@ std::string words_before_term(const sim::ClusterView& view) {
   return tr("{1} leads term", leader);
 }
 
-// Draws the last bookmark's or the lesson's title at the left, and the leader at the right.
+// Draws the title of the lesson or of the last bookmark at the left, and the leader at the right.
 void draw_head(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
   UiState::Demo demo = c.state.demo;
@@ -134,7 +134,7 @@ void draw_caption(PanelContext& c) {
   std::string second = said ? told.what.text() : told.why.text();
   if (said && !told.why.empty()) second += "; " + told.why.text();
   if (first.empty()) return;
-  // A caption beside the picture is high enough for whole sentences.
+  // When the caption is beside the picture, its box is tall enough for more lines and larger text.
   const bool high = s.h() > 200;
   const std::size_t most = high ? 6 : 2;
   const float room = s.w() - 48;

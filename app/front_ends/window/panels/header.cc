@@ -115,7 +115,7 @@ void draw_header(PanelContext& c) {
   const float gap_between = c.layout.narrow ? 11 : dense ? 15 : 24;
   x = draw_menus(c, s, x + (c.layout.narrow ? 6.0f : dense ? 20.0f : 28.0f), gap_between);
 
-  // Tick and seed at the right. They do not move as their digits change.
+  // Draw the tick and the seed (or the file's name), aligned to the right edge.
   const Style word{.size = 14, .color = t.ink2, .anchor = Anchor::kEnd};
   float right = s.w() - (dense ? 16.0f : 24.0f);
   const std::string seed = std::to_string(c.view.config.seed);
@@ -137,7 +137,7 @@ void draw_header(PanelContext& c) {
   const std::string now = sim::screen_text(c.view.position.at);
   s.list().text(right, 28.4f, now, tick);
   right -= s.list().width(now, tick) + 8;
-  // On a phone, leave the word out to make room for the menus.
+  // On a phone, leave out the word "tick" to make room for the menus.
   const float tick_w = s.list().width(tr("tick"), word);
   if (right - tick_w > x) {
     s.list().text(right, 28, tr("tick"), word);

@@ -18,7 +18,7 @@ using scene::Box;
 
 double ticks_of(sim::Instant at) { return static_cast<double>(at.millis) / 1000; }
 
-// The keys, ordered by their number of requests.
+// Returns the keys that recent requests used, with the most often used key first.
 std::vector<std::string> keys_of(const sim::ClusterView& view) {
   std::map<std::string, std::size_t> count;
   const std::size_t all = view.requests.size(), first = all > 4000 ? all - 4000 : 0;
@@ -196,7 +196,8 @@ void draw_lanes(PanelContext& c, Surface& s, const Box& box) {
   fill_lanes(c, input);
   const Touch touch = s.touch("history", box, true, false);
   std::vector<scene::HistoryHit> hits;
-  // Use the previous frame's hovered bar. Finding the current one would cost as much as drawing.
+  // Highlight the bar that was under the mouse in the previous frame. Finding the bar for this
+  // frame would take as long as drawing all bars.
   input.hovered = state.hovered;
   scene::build_history(input, t, s.list(), hits);
   const scene::Point mouse = s.mouse();
@@ -221,7 +222,7 @@ void draw_lanes(PanelContext& c, Surface& s, const Box& box) {
   if (touch.clicked && !state.dragged) state.selected = state.hovered;
 }
 
-// The wheel zooms and dragging pans, as in the sequence view.
+// The wheel zooms the view and a drag scrolls it sideways, as in the sequence view.
 void steer(PanelContext& c, Surface& s, const Box& box) {
   HistoryState& state = c.state.history;
   const double now = ticks_of(c.view.position.at);
@@ -342,7 +343,7 @@ scene::ChartInput lag_chart(const PanelContext& c, const Box& box) {
   input.kind = scene::ChartKind::kSteps;
   input.title = tr("Follower lag");
   input.unit = tr("entries behind; now");
-  // The leader of the highest term at an instant, and the length of its log.
+  // The last log index that the leader of the highest term had at time `at`.
   struct Led {
     sim::Instant at;
     std::uint64_t last;
@@ -393,7 +394,7 @@ scene::ChartInput lag_chart(const PanelContext& c, const Box& box) {
   return input;
 }
 
-// The highest term on any node, and its leader.
+// A chart of the highest term on any node over time, with the leader of each term.
 scene::ChartInput terms_chart(const PanelContext& c, const Box& box) {
   scene::ChartInput input = chart(c, box);
   input.kind = scene::ChartKind::kSteps;
@@ -498,7 +499,8 @@ void draw_history(PanelContext& c, Surface& s, const Box& box) {
     return;
   }
   HistoryState& state = c.state.history;
-  // If the lanes of operations and the charts do not both fit, show lanes, charts or terms.
+  // Each client has a lane that shows its operations. If the lanes and the charts do not both fit,
+  // the user chooses one of "Lanes", "Charts" and "Terms".
   constexpr float kLanes = 200, kBetween = 24, kHead = 38;
   const ChartGrid all = chart_grid(w, 5);
   const bool both = bottom - top >= std::max(470.0f, all.least() + kLanes + kBetween + kHead);

@@ -87,7 +87,8 @@ std::optional<scene::Box> free_box(const Surface& s, const Taken& taken,
   const scene::Box left{p.x - away - w, low, w, h}, right{p.x + away, low, w, h},
       below{p.x - w / 2, p.y + away, w, h}, above{p.x - w / 2, p.y - away - ring.r - h, w, h};
   const bool inwards = p.x > s.w() / 2;
-  // Outside the ring, put the box above or below the node's label, away from the next label.
+  // The `outer` place is outside the ring. Shift it up or down, so that it covers neither this
+  // node's label nor a neighbour's.
   scene::Box outer = inwards ? right : left;
   outer.y = p.y < ring.centre.y ? p.y - 22 - h : p.y + 28;
   std::vector<scene::Box> boxes{inwards ? left : right, below, above, outer};
@@ -105,7 +106,8 @@ std::optional<scene::Box> free_box(const Surface& s, const Taken& taken,
   return std::nullopt;
 }
 
-// The two texts of a bubble. A verdict with a reason gets its own line if there is room.
+// The two texts of a bubble: the answer that the client received, and the verdict on that answer.
+// The verdict appears on a second line if it is not "ok" and there is room.
 struct Bubble {
   std::string heard, verdict;
 };
@@ -145,7 +147,7 @@ void draw_bubble(Surface& s, const std::vector<scene::HitRegion>& hits,
 }  // namespace
 
 void tell_answer(const PanelContext& c, scene::Told& told) {
-  // Continue only for the end of a request. That is the only narrated event without a `why`.
+  // Continue only if `told` describes the end of a request. All other narrated events have a `why`.
   if (c.run.session() == nullptr || told.what.empty() || !told.why.empty()) return;
   const auto answer = explain::newest_answer(c.view.requests, c.run.session()->history_known());
   if (!answer || answer->value.empty()) return;

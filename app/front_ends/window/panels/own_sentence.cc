@@ -1,5 +1,5 @@
-// A sentence above the stage about the user's own core: where it first differs from Raft's rules,
-// or that it must be started.
+// A notice above the stage about the user's own core. It says where the core first differs from
+// Raft's rules, or that the user must start the core.
 
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/explain/moments.h"
@@ -96,7 +96,7 @@ float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
   if (closing.hovered) s.list().rect(close, 5, {.fill = t.raised});
   scene::draw_icon(s.pen(), scene::Icon::kCross, close.x + 14, close.y + 14, t.ink2, 0.7f);
   if (closing.clicked) (c.state.core.asked ? c.state.core.asked : c.state.core.closed) ^= true;
-  // Leave extra room for the crown that the top node wears as leader.
+  // Leave extra room, because the top node has a crown above it when it is the leader.
   return box.h + (small ? 24.0f : 34.0f);
 }
 

@@ -1,5 +1,5 @@
-// The argument of every panel. A panel includes the headers of the members that it uses, and
-// requests changes through `out`.
+// Every panel function takes a PanelContext, and requests changes through `out`. Most types here
+// are only declared, so each panel includes the headers for the members that it uses.
 #pragma once
 
 #include <functional>
@@ -60,7 +60,8 @@ struct PanelContext {
   Lecture& lecture;
   Learning& learning;                       // the learner's progress
   const std::vector<LessonEntry>& lessons;  // the built-in lessons; loaded on first use
-  // why_off: why an action is disabled, or "" if enabled. line_of: the action's scenario command.
+  // why_off() returns why an action is disabled, or "" if it is enabled. line_of() returns the
+  // scenario command that does the same as the action.
   std::function<std::string(Action)> why_off, line_of;
   Outbox& out;
   PuzzleRun* puzzle = nullptr;                        // null: none is open

@@ -26,7 +26,7 @@ struct Waiting;
 void draw_window(PanelContext& c);
 
 void draw_header(PanelContext& c);
-// The logs as cards that show what was written.
+// Draws the logs in the simple view, where each entry is a card that shows what was written.
 void draw_story_logs(PanelContext& c, const scene::Box& box);
 // Shows the tooltip for an entry in a node's log.
 void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId holder,
@@ -39,16 +39,17 @@ void draw_stage(PanelContext& c);
 void draw_stage_head(PanelContext& c, Surface& s, float x, float y);
 // A sentence about the user's own core, if there is one. Returns the height used.
 float draw_own_sentence(PanelContext& c, Surface& s, float x, float y);
-// Where the user's core departs from Raft's rules, as draw_own_sentence() reports it, or null.
+// Returns the first event at which the user's core differs from Raft's rules. Returns null if
+// draw_own_sentence() is not showing such a difference.
 const session::Milestone* told_difference(const PanelContext& c);
-// Stage, logs and pane while two branches are compared.
+// Draws the stage, the logs and the right pane while two branches are compared.
 void draw_comparison(PanelContext& c);
 void draw_differences(PanelContext& c, Column& page, const explain::Differences& all);
 void draw_demo(PanelContext& c);
 // Draws the last event and its reason in large letters.
 void draw_caption(PanelContext& c);
 void draw_time(PanelContext& c);
-// The buttons Write, Crash, Partition and Compact. Returns their right edge.
+// Draws the buttons Write, Crash, Partition and Compact. Returns their right edge.
 float draw_quick_row(PanelContext& c, Surface& s, const scene::Box& room);
 void draw_splitters(PanelContext& c);
 void draw_context_menu(PanelContext& c);

@@ -32,7 +32,8 @@ void follow_choice(PanelContext& c, SequenceState& state, const scene::TimeAxis&
   state.follow = false;
 }
 
-// The wheel zooms. Shift+wheel and dragging pan. `now` is the current time on the axis.
+// The wheel zooms the view. Shift+wheel or a drag scrolls it sideways. `now` is the current time on
+// the axis.
 void steer(PanelContext& c, Surface& s, const Touch& touch, double now,
            scene::SequenceInput& input) {
   SequenceState& state = c.state.sequence;
@@ -50,7 +51,8 @@ void steer(PanelContext& c, Surface& s, const Touch& touch, double now,
       state.left = at - static_cast<double>((mouse.x - g.plot.x) / g.plot.w) * ticks;
       input.ticks = ticks;
     }
-    // While time runs, the view keeps following the present during a zoom.
+    // If the view follows the present and the run is playing, zooming does not stop it from
+    // following.
     state.follow = state.follow && c.state.playing && !io.KeyShift;
     if (state.follow) state.left = now - input.ticks * 0.94;
   }
@@ -130,7 +132,8 @@ void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
   };
   state.left = bounded(state.left);
 
-  // The button takes the mouse before the picture does, but is drawn on top of it.
+  // The button must handle the mouse before the picture does, but be drawn after the picture. So it
+  // has its own surface.
   Surface controls(c.gui);
   const float button_w = button_width(s, tr("Now"), "");
   if (!state.follow &&

@@ -9,7 +9,8 @@ namespace {
 
 using scene::Box;
 
-// Returns true during a drag, and sets `along` to the new position, or to -1 on a double click.
+// Handles one draggable border. During a drag, sets `along` to the border's new position. On a
+// double click, sets `along` to -1. Returns true in both cases.
 bool splitter(PanelContext& c, const char* id, const std::string& name, const Box& box,
               bool upright, float& along) {
   const float k = c.gui.k;

@@ -174,7 +174,8 @@ std::string place_name(const scene::Target& target) {
   return "";
 }
 
-// Registers the things on the stage by name. This runs only when a test asks.
+// Registers the stage's nodes, messages, links and facts as named widgets. The names are built only
+// when a widget is looked up.
 void name_places(PanelContext& c, Surface& s, std::vector<scene::HitRegion> hits) {
   if (c.gui.picture) return;
   const ImVec2 origin = s.at(0, 0);
@@ -218,7 +219,8 @@ void draw_stage(PanelContext& c) {
     return;
   }
 
-  // The controls take the mouse before the pictures do, but are drawn on top of them.
+  // The controls must handle the mouse before the pictures do, but be drawn after the pictures. So
+  // they have their own surface.
   Surface controls(c.gui);
   const float x = small ? 12.0f : 24.0f, y = small ? 8.0f : 18.0f, h = small ? 26.0f : 28.0f;
   std::vector<std::string> views = {tr_later("Ring"), tr_later("Sequence")};

@@ -1,4 +1,5 @@
-// The status line above the picture: the nodes' core, the checks, wrong rules and inbox mode.
+// The status line above the picture. It shows which core the nodes run, the result of the checks,
+// the mistakes that are switched on, and inbox mode.
 #include <algorithm>
 #include <cmath>
 #include <set>
@@ -20,8 +21,8 @@ void frame_stage(Surface& s, scene::Color color) {
                 {.stroke = color, .width = edge});
 }
 
-// Says that all properties hold, or names the broken one and frames the stage. Returns the left
-// edge of the text.
+// Draws a label that says that all properties hold. If one broke unexpectedly, the label names that
+// property and the stage gets a red frame. Returns the label's left edge.
 float draw_verdict(PanelContext& c, Surface& s) {
   const scene::Theme& t = s.t();
   const explain::ChecksView& checks = c.checks;
@@ -76,8 +77,8 @@ float draw_verdict(PanelContext& c, Surface& s) {
   return box.x;
 }
 
-// Names the wrong rules that are on. The label is only outlined, because they may not have broken
-// anything yet. Returns its left edge, or `right` if there are none.
+// Draws a label that names the mistakes that are switched on. The label is not filled, because a
+// mistake may not have broken anything yet. Returns where the next label to the left must end.
 float draw_mistakes(PanelContext& c, Surface& s, float right, float y) {
   if (c.lesson != nullptr && c.lesson->hides_mistakes()) return right;
   if (c.puzzle != nullptr && c.puzzle->hides_mistakes()) return right;

@@ -1,4 +1,5 @@
-// The logs as cards that show what was written. logs.cc has the detailed view.
+// The simple view of the logs: each entry is a card that shows what was written. logs.cc has the
+// detailed view.
 #include "app/pictures/scene/story_logs.h"
 
 #include "app/front_ends/window/panels/lessons/lessons.h"

@@ -107,7 +107,7 @@ float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
   return x;
 }
 
-// The current position in the run, at the right. Returns its width.
+// Draws the current position in the run at the right edge. Returns the width of that text.
 float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
   const scene::Theme& t = s.t();
   const bool past = c.tape.input.now < c.tape.input.tip;
@@ -133,7 +133,7 @@ float draw_moment(PanelContext& c, Surface& s, float pad, float cy) {
   return event_w;
 }
 
-// The branches that are not open, below the tape.
+// Draws the run's other branches below the tape (the timeline of the open branch).
 void draw_kept(PanelContext& c, Surface& s) {
   const scene::Theme& t = s.t();
   const scene::TapeInput& input = c.tape.input;

@@ -9,7 +9,8 @@
 namespace ui {
 namespace {
 
-// Digits of 3x5 dots, the smallest readable size. Each number holds one row in three bits.
+// The hex digits as bitmaps of 3x5 dots, the smallest readable size. Each number is one row of a
+// bitmap, with one bit per dot.
 constexpr std::array<std::array<unsigned char, 5>, 16> kHexDigitRows = {{
     {7, 5, 5, 5, 7},
     {2, 6, 2, 2, 7},

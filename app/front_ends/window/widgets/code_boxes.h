@@ -1,5 +1,6 @@
-// Draws a character that no font has as a box with its hexadecimal code: 01F389 for a party popper,
-// E9 for an invalid byte. The user can then distinguish names that differ only in such characters.
+// If no font has a character, it is drawn as a box with its hexadecimal code, such as 01F389 for an
+// emoji or E9 for an invalid byte. The user can then distinguish names that differ only in such
+// characters.
 #pragma once
 
 #include <imgui.h>

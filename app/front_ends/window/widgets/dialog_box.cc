@@ -13,8 +13,8 @@ constexpr float kPaddingBelow = length(Gap::kLarge);
 constexpr float kListRow = 32;
 constexpr int kRowsPerNotch = 3;
 
-// A dialog's top does not depend on its height, so it stands still when an error appears. It only
-// moves up if the dialog would not fit.
+// Returns the y of a dialog's top edge. The edge stays in place when an error makes the dialog
+// taller. It moves up only if the dialog would not fit otherwise.
 float top_of(const DialogState& dialog, float window_height) {
   constexpr float kUsualHeight = 480, kShareAbove = 0.4f;
   const float latest = window_height - dialog.body_height - dialog.foot_height - kAround;

@@ -1,5 +1,5 @@
-// The frame of a dialog: a column as high as its content, with a row of buttons at its foot. In a
-// low window, only the content scrolls.
+// The frame of a dialog: a column as tall as its content, with a row of buttons at the bottom. If
+// the window is too short, the content scrolls and the buttons stay in place.
 #pragma once
 
 #include <functional>
@@ -39,7 +39,7 @@ class DialogBox : public Column {
   static void show(PanelContext& c, DialogWidth width, const std::string& title,
                    const std::function<void(DialogBox&)>& content);
 
-  // Returns the row that was clicked.
+  // Draws the list. Returns the index of the row that was clicked, if any.
   std::optional<std::size_t> pick_list(const PickList& list);
   void error();
   // Up and Down scroll the dialog, as Page Up and Page Down always do.

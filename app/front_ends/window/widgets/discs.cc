@@ -23,7 +23,8 @@ std::vector<float> radii() {
   return out;
 }
 
-// Returns a picture as alpha values: a disc on the left, and a slice across a line on the right.
+// Returns a picture as alpha values. It has a disc of radius `r` on the left, and on the right the
+// cross-section of a line as wide as that disc.
 std::vector<std::uint8_t> picture_of(float r) {
   const auto covered = [](float inside) {
     return static_cast<std::uint8_t>(std::lround(255 * std::clamp(inside, 0.0f, 1.0f)));
@@ -50,7 +51,7 @@ void Discs::reserve(ImFontAtlas& atlas) {
   discs_.clear();
   rects_.clear();
   for (const float r : radii()) {
-    // The slice for lines is two texels wide, with one empty texel on each side.
+    // The line's cross-section is two texels wide, with one empty texel on each side.
     rects_.push_back(imgui::add_room(atlas, side_of(r) + kSection, side_of(r)));
     Disc disc;
     disc.r = r;

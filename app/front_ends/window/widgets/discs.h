@@ -12,9 +12,8 @@ namespace ui {
 
 class Discs {
  public:
-  // In pixels: kMost is the largest radius in the atlas, and kStretched the largest drawn from it.
-  // With two texels per pixel, the pictures stay sharp at twice their size. ImGui draws larger
-  // discs.
+  // kMost is the largest radius in the atlas, in pixels. The pictures have two texels per pixel, so
+  // they stay sharp when enlarged up to the radius kStretched. ImGui draws any larger disc.
   static constexpr float kMost = 20, kStretched = 2 * kMost;
 
   // Reserves space in the atlas. REQUIRES: the atlas is not built yet.
@@ -26,7 +25,7 @@ class Discs {
     float r = 0;            // pixels
     float reach = 0;        // from the centre to the picture's edge, in pixels
     ImVec2 low, mid, high;  // in the atlas: upper left, centre, lower right
-    // In the atlas: the two ends of a slice across a line. The line is as wide as the disc.
+    // The atlas also has the cross-section of a line as wide as the disc. These are its two ends.
     ImVec2 side_low, side_high;
   };
   // Returns the disc with the nearest radius, or null if `r` is too large or nothing is baked.

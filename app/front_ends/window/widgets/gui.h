@@ -1,6 +1,6 @@
-// What every panel draws with: theme, fonts, the names of the widgets, and surfaces. A surface is
-// the ImGui window that is being filled, with coordinates in units (a sixteenth of an em) from its
-// corner.
+// The drawing tools of every panel: theme, fonts, widget names and surfaces. A Surface wraps the
+// ImGui window that is being drawn. Its coordinates start at the window's top left corner, and are
+// measured in units. One unit is a sixteenth of an em.
 #pragma once
 
 #include <imgui.h>
@@ -68,7 +68,8 @@ struct Gui {
   const Fonts* fonts = nullptr;
   float k = 1;           // pixels per unit
   ImVec2 display{0, 0};  // this window, in pixels
-  // True while drawing the second window, for the class. It takes no input and starts at `origin`.
+  // True while the second window, which the class sees, is being drawn. That window takes no input,
+  // and its top left corner is at `origin`.
   bool picture = false;
   ImVec2 origin{0, 0};
   WidgetRegistry widgets;
@@ -77,7 +78,7 @@ struct Gui {
   std::vector<std::string> order, order_before;
   std::string focus;         // empty: none
   bool press = false;        // Enter was pressed on `focus` in this frame
-  bool focus_moved = false;  // if `focus` is a field, it takes the keyboard
+  bool focus_moved = false;  // `focus` just changed; a text field then starts editing
   bool menu_open = false;    // a menu was drawn in the last frame
   bool close_menus = false;  // a key press asked to close the menus
   std::optional<Tip> tip;    // the tooltip of the hovered widget, in this frame

@@ -373,7 +373,8 @@ class BackEnd {
     }
   }
 
-  // Draws dashes along `points_`, from the first point, so they stay put when the line grows.
+  // Draws dashes along `points_`. The pattern starts at the first point, so the dashes do not move
+  // when the line grows.
   void dash(const Paint& paint) {
     const float on = paint.dash_on * k_, off = std::max(0.5f, paint.dash_off * k_);
     const float width = thick(paint);

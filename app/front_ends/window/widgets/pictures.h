@@ -15,7 +15,8 @@ namespace ui {
 inline constexpr std::size_t kMaxPictureBytes = 8u << 20;
 inline constexpr int kMaxPictureSide = 4096;  // pixels
 
-// Errors name the file: it is missing, is not a picture, or is too large.
+// Reads and decodes a picture. Returns an error with the file's name if the file is missing, is not
+// a picture, or is too large.
 Result<Image> read_picture(const std::string& path);
 
 // A cache of pictures that reloads a file when it changes. Old images stay in memory, because an

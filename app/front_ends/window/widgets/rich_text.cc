@@ -17,7 +17,7 @@ using lesson::BlockKind;
 
 constexpr float kListIndent = 18;
 
-// Prose is read at length, so its lines are a little further apart than those of labels.
+// Prose has slightly more line spacing than labels, so that long texts are easier to read.
 float prose_line_height(const scene::Style& style) { return line_height(style) + 2; }
 
 float prose_baseline(const scene::Box& line, const scene::Style& style) {
@@ -38,7 +38,7 @@ scene::Style span_style(const lesson::Span& span, scene::Style style, const scen
   return style;
 }
 
-// Returns the box of the content, with the indent.
+// Adds `content`, indented. Returns its box, which includes the indent.
 scene::Box add_indented(Column& column, float indent, const Column::Content& content) {
   const scene::Box start = column.picture(0);
   Column inner(column.surface(), {start.x + indent, start.y}, start.w - indent);

@@ -26,7 +26,8 @@ class RichText {
   RichText(Column& column, const scene::Style& style) : column_(column), style_(style) {}
 
   void add(const lesson::Span& span);
-  // Lines break as if the text were `widest`, so they stay the same when the number changes.
+  // Adds a number that can change. For line breaks it counts as wide as the text `widest`, so the
+  // breaks do not move when the number changes.
   void add_number(std::string text, const scene::Style& style, std::string_view widest,
                   Decoration decoration = {});
   // Wraps the words and adds the lines to the column.

@@ -1,4 +1,4 @@
-// File > Export: the format, the part of the run, and the file.
+// The dialog File > Export. The user chooses a format, a part of the run, and the file to write.
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/platform/outside.h"
 

@@ -1,4 +1,5 @@
-// Open and Save: a field for the path, and the list of that folder.
+// The dialogs Open and Save. Each has a field for a path, and lists the files in that path's
+// folder.
 #include <algorithm>
 #include <filesystem>
 #include <utility>
@@ -68,8 +69,8 @@ int follow_typing(ImGuiInputTextCallbackData* data) {
     dialog.proposed = split_path(std::string(shown)).folder;
     data->SelectionStart = static_cast<int>(dialog.proposed.size());
     data->SelectionEnd = data->BufTextLen;
-    // ImGui scrolls only if the caret moves. So move it to the start, and to the end in the next
-    // frame.
+    // ImGui scrolls the field only when the caret moves. So put the caret at the start in this
+    // frame, and at the end in the next frame.
     dialog.select_name = data->CursorPos == data->BufTextLen && data->BufTextLen > 0;
     data->CursorPos = dialog.select_name ? 0 : data->BufTextLen;
   } else if (!dialog.proposed.empty() && (shown.starts_with(dialog.proposed + "/") ||
@@ -105,7 +106,8 @@ void take_path(PanelContext& c, const std::string& path) {
                        std::filesystem::is_directory(path, ignored))) {
     dialog.error = saving ? tr("type a name for the file") : tr("choose a file, or type its path");
   } else if (std::filesystem::is_directory(path, ignored)) {
-    // Keep the file's name, unless the user typed the folder's name in its place.
+    // Enter the folder. Keep the file name in the field, unless the user typed the folder's name
+    // over it.
     propose(dialog, path.ends_with('/') ? path + name : path + "/");
     dialog.first = 0;
   } else if (saving) {

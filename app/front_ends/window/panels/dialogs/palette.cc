@@ -1,4 +1,4 @@
-// The command palette: everything that can be done, found by typing.
+// The command palette, in which the user finds any action by typing a part of its name.
 #include <algorithm>
 #include <cctype>
 

@@ -1,4 +1,4 @@
-// Session > Search: tries every order of events, within bounds.
+// The dialog Session > Search. The search tries every order of events, up to the limits set here.
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 
 namespace ui {

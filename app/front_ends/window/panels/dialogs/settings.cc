@@ -11,7 +11,8 @@ namespace {
 
 long percent(double scale) { return std::lround(scale * 100); }
 
-// Says why the size in effect is not the one that was chosen.
+// Returns the note for the size setting. It explains why the size in use differs from the chosen
+// size, or else gives the allowed range.
 std::string about_size(const UiState& state, long shown) {
   const long chosen = percent(state.scale), room = percent(state.room);
   if (chosen > room) return tr("{1} % was chosen; this window has room for {2} %", chosen, room);

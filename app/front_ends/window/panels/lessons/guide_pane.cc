@@ -13,7 +13,8 @@ void draw_pane_edge(Surface& s, const scene::Box& edge) {
   s.list().rect(edge, {}, {.fill = s.t().divider});
 }
 
-// Draws the strips that fit, and removes them from `strips`. Returns the room left for the text.
+// Draws the strips that fit at the bottom of the pane, and removes them from `strips`. Returns the
+// box that remains for the text.
 scene::Box pin_strips(PanelContext& c, std::vector<GuideStrip>& strips) {
   scene::Box box = c.layout.lesson;
   for (; !strips.empty(); strips.pop_back()) {

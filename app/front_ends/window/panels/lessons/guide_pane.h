@@ -27,8 +27,8 @@ struct GuideStrip {
   bool ruled = false;         // has a line at its top
 };
 
-// The strips stand below the text, the last one at the bottom. A strip that would leave too little
-// room for the text scrolls with it instead.
+// Draws the text with the strips fixed below it; the last strip is at the bottom. If a strip would
+// leave too little room for the text, it scrolls with the text instead.
 void show_guide_pane(PanelContext& c, const char* id, const Column::Content& text,
                      std::vector<GuideStrip> strips = {});
 void show_guide_strip(PanelContext& c, const scene::Box& box, const GuideStrip& strip);
@@ -36,7 +36,8 @@ void show_guide_strip(PanelContext& c, const scene::Box& box, const GuideStrip& 
 GuideStrip guide_footer(const PanelContext& c, const char* id, Pieces buttons);
 Piece footer_button(const PanelContext& c, std::string name, ButtonOptions options, Action action);
 
-// For example "Lesson 3", "step 2 of 7", the title, and a bar for each step.
+// Adds the top of the pane: the number ("Lesson 3"), the progress ("step 2 of 7"), the title, and a
+// bar for each step.
 void add_guide_head(Column& column, const std::string& number, const std::string& progress,
                     const std::string& title, const Piece& bars);
 // The title of a list, and the key that closes it.

@@ -51,7 +51,7 @@ class LessonPane {
       if (i == run_.new_from) newest_top = column_.used().bottom();
       add_part(parts[i], i);
     }
-    // Also show hints that the file lists after the current goal.
+    // A hint may come after the current goal in the lesson's file. Show such hints too.
     const bool hints = walk_.asked() == nullptr && !run_.movement;
     for (std::size_t i = walk_.shown_parts(); hints && i < parts.size(); ++i) {
       if (const auto* hint = std::get_if<lesson::Hint>(&parts[i])) add_hint(*hint);
@@ -206,7 +206,8 @@ GuideStrip lesson_notice(const char* id, scene::Color background, const std::str
           }};
 }
 
-// A button that opens the page a step mentions. A small window cannot show it beside the lesson.
+// A notice with a button that opens the page that the step refers to. A small window has no room to
+// show that page beside the lesson.
 GuideStrip page_notice(PanelContext& c, Page page) {
   const ButtonOptions options{
       .label = tr(info(page).title),

@@ -30,7 +30,7 @@ void add_suggestion(PanelContext& c, Column& column, const LessonSuggestion& sug
   column.gap(Gap::kSmall);
 }
 
-// The questions that are due again, and the lesson to continue with.
+// Adds a row for the questions that are due for review, and a row for the lesson to take next.
 void add_suggestions(PanelContext& c, Column& column) {
   if (const std::size_t count = c.learning.to_ask_again().size(); count > 0) {
     const std::string text =
@@ -67,7 +67,7 @@ void add_lesson_lines(PanelContext& c, Column& column, const LessonEntry& entry)
   const std::string score = begun && standing.questions > 0
                                 ? tr("{1} of {2} right", standing.right, standing.questions)
                                 : "";
-  // The blank keeps a row without a goal as tall as the other rows.
+  // If the lesson has no goal, a space keeps its row as tall as the other rows.
   column.caption(entry.goal.empty() ? " " : entry.goal, type.small, score, type.small);
 }
 

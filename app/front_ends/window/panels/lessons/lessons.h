@@ -17,7 +17,7 @@ void draw_asked_again(PanelContext& c, const scene::Box& box);
 // The bar that leads back to a lesson or puzzle while the right pane covers it.
 void draw_lesson_bar(PanelContext& c);
 
-// A step can point at nodes and links of the ring, at panels, and at log entries.
+// These functions highlight what a lesson's step points at: nodes, links, panels and log entries.
 void draw_ring_focus(PanelContext& c, Surface& s, const scene::RingLayout& ring);
 void draw_panel_focus(PanelContext& c);
 std::vector<std::uint64_t> focused_entries(const PanelContext& c);

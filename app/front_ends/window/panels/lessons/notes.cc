@@ -168,7 +168,8 @@ class Notes {
                       type_.soft);
   }
 
-  // A row that jumps to another place in the lecture. A `usual` row is highlighted.
+  // Adds a row that jumps to another place in the lecture. `usual` highlights the row as the
+  // default choice.
   void add_way(const std::string& name, const std::string& text, const std::string& aside,
                bool usual, const Request& request) {
     const auto content = [&](Column& row) {
@@ -213,7 +214,8 @@ void draw_notes_pane(PanelContext& c, const scene::Box& box) {
                &Notes::wall});
 }
 
-// The stage stands at the top left. The notes take one to three columns, as the width allows.
+// The stage is at the top left. The notes fill one to three columns, depending on the window's
+// width.
 void draw_notes(PanelContext& c) {
   constexpr float kTwoColumns = 900, kClockShare = 0.42f;
   draw_stage(c);

@@ -67,7 +67,8 @@ class PredictionCard {
     if (touch.clicked) c_.out.emplace_back(AnswerLesson{i});
   }
 
-  // The comment on the learner's answer, or on the right one if the learner skipped the question.
+  // Adds the lesson's comment on the learner's answer. If the learner skipped the question, adds
+  // the comment on the correct answer.
   void add_comment(Column& card) const {
     const auto& choices = predict_.choices;
     const auto is_right = [](const lesson::Choice& choice) { return choice.right; };

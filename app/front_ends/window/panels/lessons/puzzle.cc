@@ -111,7 +111,7 @@ class PuzzlePane {
   }
 
  private:
-  // Shows how many moves remain of each kind that is limited.
+  // A puzzle limits some kinds of move, such as crashes. Shows how many of each kind remain.
   void add_moves_left() {
     const puzzle::Left left = game_.left();
     const explore::Bounds& bounds = game_.puzzle().bounds;
@@ -138,7 +138,8 @@ class PuzzlePane {
       column_.text(tr("No crash is left, so disks store at once."), type_.small);
   }
 
-  // After the puzzle's own hints, one more shows how many moves are still needed.
+  // Shows the hints that the player has asked for. After the puzzle's own hints, a final hint says
+  // how many moves are still needed.
   void add_hints() {
     for (std::size_t i = 0; i < std::min(run_.hints, puzzle_.hints.size()); ++i) {
       column_.gap(Gap::kMedium);

@@ -11,7 +11,8 @@
 namespace ui {
 namespace {
 
-// Finds the last prose part shown before `asked` (may be null), and returns its first paragraph.
+// Returns the first paragraph of the last prose part before the question `asked`. If `asked` is
+// null, uses the last prose part that is shown.
 std::string sentence_of(const lesson::Walkthrough& walk, const lesson::Predict* asked) {
   const std::vector<lesson::Part>& parts = walk.shown_step().parts;
   std::string out;

@@ -98,7 +98,7 @@ void add_welcome(PanelContext& c, Column& column) {
   add_welcome_looks(c, column);
 }
 
-// The room for the card is right of the ring, or below it in a small window.
+// Returns the area for the card: to the right of the ring, or below the ring in a small window.
 scene::Box welcome_room(const Layout& l) {
   constexpr float kWidthBeside = 556, kWidthBelow = 940, kAround = 40, kLeastRing = 140;
   constexpr float kEdge = length(Gap::kSmall);

@@ -38,7 +38,7 @@ void draw_broken_check(PanelContext& c, Column& page, const CheckRow& row) {
   if (touch.clicked) c.state.check_chosen = row.property;
 }
 
-// Lists the broken properties in the order they broke, then a row that expands to the rest.
+// Lists the broken properties in the order they broke. A last row lets the user show the others.
 void draw_broken_checks(PanelContext& c, Column& page) {
   std::vector<const CheckRow*> rows;
   for (const CheckRow& row : c.checks.rows) {
@@ -89,7 +89,8 @@ void draw_unbroken_check(PanelContext& c, Column& page, const CheckRow& row) {
             [&](Column& item) { item.between({sign}, texts, ask); });
 }
 
-// For a term with two leaders: who voted for each, if those votes are still kept.
+// When a term has two leaders, shows which nodes voted for each. Shows nothing if the run no longer
+// keeps those votes.
 void draw_two_majorities(const PanelContext& c, Column& page, const check::Violation& violation) {
   const sim::Fact* elected = scene::find_fact(c.run.facts(), violation.later.id);
   if (elected == nullptr) return;
@@ -107,7 +108,8 @@ void draw_two_majorities(const PanelContext& c, Column& page, const check::Viola
   page.flow({drawing::vote_matrix(c.view, elected->term, one, other)});
 }
 
-// Shows one fact that proves a violation. A click selects it, or its node if the fact is gone.
+// Shows one fact that proves a violation. A click selects the fact. If the run no longer keeps the
+// fact, the click selects its node.
 void draw_evidence(PanelContext& c, Column& page, const char* name, const check::FactNote& note) {
   if (note.text.empty()) return;
   const sim::Fact* fact = scene::find_fact(c.run.facts(), note.id);

@@ -13,7 +13,7 @@ namespace {
 using explain::Answer;
 using explain::AnswerVerdict;
 
-// "put k1 fresh to n3"
+// Describes a request and the node that it went to, such as "put x 1 to n3".
 std::string asked_words(const sim::RequestView& request, const Answer& answer) {
   const sim::Request& asked = request.request;
   std::string what = sim::describe(asked);
@@ -29,7 +29,7 @@ std::string asked_words(const sim::RequestView& request, const Answer& answer) {
   return words;
 }
 
-// If `brief`, only the tooltip has the reason for the verdict.
+// Draws a request, its answer and the verdict. If `brief`, leaves out the reason for the verdict.
 void draw_answer(Column& item, const sim::RequestView& request, const Answer& answer, bool brief) {
   const Type& type = item.type();
   const scene::Color color = color_of(item.theme(), answer.verdict);

@@ -63,7 +63,7 @@ void draw_differences(PanelContext& c, Column& page, const explain::Differences&
   const Type& type = page.type();
   const scene::Style value = colored(type.small_code, page.theme().ink);
   explain::Comparison& compare = *c.compare;
-  // In a low pane the buttons come before the text.
+  // In a small window the pane has little height, so the buttons come before the text.
   if (c.layout.tabbed) draw_compare_buttons(c, page);
   page.line({not_equal_sign(),
              piece::label(tr("Two runs"), c.layout.tabbed ? type.subtitle : type.title),

@@ -122,7 +122,8 @@ void draw_unsynced(Column& page, const sim::NodeView& node) {
                                         tr_later("{1} epochs not durable")));
   if (all_durable) return;
   page.line({drawing::pending_epochs(node)});
-  // With a wrong rule on, the node might not wait for the disk, so the text below could be false.
+  // A node with a mistake switched on might not wait for its disk, so the text below could be
+  // false.
   if (!node.mistakes.list().empty()) return;
   page.paragraph(
       node.durable < node.last
@@ -147,7 +148,8 @@ SyncedState synced_state(const PanelContext& c, const sim::NodeView& node) {
     return fact.kind == sim::FactKind::kDurable && fact.node == node.id;
   });
   if (sync != end) return {sync->durable_term, sync->durable_vote, sync->durable_applied};
-  // Nothing is durable on a new disk. Starting the cluster adds one fact for each node.
+  // No sync was found. If the kept facts reach back to the cluster's start (one fact per node) and
+  // no entry is durable, the disk is still empty.
   const bool since_boot = facts.empty() || facts.front().id <= c.view.config.nodes + 1;
   if (since_boot && node.durable.value == 0) return {};
   return {node.term, node.vote, node.applied};

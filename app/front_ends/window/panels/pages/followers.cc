@@ -9,7 +9,8 @@
 namespace ui {
 namespace {
 
-// Ticks since the follower's last answer, with a warning after an election timeout.
+// Shows the ticks since the follower's last answer. Adds a warning if they exceed the election
+// timeout.
 Piece answered_cell(const PanelContext& c, const Column& page, const sim::NodeView& leader,
                     const sim::ProgressView& row) {
   constexpr std::uint64_t kTick = sim::ticks(1).millis, kTenth = kTick / 10;
@@ -89,7 +90,8 @@ std::vector<VoterIndex> voter_indexes(const sim::NodeView& leader) {
   return held;
 }
 
-// `middle` is the place in `held` of the largest index that a majority holds.
+// Returns a sentence that explains the leader's commit index. `held[middle]` has the largest index
+// that a majority holds.
 std::string commit_rule(const sim::NodeView& leader, const std::vector<VoterIndex>& held,
                         std::size_t middle) {
   constexpr const char* kOrdinals[] = {tr_later("commit = largest of what {1} hold"),

@@ -85,7 +85,8 @@ void draw_node_votes(Column& page, const sim::NodeView& node) {
   page.line({drawing::vote_pips(votes)});
 }
 
-// A narrow pane shows the tick at the right, instead of the paper's section.
+// Draws one decision of a node. At the right is the section of the Raft paper, or the tick if the
+// pane is narrow.
 void draw_decision(const PanelContext& c, Column& item, sim::Instant at, const Tip& words) {
   const Type& type = item.type();
   const Piece tick =

@@ -10,7 +10,7 @@
 namespace ui {
 namespace {
 
-// "7·2"
+// Returns, for example, "7·2" for index 7 and term 2.
 std::string index_and_term(raft::Index index, raft::Term term) {
   return std::to_string(index.value) + "·" + std::to_string(term.value);
 }

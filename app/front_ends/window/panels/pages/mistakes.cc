@@ -1,4 +1,5 @@
-// Wrong rules of Raft, each with a switch that sends `mistake NAME on|off`.
+// The list of mistakes, which are deliberately wrong versions of Raft's rules. Each has a switch
+// that sends `mistake NAME on|off`.
 #include "raft/mistakes.h"
 
 #include <algorithm>

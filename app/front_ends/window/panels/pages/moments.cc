@@ -28,7 +28,7 @@ void draw_moments(PanelContext& c, Column& page) {
     const auto texts = [&](Column& beside) {
       beside.caption(words.what, bold(ahead ? type.soft : type.body),
                      sim::screen_text(moment.at.at), when);
-      // Passing a sample, even "", makes the label keep its height when it has no text.
+      // The last argument is a sample text for sizing. Even "" keeps an empty label one line tall.
       beside.line({piece::label(words.more, type.small, "")});
     };
     const Touch touch =

@@ -33,7 +33,7 @@ void draw_first_difference(PanelContext& c, Column& page, const session::Milesto
   });
 }
 
-// Replays the run after the user has rebuilt the program.
+// Draws the button that replays the run after the user has rebuilt the program.
 void draw_try_again(PanelContext& c, Column& page, const session::Session& session) {
   const std::string event = scene::grouped(again_at(session).events);
   bool pressed = false;
@@ -51,7 +51,8 @@ void draw_try_again(PanelContext& c, Column& page, const session::Session& sessi
   if (pressed || (!enter_is_taken && enter_is_free(c.gui))) c.out.emplace_back(Action::kBuildAgain);
 }
 
-// With more than `most` lines, returns the first two, a button for the rest, and the last line.
+// Returns a piece for each printed line. If there are more than `most` lines, returns only the
+// first two, a button that shows the rest, and the last line.
 Pieces printed_lines(PanelContext& c, const std::string& name, const session::Printed& printed,
                      std::size_t letters, std::size_t most, const scene::Style& style) {
   const std::vector<std::string> lines = explain::lines_within(printed.lines, letters);

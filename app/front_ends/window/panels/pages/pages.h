@@ -1,5 +1,5 @@
-// The pages of the right pane. A new page needs its own file, and in this header an enumerator, a
-// draw function and a row in kPages.
+// The pages of the right pane. To add a page, give it its own file. Then add an enumerator, a draw
+// function and a row of kPages to this header.
 #pragma once
 
 #include <cstddef>

@@ -51,12 +51,13 @@ scene::Box draw_figures(const PanelContext& c, Column& page, const std::vector<F
 void draw_chain(PanelContext& c, Column& page, const std::string& name,
                 const std::vector<const sim::Fact*>& chain,
                 const std::vector<std::uint64_t>& marked);
-// Draws a line for each key in the node's store. `from` is the word before the write's log index.
+// Draws a line for each key in the node's store. Each line ends with the label `from` and the log
+// index of the key's last write.
 void draw_keys(Column& page, const sim::NodeView& node, const std::string& from);
 
 // Translates `one` or `many`, with the count as {1}.
 std::string count_text(std::uint64_t count, const char* one, const char* many);
-// "1/20", or "0".
+// Formats a ratio as a fraction, such as "1/20". Returns "0" if the ratio is zero.
 std::string ratio_text(const sim::Ratio& ratio);
 // Returns null if the two nodes have no link.
 const sim::LinkView* link_between(const sim::ClusterView& view, raft::NodeId from, raft::NodeId to);

@@ -40,7 +40,7 @@ std::vector<PageTab> page_tabs(const PanelContext& c) {
   return all;
 }
 
-// "follower of n1, voted n1"
+// Describes a node's role, leader and vote, such as "follower of n1, voted n1".
 std::string node_summary(const sim::NodeView& node) {
   std::string words = scene::role_label(node);
   if (node.role == sim::RoleName::kFollower && node.leader != raft::kNoNode)
@@ -49,7 +49,7 @@ std::string node_summary(const sim::NodeView& node) {
   return words;
 }
 
-// The inspector as one line, which leaves the height to the page below.
+// Draws the inspector folded to one line, so that the page below it gets more room.
 void draw_folded_inspector(PanelContext& c, const scene::Box& box) {
   Pane s(c.gui, "###inspector_title", box, c.gui.theme->panel);
   Column column(s, pane_margin(c.layout), Gap::kSmall);
@@ -65,7 +65,7 @@ void draw_folded_inspector(PanelContext& c, const scene::Box& box) {
   if (touch.clicked) c.state.inspector_folded = false;
 }
 
-// Draws the inspector at the top of `rest`, and takes its room from `rest`.
+// Draws the inspector at the top of `rest`, and shrinks `rest` to the part below it.
 void draw_upper_part(PanelContext& c, scene::Box& rest) {
   constexpr float kFolded = 47;
   if (c.state.inspector_folded) return draw_folded_inspector(c, cut_top(rest, kFolded));

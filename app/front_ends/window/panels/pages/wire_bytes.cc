@@ -1,5 +1,5 @@
-// A message as it travels: its bytes, and below them its fields. The field under the mouse is
-// marked in both.
+// Shows a message's encoded bytes, and below them a list of its fields. The field under the mouse
+// is highlighted in both places.
 #include <optional>
 
 #include "app/front_ends/window/panels/pages/drawings/byte_dump.h"
@@ -55,7 +55,8 @@ void add_inside(std::string_view bytes, const WireField& field, int depth, Field
   }
 }
 
-// The position of the log entry that contains `byte` among the message's entries, or 0.
+// Returns which of the message's log entries contains `byte`, counting from 0. Returns 0 if none
+// does.
 std::size_t entry_at(const std::vector<WireField>& fields, std::optional<std::size_t> byte) {
   std::size_t place = 0;
   for (const WireField& field : fields) {
@@ -66,8 +67,8 @@ std::size_t entry_at(const std::vector<WireField>& fields, std::optional<std::si
   return 0;
 }
 
-// Only a few log entries get rows, including the chosen one. One summary row replaces the earlier
-// entries, and another replaces the later ones.
+// Returns the rows for a message's fields. Only a few log entries get their own rows, including the
+// chosen entry. One summary row replaces the earlier entries, and another the later ones.
 FieldRows rows_of(const sim::MessageView& message, const std::vector<WireField>& fields,
                   std::optional<std::size_t> chosen) {
   const std::size_t first = entry_at(fields, chosen) / kMostEntries * kMostEntries;

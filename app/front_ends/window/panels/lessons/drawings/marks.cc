@@ -10,7 +10,8 @@ namespace {
 
 using scene::Box;
 
-// The box of one of `count` bars in a row. Its width is negative if there are too many.
+// Returns the box of bar `i` in a row of `count` bars. The width is negative if the bars do not
+// fit.
 Box step_bar(const Box& row, std::uint64_t i, std::uint64_t count) {
   const float gap = count > 20 ? 2.0f : 6.0f, step = (row.w + gap) / static_cast<float>(count);
   return {row.x + step * static_cast<float>(i), row.y + (row.h - 4) / 2, step - gap, 4};

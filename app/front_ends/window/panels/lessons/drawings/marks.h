@@ -1,4 +1,4 @@
-// Small pictures that stand in the lines of lessons, puzzles and lectures.
+// Small pictures for the panes of lessons, puzzles and lectures.
 #pragma once
 
 #include <cstdint>
@@ -16,17 +16,18 @@ namespace ui::drawing {
 
 // A bar for each step. A click on a step that the learner has reached calls `go_to`.
 Piece lesson_steps(const lesson::Walkthrough& walk, std::function<void(std::size_t)> go_to);
-// A bar for each move of the shortest solution. Moves beyond those are red.
+// A bar for each move of the shortest solution, plus a red bar for each extra move the player made.
 Piece puzzle_steps(std::uint64_t made, std::uint64_t fewest);
 // A box for each scene, sized by its duration, and a mark at the elapsed time `seconds`.
 Piece lecture_plan(const lesson::Playlist& playlist, std::size_t current, std::uint64_t seconds);
 
 Piece radio_button(bool chosen);
-// The sign of the message that a move delivers, or a dot if `message` is null.
+// The symbol for the message that a puzzle move delivers, or a dot if `message` is null.
 Piece move_sign(const sim::ClusterView& view, const sim::MessageView* message);
 // An answer's letter on a square.
 Piece letter_square(std::string letter, const scene::Style& style, scene::Color fill);
-// A bar along the bottom of an answer's box. `share` is from 0 to 1.
+// Draws a bar at the bottom of an answer's box. `share` is the part of the class that chose this
+// answer, from 0 to 1.
 void draw_share(Surface& s, const scene::Box& answer, float share, scene::Color color);
 
 }  // namespace ui::drawing

@@ -55,7 +55,8 @@ void SliderPlot::draw_measure(Surface& s, const scene::Box& box, std::size_t mea
                               std::size_t chosen) const {
   const scene::Theme& t = s.t();
   const float base = box.bottom() - 2, tallest = box.h - 19;
-  // A full bar means all runs if the measure is a count, and otherwise the highest average.
+  // If the measure counts runs, a full bar stands for all runs. Otherwise it stands for the highest
+  // average.
   std::uint64_t most = slider_.measures[measure].counts ? slider_.runs * 1000 : 1;
   for (const auto& totals : work_.curve()) {
     if (totals) most = std::max(most, (*totals)[measure]);

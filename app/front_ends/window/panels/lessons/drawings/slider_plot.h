@@ -17,10 +17,10 @@ class SliderPlot {
       : slider_(slider), work_(work) {}
 
   std::string value_text(std::size_t value) const;
-  // "…" until the runs for this value have ended.
+  // Returns the result as text, or "…" while the runs for this value are unfinished.
   std::string result_text(std::size_t measure, std::size_t value) const;
   float bars_height() const;
-  // The value at `x`, neither rounded nor clamped.
+  // Converts `x` to an index into the slider's values. The index is neither rounded nor clamped.
   float value_at(const scene::Box& box, float x) const;
 
   void draw_bars(Surface& s, const scene::Box& box, std::size_t chosen) const;

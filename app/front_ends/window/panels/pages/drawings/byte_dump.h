@@ -17,7 +17,7 @@ struct FieldRow {
   int depth = 0;
   bool unfolded = false;  // the fields inside it have their own rows
   std::string value;
-  std::size_t folded = 0;  // the number of left-out entries that this row replaces
+  std::size_t folded = 0;  // if not 0, this row summarises that many log entries
   bool has(std::size_t byte) const { return byte >= field.begin && byte < field.end; }
 };
 
@@ -28,7 +28,7 @@ class ByteDump {
 
   const scene::Box& box() const { return box_; }
   std::optional<std::size_t> byte_at(scene::Point p) const;
-  // `marked` points into `rows`, or is null.
+  // Draws the bytes and highlights those of `marked`, which is one of `rows` or null.
   void draw(Surface& s, const std::vector<FieldRow>& rows, const FieldRow* marked) const;
 
  private:

@@ -1,5 +1,5 @@
-// The pictures on the pages, as pieces. A piece keeps references to its arguments, so draw it in
-// the frame that made it.
+// The pictures on the pages. Each is a Piece that keeps references to its arguments, so draw it in
+// the same frame in which you create it.
 #pragma once
 
 #include <set>
@@ -14,13 +14,14 @@ struct VotePips;
 
 namespace ui::drawing {
 
-// --- Signs (signs.cc). A large sign stands beside the title of a page.
+// --- Signs (signs.cc) are small symbols. The large versions go beside a page's title.
 Piece term_badge(raft::Term term);
 Piece large_term_badge(const sim::NodeView& node);
 // The term badge, or a dashed circle if the node is down.
 Piece node_sign(const sim::NodeView& node);
 Piece message_sign(const sim::MessageView& message);
-// A question mark if a lesson hides the fact, and an empty circle if `fact` is null.
+// The symbol for a fact. It is a question mark if a lesson hides the fact, and an empty circle if
+// `fact` is null.
 Piece fact_sign(const PanelContext& c, const sim::Fact* fact, bool large = false);
 // Adds a line from the sign down to the sign of the next row.
 Piece linked(Piece sign);
@@ -60,13 +61,14 @@ Piece log_after_crash(const sim::NodeView& node, const sim::NodeView* leader);
 void draw_at_risk(Surface& s, const scene::Box& rows);
 
 // --- Tables of nodes (matrices.cc).
-// The node of the row sends, the node of the column receives. A click cuts or mends that direction.
+// A table of all links, with a row for each sender and a column for each receiver. A click on a
+// cell cuts or restores that direction.
 Piece link_matrix(PanelContext& c);
 struct Elected {
   raft::NodeId leader;
   std::set<raft::NodeId> voters;
 };
-// Who voted for each of two leaders of one term. Nodes that voted for both are marked.
+// A table of the votes for two leaders of the same term. It marks nodes that voted for both.
 Piece vote_matrix(const sim::ClusterView& view, raft::Term term, const Elected& one,
                   const Elected& other);
 

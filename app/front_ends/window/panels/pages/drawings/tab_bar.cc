@@ -24,8 +24,9 @@ float check_mark_room(const PanelContext& c) {
                                  kBrokenCount.weight);
 }
 
-// A tick if all properties hold, a dotted circle if that is not known yet, or else a warning with
-// the number of broken ones. The warning is outlined if the run expects them to break.
+// Draws a check mark if all properties hold, or a dotted circle if that is not known yet. Otherwise
+// draws a warning sign and the number of broken properties. The sign is only an outline if the run
+// expects them to break.
 void draw_check_mark(const PanelContext& c, Surface& s, float x, float y) {
   const scene::Theme& t = s.t();
   const bool alarm = c.checks.unexpected > 0;
@@ -46,7 +47,7 @@ void draw_check_mark(const PanelContext& c, Surface& s, float x, float y) {
 float draw_tab(Surface& s, scene::Point at, float size, const PageTab& tab, bool on, Page& chosen) {
   const scene::Theme& t = s.t();
   const std::string word = tr(tab.title);
-  // Room for the bold word, so that tabs do not move when chosen.
+  // Reserve the width of the title in bold, so that the tabs do not move when one is chosen.
   const float w = s.list().width(word, {.size = size, .weight = 600});
   const Touch touch = s.touch(std::string("tab:") + tab.title, {at.x - 4, at.y - 8, w + 8, 32});
   const scene::Color ink = on ? t.ink : touch.hovered ? t.ink2 : t.ink3;
@@ -133,7 +134,8 @@ void TabBar::draw(const scene::Box& box, Page& chosen) const {
   } else {
     draw_fold_button(s, last, c_.state.inspector_folded);
   }
-  // The line separates the tabs from the inspector above them, or else from the page.
+  // In a wide window the line goes above the tabs, under the inspector. In a small window it goes
+  // below the tabs.
   const float edge = c_.layout.tabbed ? s.h() - 1.5f : 0.5f;
   s.list().line({0, edge}, {s.w(), edge}, {.stroke = s.t().divider, .width = 1});
 }

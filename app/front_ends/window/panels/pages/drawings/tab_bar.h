@@ -12,7 +12,7 @@ struct PageTab {
   const char* title;  // in English: it is translated, and is part of the widget's name
 };
 
-// The tabs wrap into two rows if needed. If `room` has no height for two, the font shrinks.
+// The tabs wrap into two rows if needed. If `room` is too short for two rows, the font shrinks.
 class TabBar {
  public:
   TabBar(PanelContext& c, std::vector<PageTab> all, const scene::Box& room);
