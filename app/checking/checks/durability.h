@@ -1,10 +1,10 @@
-// durable-before-ack: a node stores each promise on its disk before it makes it (paper figure 2,
+// durable-before-ack: a node makes a promise only after its disk has stored it (paper figure 2,
 // "updated on stable storage before responding"). Promises are the entries that it acknowledges and
 // the votes that it grants. Counting its own vote or its own entry is a promise too.
 //
 // The check looks at what the disk really holds. If a command makes a disk lie about a sync, the
 // node follows the rule and still breaks its promise. The check reports that once per lie, and
-// marks it as Violation::ordered.
+// sets Violation::ordered, because the user asked for this fault.
 #pragma once
 
 #include <map>

@@ -186,7 +186,8 @@ void KeyOrders::settle(std::size_t slot) {
     if (auto state = effect(ops_[now_.open[slot]], now.state)) {
       add(done, after(now, slot, std::move(*state)), true);
     }
-    // Try other operations first only if a required operation's answer depends on the value.
+    // Placing other operations before this one matters only if an operation that must still be
+    // placed depends on the key's value.
     const auto reads_value = [&](std::size_t i) {
       const Op& op = ops_[now_.open[i]];
       return now.marks[i] != kPlaced && is_required(op) && !is_blind(op);

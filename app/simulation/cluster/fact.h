@@ -54,11 +54,11 @@ enum class Outcome : std::uint8_t { kPending, kOk, kRefused, kDropped, kUnknown 
 std::string_view outcome_name(Outcome outcome);
 
 enum class Loss : std::uint8_t {
-  kCut,              // its link was cut when it was sent
-  kCutMeanwhile,     // its link was cut while it was in flight
-  kOnTheWay,         // the network lost it
-  kReceiverDown,     //
-  kReceiverHalted,   //
+  kCut,           // its link was cut when it was sent
+  kCutMeanwhile,  // its link was cut while it was in flight
+  kOnTheWay,      // the network lost it
+  kReceiverDown,
+  kReceiverHalted,
   kReceiverCrashed,  // the receiver crashed before it handled the message
   kCopyOfEnded,      // it duplicates a request that has already ended at the receiver
   kCopyOfOpen,       // it duplicates a request that is still open at the receiver

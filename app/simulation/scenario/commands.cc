@@ -85,7 +85,8 @@ std::string print_node_of(const T& command) {
   return raft::node_name(command.node);
 }
 
-// pause n1. If the line names no node, the error message is "expected <expected> here".
+// For a command that takes one node, such as `pause n1`. If the line names no node, the error
+// message is "expected <expected> here".
 template <class T>
 constexpr Syntax about_node(std::string_view expected) {
   return {[](Cursor& c, std::string_view node) -> What { return T{c.node(node)}; },

@@ -80,10 +80,10 @@ class Phrase {
   void add(const char*) = delete;
   std::string said(bool translated) const;
 
-  std::string_view key_;           // a string literal; if empty, `own_` is the text
-  std::string own_;                //
-  bool own_is_key_ = false;        // `own_` is translated as a whole
-  bool capital_ = false;           //
+  std::string_view key_;  // a string literal; if empty, `own_` is the text
+  std::string own_;
+  bool own_is_key_ = false;  // `own_` is translated as a whole
+  bool capital_ = false;
   std::vector<Phrase> arguments_;  // the values for the placeholders in `key_`
 };
 

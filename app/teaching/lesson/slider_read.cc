@@ -201,7 +201,8 @@ class SliderReader {
     out_.measures.push_back({std::move(name), counts, std::string(line), number});
   }
 
-  // The sentence must use the value and each measure, and no unknown name.
+  // The sentence needs a {placeholder} for the slider's value and for each measure. The only other
+  // placeholder allowed is {runs}.
   void read_sentence(const std::string& sentence) {
     const std::size_t line = out_.line + 1;
     for (const std::string_view brace : {"｛", "｝"}) {
