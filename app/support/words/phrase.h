@@ -82,8 +82,8 @@ class Phrase {
 
   std::string_view key_;  // a string literal; if empty, `own_` is the text
   std::string own_;
-  bool own_is_key_ = false;  // `own_` is translated as a whole
-  bool capital_ = false;
+  bool own_is_key_ = false;        // `own_` is translated as a whole
+  bool capital_ = false;           // the first letter is capitalised
   std::vector<Phrase> arguments_;  // the values for the placeholders in `key_`
 };
 
