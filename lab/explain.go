@@ -1,0 +1,225 @@
+package main
+
+// Finds the tester's message, and the one thing that explains a failed run best.
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// A finding is a sentence, and the places in the student's code that it is about.
+type finding struct {
+	what   string
+	places []string
+}
+
+var (
+	testLog   = regexp.MustCompile(`^\s+(\w+\.go:\d+: .*)`)
+	fatalLine = regexp.MustCompile(`^(?:Fatal: |panic: |fatal error: )`)
+	logPrefix = regexp.MustCompile(`^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? `)
+)
+
+// testersMessage returns why the test says it failed.
+func (p *player) testersMessage(r result) string {
+	message, last := "", ""
+	for _, line := range r.prints {
+		if fatalLine.MatchString(line.text) {
+			return oneLine(strings.TrimPrefix(line.text, "Fatal: "))
+		}
+		if match := testLog.FindStringSubmatch(line.text); match != nil {
+			message = match[1]
+		}
+		if strings.HasPrefix(line.text, "--- FAIL") && message != "" {
+			return oneLine(message)
+		}
+		if strings.TrimSpace(line.text) != "" {
+			last = logPrefix.ReplaceAllString(line.text, "")
+		}
+	}
+	switch {
+	case message != "": // the test failed, and then hung while it cleaned up
+		return oneLine(message)
+	case r.spins:
+		return "the clock stands still"
+	case lastRecord(r.records, "limit") != nil:
+		return fmt.Sprintf("the test has not ended after %v", r.elapsed.Round(time.Second))
+	}
+	return oneLine(last)
+}
+
+func lastRecord(records []record, kind string) *record {
+	for i := len(records) - 1; i >= 0; i-- {
+		if records[i].Kind == kind {
+			return &records[i]
+		}
+	}
+	return nil
+}
+
+// explain prefers what ended the run or stopped a server, then the first broken rule of Raft.
+func (p *player) explain(r result, story *story) (finding, bool) {
+	if f, found := p.explainSpin(r); found {
+		return f, true
+	}
+	if f, found := p.explainDeadlock(r); found {
+		return f, true
+	}
+	if f, found := p.explainCrash(r); found {
+		return f, true
+	}
+	if story.mistake != nil {
+		return p.describe(story.mistake), true
+	}
+	if story.stall != nil {
+		return p.describe(story.stall), true
+	}
+	if strings.Contains(p.testersMessage(r), "apply out of order") {
+		return finding{"a server sends entries to applyCh out of order, or sends one twice", p.lab.sendsToApplyChannel()}, true
+	}
+	if limit := lastRecord(r.records, "limit"); limit != nil {
+		return p.explainHang(limit)
+	}
+	return finding{}, false
+}
+
+func (p *player) describe(m *mistake) finding {
+	return finding{fmt.Sprintf("at %.3f s, %s", time.Duration(m.time).Seconds(), m.what), p.lab.placesOf(m.clue)}
+}
+
+// A goroutine is one block of a dump of stacks.
+type goroutine struct {
+	id     int
+	state  string   // such as "chan send"
+	places []string // in the student's code, innermost first
+	inside bool     // its innermost frame in the folder is the student's, not the tester's
+	test   bool     // it runs the test itself
+}
+
+var (
+	goroutineHead = regexp.MustCompile(`^goroutine (\d+) [^\[]*\[([^,\]]*)`)
+	frameLine     = regexp.MustCompile(`^\t(/.*\.go):(\d+)`)
+)
+
+func (lab *folder) goroutinesIn(dump string) (all []goroutine) {
+	var g *goroutine
+	inFolder := false
+	for _, line := range strings.Split(dump, "\n") {
+		if head := goroutineHead.FindStringSubmatch(line); head != nil {
+			id, _ := strconv.Atoi(head[1])
+			all = append(all, goroutine{id: id, state: head[2]})
+			g, inFolder = &all[len(all)-1], false
+		} else if line == "" || strings.HasPrefix(line, "created by ") || strings.Contains(line, ".gowrap") {
+			g = nil
+		} else if frame := frameLine.FindStringSubmatch(line); frame != nil && g != nil {
+			number, _ := strconv.Atoi(frame[2])
+			if lab.isStudents(frame[1]) {
+				g.places, g.inside = append(g.places, lab.place(frame[1], number)), g.inside || !inFolder
+			}
+			_, within := lab.short(frame[1])
+			inFolder, g.test = inFolder || within, g.test || strings.HasSuffix(frame[1], "_test.go")
+		}
+	}
+	return all
+}
+
+func allPrints(r result) string {
+	var b strings.Builder
+	for _, line := range r.prints {
+		b.WriteString(line.text + "\n")
+	}
+	return b.String()
+}
+
+// innermost keeps the first places of a stack. A helper's line says little without its caller.
+func innermost(places []string) []string { return places[:min(2, len(places))] }
+
+func (p *player) explainSpin(r result) (finding, bool) {
+	if !r.spins {
+		return finding{}, false
+	}
+	f := finding{what: "a loop runs without a pause; let it sleep, or wait for a condition variable"}
+	for _, g := range p.lab.goroutinesIn(allPrints(r)) {
+		if g.state == "running" && len(g.places) > 0 {
+			f.places = innermost(g.places)
+		}
+	}
+	return f, true
+}
+
+func waitingFor(state string) string {
+	switch {
+	case strings.HasPrefix(state, "chan send"):
+		return "waits to send on a channel"
+	case strings.HasPrefix(state, "chan receive"), state == "select":
+		return "waits for a channel"
+	case strings.Contains(state, "Mutex"), state == "semacquire":
+		return "waits for a lock"
+	}
+	return "waits"
+}
+
+// explainDeadlock looks for a Raft's lock that was held for over a second and never released.
+func (p *player) explainDeadlock(r result) (finding, bool) {
+	var stuck []record
+	for _, rec := range r.records {
+		switch rec.Kind {
+		case "stuck":
+			stuck = append(stuck, rec)
+		case "released":
+			stuck = slices.DeleteFunc(stuck, func(s record) bool { return s.Server == rec.Server })
+		}
+	}
+	if len(stuck) == 0 {
+		return finding{}, false
+	}
+	s := stuck[0]
+	lockedAt := p.lab.place(s.File, s.Line)
+	since := fmt.Sprintf("from %.3f s on, %s never releases its lock", time.Duration(s.Time-int64(time.Second)).Seconds(), serverName(s.Server))
+	for _, g := range p.lab.goroutinesIn(s.Text) {
+		switch {
+		case g.id != s.ID || len(g.places) == 0:
+		case !g.inside:
+			return finding{fmt.Sprintf("%s: goroutine %d holds it while it waits for an RPC", since, g.id), innermost(g.places)}, true
+		case waitingFor(g.state) == "waits for a lock":
+			return finding{fmt.Sprintf("%s: goroutine %d took it at the first line below, and waits for a lock at the second; "+
+				"it locks twice, or a function returned without Unlock", since, g.id), []string{lockedAt, g.places[0]}}, true
+		default:
+			return finding{fmt.Sprintf("%s: goroutine %d holds it while it %s", since, g.id, waitingFor(g.state)), innermost(g.places)}, true
+		}
+	}
+	return finding{since + ": a function returned without Unlock", []string{lockedAt}}, true
+}
+
+// explainCrash covers panics, and os.Exit or log.Fatal in the student's code.
+func (p *player) explainCrash(r result) (finding, bool) {
+	if exit := lastRecord(r.records, "exit"); exit != nil {
+		// The frames above os.Exit are the recorder's.
+		head, _, _ := strings.Cut(exit.Text, "\n")
+		_, callers, _ := strings.Cut(exit.Text, "\nos.Exit(")
+		if all := p.lab.goroutinesIn(head + "\n" + callers); len(all) > 0 && all[0].inside {
+			return finding{serverName(exit.Server) + " ends the program with os.Exit or log.Fatal", innermost(all[0].places)}, true
+		}
+	}
+	prints := allPrints(r)
+	for _, mark := range []string{"\npanic: ", "\nfatal error: "} {
+		if _, dump, found := strings.Cut(prints, mark); found {
+			if all := p.lab.goroutinesIn(dump); len(all) > 0 && len(all[0].places) > 0 {
+				return finding{"your code panics", innermost(all[0].places)}, true
+			}
+		}
+	}
+	return finding{}, false
+}
+
+func (p *player) explainHang(limit *record) (finding, bool) {
+	for _, g := range p.lab.goroutinesIn(limit.Text) {
+		if g.test && len(g.places) > 0 {
+			return finding{fmt.Sprintf("the test called your code, and goroutine %d still %s there", g.id, waitingFor(g.state)), innermost(g.places)}, true
+		}
+	}
+	return finding{}, false
+}

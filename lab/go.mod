@@ -1,0 +1,3 @@
+module raftarium/lab
+
+go 1.22

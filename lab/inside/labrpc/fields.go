@@ -1,0 +1,206 @@
+//go:build lab && go1.21
+
+package labrpc
+
+// Reads the student's structs by their shape. The launcher decides later what each field means.
+
+import (
+	"fmt"
+	"hash/fnv"
+	"reflect"
+	"strconv"
+	"strings"
+	"sync"
+	"unsafe"
+)
+
+// eachField visits the fields of a struct, and those of the student's structs within it. A path
+// looks like "log.firstIndex".
+func eachField(v reflect.Value, visit func(path string, field reflect.Value)) {
+	if v = direct(v); v.Kind() == reflect.Struct {
+		walkFields(v, "", v.Type().PkgPath(), []reflect.Type{v.Type()}, visit)
+	}
+}
+
+func walkFields(v reflect.Value, prefix, home string, above []reflect.Type, visit func(string, reflect.Value)) {
+fields:
+	for i := 0; i < v.NumField(); i++ {
+		field, path := v.Field(i), prefix+v.Type().Field(i).Name
+		visit(path, field)
+		inner := direct(field)
+		if inner.Kind() != reflect.Struct || len(above) > 2 || field.Kind() == reflect.Interface {
+			continue
+		}
+		name, pkg := inner.Type().Name(), inner.Type().PkgPath()
+		if pkg != "" && !strings.HasPrefix(pkg, home) || name == "Persister" || name == "ApplyMsg" {
+			continue
+		}
+		for _, outer := range above {
+			if outer == inner.Type() {
+				continue fields
+			}
+		}
+		walkFields(inner, path+".", home, append(above, inner.Type()), visit)
+	}
+}
+
+// direct follows pointers and interfaces. The result is invalid for nil.
+func direct(v reflect.Value) reflect.Value {
+	for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
+		v = v.Elem()
+	}
+	return v
+}
+
+type number struct {
+	path  string // ends in "?" for a bool
+	value int64
+}
+
+// numbersOf returns all integers and bools in a struct. A nil *int counts as -1.
+func numbersOf(v reflect.Value) (numbers []number) {
+	eachField(v, func(path string, field reflect.Value) {
+		if field.Kind() == reflect.Pointer && field.IsNil() && field.Type().Elem().Kind() == reflect.Int {
+			numbers = append(numbers, number{path, -1})
+		}
+		if field = direct(field); field.Kind() == reflect.Struct && field.Type().PkgPath() == "sync/atomic" {
+			field = field.FieldByName("v")
+		}
+		switch {
+		case field.Kind() == reflect.Bool && field.Bool():
+			numbers = append(numbers, number{path + "?", 1})
+		case field.Kind() == reflect.Bool:
+			numbers = append(numbers, number{path + "?", 0})
+		case field.CanInt() && field.Type().PkgPath() != "time":
+			numbers = append(numbers, number{path, field.Int()})
+		case field.CanUint():
+			numbers = append(numbers, number{path, int64(field.Uint())})
+		}
+	})
+	return numbers
+}
+
+// An entryShape says which fields of a log entry hold its term, index and command. -1: none.
+type entryShape struct{ term, index, command int }
+
+func shapeOf(t reflect.Type) (shape entryShape, isEntry bool) {
+	shape = entryShape{-1, -1, -1}
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	if t.Kind() != reflect.Struct || t.Name() == "ApplyMsg" {
+		return shape, false
+	}
+	for i := t.NumField() - 1; i >= 0; i-- {
+		name, kind := strings.ToLower(t.Field(i).Name), t.Field(i).Type.Kind()
+		integer := kind >= reflect.Int && kind <= reflect.Uint64
+		switch {
+		case kind == reflect.Interface:
+			shape.command = i
+		case integer && strings.Contains(name, "term"):
+			shape.term = i
+		case integer && (strings.Contains(name, "index") || strings.Contains(name, "idx")):
+			shape.index = i
+		}
+	}
+	return shape, shape.term >= 0 && shape.command >= 0
+}
+
+// logOf returns the first slice of log entries in a struct, or an invalid value.
+func logOf(v reflect.Value) (path string, entries reflect.Value) {
+	eachField(v, func(name string, field reflect.Value) {
+		if field.Kind() == reflect.Slice && !entries.IsValid() {
+			if _, isEntry := shapeOf(field.Type().Elem()); isEntry {
+				path, entries = name, field
+			}
+		}
+	})
+	return path, entries
+}
+
+type entry struct {
+	term    int64
+	index   int64 // -1 if entries do not store their index
+	command string
+}
+
+func entriesOf(slice reflect.Value, from int) []entry {
+	shape, _ := shapeOf(slice.Type().Elem())
+	integer := func(v reflect.Value) int64 {
+		if v.CanInt() {
+			return v.Int()
+		}
+		return int64(v.Uint())
+	}
+	entries := make([]entry, slice.Len()-from)
+	for i := range entries {
+		entries[i].index = -1
+		e := direct(slice.Index(from + i))
+		if !e.IsValid() {
+			continue
+		}
+		entries[i].term, entries[i].command = integer(e.Field(shape.term)), commandText(e.Field(shape.command))
+		if shape.index >= 0 {
+			entries[i].index = integer(e.Field(shape.index))
+		}
+	}
+	return entries
+}
+
+// commandText prints a command so that it reads the same before and after gob has sent it. A long
+// text ends in a hash of the whole.
+func commandText(v reflect.Value) string {
+	const longest = 60
+	text := strings.Join(wordsOf(v, nil), " ")
+	if len(text) <= longest {
+		return text
+	}
+	hash := fnv.New32a()
+	hash.Write([]byte(text))
+	return fmt.Sprintf("%s~%08x", strings.ToValidUTF8(text[:longest-9], ""), hash.Sum32())
+}
+
+func wordsOf(v reflect.Value, words []string) []string {
+	switch v = direct(v); {
+	case v.CanInt():
+		return append(words, strconv.FormatInt(v.Int(), 10))
+	case v.CanUint():
+		return append(words, strconv.FormatUint(v.Uint(), 10))
+	case v.Kind() == reflect.String && v.Len() > 0:
+		return append(words, v.String())
+	case v.Kind() == reflect.Struct:
+		for i := 0; i < v.NumField(); i++ {
+			if v.Type().Field(i).IsExported() && !v.Field(i).IsZero() {
+				words = wordsOf(v.Field(i), words)
+			}
+		}
+	}
+	return words
+}
+
+// The parts of a Raft that do not move during its life.
+type parts struct {
+	lock      unsafe.Pointer // the first mutex; the skeleton calls it mu
+	persister unsafe.Pointer
+	peers     []*ClientEnd
+	channels  []unsafe.Pointer // all that carry ApplyMsg
+}
+
+func partsOf(raft reflect.Value) (p parts) {
+	eachField(raft, func(_ string, field reflect.Value) {
+		switch inner := direct(field); {
+		case !inner.IsValid() || !inner.CanAddr():
+		case inner.Type() == reflect.TypeOf((*sync.Mutex)(nil)).Elem(), inner.Type() == reflect.TypeOf((*sync.RWMutex)(nil)).Elem():
+			if p.lock == nil { // an RWMutex begins with the Mutex that its writers take
+				p.lock = unsafe.Pointer(inner.UnsafeAddr())
+			}
+		case inner.Type().Name() == "Persister":
+			p.persister = unsafe.Pointer(inner.UnsafeAddr())
+		case inner.Type() == reflect.TypeOf(p.peers):
+			p.peers = *(*[]*ClientEnd)(unsafe.Pointer(inner.UnsafeAddr()))
+		case inner.Kind() == reflect.Chan && inner.Type().Elem().Name() == "ApplyMsg":
+			p.channels = append(p.channels, inner.UnsafePointer())
+		}
+	})
+	return p
+}

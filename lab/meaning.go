@@ -1,0 +1,230 @@
+package main
+
+// Decides which of the Raft's fields hold the term, the vote and the commit index, and how the log is
+// numbered. A name is only a guess: it counts if it agrees with every message of the run. A field
+// that is not recognised stays out of the trace, so it cannot cause a false accusation.
+
+import (
+	"regexp"
+	"slices"
+)
+
+type meaning struct {
+	term, vote, commit string     // paths of fields; empty: not recognised
+	log                *numbering // nil: not recognised
+}
+
+// A numbering gives each entry of the slice its index.
+type numbering struct {
+	stored bool   // the entries store their own index
+	offset string // otherwise the path of a field with the first entry's index; empty: that is 0
+	// Added to the first index, while the offset is 0 and afterwards. Logs differ in whether they
+	// begin with a placeholder, before and after their first snapshot.
+	before, after int
+}
+
+func (n *numbering) first(fields map[string]int) int {
+	if offset := fields[n.offset]; offset > 0 {
+		return offset + n.after
+	}
+	return n.before
+}
+
+// firstIn returns the index of the first element of a state's slice.
+func (n *numbering) firstIn(r *record) int {
+	if last := len(r.whole) - 1; n.stored && last >= 0 {
+		return r.whole[last].Index - last // a placeholder's own index is often wrong
+	}
+	return n.first(r.Fields)
+}
+
+func isState(r *record) bool { return r.Kind == "start" || r.Kind == "state" }
+
+var (
+	anyName  = regexp.MustCompile(`[^?]$`)
+	voteName = regexp.MustCompile(`^voted?(for|to)?(id)?$`)
+)
+
+func (c *cluster) findMeaning() (m meaning) {
+	for _, rpc := range c.messages {
+		rpc.read()
+	}
+	fields := c.records[0].Fields
+	pick := func(pattern *regexp.Regexp, agrees func(path string) bool) string {
+		paths := matching(fields, pattern)
+		if i := slices.IndexFunc(paths, agrees); i >= 0 {
+			return paths[i]
+		}
+		return ""
+	}
+	m.term = pick(termName, c.isTerm)
+	if m.term != "" {
+		m.vote = pick(voteName, func(path string) bool { return c.isVote(m.term, path) })
+	}
+	if m.log = c.findNumbering(matching(fields, anyName)); m.log != nil {
+		m.commit = pick(commitName, c.isCommit)
+	}
+	c.distrustIndexes(m.log)
+	return m
+}
+
+// everHad collects a pair of numbers from every state of every server.
+func (c *cluster) everHad(of func(r *record) (int, int)) map[[3]int]bool {
+	had := map[[3]int]bool{}
+	for _, r := range c.records {
+		if isState(r) || r.Kind == "save" {
+			a, b := of(r)
+			had[[3]int{r.node, a, b}] = true
+		}
+	}
+	return had
+}
+
+// sentAtRest reports whether the recorder is sure to have seen the state that a request was built
+// from. If the lock was held, the server may have crashed before it was released.
+func sentAtRest(m *message) bool { return m.kind != "" && !m.call.Held }
+
+func (c *cluster) isTerm(path string) bool {
+	had := c.everHad(func(r *record) (int, int) { return r.Fields[path], 0 })
+	return !slices.ContainsFunc(c.messages, func(m *message) bool {
+		return sentAtRest(m) && !had[[3]int{m.call.node, m.term, 0}]
+	})
+}
+
+func (c *cluster) isVote(term, path string) bool {
+	had := c.everHad(func(r *record) (int, int) { return r.Fields[term], r.Fields[path] })
+	return !slices.ContainsFunc(c.messages, func(m *message) bool {
+		return m.kind == "vote" && m.granted == 1 && !m.reply.Held && !had[[3]int{m.reply.node, m.term, m.call.node}]
+	})
+}
+
+func (c *cluster) isCommit(path string) bool {
+	highest := map[int]int{}
+	for _, r := range c.records {
+		if isState(r) {
+			highest[r.node] = max(highest[r.node], r.Fields[path])
+		}
+	}
+	return !slices.ContainsFunc(c.records, func(r *record) bool {
+		if r.Kind == "apply" && !r.Held {
+			d, ok := deliveryOf(r)
+			return ok && !d.snapshot && d.index > highest[r.node]
+		}
+		return r.Kind == "call" && sentAtRest(r.rpc) && r.rpc.kind == "append" && r.rpc.commit > highest[r.node]
+	})
+}
+
+func (c *cluster) findNumbering(integers []string) *numbering {
+	start := c.records[0]
+	if start.Log == "" {
+		return nil
+	}
+	candidates := []numbering{{stored: true}}
+	for _, offset := range append([]string{""}, integers...) {
+		// A log that starts with a placeholder keeps index 0 for it.
+		before := max(0, 1-len(start.whole))
+		candidates = append(candidates, numbering{false, offset, before, 0}, numbering{false, offset, before, 1})
+	}
+	for i := range candidates {
+		if c.fits(&candidates[i]) {
+			return &candidates[i]
+		}
+	}
+	return nil
+}
+
+type heldEntry struct {
+	node int
+	entry
+}
+
+// fits tests a numbering. Servers must have held what they apply, at that index.
+func (c *cluster) fits(n *numbering) bool {
+	held, previous := map[heldEntry]bool{}, map[int]*record{}
+	for _, r := range c.records {
+		if !isState(r) {
+			continue
+		}
+		first, old, from := n.firstIn(r), previous[r.node], 0
+		if n.stored && slices.ContainsFunc(r.Entries, func(e entry) bool { return e.Index < 0 }) {
+			return false
+		}
+		if old != nil && r.Kind == "state" {
+			if !keepsItsEnd(old.whole, n.firstIn(old), r.whole, first) {
+				return false
+			}
+			if n.firstIn(old) == first {
+				from = r.Kept
+			}
+		}
+		for i := from; i < len(r.whole); i++ {
+			held[heldEntry{r.node, entry{0, first + i, r.whole[i].Command}}] = true
+			held[heldEntry{r.node, entry{r.whole[i].Term, first + i, ""}}] = true
+		}
+		previous[r.node] = r
+	}
+	// A mistake in the student's code may make a few entries disagree. A wrong numbering shifts all
+	// entries after a snapshot, so these are counted by themselves.
+	var agree, disagree [2]int
+	for _, r := range c.records {
+		if isState(r) {
+			previous[r.node] = r
+		}
+		var claim entry
+		if d, ok := deliveryOf(r); r.Kind == "apply" && ok && !d.snapshot {
+			claim = entry{0, d.index, r.Text}
+		} else if r.Kind == "call" && r.rpc.kind == "append" && r.rpc.index != unknown && len(r.Entries) > 0 {
+			claim = entry{r.Entries[len(r.Entries)-1].Term, r.rpc.index + len(r.Entries), ""}
+		}
+		if claim.Index == 0 || r.Held {
+			continue
+		}
+		shifted := 0
+		if state := previous[r.node]; n.firstIn(state) > 1 {
+			shifted = 1
+		}
+		if held[heldEntry{r.node, claim}] {
+			agree[shifted]++
+		} else {
+			disagree[shifted]++
+		}
+	}
+	return disagree[0]*20 <= agree[0] && disagree[1]*20 <= agree[1]
+}
+
+// keepsItsEnd fails if a compaction dropped the first entries, and the numbering moved the rest.
+func keepsItsEnd(old []entry, oldFirst int, now []entry, first int) bool {
+	if len(now) == 0 || len(old) == 0 {
+		return first >= oldFirst
+	}
+	last := now[len(now)-1]
+	compacted := len(now) < len(old) && last.Command != "" && last == old[len(old)-1] && last != old[len(now)-1]
+	if compacted || slices.Equal(old, now) && len(now) > 1 {
+		return first+len(now) == oldFirst+len(old)
+	}
+	return first >= oldFirst
+}
+
+// distrustIndexes forgets the index fields of a handler's requests, unless they describe entries that
+// the senders really had.
+func (c *cluster) distrustIndexes(n *numbering) {
+	wrong := map[string]bool{}
+	if n != nil {
+		lasts := c.everHad(func(r *record) (int, int) {
+			if len(r.whole) == 0 {
+				return n.firstIn(r) - 1, 0
+			}
+			return n.firstIn(r) + len(r.whole) - 1, 0
+		})
+		for _, m := range c.messages {
+			if m.kind == "vote" && sentAtRest(m) && !lasts[[3]int{m.call.node, m.index, 0}] {
+				wrong[m.call.Method] = true
+			}
+		}
+	}
+	for _, m := range c.messages {
+		if m.kind != "snapshot" && (n == nil || wrong[m.call.Method] || m.index < 0) {
+			m.index, m.entryTerm = unknown, unknown
+		}
+	}
+}

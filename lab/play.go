@@ -1,0 +1,147 @@
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/binary"
+	"fmt"
+	"os"
+	"os/exec"
+	"strconv"
+	"syscall"
+	"time"
+)
+
+// A player plays one test. Each run is a process of its own.
+type player struct {
+	options
+	lab     *folder
+	suite   suite
+	test    string
+	program string
+	work    string
+}
+
+type printed struct {
+	at   time.Duration // on the test's clock; 0 in real time
+	text string        // one line
+}
+
+type result struct {
+	seed    int
+	failed  bool
+	spins   bool          // the clock stood still
+	elapsed time.Duration // on the test's clock
+	prints  []printed
+	records []record // only if the run was recorded
+}
+
+func (p *player) environment(seed int, recorded bool) []string {
+	// The testers of 2025 and later would write pictures of a failed run.
+	env := append(os.Environ(), "LAB_LIMIT="+p.limit.String(), "VIS_ENABLE=never", "GOTRACEBACK=single", "LAB_SEED=", "LAB_RECORD=")
+	if recorded {
+		env = append(env, "LAB_RECORD=1")
+	}
+	if !p.real {
+		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=off", "GODEBUG=asyncpreemptoff=1,gcstoptheworld=1")
+	}
+	return env
+}
+
+func (p *player) play(ctx context.Context, seed int, recorded bool) (result, error) {
+	r := result{seed: seed}
+	// The run gets an empty folder, because some solutions write logs where they are started.
+	dir, err := os.MkdirTemp(p.work, "run")
+	if err != nil {
+		return r, err
+	}
+	defer os.RemoveAll(dir)
+	records, err := os.CreateTemp(p.work, "records")
+	if err != nil {
+		return r, err
+	}
+	defer os.Remove(records.Name())
+	defer records.Close()
+	beats, beatEnd, err := os.Pipe()
+	if err != nil {
+		return r, err
+	}
+	defer beats.Close()
+	var output bytes.Buffer
+	cmd := exec.CommandContext(ctx, p.program, "-test.run", "^"+p.test+"$", "-test.timeout", "0", "-test.v")
+	cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = dir, p.environment(seed, recorded), &output, &output
+	cmd.ExtraFiles = []*os.File{beatEnd, records}
+	err = cmd.Start()
+	beatEnd.Close()
+	if err != nil {
+		return r, err
+	}
+	r.elapsed, r.spins = p.followClock(beats, cmd.Process)
+	r.failed = cmd.Wait() != nil
+	if ctx.Err() != nil {
+		return r, ctx.Err()
+	}
+	r.prints = splitPrints(output.Bytes())
+	if recorded {
+		r.records, err = readRecords(records.Name())
+	}
+	return r, err
+}
+
+// followClock reads the run's reports of its time until the run ends. If they stop coming, it asks
+// the run for its stacks, which also ends it.
+func (p *player) followClock(beats *os.File, process *os.Process) (elapsed time.Duration, spins bool) {
+	for reader := bufio.NewReader(beats); ; {
+		_ = beats.SetReadDeadline(time.Now().Add(p.patience))
+		line, err := reader.ReadString('\n')
+		switch {
+		case err == nil:
+			nanoseconds, _ := strconv.ParseInt(line[:len(line)-1], 10, 64)
+			elapsed = time.Duration(nanoseconds)
+		case !os.IsTimeout(err):
+			return elapsed, spins
+		case spins:
+			_ = process.Kill()
+		default:
+			spins = true
+			_ = process.Signal(syscall.SIGQUIT)
+		}
+	}
+}
+
+// splitPrints splits the output into lines. In fake time, Go puts a header before each write: a mark,
+// the time in 8 bytes, and the length in 4.
+func splitPrints(output []byte) (prints []printed) {
+	const mark, headerSize = "\x00\x00PB", 16
+	var begin, now uint64
+	var line []byte
+	var lineAt time.Duration
+	for len(output) > 0 {
+		size := len(output)
+		if bytes.HasPrefix(output, []byte(mark)) && size >= headerSize {
+			if now = binary.BigEndian.Uint64(output[4:]); begin == 0 {
+				begin = now
+			}
+			size = min(size-headerSize, int(binary.BigEndian.Uint32(output[12:])))
+			output = output[headerSize:]
+		} else if next := bytes.Index(output[1:], []byte(mark)); next >= 0 {
+			size = next + 1
+		}
+		for _, c := range output[:size] {
+			if len(line) == 0 {
+				lineAt = time.Duration(now - begin)
+			}
+			if c != '\n' {
+				line = append(line, c)
+				continue
+			}
+			prints, line = append(prints, printed{lineAt, string(line)}), line[:0]
+		}
+		output = output[size:]
+	}
+	if len(line) > 0 {
+		prints = append(prints, printed{lineAt, string(line)})
+	}
+	return prints
+}

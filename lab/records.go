@@ -1,0 +1,154 @@
+package main
+
+// Reads what inside/labrpc/record.go wrote, and sorts it by cluster, server and message.
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"os"
+	"regexp"
+	"strconv"
+	"strings"
+)
+
+type entry struct {
+	Term    int
+	Index   int // -1 in a record, if the student's entries do not store their index
+	Command string
+}
+
+// A record is one thing that happened. Its kind is one of:
+//
+//	network, cleanup    the test builds a network, or is done with it
+//	start, state, save  a Raft starts, releases its lock, or saves; Fields are the Raft's
+//	call, reply         it sends a request or a reply; Fields are those of the message
+//	arrival             a request reaches its handler
+//	return, loss        Call returns true, or false
+//	apply               the service takes an ApplyMsg; Fields are those of the ApplyMsg
+//	crash               the test kills the server
+//	stuck, released     its lock has been held for a second, or is free again
+//	exit, limit         the program exits, or has run out of time
+type record struct {
+	Time    int64 // nanoseconds since the test began
+	Kind    string
+	Server  string
+	Held    bool           // some goroutine held the Raft's lock
+	Fields  map[string]int // by path; the path of a bool ends in "?"
+	Log     string         // the path of the slice of entries, if there is one
+	Kept    int            // state: how many entries are unchanged; save: how many there are
+	Entries []entry        // state: those after the kept ones
+	Peers   int
+	ID      int // of the message; for stuck, of the goroutine
+	To      string
+	Method  string
+	Text    string // a command, or stacks
+	File    string
+	Line    int
+
+	node  int      // the server's number
+	whole []entry  // start and state: the whole slice
+	rpc   *message // for all kinds that have a message's id
+}
+
+func readRecords(name string) (records []record, err error) {
+	file, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	for reader := bufio.NewReader(file); ; {
+		line, err := reader.ReadBytes('\n')
+		if err != nil { // a run that is killed may leave half a line
+			return records, nil
+		}
+		var r record
+		if err := json.Unmarshal(line, &r); err != nil {
+			return nil, fmt.Errorf("lab.go cannot read its own record of the run (%w); please report this", err)
+		}
+		records = append(records, r)
+	}
+}
+
+var numberedName = regexp.MustCompile(`^(.*?)-?(\d{1,3})$`)
+
+// splitName takes "server-100-2" or "2" apart. The number is -1 if there is none.
+func splitName(name string) (group string, number int) {
+	match := numberedName.FindStringSubmatch(name)
+	if match == nil {
+		return name, -1
+	}
+	number, _ = strconv.Atoi(match[2])
+	return match[1], number
+}
+
+// serverName returns "server 2", with its group in the sharded labs.
+func serverName(name string) string {
+	group, number := splitName(name)
+	switch group = strings.TrimPrefix(group, "server-"); {
+	case number < 0:
+		return "your code"
+	case group == "" || group == "0":
+		return fmt.Sprint("server ", number)
+	}
+	return fmt.Sprintf("server %d of group %s", number, group)
+}
+
+// A cluster is one group of Rafts on one network.
+type cluster struct {
+	group    string
+	records  []*record
+	messages []*message
+	end      int64 // when the test was done with it
+}
+
+func clustersOf(records []record) (clusters []*cluster) {
+	var current []*cluster
+	logs, messages := map[string][]entry{}, map[int]*message{}
+	for i := range records {
+		r := &records[i]
+		if r.Kind == "network" || r.Kind == "cleanup" {
+			current = nil
+		}
+		for _, c := range current {
+			c.end = r.Time
+		}
+		var group string
+		if group, r.node = splitName(r.Server); r.node < 0 || r.Kind == "exit" || r.Kind == "stuck" || r.Kind == "released" {
+			continue
+		}
+		var c *cluster
+		for _, one := range current {
+			if one.group == group {
+				c = one
+			}
+		}
+		if c == nil && r.Kind != "start" {
+			continue // the test is over
+		}
+		if c == nil {
+			c = &cluster{group: group}
+			current, clusters = append(current, c), append(clusters, c)
+		}
+		switch r.Kind {
+		case "start", "state":
+			r.whole = logs[r.Server][:r.Kept:r.Kept]
+			if len(r.Entries) > 0 {
+				r.whole = append(r.whole, r.Entries...)
+			}
+			logs[r.Server] = r.whole
+		case "call":
+			r.rpc = &message{call: r}
+			messages[r.ID], c.messages = r.rpc, append(c.messages, r.rpc)
+		case "arrival", "reply", "return", "loss":
+			if r.rpc = messages[r.ID]; r.rpc == nil {
+				continue
+			}
+			if r.Kind == "reply" {
+				r.rpc.reply = r
+			}
+		}
+		c.records = append(c.records, r)
+	}
+	return clusters
+}
