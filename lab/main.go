@@ -89,7 +89,7 @@ func parseOptions(args []string, messages io.Writer) (o options, err error) {
 // testAll builds and plays the chosen tests. It reports whether all of them pass.
 func testAll(ctx context.Context, o options, out *console) (passes bool, err error) {
 	if runtime.GOOS == "windows" {
-		return false, errors.New("Go has no fake time on Windows; run this in WSL: https://learn.microsoft.com/windows/wsl/install")
+		return false, errors.New("Go has no fake time on Windows; run this in WSL, which `wsl --install` sets up")
 	}
 	lab, err := findFolder()
 	if err != nil {

@@ -87,6 +87,7 @@ PARTS = [
     # Five processes of Python as the nodes' cores, with every check on.
     Part("own core", 120, ["build/release/raftarium", "run", "tests/cores/ten_thousand_writes.scenario",
                            "--core", "python3 assets/cores/raft.py", "--json"], ["build release"]),
+    Part("lab", 120, where_possible("scripts/lab build/release/raftarium", "Go from conda-forge"), ["build release"]),
     Part("campaign", 120, ["scripts/campaign"], ["build release"]),
     Part("schedules", 60, ["scripts/schedules", "--most", "1000000"], ["build release"]),
     Part("digests", 120, ["scripts/digests", "--seeds", "1", "build/release/raftarium", "build/asan/raftarium"],
