@@ -32,6 +32,8 @@ func (p *player) testersMessage(r result) string {
 		}
 		if match := testLog.FindStringSubmatch(line.text); match != nil {
 			message = match[1]
+		} else if message != "" && strings.HasPrefix(line.text, "        ") { // go test indents the further lines
+			message += " " + line.text
 		}
 		if strings.HasPrefix(line.text, "--- FAIL") && message != "" {
 			return oneLine(message)

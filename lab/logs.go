@@ -41,7 +41,7 @@ func (t *teller) logIn(s *server, r *record) raftLog {
 func (t *teller) install(s *server, index, term int) {
 	s.settled, s.commit = max(s.settled, index), max(s.commit, index)
 	if !s.log.covers(index, term) {
-		s.log = raftLog{base: index}
+		s.log, s.acknowledged = raftLog{base: index}, entry{}
 		t.add(s, "snapshot", "index", index, "entry_term", term, "commit", s.commit, "applied", s.applied)
 	}
 }
@@ -57,7 +57,7 @@ func (t *teller) followLog(s *server, r *record) {
 			t.install(s, index, term)
 		}
 	}
-	if first > t.log.firstIn(s.state) && len(r.whole) > 0 && r.whole[0].Command == "" && s.log.covers(first, r.whole[0].Term) {
+	if first > t.log.firstIn(s.state) && len(r.whole) > 0 && r.whole[0].Command == "" && (first <= s.commit || s.log.covers(first, r.whole[0].Term)) {
 		s.settled = max(s.settled, first) // it has made a snapshot of its own
 	}
 	now := t.logIn(s, r)

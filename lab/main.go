@@ -16,6 +16,7 @@ import (
 	"os/signal"
 	"regexp"
 	"runtime"
+	"syscall"
 	"time"
 )
 
@@ -140,7 +141,7 @@ func run(args []string) int {
 	}
 	out, passes := newConsole(), false
 	if err == nil {
-		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 		defer stop()
 		if passes, err = testAll(ctx, o, out); ctx.Err() != nil {
 			err = errors.New("cancelled")

@@ -61,6 +61,15 @@ func (c *cluster) findMeaning() (m meaning) {
 	if m.term != "" {
 		m.vote = pick(voteName, func(path string) bool { return c.isVote(m.term, path) })
 	}
+	// If a field for the term or the vote contradicts the vote requests, some may be pre-votes.
+	if m.term == "" || m.vote == "" && len(matching(fields, voteName)) > 0 {
+		for _, rpc := range c.messages {
+			if rpc.kind == "vote" {
+				rpc.kind = ""
+			}
+		}
+		m.term = pick(termName, c.isTerm)
+	}
 	if m.log = c.findNumbering(matching(fields, anyName)); m.log != nil {
 		m.commit = pick(commitName, c.isCommit)
 	}
@@ -119,10 +128,9 @@ func (c *cluster) findNumbering(integers []string) *numbering {
 	if start.Log == "" {
 		return nil
 	}
-	candidates := []numbering{{stored: true}}
+	before := max(0, 1-len(start.whole)) // a log that starts with a placeholder keeps index 0 for it
+	candidates := []numbering{{stored: true, before: before}}
 	for _, offset := range append([]string{""}, integers...) {
-		// A log that starts with a placeholder keeps index 0 for it.
-		before := max(0, 1-len(start.whole))
 		candidates = append(candidates, numbering{false, offset, before, 0}, numbering{false, offset, before, 1})
 	}
 	for i := range candidates {

@@ -61,7 +61,7 @@ var (
 	prevTermName  = regexp.MustCompile(`^pre.*term$|termbefore`)
 	commitName    = regexp.MustCompile(`commit(t?ed)?(index|idx|id)?$`)
 	grantedName   = regexp.MustCompile(`^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|ok|accept(ed)?)\?$`)
-	preVoteName   = regexp.MustCompile(`pre(vote)?\?$`)
+	preVoteName   = regexp.MustCompile(`^(is)?pre.*\?$`)
 )
 
 func (m *message) handler() string { return m.call.Method[strings.Index(m.call.Method, ".")+1:] }

@@ -250,3 +250,41 @@ func TestTheAddedFilesPassVet(t *testing.T) {
 		t.Errorf("%s", output)
 	}
 }
+
+// Services take from applyCh in several ways, and each is another path in Go's runtime.
+func TestAppliesAreSeenHoweverTheyAreReceived(t *testing.T) {
+	const receive = `for turn := 0; ; turn++ {
+		var message raftapi.ApplyMsg
+		switch turn % 3 {
+		case 0:
+			message = <-applyCh
+		case 1:
+			select {
+			case message = <-applyCh:
+			case <-make(chan int):
+			}
+		default:
+			select {
+			case message = <-applyCh:
+			default:
+				continue
+			}
+		}`
+	p := playerIn(copyOfMinilab(t, func(_, text string) string {
+		return strings.Replace(text, "for message := range applyCh {", receive, 1)
+	}), false)
+	p.test = "TestBackUp3B"
+	applied := map[int]int{}
+	for _, e := range interpret(must(p.play(context.Background(), 1, true)).records).events {
+		if e.kind == "restart" {
+			applied[e.node] = 0
+		} else if e.kind == "apply" {
+			if applied[e.node]++; e.fields[1] != applied[e.node] {
+				t.Fatalf("server %d applies %v, not %d", e.node, e.fields[1], applied[e.node])
+			}
+		}
+	}
+	if applied[0] < 150 {
+		t.Errorf("server 0 applies only %d entries", applied[0])
+	}
+}

@@ -44,9 +44,22 @@ func (p *player) environment(seed int, recorded bool) []string {
 		env = append(env, "LAB_RECORD=1")
 	}
 	if !p.real {
-		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=off", "GODEBUG=asyncpreemptoff=1,gcstoptheworld=1")
+		// The memory limit matters only if the clock stands still, so that the run never collects its garbage.
+		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=2GiB", "GODEBUG=asyncpreemptoff=1,gcstoptheworld=1")
 	}
 	return env
+}
+
+// A tail keeps the last 32 MiB or more of what is written. A loop may print without end.
+type tail struct{ kept []byte }
+
+func (t *tail) Write(b []byte) (int, error) {
+	const least = 32 << 20
+	if len(t.kept) > 2*least {
+		t.kept = append(t.kept[:0], t.kept[len(t.kept)-least:]...)
+	}
+	t.kept = append(t.kept, b...)
+	return len(b), nil
 }
 
 func (p *player) play(ctx context.Context, seed int, recorded bool) (result, error) {
@@ -68,7 +81,7 @@ func (p *player) play(ctx context.Context, seed int, recorded bool) (result, err
 		return r, err
 	}
 	defer beats.Close()
-	var output bytes.Buffer
+	var output tail
 	cmd := exec.CommandContext(ctx, p.program, "-test.run", "^"+p.test+"$", "-test.timeout", "0", "-test.v")
 	cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = dir, p.environment(seed, recorded), &output, &output
 	cmd.ExtraFiles = []*os.File{beatEnd, records}
@@ -82,7 +95,7 @@ func (p *player) play(ctx context.Context, seed int, recorded bool) (result, err
 	if ctx.Err() != nil {
 		return r, ctx.Err()
 	}
-	r.prints = splitPrints(output.Bytes())
+	r.prints = splitPrints(output.kept)
 	if recorded {
 		r.records, err = readRecords(records.Name())
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -36,7 +37,8 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 			}
 			if r.failed {
 				counts := fmt.Sprintf(" (%d of %s, %.1f s)", len(c.failures), p.count(played), time.Since(begin).Seconds())
-				return false, p.reportFailure(ctx, r, counts, out)
+				p.reportFailure(ctx, r, counts, out)
+				return false, nil
 			}
 			out.line("%-*s seed %d failed once but not again, so it does not count", nameWidth, p.test, r.seed)
 		}
@@ -74,7 +76,8 @@ func (p *player) playOne(ctx context.Context, out *console) (passes bool, err er
 		}
 	}
 	if r.failed {
-		return false, p.reportFailure(ctx, r, "", out)
+		p.reportFailure(ctx, r, "", out)
+		return false, nil
 	}
 	out.line("%-*s %s %d passes", nameWidth, p.test, p.unit(), r.seed)
 	if p.trace == "" {
@@ -111,7 +114,7 @@ func printUnknown(out *console, story *story) {
 	}
 }
 
-func (p *player) reportFailure(ctx context.Context, r result, counts string, out *console) error {
+func (p *player) reportFailure(ctx context.Context, r result, counts string, out *console) {
 	story := interpret(r.records)
 	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, p.testersMessage(r), counts)
 	if p.suite.dir != p.lab.raft && !p.real {
@@ -119,13 +122,12 @@ func (p *player) reportFailure(ctx context.Context, r result, counts string, out
 	}
 	f, found := p.explain(r, story)
 	file := p.traceFile(r.seed)
+	written := errors.New("there is no trace, because no Raft has started")
 	if len(story.events) > 0 {
-		if err := writeTrace(file, story.events); err != nil {
-			return err
-		}
-		if !found && story.risk == nil {
-			f.what, found = firstViolation(ctx, file)
-		}
+		written = writeTrace(file, story.events)
+	}
+	if written == nil && !found && story.risk == nil {
+		f.what, found = firstViolation(ctx, file)
 	}
 	switch {
 	case found:
@@ -136,13 +138,14 @@ func (p *player) reportFailure(ctx context.Context, r result, counts string, out
 		printDetail(out, "what went wrong", "no rule that lab.go checks was broken; start from the test's message and your prints")
 		printUnknown(out, story)
 	}
-	if len(story.events) > 0 {
+	if written == nil {
 		printDetail(out, "see the run", "raftarium view "+shellWord(file))
+	} else {
+		printDetail(out, "see the run", written.Error())
 	}
 	if p.seed == 0 && !p.real {
 		printDetail(out, "with your prints", fmt.Sprintf("go run lab.go test -run '^%s$' -seed %d", p.test, r.seed))
 	}
-	return nil
 }
 
 func shellWord(word string) string {

@@ -76,6 +76,9 @@ func (t *teller) tell(r *record) {
 	case "start":
 		t.start(r)
 	case "crash":
+		if len(s.waiting) > 0 {
+			s.acknowledged = entry{} // it may have replaced entries and saved, but not yet released its lock
+		}
 		t.settle(s)
 		t.add(s, "crash")
 		s.role = "follower"

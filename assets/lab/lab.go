@@ -164,7 +164,7 @@ func run(args []string) int {
 	}
 	out, passes := newConsole(), false
 	if err == nil {
-		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 		defer stop()
 		if passes, err = testAll(ctx, o, out); ctx.Err() != nil {
 			err = errors.New("cancelled")
@@ -249,6 +249,8 @@ func (p *player) testersMessage(r result) string {
 		}
 		if match := testLog.FindStringSubmatch(line.text); match != nil {
 			message = match[1]
+		} else if message != "" && strings.HasPrefix(line.text, "        ") { // go test indents the further lines
+			message += " " + line.text
 		}
 		if strings.HasPrefix(line.text, "--- FAIL") && message != "" {
 			return oneLine(message)
@@ -682,6 +684,9 @@ var watchPatches = []patch{
 	{"sync/mutex.go", []string{"func (m *Mutex) Lock() {"}, "func (m *Mutex) labLock() {"},
 	{"sync/mutex.go", []string{"func (m *Mutex) Unlock() {"}, "func (m *Mutex) labUnlock() {"},
 	after("runtime/chan.go", "_, received = chanrecv(c, elem, true)", "; if received { labReceived(c, elem) }"),
+	after("runtime/chan.go", "\tchanrecv(c, elem, true)", "; labReceived(c, elem)"),
+	{"runtime/chan.go", []string{"return chanrecv(c, elem, false)"}, "if selected, received = chanrecv(c, elem, false); received { labReceived(c, elem) }; return"},
+	after("runtime/select.go", "retc:", "if recvOK { labReceived(cas.c, cas.elem) }"),
 	after("os/proc.go", "func Exit(code int) {", "if runtime.LabExits != nil { runtime.LabExits() };"),
 	after("time/sleep.go", "func AfterFunc(d Duration, f func()) *Timer {", "f = labInherit(f);"),
 	{"runtime/proc.go", []string{"if sched.disable.user && !schedEnabled(gp) {\n\t\t// Scheduling"}, "if labDrop(gp) { goto top }; $0"},
@@ -797,7 +802,7 @@ func (t *teller) logIn(s *server, r *record) raftLog {
 func (t *teller) install(s *server, index, term int) {
 	s.settled, s.commit = max(s.settled, index), max(s.commit, index)
 	if !s.log.covers(index, term) {
-		s.log = raftLog{base: index}
+		s.log, s.acknowledged = raftLog{base: index}, entry{}
 		t.add(s, "snapshot", "index", index, "entry_term", term, "commit", s.commit, "applied", s.applied)
 	}
 }
@@ -813,7 +818,7 @@ func (t *teller) followLog(s *server, r *record) {
 			t.install(s, index, term)
 		}
 	}
-	if first > t.log.firstIn(s.state) && len(r.whole) > 0 && r.whole[0].Command == "" && s.log.covers(first, r.whole[0].Term) {
+	if first > t.log.firstIn(s.state) && len(r.whole) > 0 && r.whole[0].Command == "" && (first <= s.commit || s.log.covers(first, r.whole[0].Term)) {
 		s.settled = max(s.settled, first) // it has made a snapshot of its own
 	}
 	now := t.logIn(s, r)
@@ -914,6 +919,15 @@ func (c *cluster) findMeaning() (m meaning) {
 	if m.term != "" {
 		m.vote = pick(voteName, func(path string) bool { return c.isVote(m.term, path) })
 	}
+	// If a field for the term or the vote contradicts the vote requests, some may be pre-votes.
+	if m.term == "" || m.vote == "" && len(matching(fields, voteName)) > 0 {
+		for _, rpc := range c.messages {
+			if rpc.kind == "vote" {
+				rpc.kind = ""
+			}
+		}
+		m.term = pick(termName, c.isTerm)
+	}
 	if m.log = c.findNumbering(matching(fields, anyName)); m.log != nil {
 		m.commit = pick(commitName, c.isCommit)
 	}
@@ -972,10 +986,9 @@ func (c *cluster) findNumbering(integers []string) *numbering {
 	if start.Log == "" {
 		return nil
 	}
-	candidates := []numbering{{stored: true}}
+	before := max(0, 1-len(start.whole)) // a log that starts with a placeholder keeps index 0 for it
+	candidates := []numbering{{stored: true, before: before}}
 	for _, offset := range append([]string{""}, integers...) {
-		// A log that starts with a placeholder keeps index 0 for it.
-		before := max(0, 1-len(start.whole))
 		candidates = append(candidates, numbering{false, offset, before, 0}, numbering{false, offset, before, 1})
 	}
 	for i := range candidates {
@@ -1139,7 +1152,7 @@ var (
 	prevTermName  = regexp.MustCompile(`^pre.*term$|termbefore`)
 	commitName    = regexp.MustCompile(`commit(t?ed)?(index|idx|id)?$`)
 	grantedName   = regexp.MustCompile(`^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|ok|accept(ed)?)\?$`)
-	preVoteName   = regexp.MustCompile(`pre(vote)?\?$`)
+	preVoteName   = regexp.MustCompile(`^(is)?pre.*\?$`)
 )
 
 func (m *message) handler() string { return m.call.Method[strings.Index(m.call.Method, ".")+1:] }
@@ -1389,9 +1402,22 @@ func (p *player) environment(seed int, recorded bool) []string {
 		env = append(env, "LAB_RECORD=1")
 	}
 	if !p.real {
-		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=off", "GODEBUG=asyncpreemptoff=1,gcstoptheworld=1")
+		// The memory limit matters only if the clock stands still, so that the run never collects its garbage.
+		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=2GiB", "GODEBUG=asyncpreemptoff=1,gcstoptheworld=1")
 	}
 	return env
+}
+
+// A tail keeps the last 32 MiB or more of what is written. A loop may print without end.
+type tail struct{ kept []byte }
+
+func (t *tail) Write(b []byte) (int, error) {
+	const least = 32 << 20
+	if len(t.kept) > 2*least {
+		t.kept = append(t.kept[:0], t.kept[len(t.kept)-least:]...)
+	}
+	t.kept = append(t.kept, b...)
+	return len(b), nil
 }
 
 func (p *player) play(ctx context.Context, seed int, recorded bool) (result, error) {
@@ -1413,7 +1439,7 @@ func (p *player) play(ctx context.Context, seed int, recorded bool) (result, err
 		return r, err
 	}
 	defer beats.Close()
-	var output bytes.Buffer
+	var output tail
 	cmd := exec.CommandContext(ctx, p.program, "-test.run", "^"+p.test+"$", "-test.timeout", "0", "-test.v")
 	cmd.Dir, cmd.Env, cmd.Stdout, cmd.Stderr = dir, p.environment(seed, recorded), &output, &output
 	cmd.ExtraFiles = []*os.File{beatEnd, records}
@@ -1427,7 +1453,7 @@ func (p *player) play(ctx context.Context, seed int, recorded bool) (result, err
 	if ctx.Err() != nil {
 		return r, ctx.Err()
 	}
-	r.prints = splitPrints(output.Bytes())
+	r.prints = splitPrints(output.kept)
 	if recorded {
 		r.records, err = readRecords(records.Name())
 	}
@@ -1661,7 +1687,8 @@ func (p *player) playAndReport(ctx context.Context, out *console) (passes bool, 
 			}
 			if r.failed {
 				counts := fmt.Sprintf(" (%d of %s, %.1f s)", len(c.failures), p.count(played), time.Since(begin).Seconds())
-				return false, p.reportFailure(ctx, r, counts, out)
+				p.reportFailure(ctx, r, counts, out)
+				return false, nil
 			}
 			out.line("%-*s seed %d failed once but not again, so it does not count", nameWidth, p.test, r.seed)
 		}
@@ -1699,7 +1726,8 @@ func (p *player) playOne(ctx context.Context, out *console) (passes bool, err er
 		}
 	}
 	if r.failed {
-		return false, p.reportFailure(ctx, r, "", out)
+		p.reportFailure(ctx, r, "", out)
+		return false, nil
 	}
 	out.line("%-*s %s %d passes", nameWidth, p.test, p.unit(), r.seed)
 	if p.trace == "" {
@@ -1736,7 +1764,7 @@ func printUnknown(out *console, story *story) {
 	}
 }
 
-func (p *player) reportFailure(ctx context.Context, r result, counts string, out *console) error {
+func (p *player) reportFailure(ctx context.Context, r result, counts string, out *console) {
 	story := interpret(r.records)
 	out.line("%-*s %s %d fails: %s%s", nameWidth, p.test, p.unit(), r.seed, p.testersMessage(r), counts)
 	if p.suite.dir != p.lab.raft && !p.real {
@@ -1744,13 +1772,12 @@ func (p *player) reportFailure(ctx context.Context, r result, counts string, out
 	}
 	f, found := p.explain(r, story)
 	file := p.traceFile(r.seed)
+	written := errors.New("there is no trace, because no Raft has started")
 	if len(story.events) > 0 {
-		if err := writeTrace(file, story.events); err != nil {
-			return err
-		}
-		if !found && story.risk == nil {
-			f.what, found = firstViolation(ctx, file)
-		}
+		written = writeTrace(file, story.events)
+	}
+	if written == nil && !found && story.risk == nil {
+		f.what, found = firstViolation(ctx, file)
 	}
 	switch {
 	case found:
@@ -1761,13 +1788,14 @@ func (p *player) reportFailure(ctx context.Context, r result, counts string, out
 		printDetail(out, "what went wrong", "no rule that lab.go checks was broken; start from the test's message and your prints")
 		printUnknown(out, story)
 	}
-	if len(story.events) > 0 {
+	if written == nil {
 		printDetail(out, "see the run", "raftarium view "+shellWord(file))
+	} else {
+		printDetail(out, "see the run", written.Error())
 	}
 	if p.seed == 0 && !p.real {
 		printDetail(out, "with your prints", fmt.Sprintf("go run lab.go test -run '^%s$' -seed %d", p.test, r.seed))
 	}
-	return nil
 }
 
 func shellWord(word string) string {
@@ -2325,6 +2353,9 @@ func (t *teller) tell(r *record) {
 	case "start":
 		t.start(r)
 	case "crash":
+		if len(s.waiting) > 0 {
+			s.acknowledged = entry{} // it may have replaced entries and saved, but not yet released its lock
+		}
 		t.settle(s)
 		t.add(s, "crash")
 		s.role = "follower"
@@ -3324,6 +3355,9 @@ func (r *record) state(w *watched) (changed bool) {
 }
 
 func recordNewNetwork() {
+	for _, w := range liveRafts() {
+		w.gone.Store(true)
+	}
 	live.Store(nil)
 	write("network", nil, nil)
 }

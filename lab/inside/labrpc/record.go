@@ -174,6 +174,9 @@ func (r *record) state(w *watched) (changed bool) {
 }
 
 func recordNewNetwork() {
+	for _, w := range liveRafts() {
+		w.gone.Store(true)
+	}
 	live.Store(nil)
 	write("network", nil, nil)
 }
