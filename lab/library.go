@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// The minor versions of Go that were tried.
+// The oldest and the newest minor version of Go that the tests use.
 const oldestGo, newestGo = 22, 26
 
 // A patch replaces a text that must occur exactly once. In `by`, $0 stands for that text.

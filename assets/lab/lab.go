@@ -667,7 +667,7 @@ func (p *player) hunt(ctx context.Context, first int, out *console) (c catch, er
 
 // The changes to Go's own library, as the compiler sees it. The files on the disk stay as they are.
 
-// The minor versions of Go that were tried.
+// The oldest and the newest minor version of Go that the tests use.
 const oldestGo, newestGo = 22, 26
 
 // A patch replaces a text that must occur exactly once. In `by`, $0 stands for that text.
