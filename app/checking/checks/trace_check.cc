@@ -49,6 +49,9 @@ class Adapter {
         if (!record.applied && !fact.entries.empty()) fact.applied = fact.entries.back()->index;
         begin_applying(fact);
         break;
+      case FactKind::kCommit:
+        fact.core.index = fact.commit;
+        break;
       case FactKind::kAppend:
         if (!check_gap(record, fact)) return;
         break;
