@@ -23,6 +23,19 @@ std::optional<raft::Index> kept_by(const PendingSync& write) {
 
 }  // namespace
 
+raft::Index stored_through(const NodeSlot& slot) {
+  raft::Index last = slot.durable;
+  if (!slot.server || (slot.halted.empty() && !slot.server->disk_is_full())) return last;
+  const kv::Core& core = slot.server->raft();
+  const kv::Store& store = slot.server->store();
+  for (; last >= std::max(core.first_index(), store.first_index());
+       last = raft::previous_index(last)) {
+    const auto in_memory = core.term_at(last), stored = store.term(last);
+    if (in_memory && stored && *in_memory == *stored) break;
+  }
+  return last;
+}
+
 raft::ConfState Cluster::State::boot_configuration() const {
   if (stored_members) return *stored_members;
   raft::ConfState configuration;
@@ -425,7 +438,7 @@ void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write) {
   fact.kind = FactKind::kDurable;
   fact.node = slot.id;
   fact.cause = write.cause;
-  fact.core.index = slot.durable;
+  fact.core.index = stored_through(slot);
   fact.entries = write.entries;
   fact.durable_term = write.hard_state.term;
   fact.durable_vote = write.hard_state.vote;

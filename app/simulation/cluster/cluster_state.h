@@ -31,9 +31,6 @@ std::string_view error_name(kv::ErrorKind kind);
 // part does not affect the others.
 enum class Stream : std::uint64_t { kNetwork = 1, kCore, kTickPhase, kCrash, kWorkload };
 
-// True if only the built-in core has the option, so it cannot be set for a user's program.
-bool is_core_option(std::string_view key);
-
 // The order of items that are due at the same instant. Ticks are ordered by node id.
 enum class Phase : std::uint8_t { kSync, kDelivery, kClient, kTick };
 
@@ -220,6 +217,10 @@ struct NodeSlot : NodeData, LogView {
 
   raft::EntryPtr entry(raft::Index index) const override;
 };
+
+// Returns the index up to which the log in the node's memory is on its disk. After a failed write
+// that is below NodeSlot::durable, because the disk still has the entries that were to be replaced.
+raft::Index stored_through(const NodeSlot& slot);
 
 // Returns the disk's active faults, including data that `disk rot` has corrupted.
 std::vector<DiskFault> disk_faults(const storage::SimDisk& disk);

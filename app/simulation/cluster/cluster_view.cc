@@ -134,7 +134,7 @@ void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node)
   node.damage.reset();
   if (node.state == NodeState::kDown && slot.content) node.reason = slot.content->problem;
   node.clock = slot.clock;
-  node.durable = slot.durable;
+  node.durable = stored_through(slot);
   node.log = &slot;
   node.role_since = slot.role_since;
   node.disk_bytes =

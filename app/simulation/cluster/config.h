@@ -86,4 +86,7 @@ struct OptionValue {
 };
 std::vector<OptionValue> option_values(const ClusterConfig& config, raft::NodeId node);
 
+// True if only the built-in core has the option, so it cannot be set for a user's program.
+bool is_core_option(std::string_view key);
+
 }  // namespace sim
