@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstddef>
+#include <cstring>
 
 #include "app/support/characters/unicode.h"
 
@@ -26,11 +28,20 @@ bool is_printable(std::string_view text) {
   return true;
 }
 
+// Comparing bytes is much quicker than comparing floats. It tells 0 from -0, which only costs a
+// redraw.
+template <std::size_t kBytes>
+bool same_bytes(const void* a, const void* b) {
+  return std::memcmp(a, b, kBytes) == 0;
+}
+
 // A text has no paint, and other shapes have no style.
 bool look_alike(const Shape& a, const Shape& b) {
-  if (a.kind != b.kind || a.box != b.box || a.first != b.first || a.count != b.count) return false;
+  if (a.kind != b.kind || a.first != b.first || a.count != b.count) return false;
+  if (!same_bytes<sizeof(Box)>(&a.box, &b.box)) return false;
   if (a.kind == ShapeKind::kText) return a.style == b.style;
-  return a.closed == b.closed && a.radius == b.radius && a.paint == b.paint;
+  return a.closed == b.closed && a.radius == b.radius && a.paint.round == b.paint.round &&
+         same_bytes<offsetof(Paint, round)>(&a.paint, &b.paint);
 }
 
 }  // namespace
@@ -137,7 +148,9 @@ void DisplayList::clear() {
 }
 
 bool DisplayList::looks_as(const DisplayList& other) const {
-  return chars_ == other.chars_ && points_ == other.points_ &&
+  const std::size_t point_bytes = points_.size() * sizeof(Point);
+  return chars_ == other.chars_ && points_.size() == other.points_.size() &&
+         (points_.empty() || std::memcmp(points_.data(), other.points_.data(), point_bytes) == 0) &&
          std::equal(shapes_.begin(), shapes_.end(), other.shapes_.begin(), other.shapes_.end(),
                     look_alike);
 }
@@ -223,7 +236,7 @@ float DisplayList::add_text(float x, float y, std::string_view clean, float wide
   shape.first = static_cast<std::uint32_t>(chars_.size());
   shape.count = static_cast<std::uint32_t>(clean.size());
   shape.style = style;
-  chars_ += clean;
+  chars_.append(clean.data(), clean.size());
   if (style.strike) {
     line({x, y - style.size * 0.3f}, {x + wide, y - style.size * 0.3f},
          {.stroke = style.color, .width = 1.2f});

@@ -55,7 +55,13 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
   const TermGround ground = solid ? TermGround::kFilled : TermGround::kOutlined;
   const auto hatch = [&](float inner) { hatch_term(pen, {x, y}, inner, glyph.term, ground); };
 
-  if (glyph.type.starts_with("vote")) {
+  // The first letter rules out most types. This runs for thousands of messages in a frame.
+  const char initial = glyph.type.empty() ? ' ' : glyph.type.front();
+  const auto is = [&](const char* type) {
+    return initial == type[0] && glyph.type.starts_with(type);
+  };
+
+  if (is("vote")) {
     const float q = r * 1.12f;
     list.path(diamond(x, y, q), true, body);
     hatch(q * 0.72f);
@@ -65,13 +71,13 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
       list.path({{x - f, y - f * 0.1f}, {x - f * 0.2f, y + f * 0.7f}, {x + f, y - f * 0.7f}}, false,
                 {.stroke = on, .width = r * 0.2f, .round = true});
     }
-  } else if (glyph.type.starts_with("pre-vote")) {
+  } else if (is("pre-vote")) {
     const float q = r * 1.12f;
     list.path(diamond(x, y, q), true, pen.dotted(color, 2.5f, 4.4f).with_fill(t.canvas));
     hatch_term(pen, {x, y}, q * 0.72f, glyph.term, TermGround::kOutlined);
     if (glyph.duplicate) list.path(diamond(x, y, q + more * 1.3f), true, copy);
     if (solid) list.path(diamond(x, y, q * 0.52f), true, pen.filled(t.term(glyph.sender_term)));
-  } else if (glyph.type.starts_with("append")) {
+  } else if (is("append")) {
     const float a = r * 0.92f;
     // Round corners would not be visible on a small sign.
     list.rect({x - a, y - a, 2 * a, 2 * a}, r < 8 ? 0 : r * 0.3f, body);
@@ -89,11 +95,11 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
                  .weight = 700,
                  .anchor = Anchor::kMiddle});
     }
-  } else if (glyph.type.starts_with("heartbeat")) {
+  } else if (is("heartbeat")) {
     list.circle(x, y, r * 0.62f, body);
     hatch(r * 0.62f);
     if (glyph.duplicate) list.circle(x, y, r * 0.62f + more, copy);
-  } else if (glyph.type.starts_with("snapshot")) {
+  } else if (is("snapshot")) {
     const float a = r * 0.95f;
     list.rect({x - a, y - a, 2 * a, 2 * a}, r * 0.18f, body);
     hatch(a);
@@ -103,14 +109,14 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
                   {.stroke = on, .width = r * 0.17f});
       }
     }
-  } else if (glyph.type.starts_with("read-index")) {
+  } else if (is("read-index")) {
     list.path(polygon(x, y, r * 1.1f, 6, 30), true, body);
     hatch(r * 0.95f);
     if (solid) {
       list.text(x, y + r * 0.46f, "?",
                 {.size = r * 1.3f, .color = on, .weight = 600, .anchor = Anchor::kMiddle});
     }
-  } else if (glyph.type.starts_with("timeout-now")) {
+  } else if (is("timeout-now")) {
     list.path(polygon(x - r * 0.12f, y, r * 1.15f, 3, 90), true, body);
     hatch(r * 0.5f);
   } else {  // client traffic

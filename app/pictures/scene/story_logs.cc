@@ -48,9 +48,12 @@ Safety safety_of(CellState state) {
 // Shortens a label to fit `room`. It cuts the key before it cuts the value, as in "c…=green".
 std::string fitting(const TextMeasure& measure, const std::string& words, float room,
                     const Style& style) {
-  std::string all = shortened(measure, words, room, style);
   std::size_t value_at = words.find('=');
-  if (value_at == std::string::npos || !all.ends_with("…")) return all;
+  const bool too_wide = is_plain(words) && measure.width_in(words, style) > room;
+  if (value_at == std::string::npos || !too_wide) {
+    std::string all = shortened(measure, words, room, style);
+    if (value_at == std::string::npos || !all.ends_with("…")) return all;
+  }
   if (value_at > 0 && words[value_at - 1] == '+') --value_at;
   const std::string value = shortened(measure, words.substr(value_at), room, style);
   const float rest = room - measure.width_in(value, style);

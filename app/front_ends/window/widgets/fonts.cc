@@ -83,6 +83,17 @@ std::size_t read_character(std::string_view text, int& character) {
   return 0;
 }
 
+float advance_of(const ImFontBaked& glyphs, int character) {
+  const ImVector<float>& advances = glyphs.IndexAdvanceX;
+  const float advance = character < advances.Size ? advances[character] : -1;
+  return advance < 0 ? glyphs.FallbackAdvanceX : advance;
+}
+
+// Returns the font size to pass to ImGui, for a font that was baked with this line and em.
+float pixels_for(float wanted, float line, float em) {
+  return std::abs(em - wanted) <= 0.5f ? line : line * wanted / em;
+}
+
 }  // namespace
 
 scene::Face face_for(std::string_view text, scene::Face face, float size) {
@@ -177,7 +188,11 @@ Result<Fonts> Fonts::load(ImFontAtlas& atlas, float pixels_per_unit,
   fonts.discs_.bake(atlas);
   boxes.bake(atlas);
   for (auto& face : fonts.faces_) {
-    for (Baked& baked : face) baked.glyphs = &imgui::glyphs_of(*baked.font, baked.line);
+    for (Baked& baked : face) {
+      baked.glyphs = &imgui::glyphs_of(*baked.font, baked.line);
+      for (std::size_t i = 0; i < baked.ascii.size(); ++i)
+        baked.ascii[i] = advance_of(*baked.glyphs, ' ' + static_cast<int>(i));
+    }
   }
   return fonts;
 }
@@ -188,54 +203,44 @@ Fonts Fonts::with_scale(float pixels_per_unit) const {
   return other;
 }
 
-Fonts::Picked Fonts::pick(scene::Face face, int weight, float size) const {
+inline const Fonts::Baked& Fonts::baked_for(scene::Face face, int weight, float wanted) const {
   const std::size_t index = face == scene::Face::kMono ? (weight >= 600 ? 4 : 3)
                             : weight >= 600            ? 2
                             : weight >= 500            ? 1
                                                        : 0;
-  const float wanted = size * scale_;
-  const auto& sizes = faces_[index];
-  const Baked* best = &sizes.back();
-  for (const Baked& baked : sizes) {
+  for (const Baked& baked : faces_[index]) {
     // Accept a size up to half a pixel too small. It looks sharper than a larger one scaled down.
-    if (baked.em >= wanted - 0.5f) {
-      best = &baked;
-      break;
-    }
+    if (baked.em >= wanted - 0.5f) return baked;
   }
-  Picked picked;
-  picked.font = best->font;
-  picked.glyphs = best->glyphs;
-  picked.line = best->line;
-  const bool exact = std::abs(best->em - wanted) <= 0.5f;
-  picked.pixels = exact ? best->line : best->line * wanted / best->em;
-  picked.ascent = best->glyphs->Ascent * picked.pixels / best->line;
-  return picked;
+  return faces_[index].back();
 }
 
+Fonts::Picked Fonts::pick(scene::Face face, int weight, float size) const {
+  const Baked& baked = baked_for(face, weight, size * scale_);
+  const float pixels = pixels_for(size * scale_, baked.line, baked.em);
+  return {baked.font, baked.glyphs, baked.line, pixels, baked.glyphs->Ascent * pixels / baked.line};
+}
+
+// A faster CalcTextSizeA() that does not check each character for a line break.
 float Fonts::width(std::string_view text, float size, scene::Face face, int weight) const {
-  const Picked picked = pick(face_for(text, face, size), weight, size);
-  // A faster CalcTextSizeA() that does not check each character for a line break.
-  const float scale = picked.pixels / picked.line;
-  const ImVector<float>& advances = picked.glyphs->IndexAdvanceX;
+  const Baked& baked = baked_for(face_for(text, face, size), weight, size * scale_);
+  const float pixels = pixels_for(size * scale_, baked.line, baked.em), scale = pixels / baked.line;
   float wide = 0;
-  for (std::size_t i = 0; i < text.size();) {
-    int character = static_cast<unsigned char>(text[i]);
-    std::size_t length = 1;
-    if (character < 0x20 || character >= 0x7F) {
-      length = read_character(text.substr(i), character);
-      if (length == 0) {
-        const std::string shown = for_drawing(text);
-        return picked.font
-                   ->CalcTextSizeA(picked.pixels, FLT_MAX, 0, shown.data(),
-                                   shown.data() + shown.size())
-                   .x /
-               scale_;
-      }
+  for (const char *at = text.data(), *end = at + text.size(); at != end;) {
+    if (const auto i = static_cast<unsigned char>(*at - ' '); i < baked.ascii.size()) {
+      wide += baked.ascii[i] * scale;
+      ++at;
+      continue;
     }
-    const float advance = character < advances.Size ? advances[character] : -1;
-    wide += (advance < 0 ? picked.glyphs->FallbackAdvanceX : advance) * scale;
-    i += length;
+    int character = 0;
+    const std::size_t length = read_character({at, static_cast<std::size_t>(end - at)}, character);
+    if (length == 0) {
+      const std::string shown = for_drawing(text);
+      const char* const first = shown.data();
+      return baked.font->CalcTextSizeA(pixels, FLT_MAX, 0, first, first + shown.size()).x / scale_;
+    }
+    wide += advance_of(*baked.glyphs, character) * scale;
+    at += length;
   }
   return wide / scale_;
 }

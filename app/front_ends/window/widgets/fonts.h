@@ -67,7 +67,9 @@ class Fonts final : public scene::TextMeasure {
     ImFont* font = nullptr;
     float line = 0, em = 0;  // heights of a line and of the em square, in pixels
     ImFontBaked* glyphs = nullptr;
+    std::array<float, '~' - ' ' + 1> ascii{};  // the advance of each printable character
   };
+  const Baked& baked_for(scene::Face face, int weight, float wanted) const;
   // The faces regular, medium, semi-bold, mono and mono bold. Each lists its sizes, smallest first.
   std::array<std::vector<Baked>, 5> faces_;
   Discs discs_;
