@@ -72,6 +72,8 @@ class Core {
   virtual bool takes_calls() const { return true; }
   // Reports that the server has compacted the log through this applied entry.
   virtual void compacted(raft::Index /*through*/, raft::Term /*term*/) {}
+  // Returns the core's own bytes, to be stored with the Ready that it just gave. Null: no change.
+  virtual std::shared_ptr<const std::string> take_disk() { return nullptr; }
   // Returns what happened since the last call, apart from events.
   virtual std::vector<Note> take_notes() { return {}; }
   // Returns why the core must restart from its disk, or an empty string.

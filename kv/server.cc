@@ -199,6 +199,7 @@ Result<Round> Server::persist_ready() {
     // Merge this write with those that did not fit on the disk earlier.
     if (!unwritten_log_) unwritten_log_.emplace();
     if (ready.hard_state) unwritten_log_->hard_state = ready.hard_state;
+    if (auto disk = node_->take_disk()) unwritten_log_->core_disk = std::move(disk);
     std::vector<raft::EntryPtr>& entries = unwritten_log_->entries;
     if (ready.snapshot) {
       RAFT_ASSERT(verified_ && verified_->index == ready.snapshot->index);

@@ -67,6 +67,7 @@ struct LogWrite {
   std::optional<raft::HardState> hard_state;
   std::shared_ptr<const SnapshotWrite> snapshot = {};  // installed before the entries; null: none
   std::vector<raft::EntryPtr> entries;  // replaces what is stored from the first one's index on
+  std::shared_ptr<const std::string> core_disk = {};  // see Store::load_core_disk(); null: as it is
 };
 
 // What applying entries up to `applied` changed: one transaction.
@@ -132,6 +133,8 @@ class Store : public raft::Storage {
   // The state machine as stored, read once when the server opens.
   virtual Result<Rows> load_rows() const = 0;
   virtual Result<Sessions> load_sessions() const = 0;
+  // Returns the bytes that the user's program last stored for itself. Empty if there are none.
+  virtual Result<std::string> load_core_disk() const { return std::string(); }
   // Counts the changes of membership that were applied; 1 in a new cluster.
   virtual std::uint64_t conf_version() const = 0;
   virtual Status write_log(const LogWrite& write) = 0;

@@ -5,6 +5,7 @@ raftarium_library(storage
   folder_lock.cc
   frozen_state.cc
   node_store.cc
+  node_store_core_disk.cc
   node_store_open.cc
   node_store_snapshot.cc
   plain_database.cc

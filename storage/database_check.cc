@@ -77,22 +77,17 @@ Status check_identity(Connection& connection) {
                    std::to_string(application) + ", not " + std::to_string(kApplicationId));
   }
   RAFT_TRY_ASSIGN(const std::uint64_t version, connection.query_number("PRAGMA user_version"));
-  if (version != kSchemaVersion) {
-    return Error{Code::kVersion,
-                 "has schema version " + std::to_string(version) + ", this program reads version " +
-                     std::to_string(kSchemaVersion) +
-                     (version > kSchemaVersion ? "; open it with a newer Raftarium" : "")};
-  }
-  return ok();
+  return check_version(version);
 }
 
 // Our own tables word for word and nothing else, so that no view, trigger, generated column or
 // index with an expression gets through.
 Status check_schema(Connection& connection) {
+  RAFT_TRY_ASSIGN(const std::uint64_t version, connection.query_number("PRAGMA user_version"));
   RAFT_TRY_ASSIGN(
       Statement objects,
       connection.prepare("SELECT name, type, tbl_name, sql FROM sqlite_schema ORDER BY name"));
-  for (const Table& table : tables()) {
+  for (const Table& table : tables(version)) {
     RAFT_TRY_ASSIGN(const bool row, objects.step());
     const std::string name = row ? objects.bytes(0) : "";
     // Both lists are in the order of names.

@@ -138,6 +138,7 @@ std::vector<std::string> NodeStore::problems() const {
   if (Status checked = check(); !checked) found.push_back(checked.error().message);
   if (auto rows = load_rows(); !rows) found.push_back(rows.error().message);
   if (auto rows = load_sessions(); !rows) found.push_back(rows.error().message);
+  if (auto bytes = load_core_disk(); !bytes) found.push_back(bytes.error().message);
   return found;
 }
 
@@ -274,7 +275,9 @@ Status NodeStore::write_meta(Database& database, const StoredMeta& meta) {
 }
 
 Status NodeStore::write_log(const kv::LogWrite& write) {
-  if (!write.hard_state && write.entries.empty() && write.snapshot == nullptr) return ok();
+  if (!write.hard_state && write.entries.empty() && !write.snapshot && !write.core_disk) {
+    return ok();
+  }
   RAFT_TRY(check_log_write(write));
   StoredMeta meta = *meta_;
   StoredHardState end{write.hard_state.value_or(hard_state_), log_.last_index(), last_term(),
@@ -304,6 +307,7 @@ Status NodeStore::write_log(const kv::LogWrite& write) {
       end.last_index = write.entries.back()->index;
       end.last_term = write.entries.back()->term;
     }
+    if (write.core_disk) RAFT_TRY(write_core_disk(database, *write.core_disk));
     end.last_checksum = chain;
     if (damage_ && raft::LogEnd{end.last_index, end.last_term} < damage_->end) {
       // The lost entries are not all back yet, so keep the record of where the log ended.

@@ -123,6 +123,7 @@ class NodeStore : public kv::Store, private StoreState {
   raft::Index applied() const override;
   Result<kv::Rows> load_rows() const override;
   Result<kv::Sessions> load_sessions() const override;
+  Result<std::string> load_core_disk() const override;
   // Errors of both: kInvalidArgument for what cannot follow what is stored (a gap in the log,
   // entries that are compacted, an applied index that falls or is beyond the log, a key or value
   // that is too long); kUnavailable if the disk is full. Nothing is changed then. kIo: whether it
@@ -185,6 +186,7 @@ class NodeStore : public kv::Store, private StoreState {
                                               std::span<const raft::EntryPtr> entries,
                                               std::uint32_t chain);
   Status write_hard_state(Database& database, const StoredHardState& row);
+  static Status write_core_disk(Database& database, std::string_view bytes);
   Status write_meta(Database& database, const StoredMeta& meta);
   // Runs `body` in a transaction; after an error makes memory equal to the database again.
   template <class Body>

@@ -198,7 +198,7 @@ Result<std::unique_ptr<NodeStore>> NodeStore::created(std::unique_ptr<NodeStore>
   Connection& connection = store->database_->connection;
   // One transaction: a crash leaves an empty file or a whole database.
   std::string sql = "BEGIN IMMEDIATE; PRAGMA application_id=" + std::to_string(kApplicationId) +
-                    "; PRAGMA user_version=" + std::to_string(kSchemaVersion) + ";";
+                    "; PRAGMA user_version=" + std::to_string(kPlainSchemaVersion) + ";";
   for (const Table& table : tables()) sql += std::string(table.sql) + ";";
   const auto format = [&]() -> Status {
     // Only here: where a commit deletes the journal, the directory must be durable too, or the
@@ -287,17 +287,14 @@ Status NodeStore::check_identity(Database& database) const {
                      std::to_string(application) + ", not " + std::to_string(kApplicationId)};
   }
   RAFT_TRY_ASSIGN(const std::uint64_t version, number("PRAGMA user_version"));
-  if (version != kSchemaVersion) {
-    return Error{Code::kVersion,
-                 std::string(kFileName) + " has schema version " + std::to_string(version) +
-                     ", this program reads version " + std::to_string(kSchemaVersion) +
-                     (version > kSchemaVersion ? "; open it with a newer Raftarium" : "")};
+  if (const Status known = check_version(version); !known) {
+    return Error{Code::kVersion, std::string(kFileName) + " " + known.error().message};
   }
   // Nothing but our own tables, word for word: no view, trigger or generated column gets through.
   const auto schema = [&]() -> Status {
     RAFT_TRY_ASSIGN(Statement objects, database.connection.prepare(
                                            "SELECT name, sql FROM sqlite_schema ORDER BY name"));
-    for (const Table& table : tables()) {
+    for (const Table& table : tables(version)) {
       RAFT_TRY_ASSIGN(const bool row, objects.step());
       if (!row) return corrupt(table.name, "is missing");
       const std::string name = objects.bytes(0);

@@ -8,7 +8,7 @@ namespace storage {
 namespace {
 
 // Different first numbers keep a row of one table from passing as a row of another.
-enum Kind : std::uint64_t { kHardState = 1, kMeta, kLog, kKv, kSession, kChunk };
+enum Kind : std::uint64_t { kHardState = 1, kMeta, kLog, kKv, kSession, kChunk, kCoreDisk };
 
 std::uint32_t with_text(std::uint32_t crc, std::string_view text) {
   return crc32c(crc32c(crc, std::uint64_t{text.size()}), text);
@@ -37,8 +37,16 @@ Error bad_config(std::string_view text) {
 
 }  // namespace
 
-const std::vector<Table>& tables() {
-  static const std::vector<Table> all = {
+Status check_version(std::uint64_t version) {
+  if (version == kPlainSchemaVersion || version == kSchemaVersion) return ok();
+  return Error{Code::kVersion,
+               "has schema version " + std::to_string(version) + ", this program reads versions " +
+                   std::to_string(kPlainSchemaVersion) + " and " + std::to_string(kSchemaVersion) +
+                   (version > kSchemaVersion ? "; open it with a newer Raftarium" : "")};
+}
+
+std::vector<Table> tables(std::uint64_t version) {
+  std::vector<Table> all = {
       {"hard_state",
        "CREATE TABLE hard_state(copy INTEGER PRIMARY KEY, term INTEGER NOT NULL, vote INTEGER NOT "
        "NULL, committed INTEGER NOT NULL, last_index INTEGER NOT NULL, last_term INTEGER NOT NULL, "
@@ -63,6 +71,7 @@ const std::vector<Table>& tables() {
        "INTEGER "
        "NOT NULL, chunks INTEGER NOT NULL, checksum INTEGER NOT NULL, data BLOB NOT NULL) STRICT"},
   };
+  if (version == kSchemaVersion) all.insert(all.begin(), kCoreDiskTable);
   return all;
 }
 
@@ -97,6 +106,10 @@ std::uint32_t checksum(std::uint64_t client, const kv::Session& session) {
 std::uint32_t checksum(const kv::SnapshotId& id, std::uint64_t number, std::string_view chunk) {
   return with_text(with_numbers(0, kChunk, id.index.value, id.term.value, id.chunks, number),
                    chunk);
+}
+
+std::uint32_t core_disk_checksum(std::string_view bytes) {
+  return with_text(with_numbers(0, kCoreDisk), bytes);
 }
 
 std::string encode_config(const raft::ConfState& config) {

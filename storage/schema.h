@@ -15,14 +15,22 @@
 namespace storage {
 
 inline constexpr std::uint64_t kApplicationId = 0x52414654;  // "RAFT"
-inline constexpr std::uint64_t kSchemaVersion = 2;
+// A new database has kPlainSchemaVersion. It gets kSchemaVersion, which adds kCoreDiskTable, when
+// the user's program first stores bytes of its own.
+inline constexpr std::uint64_t kPlainSchemaVersion = 2;
+inline constexpr std::uint64_t kSchemaVersion = 3;
 
 struct Table {
   const char* name;
   const char* sql;  // exactly as sqlite_schema keeps it
 };
-// Ordered by name.
-const std::vector<Table>& tables();
+inline constexpr Table kCoreDiskTable{"core_disk",
+                                      "CREATE TABLE core_disk(id INTEGER PRIMARY KEY, checksum "
+                                      "INTEGER NOT NULL, data BLOB NOT NULL) STRICT"};
+// Returns the tables of a version, ordered by name.
+std::vector<Table> tables(std::uint64_t version = kPlainSchemaVersion);
+// Errors: kVersion, with a text that can follow the name of a file.
+Status check_version(std::uint64_t version);
 
 // Row of the table hard_state: what must be durable before a member answers, and where its log
 // ends. The end is there so that rows lost by rot are not taken for rows never written.
@@ -55,6 +63,7 @@ std::uint32_t checksum(std::uint32_t previous, const raft::Entry& entry);
 std::uint32_t checksum(std::string_view key, const kv::Row& row);
 std::uint32_t checksum(std::uint64_t client, const kv::Session& session);
 std::uint32_t checksum(const kv::SnapshotId& id, std::uint64_t number, std::string_view chunk);
+std::uint32_t core_disk_checksum(std::string_view bytes);
 
 // A configuration as text: voters;outgoing;learners;learners_next;auto_leave, as in "1,2,3;;;;0".
 std::string encode_config(const raft::ConfState& config);

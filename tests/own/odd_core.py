@@ -32,6 +32,10 @@ def odd(what: str, number: int, request: Json) -> Json | str | None:
             return {"ready": {"committed_entries": [{"term": 5, "index": 1}]}}
         case "number-is-text":
             return {"status": {"term": "five"}}
+        case "stores":
+            return {"ready": {"disk": "bWluZQ=="}}
+        case "stores-too-much":
+            return {"ready": {"disk": "AAAA" * (2 << 20)}}
         case "forgetful":
             # Another answer in each life.
             return {"status": {"term": 5, "vote": 0, "leader": 0, "role": 0, "timer": {"elapsed": time.time_ns() % 1000000, "limit": 9}}}

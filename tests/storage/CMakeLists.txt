@@ -1,4 +1,5 @@
 raftarium_test(storage_tests
+  core_disk_test.cc
   crash_points_test.cc
   crash_test.cc
   database_check_test.cc

@@ -387,10 +387,14 @@ class Executor {
   }
 
   // Reports that the user's own core does not support this command. Nothing changes. If the command
-  // names no node, the first node reports it.
+  // names no node, the first node that is not down reports it.
   Status has_no_call(NodeId id) {
-    const NodeSlot& slot = id == raft::kNoNode ? *state_.nodes.front() : state_.node(id);
-    note(slot, {.kind = kv::NoteKind::kHasNoCall});
+    for (const auto& slot : state_.nodes) {
+      // A fact carries its node's state, and a node that is down has none.
+      if (!slot->server || (id != raft::kNoNode && slot->id != id)) continue;
+      note(*slot, {.kind = kv::NoteKind::kHasNoCall});
+      break;
+    }
     return ok();
   }
 

@@ -63,7 +63,7 @@ const json& part(const json& object, const char* name) {
 // Reads the fields of an answer. It continues after an error, and remembers the first one.
 class Reader {
  public:
-  explicit Reader(Numbers numbers) : numbers_(numbers) {}
+  Reader(Numbers numbers, bool reads_disk) : numbers_(numbers), reads_disk_(reads_disk) {}
 
   Answer read(const json& whole) {
     Answer answer;
@@ -202,6 +202,11 @@ class Reader {
     each_in(from, "entries",
             [&](const json& entry) { ready.entries.push_back(read_entry(entry)); });
     ready.snapshot = snapshot_in(from);
+    if (reads_disk_ && !part(from, "disk").is_null()) {
+      constexpr std::size_t kMostDiskBytes = 4U << 20U;
+      ready.disk = std::make_shared<const std::string>(bytes_in(from, "disk"));
+      if (ready.disk->size() > kMostDiskBytes) fail("has in 'disk' more than 4 MiB");
+    }
     each_in(from, "committed_entries",
             [&](const json& entry) { ready.committed.push_back(read_entry(entry)); });
     each_in(from, "messages",
@@ -253,6 +258,7 @@ class Reader {
   }
 
   Numbers numbers_;
+  bool reads_disk_;
   std::string wrong_;
 };
 
@@ -281,10 +287,10 @@ std::string call(std::string_view name, const json& fields) {
 
 }  // namespace
 
-Result<Answer> read_answer(std::string_view line, Numbers numbers) {
+Result<Answer> read_answer(std::string_view line, Numbers numbers, bool reads_disk) {
   const json whole = json::parse(line, nullptr, false);
   if (!whole.is_object()) return Error{Code::kInvalidArgument, "is no JSON object"};
-  Reader reader(numbers);
+  Reader reader(numbers, reads_disk);
   Answer answer = reader.read(whole);
   if (!reader.wrong().empty()) return Error{Code::kInvalidArgument, reader.wrong()};
   return answer;
@@ -308,6 +314,7 @@ std::string call_start(const Start& start) {
                  {"applied", start.applied.value},
                  {"entries", std::move(entries)}};
   if (start.snapshot != nullptr) fields["snapshot"] = written(*start.snapshot);
+  if (!start.disk.empty()) fields["disk"] = base64(start.disk);
   return call("start", fields);
 }
 

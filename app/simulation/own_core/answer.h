@@ -28,6 +28,7 @@ struct OwnReady {
   std::vector<raft::EntryPtr> committed;
   // Ordered by receiver. Each message's context holds its original JSON, which the receiver gets.
   std::vector<raft::Message> messages;
+  std::shared_ptr<const std::string> disk;  // the program's own bytes; null if they are unchanged
 };
 
 struct Peer {
@@ -55,7 +56,8 @@ struct Answer {
 
 // Parses one line from the program. Errors: kInvalidArgument. Its text, such as "is no JSON
 // object", completes a sentence that begins "its answer to call 14 (step)".
-Result<Answer> read_answer(std::string_view line, Numbers numbers);
+// Before model 7, `disk` was an unknown field, so `reads_disk` is false for such runs.
+Result<Answer> read_answer(std::string_view line, Numbers numbers, bool reads_disk = true);
 
 // The arguments of the `start` call: the node's settings and the durable content of its disk.
 struct Start {
@@ -68,6 +70,7 @@ struct Start {
   raft::Index applied;
   std::vector<raft::EntryPtr> entries;
   raft::SnapshotPtr snapshot;  // null: the log begins with entry 1
+  std::string disk;
 };
 
 std::string call_start(const Start& start);

@@ -44,6 +44,11 @@ std::unique_ptr<kv::Core> OwnCore::start(std::shared_ptr<Program> program, Votes
   core->log_.reset(store.first_index());
   for (const raft::EntryPtr& entry : *entries) core->log_.push_back(entry);
 
+  auto disk = config.rules >= 7 ? store.load_core_disk() : std::string();
+  if (!disk) {
+    core->halted_ = disk.error().message;
+    return core;
+  }
   Start start;
   start.id = config.id;
   start.voters = stored->config.voters;
@@ -54,6 +59,7 @@ std::unique_ptr<kv::Core> OwnCore::start(std::shared_ptr<Program> program, Votes
   start.hard_state = stored->hard_state;
   start.applied = config.applied;
   start.entries = *entries;
+  start.disk = *std::move(disk);
   if (store.first_index().value > 1) {
     auto snapshot = std::make_shared<raft::Snapshot>();
     snapshot->index = raft::previous_index(store.first_index());
@@ -105,7 +111,7 @@ std::shared_ptr<const OwnReady> OwnCore::ask(const Call& what) {
     return nullptr;
   }
   at_ = step;
-  Result<Answer> answer = read_answer(step->answer, numbers_);
+  Result<Answer> answer = read_answer(step->answer, numbers_, rules_ >= 7);
   std::string wrong = answer ? "" : answer.error().message;
   if (answer && answer->ready) {
     wrong = open_ == nullptr ? fault_in(*answer->ready) : "has a Ready, though one is open";
@@ -245,7 +251,8 @@ raft::Ready OwnCore::ready() {
     out.hard_state = open_->hard_state;
     out.entries = open_->entries;
     if (open_->snapshot != nullptr) out.snapshot = std::exchange(offered_, nullptr);
-    out.must_sync = out.hard_state || !out.entries.empty();
+    unwritten_disk_ = open_->disk;
+    out.must_sync = out.hard_state || !out.entries.empty() || open_->disk;
     for (const raft::Message& message : open_->messages) {
       if (message.type == raft::MessageType::kSnapshot) {
         // Do not resend a snapshot that is in flight.

@@ -48,6 +48,7 @@ class OwnState {
   std::map<raft::NodeId, raft::Index> acknowledged_;  // each follower's match index in this term
   kv::Core::Votes told_votes_;
   std::shared_ptr<const OwnReady> open_;
+  std::shared_ptr<const std::string> unwritten_disk_;  // set from ready() to take_disk()
   Stage stage_ = Stage::kNone;
   std::uint64_t next_ready_ = 1;
   std::uint64_t writing_ = 0;  // the number of the Ready that the server is writing
@@ -120,6 +121,7 @@ class OwnCore final : public kv::Core, private OwnState {
   bool reads_by_log() const override { return true; }
   bool takes_calls() const override { return stage_ == Stage::kNone && waiting_.empty(); }
   void compacted(raft::Index through, raft::Term term) override;
+  std::shared_ptr<const std::string> take_disk() override { return std::move(unwritten_disk_); }
   std::vector<kv::Note> take_notes() override { return std::exchange(notes_, {}); }
   std::string restart_due() const override { return restart_due_; }
   std::string last_call() const override;

@@ -99,6 +99,9 @@ DifferencePtr compare_log(const Expected& expected, const raft::Message& message
       decided(expected, {raft::EventKind::kAppendRefused, raft::EventKind::kTruncated,
                          raft::EventKind::kAppended, raft::EventKind::kMessageIgnored});
   if (expected.may_ignore && after.log->last_index() == expected.last) return nullptr;
+  // A program that refuses the append may at once remove the entry that conflicts (section 5.3).
+  const bool refused = expected.reply && expected.reply->reject && message.term >= after.term;
+  if (refused && raft::next_index(after.log->last_index()) == message.index) return nullptr;
   for (const raft::EntryPtr& entry : expected.entries) {
     if (!after.log->contains(entry->index)) break;
     const raft::Entry& held = *after.log->at(entry->index);
@@ -119,6 +122,8 @@ DifferencePtr compare_log(const Expected& expected, const raft::Message& message
 DifferencePtr compare_append_reply(const Expected& expected, const raft::Message& message,
                                    const Standing& after, const raft::Message& reply) {
   if (!expected.reply || reply.term != message.term) return nullptr;
+  // A program may refuse an append whose previous entry it has compacted.
+  if (reply.reject && raft::next_index(message.index) < after.log->first_index()) return nullptr;
   Difference found;
   found.peer = message.from;
   found.term = after.term;

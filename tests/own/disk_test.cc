@@ -1,0 +1,44 @@
+// The bytes that a program stores for itself, and what only a program's runs can show.
+#include "app/simulation/own_core/program.h"
+#include "app/simulation/session/own_program.h"
+#include "tests/own/own_test.h"
+
+namespace own {
+namespace {
+
+// The program stores "mine" at its third tick. Returns whether its last start got those bytes.
+bool restarts_with_its_bytes(const std::string& scenario) {
+  const auto outcome = run(scenario, odd_core("stores"));
+  EXPECT_EQ(outcome.exit, session::Exit::kOk) << outcome.message;
+  std::string start;
+  for (const Step& step : session::program_of(*outcome.session)->steps()) {
+    if (step.before == nullptr) start = step.call;
+  }
+  return start.find(R"("disk":"bWluZQ==")") != std::string::npos;
+}
+
+TEST(CoreDisk, ComesBackAtARestartOnceItIsDurable) {
+  EXPECT_TRUE(restarts_with_its_bytes("nodes 1\ntick 5\ncrash n1\nrestart n1\n"));
+  EXPECT_FALSE(restarts_with_its_bytes(
+      "nodes 1\ntick 1\nset sync-latency 100\ntick 5\ncrash n1\nrestart n1\n"));
+  EXPECT_FALSE(restarts_with_its_bytes("nodes 1\ntick 5\ncrash n1 lose=disk\nrestart n1\n"));
+}
+
+TEST(CoreDisk, IsAnUnknownFieldInOlderRuns) {
+  EXPECT_FALSE(restarts_with_its_bytes("nodes 1\nrules 6\ntick 5\ncrash n1\nrestart n1\n"));
+}
+
+TEST(CoreDisk, HasALimit) {
+  auto outcome = run("nodes 1\ntick 5\n", odd_core("stores-too-much"));
+  const std::string reason = outcome.session->view().nodes.front().reason;
+  EXPECT_NE(reason.find("more than 4 MiB"), std::string::npos) << reason;
+}
+
+TEST(OwnCore, ACommandWithoutACallIsNotReportedByANodeThatIsDown) {
+  const auto outcome =
+      run("nodes 2\ntick 5\ncrash n1\nset pre-vote on\nexpect no violations\n", odd_core("stores"));
+  EXPECT_EQ(outcome.exit, session::Exit::kOk) << outcome.message;
+}
+
+}  // namespace
+}  // namespace own
