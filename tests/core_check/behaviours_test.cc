@@ -19,8 +19,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
+std::vector<Behaviour> of_both_courses() {
+  std::vector<Behaviour> both = all();
+  for (const Behaviour& behaviour : all(Course::kMit)) both.push_back(behaviour);
+  return both;
+}
+
 TEST(Behaviours, HoldForTheBuiltInCoreWhateverTheSeed) {
-  for (const Behaviour& behaviour : all()) {
+  for (const Behaviour& behaviour : of_both_courses()) {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
       session::RunOptions options;
       options.seed = seed;
@@ -30,12 +36,23 @@ TEST(Behaviours, HoldForTheBuiltInCoreWhateverTheSeed) {
   }
 }
 
+TEST(Behaviours, HaveTheirOwnNamesAndThePartsOfTheirCourse) {
+  using Words = std::set<std::string>;
+  for (const auto& [course, wanted] : {std::pair(Course::kTinyKv, Words{"2AA", "2AB", "2AC", "3A"}),
+                                       std::pair(Course::kMit, Words{"3A", "3B", "3C", "3D"})}) {
+    Words names, parts;
+    for (const Behaviour& behaviour : all(course)) {
+      EXPECT_TRUE(names.insert(behaviour.name).second) << behaviour.name;
+      parts.insert(behaviour.part);
+    }
+    EXPECT_EQ(parts, wanted);
+    EXPECT_TRUE(names.contains("one-vote"));
+    EXPECT_EQ(names.contains("transfer"), course == Course::kTinyKv);
+  }
+}
+
 TEST(Behaviours, SayInWordsWhatIsWrongWhereTheyCanFail) {
-  std::set<std::string> names;
-  for (const Behaviour& behaviour : all()) {
-    EXPECT_TRUE(names.insert(behaviour.name).second) << behaviour.name;
-    EXPECT_TRUE(std::set<std::string>({"2AA", "2AB", "2AC", "3A"}).contains(behaviour.part))
-        << behaviour.name;
+  for (const Behaviour& behaviour : of_both_courses()) {
     const auto script = scenario::parse_script(behaviour.scenario, behaviour.name);
     ASSERT_TRUE(script) << script.error().message;
     for (const scenario::Statement& statement : script->statements) {

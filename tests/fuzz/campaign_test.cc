@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "app/checking/fuzz/healing.h"
+#include "tests/source_tree.h"
 
 namespace fuzz {
 namespace {
@@ -36,6 +37,16 @@ INSTANTIATE_TEST_SUITE_P(All, Weather,
                                          Profile::kClocks, Profile::kMembership, Profile::kReads,
                                          Profile::kAll),
                          [](const auto& shown) { return std::string(profile_name(shown.param)); });
+
+TEST(Campaign, PlaysAProgram) {
+  RunSpec spec{3, 60, Profile::kNetwork, std::nullopt};
+  spec.core = "python3 '" + in_source_tree("assets/cores/raft.py") + "'";
+  const Played run = play(spec);
+  EXPECT_EQ(run.outcome.exit, Exit::kOk) << run.outcome.text;
+  EXPECT_NE(run.session.cluster().config().program, nullptr);
+  EXPECT_TRUE(command_of(spec).starts_with(
+      "raftarium fuzz --seeds 3..3 --ticks 60 --profile network --core 'python3 "));
+}
 
 // What a classic mistake breaks is found within a dozen seeds.
 struct Known {

@@ -10,11 +10,13 @@ std::string_view comment(const Behaviour& behaviour, std::uint64_t line) {
   return begin == std::string_view::npos ? std::string_view() : rest.substr(begin + 2);
 }
 
-std::vector<Behaviour> all() {
+std::vector<Behaviour> all(Course course) {
   std::vector<Behaviour> out;
   for (const File& file : files()) {
+    if (file.name.starts_with("lab-") != (course == Course::kMit)) continue;
     Behaviour behaviour;
-    behaviour.name = file.name.substr(file.name.find('-') + 1);
+    behaviour.name =
+        file.name.substr(file.name.find('-', file.name.find_first_of("0123456789")) + 1);
     behaviour.scenario = file.text;
     const std::string_view head = comment(behaviour, 1);
     const std::size_t colon = head.find(": ");

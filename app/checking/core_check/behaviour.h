@@ -2,7 +2,7 @@
 // are listed in the order in which you would build a core. Each has a file in scenarios/, which is
 // compiled into the program.
 //
-// The first line of a file names the part of TinyKV's lab that asks for the behaviour, and gives a
+// The first line of a file names the part of the lab that asks for the behaviour, and gives a
 // title. The comment after an `until`, `never` or `expect` is the message that the user sees if
 // that line fails.
 #pragma once
@@ -17,11 +17,15 @@ namespace core_check {
 
 struct Behaviour {
   std::string name;   // a short name such as "one-vote"; its recording has this name too
-  std::string part;   // the part of TinyKV's lab, such as "2AA"
+  std::string part;   // the part of the lab, such as "2AA"
   std::string title;  // states the rule, such as "a node votes once in a term"
   std::string_view scenario;
 };
-std::vector<Behaviour> all();
+
+// TinyKV's lab asks for more than those of MIT's 6.5840: an empty entry in each new term, transfers
+// of leadership, and timeouts of a given length. The files for 6.5840 begin with "lab-".
+enum class Course : std::uint8_t { kTinyKv, kMit };
+std::vector<Behaviour> all(Course course = Course::kTinyKv);
 
 // Returns the comment on a line of the scenario, or an empty text. Lines count from 1.
 std::string_view comment(const Behaviour& behaviour, std::uint64_t line);

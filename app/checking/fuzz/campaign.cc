@@ -2,6 +2,7 @@
 
 #include "app/checking/fuzz/healing.h"
 #include "app/checking/fuzz/nemesis.h"
+#include "app/simulation/own_core/program.h"
 #include "raft/assert.h"
 
 namespace fuzz {
@@ -23,19 +24,24 @@ Outcome outcome_of(session::Session& session) {
 std::string command_of(const RunSpec& spec) {
   const std::string seed = std::to_string(spec.seed);
   std::string out = "raftarium fuzz --seeds " + seed + ".." + seed;
-  if (spec.ticks != kDefaultTicks) out += " --ticks " + std::to_string(spec.ticks);
+  const std::uint64_t usual = spec.core.empty() ? kDefaultTicks : kDefaultTicksOfProgram;
+  if (spec.ticks != usual) out += " --ticks " + std::to_string(spec.ticks);
   if (spec.profile != Profile::kAll) out += " --profile " + std::string(profile_name(spec.profile));
   if (spec.mistake) out += " --mistake " + std::string(raft::mistake_name(*spec.mistake));
-  return out;
+  if (spec.core.empty()) return out;
+  out += " --core '";
+  for (const char c : spec.core) out += c == '\'' ? "'\\''" : std::string(1, c);
+  return out + "'";
 }
 
 Played play(const RunSpec& spec) {
-  const Plan plan = make_plan(spec);
+  Plan plan = make_plan(spec);
+  if (!spec.core.empty()) plan.config.program = *own::Program::of_command(spec.core);
   auto booted = session::Session::start(plan.config);
   RAFT_ASSERT(booted.has_value());
   session::Session session = *std::move(booted);
   session.set_checkpoint_budget(0);  // a fuzzing run never seeks back
-  session.set_about(command_of(spec), "");
+  session.set_about(spec.core.empty() ? command_of(spec) : "Seed " + std::to_string(spec.seed), "");
   const auto must = [&](const sim::Command& command) {
     const Status done = session.act(command);
     RAFT_ASSERT(done.has_value());

@@ -25,6 +25,7 @@ struct Played {
   session::Session session;  // stopped right after the violation, or at the end
 };
 
+// REQUIRES: spec.core is empty, or a valid command line.
 Played play(const RunSpec& spec);
 
 // Returns the command that repeats the run: "raftarium fuzz --seeds 7..7 --profile network".

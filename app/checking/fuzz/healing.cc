@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/simulation/scenario/predicate.h"
+#include "app/simulation/session/own_program.h"
 #include "raft/node_name.h"
 
 namespace fuzz {
@@ -11,6 +12,7 @@ namespace {
 constexpr sim::Duration kLastWork = sim::ticks(50);  // how long the clients use the healed cluster
 constexpr sim::Duration kPatience = sim::ticks(1000);  // how long the cluster may take to converge
 constexpr sim::Duration kLook = sim::ticks(1);         // how often convergence is tested
+constexpr sim::Duration kBetweenWrites = sim::ticks(100);
 // The highest sync latency after healing; fast enough for elections.
 constexpr sim::Duration kSlowestDisk{500};
 
@@ -28,11 +30,18 @@ bool was_damaged(const session::Session& session, sim::NodeId node) {
 // Ignores errors, because a repair that is impossible at this moment is not needed.
 void try_to(session::Session& session, const sim::Command& command) { (void)session.act(command); }
 
+void write_once(session::Session& session) {
+  sim::Request write;
+  write.key = "healed";
+  write.value = "1";
+  try_to(session, write);
+}
+
 void mend_everything(session::Session& session) {
   try_to(session, sim::Heal{});
   try_to(session, sim::SetNetwork{"lan"});
   // Without fast backtracking, a follower could need as long as the whole run to catch up.
-  try_to(session, sim::SetOption{{}, "fast-backtracking", "on"});
+  if (!session::program_of(session)) try_to(session, sim::SetOption{{}, "fast-backtracking", "on"});
   // A trap crashes its node at some later point. Crash those nodes now, so that no trap is left.
   for (const sim::ArmedTrap& trap : session.cluster().traps()) {
     try_to(session, sim::Crash{trap.crash.node});
@@ -89,11 +98,18 @@ std::optional<std::string> missing(session::Session& session) {
 // the cluster converged or a property was violated.
 std::optional<std::string> await_convergence(session::Session& session) {
   const sim::Instant end = session.position().at + kPatience;
+  sim::Instant next_write = session.position().at + kBetweenWrites;
   while (auto still = missing(session)) {
     if (session.position().at >= end) {
       return *still + ", " + sim::short_text(kPatience) + " ticks after all was mended";
     }
     tidy_up(session);
+    // The user's program may commit the entries of earlier terms only with a new one, as the
+    // paper's figure 2 allows. So keep writing.
+    if (session::program_of(session) && session.position().at >= next_write) {
+      write_once(session);
+      next_write = session.position().at + kBetweenWrites;
+    }
     if (!run_safely(session, session.position().at + kLook)) return std::nullopt;
   }
   return std::nullopt;
@@ -133,10 +149,7 @@ std::optional<std::string> heal_and_demand(session::Session& session) {
   try_to(session, sim::Workload{});
   if (auto still = await_convergence(session)) return still;
   if (first_violation(session) != nullptr) return std::nullopt;
-  sim::Request write;
-  write.key = "healed";
-  write.value = "1";
-  try_to(session, write);
+  write_once(session);
   return await_convergence(session);
 }
 

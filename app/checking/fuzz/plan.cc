@@ -56,7 +56,9 @@ T pick(raft::Rng& rng, std::initializer_list<T> of) {
 class Planner {
  public:
   explicit Planner(const RunSpec& spec)
-      : profile_(spec.profile), rng_(spec.seed, static_cast<std::uint64_t>(Stream::kPlan)) {
+      : profile_(spec.profile),
+        program_(!spec.core.empty()),
+        rng_(spec.seed, static_cast<std::uint64_t>(Stream::kPlan)) {
     plan_.config.seed = spec.seed;
   }
 
@@ -66,6 +68,7 @@ class Planner {
     choose_network();
     choose_workload();
     choose_pace();
+    if (program_) fit_to_program();
     return std::move(plan_);
   }
 
@@ -159,12 +162,31 @@ class Planner {
     plan_.lasting.high = sim::ticks(pick<std::uint64_t>(rng_, {20, 60, 60}));
   }
 
+  // Leaves out what the protocol has no call for, and what plain Raft does not survive. Many cores
+  // cannot change their members or transfer leadership, so that needs the profile membership.
+  void fit_to_program() {
+    std::erase_if(plan_.troubles, [this](const Weighted& entry) {
+      const auto is = [&entry](auto... kinds) { return ((entry.first == kinds) || ...); };
+      return is(&Nemesis::forget, &Nemesis::read_index, &Nemesis::rot, &Nemesis::misdirect,
+                &Nemesis::mesh) ||
+             (is(&Nemesis::change, &Nemesis::transfer) && !about(Profile::kMembership));
+    });
+    for (auto& [kind, weight] : plan_.troubles) {
+      if (kind == &Nemesis::duel) kind = &Nemesis::campaign;
+    }
+    plan_.workload.options.read = sim::ReadMode::kLog;
+    // The labs of 6.5840 have timeouts of their own, and may take five seconds to find a leader.
+    set("election-tick", "20");
+  }
+
   void set(std::string_view key, std::string_view value) {
+    if (program_ && sim::is_core_option(key)) return;
     const Status done = sim::set_option(plan_.config, raft::kNoNode, key, value);
     RAFT_ASSERT(done.has_value());
   }
 
   Profile profile_;
+  bool program_;  // the nodes run the user's program
   raft::Rng rng_;
   Plan plan_;
 };

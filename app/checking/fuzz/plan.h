@@ -33,6 +33,7 @@ std::string_view profile_name(Profile profile);
 std::optional<Profile> profile_of(std::string_view name);
 
 inline constexpr std::uint64_t kDefaultTicks = 2000;
+inline constexpr std::uint64_t kDefaultTicksOfProgram = 500;  // a program is far slower
 
 // Everything that decides a run.
 struct RunSpec {
@@ -40,6 +41,7 @@ struct RunSpec {
   std::uint64_t ticks = kDefaultTicks;  // how long faults occur before they are all repaired
   Profile profile = Profile::kAll;
   std::optional<raft::Mistake> mistake;  // a deliberate bug in the core, switched on at tick 0
+  std::string core{};  // the command of the user's program; empty: the built-in core
 };
 
 class Nemesis;

@@ -50,10 +50,15 @@ Result<Exit> core_check_command(const Arguments& arguments) {
   // Delay Ctrl+C until the processes of the user's program have ended.
   const Interrupt interrupt;
   StatusLine progress;
-  std::vector<Behaviour> behaviours = core_check::all();
+  const bool lab = arguments.has("--lab");
+  std::vector<Behaviour> behaviours =
+      core_check::all(lab ? core_check::Course::kMit : core_check::Course::kTinyKv);
   if (const auto part = arguments.value("--part")) {
     std::erase_if(behaviours, [&part](const Behaviour& one) { return one.part != *part; });
-    if (behaviours.empty()) return fail(Exit::kUsage, "--part expects 2AA, 2AB, 2AC or 3A");
+    if (behaviours.empty()) {
+      return fail(Exit::kUsage, lab ? "with --lab, --part expects 3A, 3B, 3C or 3D"
+                                    : "--part expects 2AA, 2AB, 2AC or 3A");
+    }
   }
   std::size_t failures = 0;
   for (std::size_t i = 0; i < behaviours.size() && !interrupt.came(); ++i) {

@@ -9,6 +9,8 @@
 #include "app/front_ends/cli/interrupt.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/simulation/own_core/answer.h"
+#include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/files/whole_file.h"
@@ -34,6 +36,8 @@ struct Campaign {
     RunSpec out = spec;
     out.seed = seed(number);
     if (each_profile) out.profile = static_cast<fuzz::Profile>(out.seed % fuzz::kProfiles);
+    const bool changes_members = each_profile && out.profile == fuzz::Profile::kMembership;
+    if (changes_members && !out.core.empty()) out.profile = fuzz::Profile::kAll;
     return out;
   }
 };
@@ -66,7 +70,9 @@ Result<Campaign> read_campaign(const Arguments& arguments) {
   Campaign out;
   RAFT_TRY(read_seeds(arguments, out));
   RAFT_TRY_ASSIGN(const auto ticks, arguments.number("--ticks", 1, 10'000'000, " ticks"));
-  out.spec.ticks = ticks.value_or(out.spec.ticks);
+  out.spec.core = arguments.value("--core").value_or("");
+  out.spec.ticks =
+      ticks.value_or(out.spec.core.empty() ? fuzz::kDefaultTicks : fuzz::kDefaultTicksOfProgram);
   const auto given = arguments.value("--profile");
   out.each_profile = given == "each";
   if (given && !out.each_profile) {
@@ -78,12 +84,30 @@ Result<Campaign> read_campaign(const Arguments& arguments) {
     out.spec.profile = *profile;
   }
   RAFT_TRY_ASSIGN(out.spec.mistake, arguments.mistake());
+  if (arguments.has("--core")) {
+    if (out.spec.mistake) return usage_error("--mistake is for the built-in core, not for --core");
+    const auto program = own::Program::of_command(out.spec.core);
+    if (!program) return usage_error("--core: " + program.error().message);
+  }
   RAFT_TRY_ASSIGN(const auto jobs, arguments.number("--jobs", 1, 1000, " processes"));
   out.jobs = jobs.value_or(core_count());
   RAFT_TRY_ASSIGN(out.folder, arguments.path("--out", "folder"));
   out.keep_going = arguments.has("--keep-going");
   out.json = arguments.has("--json");
   return out;
+}
+
+// Starts the user's program once. Returns why it gives no answer, or an empty text.
+std::string why_no_core(const std::string& command) {
+  if (command.empty()) return {};
+  own::Start start;
+  start.id = {1};
+  start.voters = {{1}, {2}, {3}};
+  const auto program = *own::Program::of_command(command);
+  const own::Step* step = program->ask(start.id, nullptr, own::call_start(start));
+  if (!step->failure.empty()) return step->failure;
+  const auto answer = own::read_answer(step->answer, own::Numbers::kTinyKv);
+  return answer ? answer->error : "its first answer " + answer.error().message;
 }
 
 // Prints each failure as it arrives, and the totals at the end.
@@ -181,6 +205,9 @@ class Findings {
 Result<Exit> fuzz_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const Campaign campaign, read_campaign(arguments));
   if (!campaign.folder.empty()) RAFT_TRY(make_folder(campaign.folder));
+  if (const std::string why = why_no_core(campaign.spec.core); !why.empty()) {
+    return fail(Exit::kFile, "'" + campaign.spec.core + "' does not answer as a core: " + why);
+  }
   Interrupt interrupt;
   Findings findings(campaign);
   fuzz::PoolWork pool;

@@ -119,12 +119,13 @@ constexpr std::array kBootOptions = {
 
 constexpr std::array kFuzzOptions = {
     OptionSpec{"--seeds", "A..B", "which runs to make, from seed A to seed B"},
-    OptionSpec{"--ticks", "N", "how long each is under faults (default 2000)"},
+    OptionSpec{"--ticks", "N", "how long each is under faults (default 2000; with --core 500)"},
     OptionSpec{
         "--profile", "P",
         "which faults: calm, network, disk, clocks, membership, reads or all (default); each: "
         "in turn, seed by seed"},
     OptionSpec{"--mistake", "M", "with a classic mistake switched on from the start"},
+    OptionSpec{"--core", "CMD", "the nodes run this program, your own Raft"},
     OptionSpec{"--keep-going", "", "do not stop at the first failure"},
     OptionSpec{"--out", "DIR", "put recordings of failing runs there, as seed-N.raftrec"},
     OptionSpec{"--jobs", "J", "processes at a time (default: one a core)"},
@@ -161,7 +162,8 @@ constexpr std::array kShrinkOptions = {
 };
 
 constexpr std::array kCoreCheckOptions = {
-    OptionSpec{"--part", "P", "only those of this part of the lab: 2AA, 2AB, 2AC or 3A"},
+    OptionSpec{"--lab", "", "only what the labs of MIT's 6.5840 ask for"},
+    OptionSpec{"--part", "P", "only this part: 2AA, 2AB, 2AC or 3A; with --lab, 3A to 3D"},
     OptionSpec{"--out", "DIR", "put a recording of each behaviour that fails there"},
     OptionSpec{"--json", "", "print a line of JSON per behaviour"},
 };
