@@ -19,6 +19,7 @@ raftarium_test(ui_test
   history_test.cc
   hostile_test.cc
   keyboard_test.cc
+  lab_trace_test.cc
   language_test.cc
   learning_test.cc
   lecture_test.cc

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/node_name.h"
-
 namespace check {
 
 using words::phrase;
@@ -53,7 +51,7 @@ void EntryMatcher::match(const sim::Fact& fact, const raft::EntryPtr& entry, Ter
   const Known& before = *found;
   const auto holder = [this](NodeId node) {
     return property_ == Property::kDiskLogMatching ? phrase("the disk of {1}", node)
-                                                   : Phrase::as_is(raft::node_name(node));
+                                                   : phrase("{1}", node);
   };
   const Phrase what = entry_name(entry->index, entry->term);
   const Phrase here = holder(fact.node);

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "app/checking/checks/violation.h"
@@ -23,6 +24,9 @@ struct TraceEntry {
   std::string text;
   bool operator==(const TraceEntry&) const = default;
 };
+
+// Links that are cut, each from one node to another.
+using TraceCuts = std::vector<std::pair<raft::NodeId, raft::NodeId>>;
 
 // One line of a trace. Only line, at, node, kind and term are always set.
 struct TraceRecord {
@@ -62,12 +66,20 @@ struct TraceRecord {
   std::optional<raft::ConfState> config;  // start, restart, config: the node's members from now on
   std::vector<raft::NodeId> holders;      // commit by a leader: the nodes that hold the entry
   std::optional<raft::NodeId> counted;  // note: the node whose granted vote a candidate has counted
-  std::string group;                    // the cluster, if one trace has several
-  std::string json;                     // the original line
-  bool term_guessed = false;            // the printed line had no reliable term; `term` may be old
-  bool indexes_shifted = false;         // the indexes are one higher than in `json`
-  bool plain_names = false;             // the field names were converted by with_plain_names()
+  std::optional<std::uint64_t> first_server;  // the number by which the program calls node 1
+  std::string source;                         // send: the line of code that sent the message
+  bool of_tester = false;                     // `reason` says what the test does
+  bool bookmark = false;                      // from a tester: the line is one of the run's moments
+  std::optional<TraceCuts> cuts;              // from a tester: all links that are cut from now on
+  std::string group;                          // the cluster, if one trace has several
+  std::string json;                           // the original line
+  bool term_guessed = false;     // the printed line had no reliable term; `term` may be old
+  bool indexes_shifted = false;  // the indexes are one higher than in `json`
+  bool plain_names = false;      // the field names were converted by with_plain_names()
 };
+
+// Returns the first value of `first_server` in the trace, if there is one.
+std::optional<std::uint64_t> first_server_of(const std::vector<TraceRecord>& trace);
 
 // Returns "line 7", or "n2.jsonl line 7" if the trace has several files.
 std::string place_of(const TraceRecord& record);

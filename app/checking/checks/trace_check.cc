@@ -9,7 +9,7 @@
 #include "app/checking/checks/trace.h"
 #include "app/checking/checks/trace_causes.h"
 #include "app/checking/checks/trace_seen.h"
-#include "raft/node_name.h"
+#include "app/support/words/server_names.h"
 
 namespace check {
 
@@ -150,7 +150,7 @@ class Adapter {
       case FactKind::kSnapshot:
       case FactKind::kSend:
         if (crash_line.empty()) return;
-        remark(record, raft::node_name(record.node) + " goes on although it crashed in " +
+        remark(record, words::short_name(record.node) + " goes on although it crashed in " +
                            crash_line +
                            "; a start or restart is not told, or what was killed still runs");
         crash_line.clear();
@@ -277,7 +277,7 @@ class Adapter {
     Index& last = nodes_[record.node].last;
     const Index first = fact.entries.front()->index;
     if (last.value > 0 && first > raft::next_index(last)) {
-      remark(record, raft::node_name(record.node) + " appends entry " +
+      remark(record, words::short_name(record.node) + " appends entry " +
                          std::to_string(first.value) + ", but its log ended at " +
                          std::to_string(last.value) + "; the line is left out");
       return false;
@@ -340,12 +340,20 @@ bool implies_own_vote(const TraceRecord& record) {
          (record.role == "candidate" || record.role == "leader");
 }
 
+std::optional<std::uint64_t> first_server_of(const std::vector<TraceRecord>& trace) {
+  for (const TraceRecord& record : trace) {
+    if (record.first_server) return record.first_server;
+  }
+  return std::nullopt;
+}
+
 std::string place_of(const TraceRecord& record) {
   const std::string line = "line " + std::to_string(record.file_line);
   return record.file ? *record.file + " " + line : line;
 }
 
 TraceReport check_trace(const std::vector<TraceRecord>& trace) {
+  const words::ServerNumbers numbers(first_server_of(trace));
   TraceReport report;
   const Seen seen = what_is_seen(trace);
   Adapter adapter(trace, seen, report);

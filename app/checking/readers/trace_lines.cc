@@ -258,6 +258,32 @@ Status read_known(const JsonValue& object, ServerNames& names, TraceRecord& reco
   return ok();
 }
 
+// Older traces may use the same names for fields of their own, so a value of another form is no
+// error here.
+void read_display_fields(const JsonValue& object, TraceRecord& record) {
+  const auto small_number = [](const JsonValue& value) -> std::optional<std::uint64_t> {
+    if (!value.is(Kind::kNumber)) return std::nullopt;
+    const auto number = value.number("");
+    return number && *number <= kMaxTraceNode ? std::optional(*number) : std::nullopt;
+  };
+  const auto text = [&object](std::string_view key) {
+    return object[key].is(Kind::kText) ? object[key].text : std::string();
+  };
+  if (record.known == FactKind::kStart) record.first_server = small_number(object["first_server"]);
+  if (record.known == FactKind::kSend) record.source = text("source");
+  record.of_tester = record.kind == "tester" && record.node.value == 0;
+  if (!record.of_tester) return;
+  record.reason = text("reason");
+  record.bookmark = object["bookmark"].is(Kind::kTrue);
+  if (!object["cuts"].is(Kind::kList)) return;
+  TraceCuts& cuts = record.cuts.emplace();
+  for (const JsonValue& link : object["cuts"].items) {
+    if (link.items.size() != 2) continue;
+    const auto from = small_number(link.items[0]), to = small_number(link.items[1]);
+    if (from && to) cuts.emplace_back(raft::NodeId{*from}, raft::NodeId{*to});
+  }
+}
+
 Result<TraceRecord> read_record(const JsonValue& object, TraceClock& clock, ServerNames& names) {
   TraceRecord record;
   RAFT_TRY_ASSIGN(record.at, clock.read(object["tick"]));
@@ -274,6 +300,7 @@ Result<TraceRecord> read_record(const JsonValue& object, TraceClock& clock, Serv
   }
   record.group = object["group"].text;
   RAFT_TRY(read_known(object, names, record));
+  read_display_fields(object, record);
   return record;
 }
 

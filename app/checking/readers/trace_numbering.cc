@@ -56,7 +56,13 @@ void each_list(TraceRecord& record, const Each& each) {
 
 template <class Each>
 void each_server(TraceRecord& record, const Each& each) {
-  if (record.kind == kRunKind) return;  // it belongs to no server
+  if (record.cuts) {
+    for (auto& [from, to] : *record.cuts) {
+      each("cuts", from);
+      each("cuts", to);
+    }
+  }
+  if (record.kind == kRunKind || record.of_tester) return;  // it belongs to no server
   each("node", record.node);
   if (record.vote) each("vote", *record.vote);
   if (record.candidate) each("candidate", *record.candidate);
@@ -222,7 +228,9 @@ Result<std::vector<std::string>> number_from_1(Files& files, const ServerNames& 
     for (TraceRecord& record : file.lines.records) number_entries(record, entries_from_0);
   }
   std::vector<std::string> remarks;
-  if (servers_from_0 && !name_0) {
+  const bool keeps_numbers =
+      any_record(files, [](const TraceRecord& record) { return record.first_server.has_value(); });
+  if (servers_from_0 && !name_0 && !keeps_numbers) {
     remarks.emplace_back("servers count from 0: server 0 is shown as n1, server 1 as n2, …");
   }
   if (std::string remark = remark_on_names(numbers, names, servers_from_0); !remark.empty()) {

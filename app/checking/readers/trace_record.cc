@@ -95,6 +95,14 @@ void set_member(JsonValue& object, std::string_view name, const std::vector<Trac
   set_member(object, name, std::move(list));
 }
 
+JsonValue list_of(const TraceCuts& cuts) {
+  JsonValue list{Kind::kList, {}, {}, {}};
+  for (const auto& [from, to] : cuts) {
+    list.items.push_back({Kind::kList, {}, {number(from.value), number(to.value)}, {}});
+  }
+  return list;
+}
+
 void forget_member(JsonValue& object, std::string_view name) {
   const auto& names = object.names;
   const auto place = std::find(names.begin(), names.end(), name) - names.begin();
@@ -113,6 +121,7 @@ std::string write_record(const TraceRecord& record) {
   set_member(line, "tick",
              {Kind::kNumber, sim::short_text(sim::Duration{record.at.millis}), {}, {}});
   set_member(line, "node", number(record.node.value));
+  if (record.cuts) set_member(line, "cuts", list_of(*record.cuts));
   if (!record.known) return json_of(line);
   set_member(line, "vote", record.vote);
   set_member(line, "candidate", record.candidate);

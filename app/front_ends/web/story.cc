@@ -8,6 +8,7 @@
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/session/state_json.h"
+#include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
 
 namespace web {
@@ -52,6 +53,7 @@ std::string list(const std::vector<std::string>& lines) {
 
 std::string story(ui::App& app) {
   ui::Run& run = app.playback().run();
+  const words::ServerNumbers numbers(run.first_server());
   const sim::ClusterView& view = app.view();
   const scene::Told told = run.told(view.position);
   std::string now = tr("Tick {1}.", sim::screen_text(view.position.at));

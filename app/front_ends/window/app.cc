@@ -8,6 +8,7 @@
 #include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/state/violations.h"
 #include "app/support/files/text_file.h"
+#include "app/support/words/server_names.h"
 
 namespace ui {
 namespace {
@@ -193,6 +194,7 @@ Status App::complete_frame(float width, float height, const std::function<void()
 
 void App::draw_panels() {
   Run& run = playback_.run();
+  const words::ServerNumbers numbers(run.first_server());
   // Drop the result of the history check if the user has rewound to an earlier event.
   if (state_.history_check && state_.history_check->event > view().position.events)
     state_.history_check.reset();

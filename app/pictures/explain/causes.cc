@@ -9,11 +9,15 @@ namespace explain {
 
 std::vector<const sim::Fact*> causes_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                         std::size_t most) {
+  return causes_of([&facts](std::uint64_t one) { return scene::find_fact(facts, one); }, id, most);
+}
+
+std::vector<const sim::Fact*> causes_of(const FindFact& find, std::uint64_t id, std::size_t most) {
   std::vector<const sim::Fact*> chain;
   // A cause must come before its effect. If a trace says otherwise, end the chain.
   std::uint64_t below = ~0ull;
   while (id != 0 && id < below && chain.size() < most) {
-    const sim::Fact* fact = scene::find_fact(facts, id);
+    const sim::Fact* fact = find(id);
     if (fact == nullptr) break;
     below = id;
     id = fact->cause;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <vector>
 
 #include "app/pictures/scene/ring.h"
@@ -14,6 +15,9 @@ namespace explain {
 // was received or dropped, it omits the fact that the message was sent.
 std::vector<const sim::Fact*> causes_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                         std::size_t most);
+// The same, with a function that returns the fact with an id, or null.
+using FindFact = std::function<const sim::Fact*(std::uint64_t id)>;
+std::vector<const sim::Fact*> causes_of(const FindFact& find, std::uint64_t id, std::size_t most);
 // Returns the direct effects of the fact, oldest first.
 std::vector<const sim::Fact*> effects_of(const std::deque<sim::Fact>& facts, std::uint64_t id,
                                          std::size_t most);

@@ -6,6 +6,7 @@
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
+#include "app/support/words/server_names.h"
 
 namespace explain {
 namespace {
@@ -59,6 +60,15 @@ std::uint64_t numbered(const std::string& word, char letter) {
   return value;
 }
 
+// Returns the node that a word such as "n3" or "S2" names, or 0.
+std::uint64_t node_in(const std::string& word) {
+  const auto first = words::server_number({1});
+  if (!first) return numbered(word, 'n');
+  const std::uint64_t number = numbered(word, 's');
+  const bool named = number > 0 || word == "s0" || word == "S0";
+  return named && number >= *first ? number - *first + 1 : 0;
+}
+
 }  // namespace
 
 bool contains_in_any_case(const std::string& text, const std::string& part) {
@@ -70,7 +80,7 @@ bool contains_in_any_case(const std::string& text, const std::string& part) {
 
 bool names_node(const std::string& text, raft::NodeId node) {
   for (const std::string& word : split(text)) {
-    if (numbered(word, 'n') == node.value) return true;
+    if (node_in(word) == node.value) return true;
   }
   return false;
 }
@@ -79,7 +89,7 @@ std::string with_node_toggled(const std::string& text, raft::NodeId node) {
   std::string out;
   bool found = false;
   for (const std::string& word : split(text)) {
-    if (numbered(word, 'n') == node.value) {
+    if (node_in(word) == node.value) {
       found = true;
       continue;
     }
@@ -94,7 +104,7 @@ void EventLog::read_filter() {
   nodes_.clear();
   terms_.clear();
   for (const std::string& word : split(filter_.text)) {
-    if (const std::uint64_t node = numbered(word, 'n')) {
+    if (const std::uint64_t node = node_in(word)) {
       nodes_.push_back(node);
     } else if (const std::uint64_t term = numbered(word, 't')) {
       terms_.push_back(term);

@@ -171,4 +171,15 @@ sim::NodeView TraceNode::view(raft::NodeId id) {
   return out;
 }
 
+Knowledge TraceNode::knowledge(raft::NodeId id) {
+  Knowledge out{view(id), std::nullopt};
+  out.node.log = nullptr;
+  if (const raft::EntryPtr entry = log.entry(out.node.last)) {
+    out.last_term = entry->term;
+  } else if (snapshot_index > 0 && out.node.last.value == snapshot_index) {
+    out.last_term = snapshot_term;
+  }
+  return out;
+}
+
 }  // namespace explain

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/checking/checks/trace.h"
+#include "app/pictures/explain/knowledge.h"
 #include "app/simulation/cluster/view.h"
 
 namespace explain {
@@ -48,6 +49,7 @@ struct TraceNode {
   void take(const check::TraceRecord& record);
   // The view points into this node, and is valid until the next take().
   sim::NodeView view(raft::NodeId id);
+  Knowledge knowledge(raft::NodeId id);
 };
 
 }  // namespace explain

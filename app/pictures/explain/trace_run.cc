@@ -69,6 +69,9 @@ struct TraceRun::State {
   std::vector<std::pair<Nodes, sim::CommittedTerms>> checkpoints;
   bool vote_replies_arrive = false;               // the trace has receive lines for vote replies
   std::map<std::uint64_t, std::size_t> arrivals;  // message id -> its receive or drop record
+  std::map<std::uint64_t, std::size_t> sends;     // message id -> its send record
+  std::map<std::size_t, const check::TraceCuts*> cuts;  // by the record that states them
+  std::optional<std::uint64_t> first_server;
 
   std::size_t done = 0;
   sim::Instant now;
@@ -79,10 +82,14 @@ struct TraceRun::State {
   std::optional<sim::ClusterView> view;
   std::map<std::uint64_t, raft::Message> contents;  // the view's messages, rebuilt from records
   std::map<std::uint64_t, Forecast> forecasts;      // cached by message id
+  std::map<std::uint64_t, sim::Fact> old_facts;     // those that fact() was asked for
+  std::optional<std::pair<std::uint64_t, MessageKnowledge>> knowledge;  // cached, with its message
 
   sim::Fact fact_of(std::size_t place) const;
   void find_links();
   void find_milestones();
+  void add_actions_of_tester();
+  Knowledge known_before(std::size_t place, raft::NodeId id) const;
   void name_facts();
   void apply(std::size_t place);
   void keep_facts();
@@ -137,10 +144,11 @@ sim::Fact TraceRun::State::fact_of(std::size_t place) const {
 // Links each record to its cause. The trace uses its own ids, while our ids are record numbers. A
 // receive or drop record without a cause is linked to the send record with the same message number.
 void TraceRun::State::find_links() {
-  std::map<std::uint64_t, std::size_t> told, sends;
+  std::map<std::uint64_t, std::size_t> told;
   for (std::size_t i = 0; i < records.size(); ++i) {
     const TraceRecord& record = records[i];
     types.insert(record.type);
+    if (record.cuts) cuts.emplace(i, &*record.cuts);
     if (record.known == FactKind::kReceive && record.type == "vote-reply") {
       vote_replies_arrive = true;
     }
@@ -188,6 +196,35 @@ void TraceRun::State::find_milestones() {
   }
   for (const check::Violation& violation : report.violations) finder.see(violation);
   milestones = finder.list();
+  add_actions_of_tester();
+}
+
+void TraceRun::State::add_actions_of_tester() {
+  using session::MilestoneKind;
+  const auto of_servers = static_cast<std::ptrdiff_t>(milestones.size());
+  std::set<check::TraceCuts::value_type> cut;
+  for (const TraceRecord& record : records) {
+    if (!record.of_tester) continue;
+    MilestoneKind kind = record.bookmark ? MilestoneKind::kBookmark : MilestoneKind::kWrite;
+    if (const auto& now_cut = record.cuts) {
+      const bool more = std::any_of(now_cut->begin(), now_cut->end(),
+                                    [&cut](const auto& link) { return !cut.contains(link); });
+      kind = more ? MilestoneKind::kCut : MilestoneKind::kHeal;
+      cut = {now_cut->begin(), now_cut->end()};
+    }
+    milestones.push_back({kind, {record.at, record.line}, {}, {}, record.reason});
+  }
+  std::inplace_merge(milestones.begin(), milestones.begin() + of_servers, milestones.end(),
+                     [](const auto& a, const auto& b) { return session::is_before(a.at, b.at); });
+}
+
+Knowledge TraceRun::State::known_before(std::size_t place, raft::NodeId id) const {
+  const std::size_t checkpoint = place / every;
+  TraceNode node = checkpoints[checkpoint].first.at(id);
+  for (std::size_t i = checkpoint * every; i < place; ++i) {
+    if (records[i].node == id) node.take(records[i]);
+  }
+  return node.knowledge(id);
 }
 
 void TraceRun::State::name_facts() {
@@ -266,6 +303,12 @@ void TraceRun::State::build_view() {
     const sim::NodeView* before = out.node(out.leader);
     if (before == nullptr || before->term < made.term) out.leader = id;
   }
+  if (const auto later = cuts.lower_bound(done); later != cuts.begin()) {
+    for (const auto& [from, to] : *std::prev(later)->second) {
+      if (from == to || !nodes.contains(from) || !nodes.contains(to)) continue;
+      out.links.push_back({{from, 0}, {to, 0}, true, false, {}});
+    }
+  }
   for (const auto& [message, place] : flying) {
     const sim::Fact sent = fact_of(place);
     const TraceRecord& end = records[arrivals.at(message)];
@@ -303,6 +346,7 @@ Result<TraceRun> TraceRun::read(std::string_view text, const std::string& name) 
   state->name = name;
   state->report = check::check_trace(run.records);
   state->records = std::move(run.records);
+  state->first_server = check::first_server_of(state->records);
   auto& remarks = state->report.remarks;
   remarks.insert(remarks.begin(), run.remarks.begin(), run.remarks.end());
   if (runs.size() > 1) {
@@ -400,6 +444,34 @@ Status TraceRun::go_to(const session::Target& target) {
 }
 
 const std::deque<sim::Fact>& TraceRun::facts() const { return state_->facts; }
+std::optional<std::uint64_t> TraceRun::first_server() const { return state_->first_server; }
+
+const sim::Fact* TraceRun::fact(std::uint64_t id) const {
+  State& s = *state_;
+  if (id == 0 || id > s.done) return nullptr;
+  const auto [place, added] = s.old_facts.try_emplace(id);
+  if (added) place->second = s.fact_of(static_cast<std::size_t>(id - 1));
+  return &place->second;
+}
+
+const MessageKnowledge* TraceRun::knowledge(std::uint64_t message) const {
+  State& s = *state_;
+  const auto send = s.sends.find(message), end = s.arrivals.find(message);
+  if (send == s.sends.end() || send->second >= s.done) return nullptr;
+  const bool arrived = end != s.arrivals.end() && end->second < s.done &&
+                       s.records[end->second].known == FactKind::kReceive;
+  if (s.knowledge && s.knowledge->first == message && s.knowledge->second.arrived == arrived) {
+    return &s.knowledge->second;
+  }
+  const TraceRecord& sent = s.records[send->second];
+  const raft::NodeId to =
+      arrived ? s.records[end->second].node : sent.to.value_or(sim::Endpoint{}).node;
+  if (sent.node == raft::kNoNode || to == raft::kNoNode) return nullptr;
+  MessageKnowledge known{sent.source, s.known_before(send->second, sent.node),
+                         s.known_before(arrived ? end->second : send->second, to), arrived};
+  return &s.knowledge.emplace(message, std::move(known)).second;
+}
+
 const std::vector<session::Milestone>& TraceRun::milestones() const {
   const auto& all = state_->milestones;
   const auto end = std::find_if(all.begin(), all.end(), [&](const session::Milestone& milestone) {

@@ -13,6 +13,7 @@
 
 #include "app/checking/checks/trace.h"
 #include "app/pictures/explain/forecast.h"
+#include "app/pictures/explain/knowledge.h"
 #include "app/simulation/cluster/view.h"
 #include "app/simulation/session/session.h"
 #include "app/support/words/narrate.h"
@@ -48,6 +49,13 @@ class TraceRun {
   // The latest facts up to the current position, oldest first. A fact's id is the number of its
   // record, counted from 1.
   const std::deque<sim::Fact>& facts() const;
+  // Returns any fact up to the current position, however old, or null. It stays valid.
+  const sim::Fact* fact(std::uint64_t id) const;
+  // Returns null unless the message has been sent from one server to another. The result is valid
+  // until the next call.
+  const MessageKnowledge* knowledge(std::uint64_t message) const;
+  // See words::ServerNumbers.
+  std::optional<std::uint64_t> first_server() const;
   const std::vector<session::Milestone>& milestones() const;
   const sim::ClusterView& view() const;
   // Predicts what the receiver will do with a message from the view, if the trace has enough data.

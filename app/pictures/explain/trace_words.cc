@@ -16,10 +16,12 @@ namespace {
 constexpr std::size_t kLongestWord = 60;
 
 Phrase name(const std::optional<raft::NodeId>& node) {
-  return node ? Phrase::as_is(scene::node_label(*node)) : phrase("somebody");
+  if (!node) return phrase("somebody");
+  return *node == raft::kNoNode ? phrase("none") : phrase("{1}", *node);
 }
 
 Phrase name(const sim::Endpoint& end) {
+  if (end.node != raft::kNoNode) return phrase("{1}", end.node);
   return end == sim::Endpoint{} ? phrase("somebody") : Phrase::as_is(scene::endpoint_name(end));
 }
 
@@ -112,6 +114,7 @@ words::Narration sentence(const TraceRecord& record, const sim::Fact& fact) {
 }  // namespace
 
 words::Narration trace_words(const TraceRecord& record, const sim::Fact& fact) {
+  if (record.of_tester) return {Phrase::as_is(record.reason), {}, "", {}};
   words::Narration out = sentence(record, fact);
   // The reason is quoted from the trace.
   out.reason = Phrase::of_key(record.reason);

@@ -1,13 +1,15 @@
 #include "app/pictures/scene/ring.h"
 
+#include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
-#include "raft/node_name.h"
 
 namespace scene {
 
 using words::tr;
 
-std::string node_label(NodeId node) { return node.value == 0 ? tr("none") : raft::node_name(node); }
+std::string node_label(NodeId node) {
+  return node.value == 0 ? tr("none") : words::short_name(node);
+}
 
 std::string endpoint_name(const sim::Endpoint& endpoint) {
   if (endpoint.client != 0) return "c" + std::to_string(endpoint.client);

@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "app/pictures/scene/term_mark.h"
+#include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
-#include "raft/node_name.h"
 
 namespace scene {
 
@@ -189,7 +189,7 @@ void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, 
     }
     const std::string number = std::to_string(band.term.value);
     const Style style{.size = 13, .color = pen.t.on_term(band.term), .weight = 600};
-    for (const std::string& label : {tr("term {1} · {2}", number, raft::node_name(band.leader)),
+    for (const std::string& label : {tr("term {1} · {2}", number, words::short_name(band.leader)),
                                      tr("term {1}", number), number}) {
       if (pen.list.width(label, style) > room) continue;
       pen.list.text(from + 10, y + 17, label, style);

@@ -4,6 +4,7 @@ raftarium_library(words
   note.cc
   phrase.cc
   reason.cc
+  server_names.cc
   tr.cc
   ${CMAKE_CURRENT_BINARY_DIR}/zh.cc
 )

@@ -6,7 +6,6 @@
 #include "app/support/words/difference.h"
 #include "app/support/words/note.h"
 #include "app/support/words/reason.h"
-#include "raft/node_name.h"
 
 namespace words {
 
@@ -19,7 +18,7 @@ namespace {
 
 Phrase name(const Endpoint& end) {
   if (end.client != 0) return Phrase::as_is("c" + std::to_string(end.client));
-  return end.node == raft::kNoNode ? phrase("nobody") : Phrase::as_is(raft::node_name(end.node));
+  return end.node == raft::kNoNode ? phrase("nobody") : phrase("{1}", end.node);
 }
 
 Phrase entries(raft::Index first, raft::Index last) {

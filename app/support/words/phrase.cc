@@ -1,5 +1,6 @@
 #include "app/support/words/phrase.h"
 
+#include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
 #include "raft/node_name.h"
 
@@ -18,7 +19,11 @@ Phrase::Phrase(std::string_view key, std::size_t arguments) : key_(key) {
 void Phrase::add(const Phrase& value) { arguments_.push_back(value); }
 void Phrase::add(const std::string& value) { arguments_.push_back(as_is(value)); }
 void Phrase::add(std::string_view value) { arguments_.push_back(as_is(std::string(value))); }
-void Phrase::add(raft::NodeId value) { add(raft::node_name(value)); }
+
+void Phrase::add(raft::NodeId value) {
+  const auto number = server_number(value);
+  add(number ? phrase("server {1}", *number) : as_is(raft::node_name(value)));
+}
 
 Phrase Phrase::as_is(std::string text) {
   Phrase out;
@@ -60,7 +65,7 @@ std::string Phrase::text() const { return said(language() != Language::kEnglish)
 
 std::string names(const std::vector<raft::NodeId>& nodes) {
   std::string out;
-  for (const raft::NodeId node : nodes) out += (out.empty() ? "" : " ") + raft::node_name(node);
+  for (const raft::NodeId node : nodes) out += (out.empty() ? "" : " ") + short_name(node);
   return out;
 }
 

@@ -2,6 +2,7 @@
 #include <cmath>
 
 #include "app/front_ends/window/panels/panels.h"
+#include "app/pictures/explain/moments.h"
 #include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/tape.h"
 #include "app/simulation/session/session.h"
@@ -166,6 +167,32 @@ void draw_kept(PanelContext& c, Surface& s) {
   }
 }
 
+// Names the moments whose marks are under the pointer, or else says how to use the tape.
+Tip tape_tip(const PanelContext& c, const scene::TapeScale& scale, float x) {
+  using session::MilestoneKind;
+  constexpr float kMarkRadius = 10;
+  constexpr std::size_t kMost = 4;
+  std::vector<std::string> moments;
+  for (const session::Milestone& moment : c.run.milestones()) {
+    const MilestoneKind kind = moment.kind;
+    const bool has_text = kind == MilestoneKind::kCut || kind == MilestoneKind::kHeal ||
+                          kind == MilestoneKind::kBookmark || kind == MilestoneKind::kWrite;
+    const bool marked =
+        has_text || kind == MilestoneKind::kCrash || kind == MilestoneKind::kRestart;
+    if (!marked || std::abs(scale.x_of(moment.at.at) - x) > kMarkRadius) continue;
+    moments.push_back(has_text ? moment.text : explain::moment_words(moment).what);
+  }
+  if (moments.empty()) {
+    return {tr("The run: drag to go to any moment"),
+            tr("Home, End, Left and Right also move in time."), ""};
+  }
+  Tip tip{moments.front(), "", ""};
+  for (std::size_t i = 1; i < std::min(moments.size(), kMost); ++i)
+    tip.more += (i > 1 ? " · " : "") + moments[i];
+  if (moments.size() > kMost) tip.more += " · " + tr("and {1} more", moments.size() - kMost);
+  return tip;
+}
+
 }  // namespace
 
 void draw_time(PanelContext& c) {
@@ -201,9 +228,7 @@ void draw_time(PanelContext& c) {
   }
   draw_kept(c, s);
   draw_rules(c, s, pad);
-  s.tip("tape", tape,
-        {tr("The run: drag to go to any moment"),
-         tr("Home, End, Left and Right also move in time."), ""});
+  if (tape.hovered || tape.focused) s.tip("tape", tape, tape_tip(c, scale, s.mouse().x));
 }
 
 }  // namespace ui

@@ -6,8 +6,10 @@
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/state/run.h"
+#include "app/pictures/explain/causes.h"
 #include "app/pictures/explain/plain_words.h"
 #include "app/pictures/explain/run_words.h"
+#include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/play.h"
 
@@ -25,6 +27,12 @@ constexpr const char* kStandsStill =
     tr_later("Time stands still in a puzzle: choose what happens next");
 
 }  // namespace
+
+const sim::Fact* ShownRun::fact(std::uint64_t id) const { return scene::find_fact(facts(), id); }
+
+std::vector<const sim::Fact*> ShownRun::causes_of(std::uint64_t id, std::size_t most) const {
+  return explain::causes_of([this](std::uint64_t one) { return fact(one); }, id, most);
+}
 
 scene::Told ShownRun::told(const sim::Position& now) const {
   const lesson::Covers covered = covers();

@@ -18,7 +18,8 @@ struct Violation;
 }
 namespace explain {
 struct Forecast;
-}
+struct MessageKnowledge;
+}  // namespace explain
 namespace scene {
 struct Told;
 }
@@ -46,6 +47,10 @@ class ShownRun {
   virtual ~ShownRun() = default;
 
   virtual const std::deque<sim::Fact>& facts() const = 0;
+  // Returns the fact with this id, or null. A trace also finds facts that are older than facts().
+  virtual const sim::Fact* fact(std::uint64_t id) const;
+  // Returns the fact and its chain of causes, newest first.
+  std::vector<const sim::Fact*> causes_of(std::uint64_t id, std::size_t most) const;
   virtual const std::vector<session::Milestone>& milestones() const = 0;
   virtual words::Narration words(const sim::Fact& fact) const = 0;
   // Predicts what the receiver will do with a message from the view. The result is valid until the
@@ -76,6 +81,12 @@ class ShownRun {
     std::size_t now = 0, all = 0;
   };
   virtual std::optional<Lines> lines() const { return std::nullopt; }
+  // For a trace: what sender and receiver knew. Null if it does not say.
+  virtual const explain::MessageKnowledge* knowledge(std::uint64_t /*message*/) const {
+    return nullptr;
+  }
+  // See words::ServerNumbers.
+  virtual std::optional<std::uint64_t> first_server() const { return std::nullopt; }
   // Returns the trace line that shows the violation, if there is one.
   virtual std::optional<std::uint64_t> line_of(const check::Violation&) const { return {}; }
 

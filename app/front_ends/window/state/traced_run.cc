@@ -18,6 +18,8 @@ class TracedRun final : public Run {
 
   const sim::ClusterView& view() override { return trace_.view(); }
   const std::deque<sim::Fact>& facts() const override { return trace_.facts(); }
+  const sim::Fact* fact(std::uint64_t id) const override { return trace_.fact(id); }
+  std::optional<std::uint64_t> first_server() const override { return trace_.first_server(); }
   const std::vector<session::Milestone>& milestones() const override { return trace_.milestones(); }
   words::Narration words(const sim::Fact& fact) const override { return trace_.words(fact); }
   std::string file() const override { return trace_.name(); }
@@ -26,6 +28,10 @@ class TracedRun final : public Run {
 
   const explain::Forecast& forecast(const sim::MessageView& message) const override {
     return trace_.forecast(message);
+  }
+
+  const explain::MessageKnowledge* knowledge(std::uint64_t message) const override {
+    return trace_.knowledge(message);
   }
 
   explain::ChecksView checks(const std::optional<explain::HistoryCheck>&) const override {

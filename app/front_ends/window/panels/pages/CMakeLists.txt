@@ -13,6 +13,7 @@ target_sources(ui PRIVATE
   faults.cc
   followers.cc
   inspector.cc
+  knowledge.cc
   link_inspector.cc
   message_inspector.cc
   mistakes.cc

@@ -5,7 +5,6 @@
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/explain/answers.h"
 #include "app/pictures/explain/causes.h"
-#include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
@@ -92,7 +91,7 @@ void draw_unbroken_check(PanelContext& c, Column& page, const CheckRow& row) {
 // When a term has two leaders, shows which nodes voted for each. Shows nothing if the run no longer
 // keeps those votes.
 void draw_two_majorities(const PanelContext& c, Column& page, const check::Violation& violation) {
-  const sim::Fact* elected = scene::find_fact(c.run.facts(), violation.later.id);
+  const sim::Fact* elected = c.run.fact(violation.later.id);
   if (elected == nullptr) return;
   drawing::Elected one{violation.earlier.node, {}}, other{violation.later.node, {}};
   for (const sim::Fact& fact : c.run.facts()) {
@@ -112,7 +111,7 @@ void draw_two_majorities(const PanelContext& c, Column& page, const check::Viola
 // fact, the click selects its node.
 void draw_evidence(PanelContext& c, Column& page, const char* name, const check::FactNote& note) {
   if (note.text.empty()) return;
-  const sim::Fact* fact = scene::find_fact(c.run.facts(), note.id);
+  const sim::Fact* fact = c.run.fact(note.id);
   scene::Target& selected = c.state.selected;
   const Touch touch = page.item(
       name,
@@ -134,9 +133,8 @@ void draw_evidence(PanelContext& c, Column& page, const char* name, const check:
 // Shows the causes of both facts that prove the violation, merged into one list.
 void draw_violation_causes(PanelContext& c, Column& page, const check::Violation& violation) {
   constexpr std::size_t kMostOfLater = 12, kMostOfEarlier = 6;
-  auto chain = explain::causes_of(c.run.facts(), violation.later.id, kMostOfLater);
-  for (const sim::Fact* fact :
-       explain::causes_of(c.run.facts(), violation.earlier.id, kMostOfEarlier)) {
+  auto chain = c.run.causes_of(violation.later.id, kMostOfLater);
+  for (const sim::Fact* fact : c.run.causes_of(violation.earlier.id, kMostOfEarlier)) {
     if (std::find(chain.begin(), chain.end(), fact) == chain.end()) chain.push_back(fact);
   }
   std::sort(chain.begin(), chain.end(),

@@ -4,7 +4,6 @@
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/explain/causes.h"
-#include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {
@@ -56,7 +55,7 @@ void draw_chain(PanelContext& c, Column& page, const std::string& name,
 void draw_fact_inspector(PanelContext& c, Column& page) {
   constexpr std::size_t kMostCauses = 12, kMostEffects = 8;
   const Type& type = page.type();
-  const sim::Fact* fact = scene::find_fact(c.run.facts(), c.state.selected.fact);
+  const sim::Fact* fact = c.run.fact(c.state.selected.fact);
   if (fact == nullptr) {
     return page.paragraph(tr("This is older than the facts that are kept."), type.soft);
   }
@@ -68,7 +67,8 @@ void draw_fact_inspector(PanelContext& c, Column& page) {
   });
   draw_figures(c, page, fact_figures(*fact));
   page.rule();
-  auto causes = explain::causes_of(c.run.facts(), fact->id, kMostCauses);
+  if (fact->message != 0) draw_knowledge(c, page, fact->message);
+  auto causes = c.run.causes_of(fact->id, kMostCauses);
   std::erase(causes, fact);
   page.heading(tr("Because"), causes.empty() ? "" : tr("newest first"));
   draw_chain(c, page, "cause", causes, {});

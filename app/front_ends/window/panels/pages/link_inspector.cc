@@ -19,6 +19,7 @@ void draw_link_inspector(PanelContext& c, Column& page) {
   page.line({title, piece::fill(),
              link->cut ? piece::text(tr("cut"), colored(type.soft, page.theme().danger))
                        : piece::text(tr(link->held ? "held" : "whole"), type.soft)});
+  if (!c.run.why_not(Needs::kActing).empty()) return;  // a trace says no more about a link
   const auto under_way = std::count_if(
       c.view.messages.begin(), c.view.messages.end(),
       [&](const auto& message) { return message.from.node == from && message.to.node == to; });

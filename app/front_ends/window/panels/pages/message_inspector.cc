@@ -4,7 +4,6 @@
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/explain/forecast.h"
-#include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {
@@ -65,9 +64,9 @@ void draw_message_entries(Column& page, const raft::Message& message) {
 
 // Shows why the message was sent. Skips the direct cause, which is always the send itself.
 void draw_message_cause(const PanelContext& c, Column& page, const sim::MessageView& message) {
-  const sim::Fact* cause = scene::find_fact(c.run.facts(), message.cause);
+  const sim::Fact* cause = c.run.fact(message.cause);
   if (cause == nullptr) return;
-  const sim::Fact* before = scene::find_fact(c.run.facts(), cause->cause);
+  const sim::Fact* before = c.run.fact(cause->cause);
   const words::Narration words = c.run.words(before != nullptr ? *before : *cause);
   page.heading(tr("Why it was sent"));
   page.text(words.what.text(), page.type().body);
@@ -119,10 +118,10 @@ void draw_message_inspector(PanelContext& c, Column& page) {
   const Type& type = page.type();
   const sim::MessageView* message = find_message(c.view, c.state.selected.message);
   if (message == nullptr) {
-    return page.paragraph(
-        tr("m{1} is no longer in flight. The event list shows what happened to it.",
-           c.state.selected.message),
-        type.soft);
+    page.paragraph(tr("m{1} is no longer in flight. The event list shows what happened to it.",
+                      c.state.selected.message),
+                   type.soft);
+    return draw_knowledge(c, page, c.state.selected.message);
   }
   page.line({drawing::message_sign(*message),
              piece::label("m" + std::to_string(message->id), type.figure),
@@ -135,6 +134,7 @@ void draw_message_inspector(PanelContext& c, Column& page) {
   }
   draw_figures(c, page, message_figures(*message));
   page.rule();
+  draw_knowledge(c, page, message->id);
   if (message->wire != nullptr) {
     draw_wire_bytes(page, *message);
   } else if (message->message != nullptr) {

@@ -25,6 +25,8 @@ void draw_mistake_switches(PanelContext& c, Column& page);
 void draw_link_inspector(PanelContext& c, Column& page);
 void draw_message_inspector(PanelContext& c, Column& page);
 void draw_fact_inspector(PanelContext& c, Column& page);
+// For a message of a trace: the line that sent it, and what both servers knew.
+void draw_knowledge(const PanelContext& c, Column& page, std::uint64_t message);
 // What a leader knows about its followers, and the commit index that follows from it.
 void draw_followers(PanelContext& c, Column& page, const sim::NodeView& node);
 // REQUIRES: `message.wire` is not null.
