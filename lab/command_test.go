@@ -3,6 +3,9 @@ package main
 // Tests the single file that students get, as they run it.
 
 import (
+	"compress/gzip"
+	"encoding/base64"
+	"io"
 	"maps"
 	"os"
 	"os/exec"
@@ -112,5 +115,22 @@ func TestTheTestersMessageIsFound(t *testing.T) {
 		if got := new(player).testersMessage(result{prints: splitPrints([]byte(output))}); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
+	}
+}
+
+func TestThePageHoldsTheTrace(t *testing.T) {
+	src := copyOfMinilab(t, unchanged)
+	t.Setenv("MISTAKE", "no-log-check")
+	template := must(os.ReadFile("../app/front_ends/web/page/page.html"))
+	if err := os.WriteFile(src+"/raftarium.html", template, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	expectRun(t, src, exitFails, "open TestBackUp3B-1.html in a browser", "test", "-run", "3B", "-seeds", "1", "-page")
+	files := filesIn(src)
+	_, packed, _ := strings.Cut(files["TestBackUp3B-1.html"], `id="trace" data-name="TestBackUp3B-1">`)
+	packed, _, _ = strings.Cut(packed, "<")
+	trace := must(io.ReadAll(must(gzip.NewReader(base64.NewDecoder(base64.StdEncoding, strings.NewReader(packed))))))
+	if string(trace) != files["TestBackUp3B-1.jsonl"] || !strings.Contains(string(trace), "A rule is broken: ") {
+		t.Errorf("the page holds:\n%s", trace)
 	}
 }

@@ -1,13 +1,16 @@
 package main
 
-import "embed"
+import (
+	"embed"
+	"path"
+)
 
-//go:embed inside
+//go:embed inside names.go
 var embedded embed.FS
 
-// insideFile returns a file below inside/. The single lab.go has its own version of this function.
+// insideFile returns a file by its path from inside/ on. The single lab.go has its own version of this function.
 func insideFile(name string) string {
-	text, err := embedded.ReadFile("inside/" + name)
+	text, err := embedded.ReadFile(path.Join("inside", name))
 	if err != nil {
 		panic(err)
 	}

@@ -69,12 +69,10 @@ func (o *overlay) patchLibrary() error {
 
 // patchLibraryAt also accepts a Go that is newer than newestGo, if every patch still fits.
 func (o *overlay) patchLibraryAt(version, src string) error {
-	refuse := func(why string) error {
-		return fmt.Errorf("this lab.go does not work with %s (%s); use Go 1.%d to 1.%d, or a newer lab.go", version, why, oldestGo, newestGo)
-	}
+	o.version, o.library = version, src
 	if match := goVersion.FindStringSubmatch(version); match != nil {
 		if minor, _ := strconv.Atoi(match[1]); minor < oldestGo {
-			return refuse("it is too old")
+			return o.refuse("it is too old")
 		}
 	}
 	patches, added := watchPatches, []string{"runtime", "sync", "time"}
@@ -84,9 +82,17 @@ func (o *overlay) patchLibraryAt(version, src string) error {
 	for _, pkg := range added {
 		o.texts[filepath.Join(src, pkg, "zz_lab.go")] = insideFile("std/" + filepath.Base(pkg) + ".go")
 	}
+	return o.patchLibraryWith(patches...)
+}
+
+func (o *overlay) refuse(why string) error {
+	return fmt.Errorf("this lab.go does not work with %s (%s); use Go 1.%d to 1.%d, or a newer lab.go", o.version, why, oldestGo, newestGo)
+}
+
+func (o *overlay) patchLibraryWith(patches ...patch) error {
 	for _, p := range patches {
-		if file := filepath.Join(src, p.file); !o.apply(file, p) {
-			return refuse(fmt.Sprintf("%s lacks %q", p.file, p.old[0]))
+		if file := filepath.Join(o.library, p.file); !o.apply(file, p) {
+			return o.refuse(fmt.Sprintf("%s lacks %q", p.file, p.old[0]))
 		}
 	}
 	return nil

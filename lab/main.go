@@ -4,6 +4,10 @@
 //
 //	cd 6.5840/src
 //	go run lab.go test -run 3C -seeds 100
+//
+// It also builds your Raft as a core, so that you can crash it, cut it off and rewind it in Raftarium.
+//
+//	go run lab.go core -o my-raft
 package main
 
 import (
@@ -34,24 +38,30 @@ type options struct {
 	all      bool
 	real     bool
 	trace    string
+	page     string        // raftarium.html; empty without -page
 	limit    time.Duration // in the test's time
 	patience time.Duration // in real time
 }
 
-const usage = `usage: go run lab.go test [OPTIONS]
+const usage = `usage: go run lab.go test [OPTIONS]    plays the lab's tests with many seeds, and explains a run that fails
+       go run lab.go core [-o FILE]    builds your Raft as a program for raftarium --core
 
-Plays the lab's tests with many seeds in fake time, and explains a run that fails.
-Exit code 0: all seeds pass. 1: a seed fails. 2: the tests could not run.
-
+Exit code 0: all seeds pass. 1: a seed fails. 2: it could not run.
+Add -h after test or core to see their options.
 `
 
-func parseOptions(args []string, messages io.Writer) (o options, err error) {
-	flags := flag.NewFlagSet("test", flag.ContinueOnError)
+func newFlags(name string, messages io.Writer) *flag.FlagSet {
+	flags := flag.NewFlagSet(name, flag.ContinueOnError)
 	flags.SetOutput(messages)
 	flags.Usage = func() {
-		fmt.Fprint(messages, usage)
+		fmt.Fprint(messages, usage, "\n")
 		flags.PrintDefaults()
 	}
+	return flags
+}
+
+func parseOptions(args []string, messages io.Writer) (o options, err error) {
+	flags := newFlags("test", messages)
 	run := flags.String("run", "", "play the tests that match this `pattern`, as in go test (default: all tests of the Raft lab)")
 	flags.IntVar(&o.seeds, "seeds", 20, "play each test with the seeds 1 to `N`")
 	flags.IntVar(&o.seed, "seed", 0, "play only seed `N`, and show your prints with their times")
@@ -61,14 +71,8 @@ func parseOptions(args []string, messages io.Writer) (o options, err error) {
 	flags.StringVar(&o.trace, "trace", "", "write the trace to this `file` or folder; with -seed, even if the run passes")
 	flags.DurationVar(&o.limit, "limit", 4*time.Minute, "end a run after this `time` on the test's clock")
 	flags.DurationVar(&o.patience, "patience", 10*time.Second, "end a run whose clock stands still for this real `time`")
-	if len(args) == 0 || args[0] != "test" {
-		flags.Usage()
-		if len(args) == 1 && (args[0] == "-h" || args[0] == "--help" || args[0] == "help") {
-			return o, flag.ErrHelp
-		}
-		return o, errors.New("the first word must be test")
-	}
-	if err := flags.Parse(args[1:]); err != nil {
+	page := flags.Bool("page", false, "also write each trace as one HTML file that opens in a browser")
+	if err := flags.Parse(args); err != nil {
 		return o, err
 	}
 	switch {
@@ -84,28 +88,25 @@ func parseOptions(args []string, messages io.Writer) (o options, err error) {
 			return o, fmt.Errorf("-run: %w", err)
 		}
 	}
-	return o, nil
+	if *page {
+		o.page, err = findPage()
+	}
+	return o, err
 }
 
 // testAll builds and plays the chosen tests. It reports whether all of them pass.
-func testAll(ctx context.Context, o options, out *console) (passes bool, err error) {
-	if runtime.GOOS == "windows" {
-		return false, errors.New("Go has no fake time on Windows; run this in WSL, which `wsl --install` sets up")
-	}
-	lab, err := findFolder()
+func testAll(ctx context.Context, args []string, out *console) (passes bool, err error) {
+	o, err := parseOptions(args, os.Stderr)
 	if err != nil {
 		return false, err
 	}
-	suites, err := lab.suites(o.run)
+	overlay, err := prepare(o.real)
 	if err != nil {
 		return false, err
 	}
-	work, err := os.MkdirTemp("", "lab")
-	if err != nil {
-		return false, err
-	}
+	lab, work := overlay.lab, overlay.work
 	defer os.RemoveAll(work)
-	overlay, err := makeOverlay(lab, work, o.real)
+	suites, err := lab.suites(o.run)
 	if err != nil {
 		return false, err
 	}
@@ -134,21 +135,34 @@ func testAll(ctx context.Context, o options, out *console) (passes bool, err err
 	return passes, nil
 }
 
-func run(args []string) int {
-	o, err := parseOptions(args, os.Stderr)
-	if errors.Is(err, flag.ErrHelp) {
-		return exitPasses
+func runCommand(ctx context.Context, args []string, out *console) (passes bool, err error) {
+	if len(args) == 0 {
+		args = []string{""}
 	}
-	out, passes := newConsole(), false
-	if err == nil {
-		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-		defer stop()
-		if passes, err = testAll(ctx, o, out); ctx.Err() != nil {
-			err = errors.New("cancelled")
-		}
+	switch args[0] {
+	case "test":
+		return testAll(ctx, args[1:], out)
+	case "core":
+		return true, buildCore(ctx, args[1:], out)
+	case "-h", "--help", "help":
+		fmt.Print(usage)
+		return true, nil
+	}
+	fmt.Fprint(os.Stderr, usage)
+	return false, errors.New("the first word must be test or core")
+}
+
+func run(args []string) int {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	defer stop()
+	out := newConsole()
+	passes, err := runCommand(ctx, args, out)
+	if ctx.Err() != nil {
+		err = errors.New("cancelled")
 	}
 	out.progress("")
 	switch {
+	case errors.Is(err, flag.ErrHelp):
 	case err != nil:
 		fmt.Fprintln(os.Stderr, "lab.go:", err)
 		return exitCannotRun

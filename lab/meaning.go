@@ -40,10 +40,7 @@ func (n *numbering) firstIn(r *record) int {
 
 func isState(r *record) bool { return r.Kind == "start" || r.Kind == "state" }
 
-var (
-	anyName  = regexp.MustCompile(`[^?]$`)
-	voteName = regexp.MustCompile(`^voted?(for|to)?(id)?$`)
-)
+var anyName = regexp.MustCompile(`[^?]$`)
 
 func (c *cluster) findMeaning() (m meaning) {
 	for _, rpc := range c.messages {

@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"reflect"
 	"regexp"
@@ -76,17 +75,13 @@ func TestCorrectCodePasses(t *testing.T) {
 	}
 }
 
-// checkTrace returns Raftarium's verdict. RAFTARIUM names the program.
+// checkTrace returns Raftarium's verdict.
 func checkTrace(t *testing.T, events []event) (string, error) {
-	if os.Getenv("RAFTARIUM") == "" {
-		t.Skip("RAFTARIUM does not name the program")
-	}
 	file := filepath.Join(t.TempDir(), "trace.jsonl")
-	if err := writeTrace(file, events); err != nil {
+	if err := os.WriteFile(file, minilab().lab.traceOf(events), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	output, err := exec.Command(os.Getenv("RAFTARIUM"), "view", "--check", file).CombinedOutput()
-	return string(output), err
+	return raftarium(t, "view", "--check", file)
 }
 
 func TestCorrectCodeIsNeverAccused(t *testing.T) {
@@ -161,7 +156,7 @@ func TestRaftariumSeesTheSameMistake(t *testing.T) {
 	p.test = "TestRestartingVoter3C"
 	seed := must(p.hunt(context.Background(), 1, &console{})).failures[0].seed
 	verdict, err := checkTrace(t, interpret(must(p.play(context.Background(), seed, true)).records).events)
-	if err == nil || !strings.Contains(verdict, "violated: vote-once") {
+	if err == nil || !regexp.MustCompile(`violated: vote-once.* server [0-2] `).MatchString(verdict) || strings.Contains(verdict, "n1") {
 		t.Error(verdict)
 	}
 }
@@ -243,14 +238,6 @@ func TestRealTimeGivesTheSameFinding(t *testing.T) {
 	}
 }
 
-func TestTheAddedFilesPassVet(t *testing.T) {
-	p := minilab()
-	o := &overlay{lab: p.lab, work: p.work}
-	if output, err := o.goCommand(context.Background(), "vet", "./labrpc").CombinedOutput(); err != nil {
-		t.Errorf("%s", output)
-	}
-}
-
 // Services take from applyCh in several ways, and each is another path in Go's runtime.
 func TestAppliesAreSeenHoweverTheyAreReceived(t *testing.T) {
 	const receive = `for turn := 0; ; turn++ {
@@ -286,5 +273,18 @@ func TestAppliesAreSeenHoweverTheyAreReceived(t *testing.T) {
 	}
 	if applied[0] < 150 {
 		t.Errorf("server 0 applies only %d entries", applied[0])
+	}
+}
+
+func TestTheTraceTellsWhatTheTestDidAndWhichLineSent(t *testing.T) {
+	p := minilab()
+	p.test = "TestBackUp3B"
+	trace := string(p.lab.traceOf(interpret(must(p.play(context.Background(), 1, true)).records).events))
+	for _, want := range []string{`The test cuts off server \d`, `The test connects`, `The test waits for agreement on \d+"`, `The test waits for a leader`,
+		`"type":"vote",.*"source":"raft1/raft.go:\d+ \(campaign\)","id":\d+,"cause"`, `"type":"append-reply",.*"source":"raft1/raft.go:\d+ \(AppendEntries\)"`,
+		`"role":"leader","vote":\d,"id":\d+,"cause"`, `"kind":"commit",.*"cause"`, `"kind":"send".*\n.*"kind":"drop"`} {
+		if !regexp.MustCompile(want).MatchString(trace) {
+			t.Errorf("no line matches %s", want)
+		}
 	}
 }

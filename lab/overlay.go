@@ -10,6 +10,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 )
 
@@ -19,6 +20,28 @@ type overlay struct {
 	work  string
 	real  bool
 	texts map[string]string // by the path that they replace; empty: the file is hidden
+
+	version, library string // of Go: its name, and the folder with its sources
+}
+
+// prepare finds the labs, and makes their overlay in a new folder. The caller removes that folder.
+func prepare(real bool) (*overlay, error) {
+	if runtime.GOOS == "windows" {
+		return nil, errors.New("Go has no fake time on Windows; run this in WSL, which `wsl --install` sets up")
+	}
+	lab, err := findFolder()
+	if err != nil {
+		return nil, err
+	}
+	work, err := os.MkdirTemp("", "lab")
+	if err != nil {
+		return nil, err
+	}
+	o, err := makeOverlay(lab, work, real)
+	if err != nil {
+		os.RemoveAll(work)
+	}
+	return o, err
 }
 
 func makeOverlay(lab *folder, work string, real bool) (*overlay, error) {
@@ -36,6 +59,7 @@ func makeOverlay(lab *folder, work string, real bool) (*overlay, error) {
 	if err := o.reportSaves(); err != nil {
 		return nil, err
 	}
+	o.reportWaits()
 	for _, dir := range []string{"models", "models1"} {
 		if exists(lab.path(dir), "kv.go") {
 			o.put(dir+"/lab_model.go", "models/model.go")
@@ -57,7 +81,7 @@ func (o *overlay) read(file string) string {
 
 // put adds one of our files to the lab.
 func (o *overlay) put(name, inside string) {
-	o.texts[o.lab.path(name)] = strings.ReplaceAll(insideFile(inside), `"MODULE/`, `"`+o.lab.prefix+"/")
+	o.texts[o.lab.path(name)] = strings.NewReplacer(`"MODULE/RAFT"`, `"`+o.lab.prefix+"/"+o.lab.raft+`"`, `"MODULE/`, `"`+o.lab.prefix+"/").Replace(insideFile(inside))
 }
 
 // supplyModule makes a module of a folder without go.mod. Go 1.21 is the language of such folders.
@@ -82,7 +106,8 @@ func (o *overlay) supplyModule() {
 
 var (
 	packageClause = regexp.MustCompile(`(?m)^package \w+`)
-	saveMethod    = regexp.MustCompile(`(?m)^func \((\w+) \*Persister\) Save\w*\((\w+)[^)]*\) \{`)
+	saveMethod    = regexp.MustCompile(`(?m)^func \((\w+) \*Persister\) \w*Save\w*\((\w+)[^)]*\) \{`)
+	waitMethod    = regexp.MustCompile(`(?m)^func \(\w+ \*\w+\) (?:one\((\w+)|checkOneLeader\()[^\n]*\{$`)
 )
 
 // reportSaves adds a call to each Save of the Persister. Students change that file, so it cannot be
@@ -96,9 +121,22 @@ func (o *overlay) reportSaves() error {
 	if !saveMethod.MatchString(text) {
 		return fmt.Errorf("%s is missing, or its Persister has no Save method; restore the course's version", file)
 	}
-	text = packageClause.ReplaceAllString(text, `$0; import labnet "`+o.lab.prefix+`/labrpc"`)
-	o.texts[file] = saveMethod.ReplaceAllString(text, "$0 defer labnet.Saved($1, len($2));")
+	o.texts[file] = saveMethod.ReplaceAllString(o.withNetwork(text), "$0 defer labnet.Saved($1, len($2));")
 	return nil
+}
+
+func (o *overlay) withNetwork(text string) string {
+	return packageClause.ReplaceAllString(text, `$0; import labnet "`+o.lab.prefix+`/labrpc"`)
+}
+
+// reportWaits adds a call to the tester's functions that wait for a leader or for agreement.
+func (o *overlay) reportWaits() {
+	for _, name := range []string{"config.go", "test.go"} {
+		file := o.lab.path(o.lab.raft + "/" + name)
+		if text := o.read(file); waitMethod.MatchString(text) {
+			o.texts[file] = waitMethod.ReplaceAllString(o.withNetwork(text), "$0 labnet.Waits($1);")
+		}
+	}
 }
 
 var daemonStart = regexp.MustCompile(`InitDaemon\(os\.Args\[1:\], (\w+)\.(\w+)\)`)

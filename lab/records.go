@@ -27,6 +27,8 @@ type entry struct {
 //	return, loss        Call returns true, or false
 //	apply               the service takes an ApplyMsg; Fields are those of the ApplyMsg
 //	crash               the test kills the server
+//	links               the test changes the servers that it cannot reach
+//	wait                the test waits for agreement on a command, or for a leader
 //	stuck, released     its lock has been held for a second, or is free again
 //	exit, limit         the program exits, or has run out of time
 type record struct {
@@ -45,6 +47,11 @@ type record struct {
 	Text    string // a command, or stacks
 	File    string
 	Line    int
+
+	Goroutine int
+	Cut       []int  // links
+	OuterFile string // call: where the function at File and Line was called
+	OuterLine int
 
 	node  int      // the server's number
 	whole []entry  // start and state: the whole slice
@@ -111,7 +118,9 @@ func clustersOf(records []record) (clusters []*cluster) {
 			current = nil
 		}
 		for _, c := range current {
-			c.end = r.Time
+			if c.end = r.Time; r.Kind == "wait" {
+				c.records = append(c.records, r)
+			}
 		}
 		var group string
 		if group, r.node = splitName(r.Server); r.node < 0 || r.Kind == "exit" || r.Kind == "stuck" || r.Kind == "released" {
@@ -144,6 +153,8 @@ func clustersOf(records []record) (clusters []*cluster) {
 			if r.rpc = messages[r.ID]; r.rpc == nil {
 				continue
 			}
+			r.rpc.arrives = r.rpc.arrives || r.Kind == "arrival"
+			r.rpc.lost = r.rpc.lost || r.Kind == "loss"
 			if r.Kind == "reply" {
 				r.rpc.reply = r
 			}

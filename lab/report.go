@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"strconv"
 	"strings"
 	"time"
 )
@@ -80,7 +79,7 @@ func (p *player) playOne(ctx context.Context, out *console) (passes bool, err er
 		return false, nil
 	}
 	out.line("%-*s %s %d passes", nameWidth, p.test, p.unit(), r.seed)
-	if p.trace == "" {
+	if p.trace == "" && p.page == "" {
 		return true, nil
 	}
 	// The test did not notice a broken rule, but the student asked what happened in this run.
@@ -89,7 +88,35 @@ func (p *player) playOne(ctx context.Context, out *console) (passes bool, err er
 		p.printFinding(out, "but", p.describe(m))
 	}
 	printUnknown(out, story)
-	return true, writeTrace(p.traceFile(r.seed), story.events)
+	return true, p.writeRun(p.traceFile(r.seed), story)
+}
+
+func pageFile(trace string) string { return strings.TrimSuffix(trace, ".jsonl") + ".html" }
+
+// writeRun writes the trace, and with -page also the page.
+func (p *player) writeRun(file string, story *story) error {
+	if len(story.events) == 0 {
+		return errors.New("there is no trace, because no Raft has started")
+	}
+	trace := p.lab.traceOf(story.events)
+	err := os.WriteFile(file, trace, 0o644)
+	if err == nil && p.page != "" {
+		err = os.WriteFile(pageFile(file), pageWith(p.page, strings.TrimSuffix(filepath.Base(file), ".jsonl"), trace), 0o644)
+	}
+	if err != nil {
+		return fmt.Errorf("the trace cannot be written (%w); name another file with -trace", err)
+	}
+	return nil
+}
+
+func (p *player) howToSee(file string) string {
+	if p.page != "" {
+		return "open " + shellWord(pageFile(file)) + " in a browser"
+	}
+	if _, err := exec.LookPath("raftarium"); err != nil {
+		return "add -page to get it as a web page, or install Raftarium and run: raftarium view " + shellWord(file)
+	}
+	return "raftarium view " + shellWord(file)
 }
 
 func (p *player) traceFile(seed int) string {
@@ -122,10 +149,11 @@ func (p *player) reportFailure(ctx context.Context, r result, counts string, out
 	}
 	f, found := p.explain(r, story)
 	file := p.traceFile(r.seed)
-	written := errors.New("there is no trace, because no Raft has started")
-	if len(story.events) > 0 {
-		written = writeTrace(file, story.events)
+	if m := cmp.Or(story.mistake, story.stall, story.risk); m != nil {
+		story.addRemark(m.time, "A rule is broken: "+m.what)
 	}
+	story.addRemark(story.end, "The test fails: "+p.testersMessage(r))
+	written := p.writeRun(file, story)
 	if written == nil && !found && story.risk == nil {
 		f.what, found = firstViolation(ctx, file)
 	}
@@ -139,7 +167,7 @@ func (p *player) reportFailure(ctx context.Context, r result, counts string, out
 		printUnknown(out, story)
 	}
 	if written == nil {
-		printDetail(out, "see the run", "raftarium view "+shellWord(file))
+		printDetail(out, "see the run", p.howToSee(file))
 	} else {
 		printDetail(out, "see the run", written.Error())
 	}
@@ -155,10 +183,7 @@ func shellWord(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
-var (
-	violatedLine = regexp.MustCompile(`(?m)^violated: (.*)$`)
-	nodeName     = regexp.MustCompile(`\bn(\d+)\b`)
-)
+var violatedLine = regexp.MustCompile(`(?m)^violated: (.*)$`)
 
 // firstViolation asks Raftarium, if it is installed. It has more checks than lab.go.
 func firstViolation(ctx context.Context, trace string) (string, bool) {
@@ -170,9 +195,5 @@ func firstViolation(ctx context.Context, trace string) (string, bool) {
 	if match == nil {
 		return "", false
 	}
-	// Raftarium counts its nodes from n1.
-	return nodeName.ReplaceAllStringFunc(string(match[1]), func(name string) string {
-		number, _ := strconv.Atoi(name[1:])
-		return fmt.Sprint("server ", number-1)
-	}), true
+	return string(match[1]), true
 }

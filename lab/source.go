@@ -17,6 +17,7 @@ type clue struct {
 	file    string
 	line    int
 	field   string // part of the field's name, in lower case; empty: the place itself is meant
+	outer   *clue  // where that function was called, if it is known
 }
 
 func (lab *folder) place(file string, line int) string {
@@ -129,6 +130,22 @@ func (lab *folder) placesOf(c clue) []string {
 		return []string{s.placeIn(f, f.Pos())}
 	}
 	return []string{fmt.Sprintf("%s (%s)", lab.place(c.file, c.line), f.Name.Name)}
+}
+
+// sender returns the line that sent a message. It looks past a wrapper, such as the skeleton's sendRequestVote.
+func (s source) sender(c clue) string {
+	const longestWrapper = 2
+	f := s.functionOf(c)
+	if f != nil && c.outer != nil && len(f.Body.List) <= longestWrapper && s.functionOf(*c.outer) != nil {
+		return s.sender(*c.outer)
+	}
+	switch {
+	case f == nil:
+		return ""
+	case c.handler != "":
+		return s.placeIn(f, f.Pos())
+	}
+	return fmt.Sprintf("%s (%s)", s.lab.place(c.file, c.line), f.Name.Name)
 }
 
 func (lab *folder) sendsToApplyChannel() (places []string) {

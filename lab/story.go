@@ -6,10 +6,12 @@ package main
 import (
 	"fmt"
 	"slices"
+	"time"
 )
 
 type story struct {
 	events  []event
+	end     int64    // when the test was done with its last cluster
 	mistake *mistake // the first broken rule that did harm
 	risk    *mistake // the first broken rule that may do harm later; many solutions pass with one
 	stall   *mistake // why a follower had not caught up when the run ended
@@ -20,7 +22,8 @@ func interpret(records []record) *story {
 	s := new(story)
 	clusters := clustersOf(records)
 	for i, c := range clusters {
-		t := &teller{story: s, meaning: c.findMeaning(), servers: map[int]*server{}, rules: newRules()}
+		s.end = c.end
+		t := &teller{story: s, meaning: c.findMeaning(), servers: map[int]*server{}, rules: newRules(), causes: newCauses(), actions: actionsIn(c)}
 		if len(clusters) > 1 {
 			t.label = fmt.Sprint(i+1, " ", c.group)
 		}
@@ -59,19 +62,26 @@ type teller struct {
 	*story
 	meaning
 	rules
+	causes
+	actions
 	label   string
 	servers map[int]*server
 	peers   int
 	now     *record
 }
 
-func (t *teller) add(s *server, kind string, fields ...any) {
-	t.events = append(t.events, event{t.now.Time, s.number, kind, s.term, t.label, fields})
+// add tells an event of a server, and returns its id.
+func (t *teller) add(s *server, kind string, fields ...any) int {
+	id := len(t.events) + 1
+	t.events = append(t.events, event{t.now.Time, s.number, kind, s.term, t.label, fields, id, t.causeOf(s, kind), nil})
+	t.noteCause(s, kind, id)
+	return id
 }
 
 func (t *teller) tell(r *record) {
 	t.now = r
 	s := t.servers[r.node]
+	defer t.tellAction(r)
 	switch r.Kind {
 	case "start":
 		t.start(r)
@@ -118,16 +128,28 @@ func (t *teller) raiseTerm(s *server, term int) {
 	if term > s.term {
 		s.term = term
 		if s.role == "follower" {
-			t.add(s, "term")
+			t.add(s, "term", t.freeVote(term)...)
 		}
 		t.setRole(s, "follower")
 	}
 }
 
+// freeVote returns the field that says that the server has not voted, if its state shows that.
+func (t *teller) freeVote(term int) []any {
+	if t.now.Kind != "state" && t.now.Kind != "save" || t.termIn(t.now) != term || t.voteIn(t.now) != -1 {
+		return nil
+	}
+	return []any{"vote", -1}
+}
+
 func (t *teller) setRole(s *server, role string) {
 	if s.role != role {
 		s.role = role
-		t.add(s, "role", "role", role)
+		vote := s.number
+		if role == "follower" {
+			vote = unknown
+		}
+		t.add(s, "role", "role", role, "vote", vote)
 	}
 }
 
@@ -153,7 +175,13 @@ func (t *teller) start(r *record) {
 	if t.term != "" {
 		s.term = t.termIn(r)
 	}
-	fields := []any{"vote", t.voteIn(r)}
+	fields := []any{"role", "follower", "vote", t.voteIn(r)}
+	if kind == "start" {
+		fields = append(fields, "first_server", 0)
+	}
+	if t.commit != "" && r.Fields[t.commit] <= 0 {
+		fields = append(fields, "commit", 0, "applied", 0)
+	}
 	if t.log != nil {
 		s.log = t.logIn(s, r)
 		fields = append(fields, "last", s.log.last(), "entries", s.log.entries)
@@ -202,6 +230,8 @@ func (t *teller) apply(s *server, r *record) {
 	}
 }
 
+const longestFlight = int64(100 * time.Millisecond)
+
 func (t *teller) call(s *server, m *message) {
 	if m.kind == "" {
 		return
@@ -223,8 +253,12 @@ func (t *teller) call(s *server, m *message) {
 	if m.kind == "append" || m.kind == "heartbeat" {
 		fields = append(fields, "leader_commit", m.commit)
 	}
-	t.add(s, "send", fields...)
+	t.sent(m, t.add(s, "send", fields...))
 	t.noteRequest(s, m)
+	// The network loses a request at once, although Call returns up to seven seconds later.
+	if receiver := t.servers[m.to]; !m.arrives && receiver != nil && (m.lost || t.end-m.call.Time > longestFlight) {
+		t.add(receiver, "drop", "message", 2*m.call.ID, "type", m.kind, "from", s.number, "to", m.to)
+	}
 }
 
 func (t *teller) arrival(s *server, m *message) {
@@ -235,7 +269,7 @@ func (t *teller) arrival(s *server, m *message) {
 		s.snapshots[m.index] = m.entryTerm
 	}
 	t.arrived[m] = arrival{s.term, s.log}
-	t.add(s, "receive", "message", 2*m.call.ID, "type", m.kind, "from", m.call.node)
+	t.received(s, t.add(s, "receive", "message", 2*m.call.ID, "type", m.kind, "from", m.call.node), false)
 }
 
 // hasReply reports whether the trace has a type for the reply to this request.
@@ -273,21 +307,19 @@ func (t *teller) reply(s *server, m *message) {
 		}
 		t.checkAcknowledgement(s, m)
 	}
-	t.add(s, "send", fields...)
+	t.events[t.add(s, "send", fields...)-1].source = &clue{handler: m.handler()}
 }
 
 // outcome tells what became of a request, at its sender `s`.
 func (t *teller) outcome(s *server, m *message, answered bool) {
-	_, arrived := t.arrived[m]
 	switch {
-	case m.kind != "" && !arrived && t.servers[m.to] != nil:
-		t.add(t.servers[m.to], "drop", "message", 2*m.call.ID, "type", m.kind, "from", s.number)
 	case !m.hasReply() || m.reply == nil:
 	case answered:
-		t.add(s, "receive", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to)
+		id := t.add(s, "receive", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to)
+		t.received(s, id, m.kind == "vote" && m.granted == 1 && m.term == s.term)
 		t.noteAnswer(s, m)
 	default:
-		t.add(s, "drop", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to)
+		t.add(s, "drop", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to, "to", s.number)
 	}
 	delete(t.arrived, m)
 }

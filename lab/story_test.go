@@ -2,7 +2,11 @@ package main
 
 // Short stories of correct servers that a careless reading would accuse.
 
-import "testing"
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
 
 // A script builds the records of server 1, whose entries store their index.
 type script struct{ records []record }
@@ -85,4 +89,19 @@ func TestPreVotesMayBeGrantedTwice(t *testing.T) {
 		s.request(candidate, "RequestVote", map[string]int{"Term": 1, "Phase": 1}, nil, func() {})
 	}
 	s.expectNoAccusation(t)
+}
+
+func TestLongCommandsGetShortNames(t *testing.T) {
+	var entries []entry
+	for i := 0; i < 700; i++ {
+		entries = append(entries, entry{1, i + 1, fmt.Sprint(568506818287686000 + i)})
+	}
+	events := []event{{kind: "append", fields: []any{"entries", append(entries, entry{1, 701, "101"})}},
+		testerEvent(0, "", "The test fails: one(568506818287686001) failed")}
+	trace := string(minilab().lab.traceOf(events))
+	for _, want := range []string{`[1,1,"aa"]`, `[676,1,"zz"]`, `[677,1,"baa"]`, `[701,1,"101"]`, "failed; the logs show it as ab"} {
+		if !strings.Contains(trace, want) {
+			t.Errorf("%s is missing", want)
+		}
+	}
 }

@@ -2,55 +2,121 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
-	"os"
+	"regexp"
 )
 
 // An event is one line of a trace, as docs/trace-your-own.md describes it.
 type event struct {
-	time   int64
-	node   int
-	kind   string
-	term   int
-	group  string
-	fields []any // names and values in turn
+	time      int64
+	node      int
+	kind      string
+	term      int
+	group     string
+	fields    []any // names and values in turn
+	id, cause int   // 0: none
+	source    *clue // for a send
 }
 
 // A tick of the trace is 10 ms.
 const nanosecondsPerTick = 1e7
 
-func (e event) appendTo(b *bytes.Buffer) {
-	fmt.Fprintf(b, `{"tick":%.3f,"node":%d,"kind":%q,"term":%d`, float64(e.time)/nanosecondsPerTick, e.node, e.kind, e.term)
-	fields := e.fields
-	if e.group != "" {
-		fields = append([]any{"group", e.group}, fields...)
-	}
-	for i := 0; i < len(fields); i += 2 {
-		value := fields[i+1]
-		if value == unknown {
-			continue
-		}
-		if entries, ok := value.([]entry); ok {
-			rows := make([][]any, len(entries))
-			for k, one := range entries {
-				rows[k] = []any{one.Index, one.Term, one.Command}
+var (
+	longNumber    = regexp.MustCompile(`^\d{4,}$`)
+	quotedCommand = regexp.MustCompile(`(?:agreement on |one\()(\d+)`)
+)
+
+// shortCommands names the long numbers among the commands aa, ab, and so on. The testers use random
+// numbers of up to 19 digits, and a cell of the picture has room for three.
+func shortCommands(events []event) map[string]string {
+	const letters = 26
+	short := map[string]string{}
+	for _, e := range events {
+		for _, value := range e.fields {
+			entries, _ := value.([]entry)
+			for _, one := range entries {
+				if short[one.Command] != "" || !longNumber.MatchString(one.Command) {
+					continue
+				}
+				name := ""
+				for rest := len(short); rest > 0 || len(name) < 2; rest /= letters {
+					name = string(rune('a'+rest%letters)) + name
+				}
+				short[one.Command] = name
 			}
-			value = rows
 		}
-		text, _ := json.Marshal(value)
-		fmt.Fprintf(b, `,"%s":%s`, fields[i], text)
 	}
-	b.WriteString("}\n")
+	return short
 }
 
-func writeTrace(name string, events []event) error {
-	var b bytes.Buffer
-	for _, e := range events {
-		e.appendTo(&b)
+type traceWriter struct {
+	bytes.Buffer
+	source  source
+	senders map[[2]clue]string
+	short   map[string]string
+}
+
+func (w *traceWriter) senderOf(c clue) string {
+	key := [2]clue{c}
+	if key[0].outer = nil; c.outer != nil {
+		key[1] = *c.outer
 	}
-	if err := os.WriteFile(name, b.Bytes(), 0o644); err != nil {
-		return fmt.Errorf("the trace cannot be written (%w); name another file with -trace", err)
+	if _, known := w.senders[key]; !known {
+		w.senders[key] = w.source.sender(c)
 	}
-	return nil
+	return w.senders[key]
+}
+
+func (w *traceWriter) withShortName(text string) string {
+	if match := quotedCommand.FindStringSubmatch(text); match != nil && w.short[match[1]] != "" {
+		return fmt.Sprintf("%s; the logs show it as %s", text, w.short[match[1]])
+	}
+	return text
+}
+
+func (w *traceWriter) field(name string, value any) {
+	if entries, ok := value.([]entry); ok {
+		rows := make([][]any, len(entries))
+		for i, one := range entries {
+			rows[i] = []any{one.Index, one.Term, cmp.Or(w.short[one.Command], one.Command)}
+		}
+		value = rows
+	} else if name == "reason" {
+		value = w.withShortName(value.(string))
+	} else if number, ok := value.(int); ok && number == unknown {
+		return
+	}
+	text, _ := json.Marshal(value)
+	fmt.Fprintf(w, `,"%s":%s`, name, text)
+}
+
+func (w *traceWriter) event(e event) {
+	fmt.Fprintf(w, `{"tick":%.3f,"node":%d,"kind":%q,"term":%d`, float64(e.time)/nanosecondsPerTick, e.node, e.kind, e.term)
+	if e.group != "" {
+		w.field("group", e.group)
+	}
+	for i := 0; i < len(e.fields); i += 2 {
+		w.field(e.fields[i].(string), e.fields[i+1])
+	}
+	if e.source != nil && w.senderOf(*e.source) != "" {
+		w.field("source", w.senderOf(*e.source))
+	}
+	w.field("id", e.id)
+	if e.cause != 0 {
+		w.field("cause", e.cause)
+	}
+	w.WriteString("}\n")
+}
+
+func (lab *folder) traceOf(events []event) []byte {
+	w := &traceWriter{source: lab.source(), senders: map[[2]clue]string{}, short: shortCommands(events)}
+	for i, e := range events {
+		if e.id == 0 {
+			e.id = len(events) + 1 + i
+		}
+		w.event(e)
+	}
+	return w.Bytes()
 }

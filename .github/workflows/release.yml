@@ -38,7 +38,7 @@ jobs:
           scripts/web
           scripts/package
           mkdir build/downloads
-          cp build/web/raftarium.html build/package/*.deb build/downloads/
+          cp build/web/raftarium.html build/web/lab.go build/package/*.deb build/downloads/
       - uses: actions/upload-artifact@v7
         with:
           name: downloads

@@ -8,13 +8,19 @@
 //
 //	cd 6.5840/src
 //	go run lab.go test -run 3C -seeds 100
+//
+// It also builds your Raft as a core, so that you can crash it, cut it off and rewind it in Raftarium.
+//
+//	go run lab.go core -o my-raft
 package main
 
 import (
 	"bufio"
 	"bytes"
 	"cmp"
+	"compress/gzip"
 	"context"
+	"encoding/base64"
 	"encoding/binary"
 	"encoding/json"
 	"errors"
@@ -23,6 +29,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"html"
 	"io"
 	"io/fs"
 	"os"
@@ -57,24 +64,30 @@ type options struct {
 	all      bool
 	real     bool
 	trace    string
+	page     string        // raftarium.html; empty without -page
 	limit    time.Duration // in the test's time
 	patience time.Duration // in real time
 }
 
-const usage = `usage: go run lab.go test [OPTIONS]
+const usage = `usage: go run lab.go test [OPTIONS]    plays the lab's tests with many seeds, and explains a run that fails
+       go run lab.go core [-o FILE]    builds your Raft as a program for raftarium --core
 
-Plays the lab's tests with many seeds in fake time, and explains a run that fails.
-Exit code 0: all seeds pass. 1: a seed fails. 2: the tests could not run.
-
+Exit code 0: all seeds pass. 1: a seed fails. 2: it could not run.
+Add -h after test or core to see their options.
 `
 
-func parseOptions(args []string, messages io.Writer) (o options, err error) {
-	flags := flag.NewFlagSet("test", flag.ContinueOnError)
+func newFlags(name string, messages io.Writer) *flag.FlagSet {
+	flags := flag.NewFlagSet(name, flag.ContinueOnError)
 	flags.SetOutput(messages)
 	flags.Usage = func() {
-		fmt.Fprint(messages, usage)
+		fmt.Fprint(messages, usage, "\n")
 		flags.PrintDefaults()
 	}
+	return flags
+}
+
+func parseOptions(args []string, messages io.Writer) (o options, err error) {
+	flags := newFlags("test", messages)
 	run := flags.String("run", "", "play the tests that match this `pattern`, as in go test (default: all tests of the Raft lab)")
 	flags.IntVar(&o.seeds, "seeds", 20, "play each test with the seeds 1 to `N`")
 	flags.IntVar(&o.seed, "seed", 0, "play only seed `N`, and show your prints with their times")
@@ -84,14 +97,8 @@ func parseOptions(args []string, messages io.Writer) (o options, err error) {
 	flags.StringVar(&o.trace, "trace", "", "write the trace to this `file` or folder; with -seed, even if the run passes")
 	flags.DurationVar(&o.limit, "limit", 4*time.Minute, "end a run after this `time` on the test's clock")
 	flags.DurationVar(&o.patience, "patience", 10*time.Second, "end a run whose clock stands still for this real `time`")
-	if len(args) == 0 || args[0] != "test" {
-		flags.Usage()
-		if len(args) == 1 && (args[0] == "-h" || args[0] == "--help" || args[0] == "help") {
-			return o, flag.ErrHelp
-		}
-		return o, errors.New("the first word must be test")
-	}
-	if err := flags.Parse(args[1:]); err != nil {
+	page := flags.Bool("page", false, "also write each trace as one HTML file that opens in a browser")
+	if err := flags.Parse(args); err != nil {
 		return o, err
 	}
 	switch {
@@ -107,28 +114,25 @@ func parseOptions(args []string, messages io.Writer) (o options, err error) {
 			return o, fmt.Errorf("-run: %w", err)
 		}
 	}
-	return o, nil
+	if *page {
+		o.page, err = findPage()
+	}
+	return o, err
 }
 
 // testAll builds and plays the chosen tests. It reports whether all of them pass.
-func testAll(ctx context.Context, o options, out *console) (passes bool, err error) {
-	if runtime.GOOS == "windows" {
-		return false, errors.New("Go has no fake time on Windows; run this in WSL, which `wsl --install` sets up")
-	}
-	lab, err := findFolder()
+func testAll(ctx context.Context, args []string, out *console) (passes bool, err error) {
+	o, err := parseOptions(args, os.Stderr)
 	if err != nil {
 		return false, err
 	}
-	suites, err := lab.suites(o.run)
+	overlay, err := prepare(o.real)
 	if err != nil {
 		return false, err
 	}
-	work, err := os.MkdirTemp("", "lab")
-	if err != nil {
-		return false, err
-	}
+	lab, work := overlay.lab, overlay.work
 	defer os.RemoveAll(work)
-	overlay, err := makeOverlay(lab, work, o.real)
+	suites, err := lab.suites(o.run)
 	if err != nil {
 		return false, err
 	}
@@ -157,21 +161,34 @@ func testAll(ctx context.Context, o options, out *console) (passes bool, err err
 	return passes, nil
 }
 
-func run(args []string) int {
-	o, err := parseOptions(args, os.Stderr)
-	if errors.Is(err, flag.ErrHelp) {
-		return exitPasses
+func runCommand(ctx context.Context, args []string, out *console) (passes bool, err error) {
+	if len(args) == 0 {
+		args = []string{""}
 	}
-	out, passes := newConsole(), false
-	if err == nil {
-		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-		defer stop()
-		if passes, err = testAll(ctx, o, out); ctx.Err() != nil {
-			err = errors.New("cancelled")
-		}
+	switch args[0] {
+	case "test":
+		return testAll(ctx, args[1:], out)
+	case "core":
+		return true, buildCore(ctx, args[1:], out)
+	case "-h", "--help", "help":
+		fmt.Print(usage)
+		return true, nil
+	}
+	fmt.Fprint(os.Stderr, usage)
+	return false, errors.New("the first word must be test or core")
+}
+
+func run(args []string) int {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	defer stop()
+	out := newConsole()
+	passes, err := runCommand(ctx, args, out)
+	if ctx.Err() != nil {
+		err = errors.New("cancelled")
 	}
 	out.progress("")
 	switch {
+	case errors.Is(err, flag.ErrHelp):
 	case err != nil:
 		fmt.Fprintln(os.Stderr, "lab.go:", err)
 		return exitCannotRun
@@ -182,6 +199,206 @@ func run(args []string) int {
 }
 
 func main() { os.Exit(run(os.Args[1:])) }
+
+// ---- actions.go
+
+// Tells what the test does: which servers it cuts off or connects, and what it waits for.
+
+type link = [2]int
+
+type actions struct {
+	// A test changes many links one by one. These records are the last of such a change.
+	lastOfChange map[*record]bool
+	unreachable  map[int][]int // by each server that is up
+	cuts         []link        // as the trace has told them
+}
+
+func actionsIn(c *cluster) actions {
+	const longestPause = int64(5 * time.Microsecond)
+	a := actions{lastOfChange: map[*record]bool{}, unreachable: map[int][]int{}}
+	var previous *record
+	for _, r := range c.records {
+		if r.Kind != "links" && r.Kind != "crash" {
+			continue
+		}
+		if previous != nil && r.Time-previous.Time <= longestPause {
+			delete(a.lastOfChange, previous)
+		}
+		a.lastOfChange[r], previous = true, r
+	}
+	return a
+}
+
+func testerEvent(at int64, group, reason string, more ...any) event {
+	return event{time: at, kind: "tester", group: group, fields: append([]any{"reason", reason}, more...)}
+}
+
+func (t *teller) tellAction(r *record) {
+	switch {
+	case r.Kind == "wait" && r.Text == "":
+		t.events = append(t.events, testerEvent(r.Time, t.label, "The test waits for a leader"))
+	case r.Kind == "wait":
+		t.events = append(t.events, testerEvent(r.Time, t.label, "The test waits for agreement on "+r.Text))
+	case r.Kind == "links":
+		t.unreachable[r.node] = r.Cut
+	case r.Kind == "crash":
+		delete(t.unreachable, r.node)
+	}
+	if t.lastOfChange[r] {
+		t.tellCuts()
+	}
+}
+
+// tellCuts leaves out the links of servers that are down.
+func (t *teller) tellCuts() {
+	now := []link{}
+	for from := 0; from < t.peers; from++ {
+		for _, to := range t.unreachable[from] {
+			if _, up := t.unreachable[to]; up && to != from {
+				now = append(now, link{from, to})
+			}
+		}
+	}
+	if !slices.Equal(now, t.cuts) {
+		t.events = append(t.events, testerEvent(t.now.Time, t.label, t.describeNetwork(now), "cuts", now))
+		t.cuts = now
+	}
+}
+
+// isolated returns the servers that are up, but can reach no other one.
+func (t *teller) isolated(cuts []link) (servers []int) {
+	for server := 0; server < t.peers; server++ {
+		count := 0
+		for _, cut := range cuts {
+			if cut[0] == server {
+				count++
+			}
+		}
+		if count > 0 && count >= len(t.unreachable)-1 {
+			servers = append(servers, server)
+		}
+	}
+	return servers
+}
+
+func (t *teller) describeNetwork(cuts []link) string {
+	isolated := t.isolated(cuts)
+	onlyThese := !slices.ContainsFunc(cuts, func(cut link) bool { return !slices.Contains(isolated, cut[0]) && !slices.Contains(isolated, cut[1]) })
+	switch {
+	case len(cuts) == 0:
+		return "The test connects all servers that are up"
+	case len(isolated) == len(t.unreachable):
+		return "The test cuts all links"
+	case !onlyThese:
+		return "The test splits the network"
+	}
+	var joined, parted []int
+	before := t.isolated(t.cuts)
+	for server := 0; server < t.peers; server++ {
+		_, up := t.unreachable[server]
+		if was, is := slices.Contains(before, server), slices.Contains(isolated, server); is && !was {
+			parted = append(parted, server)
+		} else if was && !is && up {
+			joined = append(joined, server)
+		}
+	}
+	switch {
+	case joined == nil && parted == nil:
+		return "The test keeps " + serverList(isolated) + " cut off"
+	case joined == nil:
+		return "The test cuts off " + serverList(parted)
+	case parted == nil:
+		return "The test connects " + serverList(joined)
+	}
+	return "The test cuts off " + serverList(parted) + ", and connects " + serverList(joined)
+}
+
+func serverList(servers []int) string {
+	numbers := strings.Fields(strings.Trim(fmt.Sprint(servers), "[]"))
+	if last := len(numbers) - 1; last > 0 {
+		return "servers " + strings.Join(numbers[:last], ", ") + " and " + numbers[last]
+	}
+	return "server " + numbers[0]
+}
+
+// addRemark puts a sentence into the story, after all events up to its time.
+func (s *story) addRemark(at int64, text string) {
+	if len(s.events) == 0 {
+		return
+	}
+	place := len(s.events)
+	for place > 1 && s.events[place-1].time > at {
+		place--
+	}
+	s.events = slices.Insert(s.events, place, testerEvent(at, s.events[place-1].group, text, "bookmark", true))
+}
+
+// ---- causes.go
+
+// Links each event to the one that led to it, so that Raftarium can show how a violation came about.
+
+// A goroutine that has received a message acts on it within this time.
+const longestReaction = int64(20 * time.Millisecond)
+
+type serverEvent struct {
+	server int
+	kind   string
+}
+
+type causes struct {
+	handling map[int]int         // by goroutine: its latest event since it received a message
+	latest   map[serverEvent]int // also of the kind "granted", for a vote that has arrived
+}
+
+func newCauses() causes { return causes{map[int]int{}, map[serverEvent]int{}} }
+
+// causeOf returns the id of the cause of the event that is being told, or 0.
+func (t *teller) causeOf(s *server, kind string) int {
+	latest := func(kind string) int { return t.latest[serverEvent{s.number, kind}] }
+	switch {
+	case kind == "receive" || kind == "drop": // Raftarium pairs these with their send
+		return 0
+	case kind == "restart":
+		return latest("crash")
+	case kind == "apply":
+		return max(latest("commit"), latest("snapshot"))
+	case kind == "role" && s.role == "leader":
+		return latest("granted")
+	case kind == "send" && t.now.Kind == "call" && len(t.now.Entries) > 0:
+		return max(latest("role"), latest("append"))
+	case kind == "send" && t.now.Kind == "call":
+		return latest("role")
+	}
+	if id := t.handling[t.now.Goroutine]; id != 0 && t.events[id-1].node == s.number && t.now.Time-t.events[id-1].time <= longestReaction {
+		return id
+	}
+	if kind == "vote" { // another goroutine has done the handler's work
+		return latest("receive")
+	}
+	return 0
+}
+
+func (t *teller) noteCause(s *server, kind string, id int) {
+	t.latest[serverEvent{s.number, kind}] = id
+	if kind == "vote" && t.events[id-1].cause != 0 {
+		t.handling[t.now.Goroutine] = id // the reply follows from the vote
+	}
+}
+
+func (t *teller) received(s *server, id int, grantsVote bool) {
+	t.handling[t.now.Goroutine] = id
+	if grantsVote && s.role == "candidate" {
+		t.latest[serverEvent{s.number, "granted"}] = id
+	}
+}
+
+func (t *teller) sent(m *message, id int) {
+	delete(t.handling, t.now.Goroutine)
+	t.events[id-1].source = &clue{file: m.call.File, line: m.call.Line}
+	if m.call.OuterFile != "" {
+		t.events[id-1].source.outer = &clue{file: m.call.OuterFile, line: m.call.OuterLine}
+	}
+}
 
 // ---- console.go
 
@@ -222,6 +439,72 @@ func oneLine(text string) string {
 		}
 	}
 	return b.String()
+}
+
+// ---- core.go
+
+// Builds the student's Raft as a core: a program that Raftarium starts for each node.
+
+const coreDir = "lab_core"
+
+func parseCoreOptions(args []string, messages io.Writer) (program string, err error) {
+	flags := newFlags("core", messages)
+	flags.StringVar(&program, "o", "my-raft", "write the program to this `file`")
+	if err := flags.Parse(args); err != nil {
+		return "", err
+	}
+	if flags.NArg() > 0 {
+		return "", fmt.Errorf("%q is not an option; to name the program, write -o %s", flags.Arg(0), flags.Arg(0))
+	}
+	return program, nil
+}
+
+func (o *overlay) addCore() error {
+	// The Go playground puts a header before each write to standard output or standard error.
+	if err := o.patchLibraryWith(patch{"runtime/time_fake.go", []string{"if !(fd == 1 || fd == 2) {"}, "if true {"}); err != nil {
+		return err
+	}
+	o.put("labrpc/lab_relay.go", "labrpc/relay.go")
+	for _, name := range []string{"protocol", "server", "places", "storage", "network", "ready"} {
+		o.put(coreDir+"/"+name+".go", "core/"+name+".go")
+	}
+	o.texts[o.lab.path(coreDir+"/names.go")] = insideFile("../names.go")
+	return o.save()
+}
+
+func buildCore(ctx context.Context, args []string, out *console) error {
+	program, err := parseCoreOptions(args, os.Stderr)
+	if err != nil {
+		return err
+	}
+	path, err := filepath.Abs(program)
+	if err != nil {
+		return err
+	}
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		return fmt.Errorf("%s is a folder; name a file with -o", program)
+	}
+	o, err := prepare(false)
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(o.work)
+	if err := o.addCore(); err != nil {
+		return err
+	}
+	out.progress("building %s (the first build takes up to a minute)", o.lab.raft)
+	if output, err := o.goCommand(ctx, "build", "-buildvcs=false", "-ldflags=-s -w", "-o", path, "./"+coreDir).CombinedOutput(); err != nil {
+		return errors.New(o.lab.raft + " does not build:\n" + strings.TrimSpace(string(output)))
+	}
+	if !strings.Contains(program, "/") {
+		program = "./" + program
+	}
+	command := shellWord(shellWord(program)) // Raftarium splits the command into words once more
+	out.line("Built %s. Raftarium calls server 0 \"n1\".", program)
+	printDetail(out, "test it", "raftarium core check --lab "+command)
+	printDetail(out, "break it by hand", "raftarium --core "+command)
+	printDetail(out, "break it by seeds", "raftarium fuzz --seeds 1..20 --core "+command)
+	return nil
 }
 
 // ---- explain.go
@@ -725,12 +1008,10 @@ func (o *overlay) patchLibrary() error {
 
 // patchLibraryAt also accepts a Go that is newer than newestGo, if every patch still fits.
 func (o *overlay) patchLibraryAt(version, src string) error {
-	refuse := func(why string) error {
-		return fmt.Errorf("this lab.go does not work with %s (%s); use Go 1.%d to 1.%d, or a newer lab.go", version, why, oldestGo, newestGo)
-	}
+	o.version, o.library = version, src
 	if match := goVersion.FindStringSubmatch(version); match != nil {
 		if minor, _ := strconv.Atoi(match[1]); minor < oldestGo {
-			return refuse("it is too old")
+			return o.refuse("it is too old")
 		}
 	}
 	patches, added := watchPatches, []string{"runtime", "sync", "time"}
@@ -740,9 +1021,17 @@ func (o *overlay) patchLibraryAt(version, src string) error {
 	for _, pkg := range added {
 		o.texts[filepath.Join(src, pkg, "zz_lab.go")] = insideFile("std/" + filepath.Base(pkg) + ".go")
 	}
+	return o.patchLibraryWith(patches...)
+}
+
+func (o *overlay) refuse(why string) error {
+	return fmt.Errorf("this lab.go does not work with %s (%s); use Go 1.%d to 1.%d, or a newer lab.go", o.version, why, oldestGo, newestGo)
+}
+
+func (o *overlay) patchLibraryWith(patches ...patch) error {
 	for _, p := range patches {
-		if file := filepath.Join(src, p.file); !o.apply(file, p) {
-			return refuse(fmt.Sprintf("%s lacks %q", p.file, p.old[0]))
+		if file := filepath.Join(o.library, p.file); !o.apply(file, p) {
+			return o.refuse(fmt.Sprintf("%s lacks %q", p.file, p.old[0]))
 		}
 	}
 	return nil
@@ -898,10 +1187,7 @@ func (n *numbering) firstIn(r *record) int {
 
 func isState(r *record) bool { return r.Kind == "start" || r.Kind == "state" }
 
-var (
-	anyName  = regexp.MustCompile(`[^?]$`)
-	voteName = regexp.MustCompile(`^voted?(for|to)?(id)?$`)
-)
+var anyName = regexp.MustCompile(`[^?]$`)
 
 func (c *cluster) findMeaning() (m meaning) {
 	for _, rpc := range c.messages {
@@ -1097,83 +1383,23 @@ func (c *cluster) distrustIndexes(n *numbering) {
 
 // ---- messages.go
 
-// Reads requests and replies by the names of their fields. meaning.go then tests these readings.
-
-// unknown stands for any number that the run does not reveal. It is never taken for 0.
-const unknown = -1 << 40
+// The messages between Rafts, and from a Raft to its service. meaning.go tests these readings.
 
 // A message is a request from one Raft to another, and its reply.
 type message struct {
-	call, reply *record
-	kind        string // vote, append, heartbeat or snapshot; empty for any other request
-	to          int
-	term        int
-	// For a vote, the candidate's last entry. For an append, the entry before those that it carries.
-	// For a snapshot, the last entry that it covers.
-	index, entryTerm int
-	commit           int
-	replyTerm        int
-	granted          int // 1, 0 or unknown
+	request
+	call, reply   *record
+	to            int
+	arrives, lost bool // in the whole run: its handler is called; Call returns false
+	replyTerm     int
+	granted       int // 1, 0 or unknown
 }
 
-// plain returns the last part of a path, in lower case and without underscores.
-func plain(path string) string {
-	return strings.ToLower(strings.ReplaceAll(path[strings.LastIndex(path, ".")+1:], "_", ""))
-}
-
-// matching returns the paths whose plain name matches, the shortest first.
-func matching(fields map[string]int, pattern *regexp.Regexp) (paths []string) {
-	for path := range fields {
-		if pattern.MatchString(plain(path)) {
-			paths = append(paths, path)
-		}
-	}
-	sort.Slice(paths, func(a, b int) bool {
-		return len(paths[a]) < len(paths[b]) || len(paths[a]) == len(paths[b]) && paths[a] < paths[b]
-	})
-	return paths
-}
-
-// valueOf returns the first field that matches one of the patterns, which are tried in order.
-func valueOf(fields map[string]int, patterns ...*regexp.Regexp) int {
-	for _, pattern := range patterns {
-		if paths := matching(fields, pattern); len(paths) > 0 {
-			return fields[paths[0]]
-		}
-	}
-	return unknown
-}
-
-var (
-	termName      = regexp.MustCompile(`^(current|cur|curr|leader|leaders|candidate|candidates|follower|my|reply)?term(id)?$`)
-	lastIndexName = regexp.MustCompile(`^(last|snap).*(index|idx)$`)
-	lastTermName  = regexp.MustCompile(`^(last|snap).*term$`)
-	prevIndexName = regexp.MustCompile(`^pre.*(index|idx)$|(index|idx)before`)
-	prevTermName  = regexp.MustCompile(`^pre.*term$|termbefore`)
-	commitName    = regexp.MustCompile(`commit(t?ed)?(index|idx|id)?$`)
-	grantedName   = regexp.MustCompile(`^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|ok|accept(ed)?)\?$`)
-	preVoteName   = regexp.MustCompile(`^(is)?pre.*\?$`)
-)
-
-func (m *message) handler() string { return m.call.Method[strings.Index(m.call.Method, ".")+1:] }
+func (m *message) handler() string { return handlerOf(m.call.Method) }
 
 func (m *message) read() {
-	name, fields := strings.ToLower(m.handler()), m.call.Fields
+	m.request = readRequest(m.call.Method, m.call.Fields, m.call.Log != "")
 	_, m.to = splitName(m.call.To)
-	m.term, m.commit = valueOf(fields, termName), valueOf(fields, commitName)
-	m.index, m.entryTerm = valueOf(fields, lastIndexName), valueOf(fields, lastTermName)
-	switch {
-	case m.term == unknown, strings.Contains(name, "pre"), valueOf(fields, preVoteName) == 1:
-	case strings.Contains(name, "vote"):
-		m.kind = "vote"
-	case strings.Contains(name, "snap"):
-		m.kind = "snapshot"
-	case m.call.Log != "", strings.Contains(name, "append"):
-		m.kind = "append"
-		m.index, m.entryTerm = valueOf(fields, prevIndexName, lastIndexName), valueOf(fields, prevTermName, lastTermName)
-	case strings.Contains(name, "beat"):
-		m.kind = "heartbeat"
-	}
 	m.replyTerm, m.granted = unknown, unknown
 	if m.reply != nil {
 		m.replyTerm, m.granted = valueOf(m.reply.Fields, termName), valueOf(m.reply.Fields, grantedName)
@@ -1206,6 +1432,84 @@ func deliveryOf(r *record) (d delivery, ok bool) {
 	return delivery{index, r.Fields["SnapshotTerm"], true}, r.Fields["SnapshotValid?"] == 1 && index > 0
 }
 
+// ---- names.go
+
+// Reads requests and replies by the names of their fields. The core in inside/core uses this file, too.
+
+// unknown stands for any number that the run does not reveal. It is never taken for 0.
+const unknown = -1 << 40
+
+// plain returns the last part of a path, in lower case and without underscores.
+func plain(path string) string {
+	return strings.ToLower(strings.ReplaceAll(path[strings.LastIndex(path, ".")+1:], "_", ""))
+}
+
+// matching returns the paths whose plain name matches, the shortest first.
+func matching(fields map[string]int, pattern *regexp.Regexp) (paths []string) {
+	for path := range fields {
+		if pattern.MatchString(plain(path)) {
+			paths = append(paths, path)
+		}
+	}
+	sort.Slice(paths, func(a, b int) bool {
+		return len(paths[a]) < len(paths[b]) || len(paths[a]) == len(paths[b]) && paths[a] < paths[b]
+	})
+	return paths
+}
+
+// valueOf returns the first field that matches one of the patterns, which are tried in order.
+func valueOf(fields map[string]int, patterns ...*regexp.Regexp) int {
+	for _, pattern := range patterns {
+		if paths := matching(fields, pattern); len(paths) > 0 {
+			return fields[paths[0]]
+		}
+	}
+	return unknown
+}
+
+var (
+	termName      = regexp.MustCompile(`^(current|cur|curr|leader|leaders|candidate|candidates|follower|my|reply)?term(id)?$`)
+	lastIndexName = regexp.MustCompile(`(last|^snap).*(index|idx)$`)
+	lastTermName  = regexp.MustCompile(`(last|^snap).*term$`)
+	prevIndexName = regexp.MustCompile(`^pre.*(index|idx)$|(index|idx)before`)
+	prevTermName  = regexp.MustCompile(`^pre.*term$|termbefore`)
+	commitName    = regexp.MustCompile(`commit(t?ed)?(index|idx|id)?$`)
+	grantedName   = regexp.MustCompile(`^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|ok|accept(ed)?)\?$`)
+	voteName      = regexp.MustCompile(`^voted?(for|to)?(id)?$`)
+	preVoteName   = regexp.MustCompile(`^(is)?pre.*\?$`)
+)
+
+type request struct {
+	kind string // vote, append, heartbeat or snapshot; empty for any other request
+	term int
+	// For a vote, the candidate's last entry. For an append, the entry before those that it carries.
+	// For a snapshot, the last entry that it covers.
+	index, entryTerm int
+	commit           int
+}
+
+// handlerOf returns "RequestVote" for "Raft.RequestVote".
+func handlerOf(method string) string { return method[strings.Index(method, ".")+1:] }
+
+func readRequest(method string, fields map[string]int, hasEntries bool) (r request) {
+	name := strings.ToLower(handlerOf(method))
+	r.term, r.commit = valueOf(fields, termName), valueOf(fields, commitName)
+	r.index, r.entryTerm = valueOf(fields, lastIndexName), valueOf(fields, lastTermName)
+	switch {
+	case r.term == unknown, strings.Contains(name, "pre"), valueOf(fields, preVoteName) == 1:
+	case strings.Contains(name, "vote"):
+		r.kind = "vote"
+	case strings.Contains(name, "snap"):
+		r.kind = "snapshot"
+	case hasEntries, strings.Contains(name, "append"):
+		r.kind = "append"
+		r.index, r.entryTerm = valueOf(fields, prevIndexName, lastIndexName), valueOf(fields, prevTermName, lastTermName)
+	case strings.Contains(name, "beat"):
+		r.kind = "heartbeat"
+	}
+	return r
+}
+
 // ---- overlay.go
 
 // An overlay holds the files that the compiler sees instead of those on the disk (go build -overlay).
@@ -1214,6 +1518,28 @@ type overlay struct {
 	work  string
 	real  bool
 	texts map[string]string // by the path that they replace; empty: the file is hidden
+
+	version, library string // of Go: its name, and the folder with its sources
+}
+
+// prepare finds the labs, and makes their overlay in a new folder. The caller removes that folder.
+func prepare(real bool) (*overlay, error) {
+	if runtime.GOOS == "windows" {
+		return nil, errors.New("Go has no fake time on Windows; run this in WSL, which `wsl --install` sets up")
+	}
+	lab, err := findFolder()
+	if err != nil {
+		return nil, err
+	}
+	work, err := os.MkdirTemp("", "lab")
+	if err != nil {
+		return nil, err
+	}
+	o, err := makeOverlay(lab, work, real)
+	if err != nil {
+		os.RemoveAll(work)
+	}
+	return o, err
 }
 
 func makeOverlay(lab *folder, work string, real bool) (*overlay, error) {
@@ -1231,6 +1557,7 @@ func makeOverlay(lab *folder, work string, real bool) (*overlay, error) {
 	if err := o.reportSaves(); err != nil {
 		return nil, err
 	}
+	o.reportWaits()
 	for _, dir := range []string{"models", "models1"} {
 		if exists(lab.path(dir), "kv.go") {
 			o.put(dir+"/lab_model.go", "models/model.go")
@@ -1252,7 +1579,7 @@ func (o *overlay) read(file string) string {
 
 // put adds one of our files to the lab.
 func (o *overlay) put(name, inside string) {
-	o.texts[o.lab.path(name)] = strings.ReplaceAll(insideFile(inside), `"MODULE/`, `"`+o.lab.prefix+"/")
+	o.texts[o.lab.path(name)] = strings.NewReplacer(`"MODULE/RAFT"`, `"`+o.lab.prefix+"/"+o.lab.raft+`"`, `"MODULE/`, `"`+o.lab.prefix+"/").Replace(insideFile(inside))
 }
 
 // supplyModule makes a module of a folder without go.mod. Go 1.21 is the language of such folders.
@@ -1277,7 +1604,8 @@ func (o *overlay) supplyModule() {
 
 var (
 	packageClause = regexp.MustCompile(`(?m)^package \w+`)
-	saveMethod    = regexp.MustCompile(`(?m)^func \((\w+) \*Persister\) Save\w*\((\w+)[^)]*\) \{`)
+	saveMethod    = regexp.MustCompile(`(?m)^func \((\w+) \*Persister\) \w*Save\w*\((\w+)[^)]*\) \{`)
+	waitMethod    = regexp.MustCompile(`(?m)^func \(\w+ \*\w+\) (?:one\((\w+)|checkOneLeader\()[^\n]*\{$`)
 )
 
 // reportSaves adds a call to each Save of the Persister. Students change that file, so it cannot be
@@ -1291,9 +1619,22 @@ func (o *overlay) reportSaves() error {
 	if !saveMethod.MatchString(text) {
 		return fmt.Errorf("%s is missing, or its Persister has no Save method; restore the course's version", file)
 	}
-	text = packageClause.ReplaceAllString(text, `$0; import labnet "`+o.lab.prefix+`/labrpc"`)
-	o.texts[file] = saveMethod.ReplaceAllString(text, "$0 defer labnet.Saved($1, len($2));")
+	o.texts[file] = saveMethod.ReplaceAllString(o.withNetwork(text), "$0 defer labnet.Saved($1, len($2));")
 	return nil
+}
+
+func (o *overlay) withNetwork(text string) string {
+	return packageClause.ReplaceAllString(text, `$0; import labnet "`+o.lab.prefix+`/labrpc"`)
+}
+
+// reportWaits adds a call to the tester's functions that wait for a leader or for agreement.
+func (o *overlay) reportWaits() {
+	for _, name := range []string{"config.go", "test.go"} {
+		file := o.lab.path(o.lab.raft + "/" + name)
+		if text := o.read(file); waitMethod.MatchString(text) {
+			o.texts[file] = waitMethod.ReplaceAllString(o.withNetwork(text), "$0 labnet.Waits($1);")
+		}
+	}
 }
 
 var daemonStart = regexp.MustCompile(`InitDaemon\(os\.Args\[1:\], (\w+)\.(\w+)\)`)
@@ -1367,6 +1708,55 @@ func (o *overlay) build(ctx context.Context, dir string) (string, error) {
 		return "", errors.New(dir + " does not build:\n" + strings.TrimSpace(string(output)))
 	}
 	return program, nil
+}
+
+// ---- page.go
+
+// Puts a trace into raftarium.html, which is all of Raftarium in one file.
+
+// In the lab.go of a release, this is raftarium.html with gzip and in base64. scripts/web fills it in.
+const packedPage = ""
+
+// This tag must match app/front_ends/web/page/page.html.
+const traceTag = `<script type="application/gzip" id="trace">`
+
+// pageFolders returns where raftarium.html may be: here, beside lab.go, or where Raftarium puts it.
+func pageFolders() []string {
+	_, source, _, _ := runtime.Caller(0)
+	program, _ := os.Executable()
+	beside := filepath.Dir(source)
+	return []string{".", beside, filepath.Dir(program), filepath.Join(beside, "../../build/web"), "/usr/local/share/raftarium", "/usr/share/raftarium"}
+}
+
+func findPage() (string, error) {
+	if packedPage != "" {
+		unpacked, err := gzip.NewReader(base64.NewDecoder(base64.StdEncoding, strings.NewReader(packedPage)))
+		if err != nil {
+			return "", err
+		}
+		page, err := io.ReadAll(unpacked)
+		return string(page), err
+	}
+	problem := errors.New("-page needs raftarium.html beside lab.go; Raftarium's releases have that file, and a lab.go with it inside")
+	for _, folder := range pageFolders() {
+		name := filepath.Join(folder, "raftarium.html")
+		if page, err := os.ReadFile(name); err == nil && bytes.Contains(page, []byte(traceTag)) {
+			return string(page), nil
+		} else if err == nil {
+			problem = fmt.Errorf("%s is too old for -page; replace it with the newest one", name)
+		}
+	}
+	return "", problem
+}
+
+// pageWith returns the page with the trace inside. It opens under the given name.
+func pageWith(page, name string, trace []byte) []byte {
+	var packed bytes.Buffer
+	writer := gzip.NewWriter(&packed)
+	_, _ = writer.Write(trace) // writing to memory cannot fail
+	_ = writer.Close()
+	tag := fmt.Sprintf(`%s data-name="%s">`, strings.TrimSuffix(traceTag, ">"), html.EscapeString(name))
+	return []byte(strings.Replace(page, traceTag, tag+base64.StdEncoding.EncodeToString(packed.Bytes()), 1))
 }
 
 // ---- play.go
@@ -1536,6 +1926,8 @@ type entry struct {
 //	return, loss        Call returns true, or false
 //	apply               the service takes an ApplyMsg; Fields are those of the ApplyMsg
 //	crash               the test kills the server
+//	links               the test changes the servers that it cannot reach
+//	wait                the test waits for agreement on a command, or for a leader
 //	stuck, released     its lock has been held for a second, or is free again
 //	exit, limit         the program exits, or has run out of time
 type record struct {
@@ -1554,6 +1946,11 @@ type record struct {
 	Text    string // a command, or stacks
 	File    string
 	Line    int
+
+	Goroutine int
+	Cut       []int  // links
+	OuterFile string // call: where the function at File and Line was called
+	OuterLine int
 
 	node  int      // the server's number
 	whole []entry  // start and state: the whole slice
@@ -1620,7 +2017,9 @@ func clustersOf(records []record) (clusters []*cluster) {
 			current = nil
 		}
 		for _, c := range current {
-			c.end = r.Time
+			if c.end = r.Time; r.Kind == "wait" {
+				c.records = append(c.records, r)
+			}
 		}
 		var group string
 		if group, r.node = splitName(r.Server); r.node < 0 || r.Kind == "exit" || r.Kind == "stuck" || r.Kind == "released" {
@@ -1653,6 +2052,8 @@ func clustersOf(records []record) (clusters []*cluster) {
 			if r.rpc = messages[r.ID]; r.rpc == nil {
 				continue
 			}
+			r.rpc.arrives = r.rpc.arrives || r.Kind == "arrival"
+			r.rpc.lost = r.rpc.lost || r.Kind == "loss"
 			if r.Kind == "reply" {
 				r.rpc.reply = r
 			}
@@ -1730,7 +2131,7 @@ func (p *player) playOne(ctx context.Context, out *console) (passes bool, err er
 		return false, nil
 	}
 	out.line("%-*s %s %d passes", nameWidth, p.test, p.unit(), r.seed)
-	if p.trace == "" {
+	if p.trace == "" && p.page == "" {
 		return true, nil
 	}
 	// The test did not notice a broken rule, but the student asked what happened in this run.
@@ -1739,7 +2140,35 @@ func (p *player) playOne(ctx context.Context, out *console) (passes bool, err er
 		p.printFinding(out, "but", p.describe(m))
 	}
 	printUnknown(out, story)
-	return true, writeTrace(p.traceFile(r.seed), story.events)
+	return true, p.writeRun(p.traceFile(r.seed), story)
+}
+
+func pageFile(trace string) string { return strings.TrimSuffix(trace, ".jsonl") + ".html" }
+
+// writeRun writes the trace, and with -page also the page.
+func (p *player) writeRun(file string, story *story) error {
+	if len(story.events) == 0 {
+		return errors.New("there is no trace, because no Raft has started")
+	}
+	trace := p.lab.traceOf(story.events)
+	err := os.WriteFile(file, trace, 0o644)
+	if err == nil && p.page != "" {
+		err = os.WriteFile(pageFile(file), pageWith(p.page, strings.TrimSuffix(filepath.Base(file), ".jsonl"), trace), 0o644)
+	}
+	if err != nil {
+		return fmt.Errorf("the trace cannot be written (%w); name another file with -trace", err)
+	}
+	return nil
+}
+
+func (p *player) howToSee(file string) string {
+	if p.page != "" {
+		return "open " + shellWord(pageFile(file)) + " in a browser"
+	}
+	if _, err := exec.LookPath("raftarium"); err != nil {
+		return "add -page to get it as a web page, or install Raftarium and run: raftarium view " + shellWord(file)
+	}
+	return "raftarium view " + shellWord(file)
 }
 
 func (p *player) traceFile(seed int) string {
@@ -1772,10 +2201,11 @@ func (p *player) reportFailure(ctx context.Context, r result, counts string, out
 	}
 	f, found := p.explain(r, story)
 	file := p.traceFile(r.seed)
-	written := errors.New("there is no trace, because no Raft has started")
-	if len(story.events) > 0 {
-		written = writeTrace(file, story.events)
+	if m := cmp.Or(story.mistake, story.stall, story.risk); m != nil {
+		story.addRemark(m.time, "A rule is broken: "+m.what)
 	}
+	story.addRemark(story.end, "The test fails: "+p.testersMessage(r))
+	written := p.writeRun(file, story)
 	if written == nil && !found && story.risk == nil {
 		f.what, found = firstViolation(ctx, file)
 	}
@@ -1789,7 +2219,7 @@ func (p *player) reportFailure(ctx context.Context, r result, counts string, out
 		printUnknown(out, story)
 	}
 	if written == nil {
-		printDetail(out, "see the run", "raftarium view "+shellWord(file))
+		printDetail(out, "see the run", p.howToSee(file))
 	} else {
 		printDetail(out, "see the run", written.Error())
 	}
@@ -1805,10 +2235,7 @@ func shellWord(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
-var (
-	violatedLine = regexp.MustCompile(`(?m)^violated: (.*)$`)
-	nodeName     = regexp.MustCompile(`\bn(\d+)\b`)
-)
+var violatedLine = regexp.MustCompile(`(?m)^violated: (.*)$`)
 
 // firstViolation asks Raftarium, if it is installed. It has more checks than lab.go.
 func firstViolation(ctx context.Context, trace string) (string, bool) {
@@ -1820,11 +2247,7 @@ func firstViolation(ctx context.Context, trace string) (string, bool) {
 	if match == nil {
 		return "", false
 	}
-	// Raftarium counts its nodes from n1.
-	return nodeName.ReplaceAllStringFunc(string(match[1]), func(name string) string {
-		number, _ := strconv.Atoi(name[1:])
-		return fmt.Sprint("server ", number-1)
-	}), true
+	return string(match[1]), true
 }
 
 // ---- rules.go
@@ -2153,6 +2576,7 @@ type clue struct {
 	file    string
 	line    int
 	field   string // part of the field's name, in lower case; empty: the place itself is meant
+	outer   *clue  // where that function was called, if it is known
 }
 
 func (lab *folder) place(file string, line int) string {
@@ -2267,6 +2691,22 @@ func (lab *folder) placesOf(c clue) []string {
 	return []string{fmt.Sprintf("%s (%s)", lab.place(c.file, c.line), f.Name.Name)}
 }
 
+// sender returns the line that sent a message. It looks past a wrapper, such as the skeleton's sendRequestVote.
+func (s source) sender(c clue) string {
+	const longestWrapper = 2
+	f := s.functionOf(c)
+	if f != nil && c.outer != nil && len(f.Body.List) <= longestWrapper && s.functionOf(*c.outer) != nil {
+		return s.sender(*c.outer)
+	}
+	switch {
+	case f == nil:
+		return ""
+	case c.handler != "":
+		return s.placeIn(f, f.Pos())
+	}
+	return fmt.Sprintf("%s (%s)", s.lab.place(c.file, c.line), f.Name.Name)
+}
+
 func (lab *folder) sendsToApplyChannel() (places []string) {
 	s := lab.source()
 	for _, f := range s.functions {
@@ -2287,6 +2727,7 @@ func (lab *folder) sendsToApplyChannel() (places []string) {
 
 type story struct {
 	events  []event
+	end     int64    // when the test was done with its last cluster
 	mistake *mistake // the first broken rule that did harm
 	risk    *mistake // the first broken rule that may do harm later; many solutions pass with one
 	stall   *mistake // why a follower had not caught up when the run ended
@@ -2297,7 +2738,8 @@ func interpret(records []record) *story {
 	s := new(story)
 	clusters := clustersOf(records)
 	for i, c := range clusters {
-		t := &teller{story: s, meaning: c.findMeaning(), servers: map[int]*server{}, rules: newRules()}
+		s.end = c.end
+		t := &teller{story: s, meaning: c.findMeaning(), servers: map[int]*server{}, rules: newRules(), causes: newCauses(), actions: actionsIn(c)}
 		if len(clusters) > 1 {
 			t.label = fmt.Sprint(i+1, " ", c.group)
 		}
@@ -2336,19 +2778,26 @@ type teller struct {
 	*story
 	meaning
 	rules
+	causes
+	actions
 	label   string
 	servers map[int]*server
 	peers   int
 	now     *record
 }
 
-func (t *teller) add(s *server, kind string, fields ...any) {
-	t.events = append(t.events, event{t.now.Time, s.number, kind, s.term, t.label, fields})
+// add tells an event of a server, and returns its id.
+func (t *teller) add(s *server, kind string, fields ...any) int {
+	id := len(t.events) + 1
+	t.events = append(t.events, event{t.now.Time, s.number, kind, s.term, t.label, fields, id, t.causeOf(s, kind), nil})
+	t.noteCause(s, kind, id)
+	return id
 }
 
 func (t *teller) tell(r *record) {
 	t.now = r
 	s := t.servers[r.node]
+	defer t.tellAction(r)
 	switch r.Kind {
 	case "start":
 		t.start(r)
@@ -2395,16 +2844,28 @@ func (t *teller) raiseTerm(s *server, term int) {
 	if term > s.term {
 		s.term = term
 		if s.role == "follower" {
-			t.add(s, "term")
+			t.add(s, "term", t.freeVote(term)...)
 		}
 		t.setRole(s, "follower")
 	}
 }
 
+// freeVote returns the field that says that the server has not voted, if its state shows that.
+func (t *teller) freeVote(term int) []any {
+	if t.now.Kind != "state" && t.now.Kind != "save" || t.termIn(t.now) != term || t.voteIn(t.now) != -1 {
+		return nil
+	}
+	return []any{"vote", -1}
+}
+
 func (t *teller) setRole(s *server, role string) {
 	if s.role != role {
 		s.role = role
-		t.add(s, "role", "role", role)
+		vote := s.number
+		if role == "follower" {
+			vote = unknown
+		}
+		t.add(s, "role", "role", role, "vote", vote)
 	}
 }
 
@@ -2430,7 +2891,13 @@ func (t *teller) start(r *record) {
 	if t.term != "" {
 		s.term = t.termIn(r)
 	}
-	fields := []any{"vote", t.voteIn(r)}
+	fields := []any{"role", "follower", "vote", t.voteIn(r)}
+	if kind == "start" {
+		fields = append(fields, "first_server", 0)
+	}
+	if t.commit != "" && r.Fields[t.commit] <= 0 {
+		fields = append(fields, "commit", 0, "applied", 0)
+	}
 	if t.log != nil {
 		s.log = t.logIn(s, r)
 		fields = append(fields, "last", s.log.last(), "entries", s.log.entries)
@@ -2479,6 +2946,8 @@ func (t *teller) apply(s *server, r *record) {
 	}
 }
 
+const longestFlight = int64(100 * time.Millisecond)
+
 func (t *teller) call(s *server, m *message) {
 	if m.kind == "" {
 		return
@@ -2500,8 +2969,12 @@ func (t *teller) call(s *server, m *message) {
 	if m.kind == "append" || m.kind == "heartbeat" {
 		fields = append(fields, "leader_commit", m.commit)
 	}
-	t.add(s, "send", fields...)
+	t.sent(m, t.add(s, "send", fields...))
 	t.noteRequest(s, m)
+	// The network loses a request at once, although Call returns up to seven seconds later.
+	if receiver := t.servers[m.to]; !m.arrives && receiver != nil && (m.lost || t.end-m.call.Time > longestFlight) {
+		t.add(receiver, "drop", "message", 2*m.call.ID, "type", m.kind, "from", s.number, "to", m.to)
+	}
 }
 
 func (t *teller) arrival(s *server, m *message) {
@@ -2512,7 +2985,7 @@ func (t *teller) arrival(s *server, m *message) {
 		s.snapshots[m.index] = m.entryTerm
 	}
 	t.arrived[m] = arrival{s.term, s.log}
-	t.add(s, "receive", "message", 2*m.call.ID, "type", m.kind, "from", m.call.node)
+	t.received(s, t.add(s, "receive", "message", 2*m.call.ID, "type", m.kind, "from", m.call.node), false)
 }
 
 // hasReply reports whether the trace has a type for the reply to this request.
@@ -2550,21 +3023,19 @@ func (t *teller) reply(s *server, m *message) {
 		}
 		t.checkAcknowledgement(s, m)
 	}
-	t.add(s, "send", fields...)
+	t.events[t.add(s, "send", fields...)-1].source = &clue{handler: m.handler()}
 }
 
 // outcome tells what became of a request, at its sender `s`.
 func (t *teller) outcome(s *server, m *message, answered bool) {
-	_, arrived := t.arrived[m]
 	switch {
-	case m.kind != "" && !arrived && t.servers[m.to] != nil:
-		t.add(t.servers[m.to], "drop", "message", 2*m.call.ID, "type", m.kind, "from", s.number)
 	case !m.hasReply() || m.reply == nil:
 	case answered:
-		t.add(s, "receive", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to)
+		id := t.add(s, "receive", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to)
+		t.received(s, id, m.kind == "vote" && m.granted == 1 && m.term == s.term)
 		t.noteAnswer(s, m)
 	default:
-		t.add(s, "drop", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to)
+		t.add(s, "drop", "message", 2*m.call.ID+1, "type", m.kind+"-reply", "from", m.to, "to", s.number)
 	}
 	delete(t.arrived, m)
 }
@@ -2573,56 +3044,1007 @@ func (t *teller) outcome(s *server, m *message, answered bool) {
 
 // An event is one line of a trace, as docs/trace-your-own.md describes it.
 type event struct {
-	time   int64
-	node   int
-	kind   string
-	term   int
-	group  string
-	fields []any // names and values in turn
+	time      int64
+	node      int
+	kind      string
+	term      int
+	group     string
+	fields    []any // names and values in turn
+	id, cause int   // 0: none
+	source    *clue // for a send
 }
 
 // A tick of the trace is 10 ms.
 const nanosecondsPerTick = 1e7
 
-func (e event) appendTo(b *bytes.Buffer) {
-	fmt.Fprintf(b, `{"tick":%.3f,"node":%d,"kind":%q,"term":%d`, float64(e.time)/nanosecondsPerTick, e.node, e.kind, e.term)
-	fields := e.fields
-	if e.group != "" {
-		fields = append([]any{"group", e.group}, fields...)
-	}
-	for i := 0; i < len(fields); i += 2 {
-		value := fields[i+1]
-		if value == unknown {
-			continue
-		}
-		if entries, ok := value.([]entry); ok {
-			rows := make([][]any, len(entries))
-			for k, one := range entries {
-				rows[k] = []any{one.Index, one.Term, one.Command}
+var (
+	longNumber    = regexp.MustCompile(`^\d{4,}$`)
+	quotedCommand = regexp.MustCompile(`(?:agreement on |one\()(\d+)`)
+)
+
+// shortCommands names the long numbers among the commands aa, ab, and so on. The testers use random
+// numbers of up to 19 digits, and a cell of the picture has room for three.
+func shortCommands(events []event) map[string]string {
+	const letters = 26
+	short := map[string]string{}
+	for _, e := range events {
+		for _, value := range e.fields {
+			entries, _ := value.([]entry)
+			for _, one := range entries {
+				if short[one.Command] != "" || !longNumber.MatchString(one.Command) {
+					continue
+				}
+				name := ""
+				for rest := len(short); rest > 0 || len(name) < 2; rest /= letters {
+					name = string(rune('a'+rest%letters)) + name
+				}
+				short[one.Command] = name
 			}
-			value = rows
 		}
-		text, _ := json.Marshal(value)
-		fmt.Fprintf(b, `,"%s":%s`, fields[i], text)
 	}
-	b.WriteString("}\n")
+	return short
 }
 
-func writeTrace(name string, events []event) error {
-	var b bytes.Buffer
-	for _, e := range events {
-		e.appendTo(&b)
+type traceWriter struct {
+	bytes.Buffer
+	source  source
+	senders map[[2]clue]string
+	short   map[string]string
+}
+
+func (w *traceWriter) senderOf(c clue) string {
+	key := [2]clue{c}
+	if key[0].outer = nil; c.outer != nil {
+		key[1] = *c.outer
 	}
-	if err := os.WriteFile(name, b.Bytes(), 0o644); err != nil {
-		return fmt.Errorf("the trace cannot be written (%w); name another file with -trace", err)
+	if _, known := w.senders[key]; !known {
+		w.senders[key] = w.source.sender(c)
 	}
-	return nil
+	return w.senders[key]
+}
+
+func (w *traceWriter) withShortName(text string) string {
+	if match := quotedCommand.FindStringSubmatch(text); match != nil && w.short[match[1]] != "" {
+		return fmt.Sprintf("%s; the logs show it as %s", text, w.short[match[1]])
+	}
+	return text
+}
+
+func (w *traceWriter) field(name string, value any) {
+	if entries, ok := value.([]entry); ok {
+		rows := make([][]any, len(entries))
+		for i, one := range entries {
+			rows[i] = []any{one.Index, one.Term, cmp.Or(w.short[one.Command], one.Command)}
+		}
+		value = rows
+	} else if name == "reason" {
+		value = w.withShortName(value.(string))
+	} else if number, ok := value.(int); ok && number == unknown {
+		return
+	}
+	text, _ := json.Marshal(value)
+	fmt.Fprintf(w, `,"%s":%s`, name, text)
+}
+
+func (w *traceWriter) event(e event) {
+	fmt.Fprintf(w, `{"tick":%.3f,"node":%d,"kind":%q,"term":%d`, float64(e.time)/nanosecondsPerTick, e.node, e.kind, e.term)
+	if e.group != "" {
+		w.field("group", e.group)
+	}
+	for i := 0; i < len(e.fields); i += 2 {
+		w.field(e.fields[i].(string), e.fields[i+1])
+	}
+	if e.source != nil && w.senderOf(*e.source) != "" {
+		w.field("source", w.senderOf(*e.source))
+	}
+	w.field("id", e.id)
+	if e.cause != 0 {
+		w.field("cause", e.cause)
+	}
+	w.WriteString("}\n")
+}
+
+func (lab *folder) traceOf(events []event) []byte {
+	w := &traceWriter{source: lab.source(), senders: map[[2]clue]string{}, short: shortCommands(events)}
+	for i, e := range events {
+		if e.id == 0 {
+			e.id = len(events) + 1 + i
+		}
+		w.event(e)
+	}
+	return w.Bytes()
 }
 
 // insideFile returns one of the files that the overlay adds to the lab or to Go's library.
 func insideFile(name string) string { return insideFiles[name] }
 
 var insideFiles = map[string]string{
+	"core/network.go": `//` + `go:build lab && go1.21
+
+package main
+
+// Turns RPCs into Raftarium's messages, and back. Votes and leaders are known from these alone.
+
+import (
+	"time"
+
+	"MODULE/labrpc"
+)
+
+// Call returns false after this time without a reply.
+const rpcTimeout = 15 * tickLength
+
+type network struct {
+	calls   uint64 // the id of the latest call; each life of a server begins elsewhere
+	waiting map[uint64]chan []byte
+	outbox  []message
+	shift   int // 1 if the student calls the first entry 0
+
+	vote, leader inTerm
+	asked        int // the last term in which it asked for votes
+}
+
+// An inTerm is a node that has a part in one term.
+type inTerm struct{ node, term int }
+
+func (n inTerm) in(term int) int {
+	if n.term != term {
+		return 0
+	}
+	return n.node
+}
+
+var replyTypes = map[string]string{"MsgRequestVote": "MsgRequestVoteResponse", "MsgPreVote": "MsgPreVoteResp",
+	"MsgAppend": "MsgAppendResponse", "MsgSnapshot": "MsgAppendResponse", "MsgHeartbeat": "MsgHeartbeatResponse"}
+
+func (s *server) send(to int, method string, args, reply any) bool {
+	request := labrpc.Marshall(args)
+	if to == s.id {
+		_, answer := labrpc.Handle(s.raft.Interface(), method, request)
+		labrpc.Unmarshall(answer, reply)
+		return true
+	}
+	s.calls++
+	id, back := s.calls, make(chan []byte, 1)
+	m := s.describe(method, args, request)
+	m.From, m.To, m.RPC = s.id, to, rpc{id, method, request}
+	s.waiting[id], s.outbox = back, append(s.outbox, m)
+	defer delete(s.waiting, id)
+	timeout := time.NewTimer(rpcTimeout)
+	defer timeout.Stop()
+	select {
+	case answer := <-back:
+		labrpc.Unmarshall(answer, reply)
+		return true
+	case <-timeout.C:
+		return false
+	}
+}
+
+// learnShift compares a request's index with the true one.
+func (s *server) learnShift(r request, carried []labrpc.Entry) {
+	switch {
+	case r.index == unknown:
+	case r.kind == "vote" && r.term >= s.term:
+		s.shift = min(max(s.last()-r.index, 0), 1)
+	case r.kind == "append" && len(carried) > 0:
+		if e, ours := entryIn(carried[len(carried)-1].Command); ours {
+			s.shift = min(max(e.Index-r.index-len(carried), 0), 1)
+		}
+	case r.kind == "append" && r.term == s.term && r.index == s.last():
+		s.shift = 0
+	}
+}
+
+func (s *server) describe(method string, args any, request []byte) message {
+	fields := labrpc.Numbers(args)
+	carried, hasEntries := labrpc.Entries(args)
+	r := readRequest(method, fields, hasEntries)
+	s.learnShift(r, carried)
+	m := message{Term: r.term, LogTerm: max(0, r.entryTerm)}
+	switch {
+	case r.kind == "" && r.term != unknown && r.index != unknown && !hasEntries:
+		m.Type, m.Index = "MsgPreVote", max(0, r.index)
+		return m
+	case r.kind == "vote" && r.index != unknown:
+		if r.term >= s.term {
+			s.vote, s.asked = inTerm{s.id, r.term}, r.term
+		}
+		m.Type, m.Index = "MsgRequestVote", max(0, r.index+s.shift)
+	case r.kind == "snapshot":
+		m.Type, m.LogTerm, m.Snapshot = "MsgSnapshot", 0, &snapshot{snapshotIn(request)}
+		if m.Snapshot.Metadata.Index == 0 {
+			stop("server %d sends %s without its snapshot; pass the snapshot to each Save, and read it back at a restart", s.id-1, method)
+		}
+	case r.kind == "heartbeat", r.kind == "append" && len(carried) == 0 && r.index+s.shift <= 0 && s.last() > 0:
+		m.Type, m.LogTerm, m.Commit = "MsgHeartbeat", 0, max(0, r.commit+s.shift)
+	case r.kind == "append" && r.index != unknown && r.entryTerm != unknown && r.commit != unknown:
+		m.Type, m.Index, m.Commit = "MsgAppend", max(0, r.index+s.shift), max(0, r.commit+s.shift)
+		for i, held := range carried {
+			if e, _ := entryIn(held.Command); r.index+s.shift+i >= 0 { // some send their placeholder, too
+				m.Entries = append(m.Entries, entry{held.Term, r.index + s.shift + 1 + i, e.Data})
+			}
+		}
+	default:
+		stop("lab.go does not recognise the fields of %s; a core needs those of the paper's figure 2", method)
+	}
+	s.term = max(s.term, r.term)
+	return m
+}
+
+func (s *server) receive(m message) {
+	const goodNewsTicks = 2
+	if m.Term >= s.term && !m.Reject {
+		s.awake = goodNewsTicks
+	}
+	if m.RPC.Method == "" {
+		if back := s.waiting[m.RPC.ID]; back != nil && len(back) == 0 {
+			back <- m.RPC.Data
+		}
+		return
+	}
+	// Raftarium sends its latest snapshot. If the request names an older one, it counts as lost.
+	if m.Snapshot != nil && m.Snapshot.Metadata != snapshotIn(m.RPC.Data) {
+		return
+	}
+	handled := false
+	go guarded(func() {
+		reply, answer := labrpc.Handle(s.raft.Interface(), m.RPC.Method, m.RPC.Data)
+		s.reply(m, labrpc.Numbers(reply), answer)
+		handled = true
+	})
+	installs := m.Snapshot != nil && m.Term >= s.term && m.Snapshot.Metadata.Index > s.commit
+	s.finish(func() bool { return handled && (!installs || s.base().Index >= m.Snapshot.Metadata.Index) })
+}
+
+func (s *server) reply(to message, fields map[string]int, answer []byte) {
+	// A reply may carry the term from before the request. That does no harm.
+	m := message{Type: replyTypes[to.Type], From: s.id, To: to.From, Term: max(to.Term, valueOf(fields, termName)), RPC: rpc{ID: to.RPC.ID, Data: answer}}
+	granted := valueOf(fields, grantedName)
+	if granted == unknown {
+		granted = s.agreed(to, m.Term)
+	}
+	m.Reject = granted == 0 || to.Type == "MsgSnapshot" && m.Term > to.Term
+	asksForVote := to.Type == "MsgRequestVote" || to.Type == "MsgPreVote"
+	switch {
+	case to.Type == "MsgRequestVote" && !m.Reject:
+		s.vote = inTerm{to.From, to.Term}
+	case !asksForVote && m.Term == to.Term && to.Term >= s.term:
+		s.leader = inTerm{to.From, to.Term}
+	}
+	switch {
+	case to.Type == "MsgAppend" && m.Reject:
+		m.Index = to.Index
+	case to.Type == "MsgAppend":
+		m.Index = to.Index + len(to.Entries)
+	case to.Type == "MsgSnapshot" && !m.Reject:
+		m.Index = to.Snapshot.Metadata.Index
+	}
+	s.outbox = append(s.outbox, m)
+}
+
+// agreed judges a reply without a yes or no by what the server has done. It returns 1 or 0.
+func (s *server) agreed(to message, term int) int {
+	yes := term == to.Term
+	switch to.Type {
+	case "MsgRequestVote":
+		yes = yes && valueOf(labrpc.Numbers(s.raft.Interface()), voteName) == to.From-1
+	case "MsgAppend":
+		last := entry{Term: to.LogTerm, Index: to.Index}
+		if len(to.Entries) > 0 {
+			last = to.Entries[len(to.Entries)-1]
+		}
+		held := s.entriesAfter(last.Index - 1)
+		yes = yes && (last.Index <= s.base().Index || len(held) > 0 && held[0].Term == last.Term)
+	}
+	if yes {
+		return 1
+	}
+	return 0
+}
+`,
+	"core/places.go": `//` + `go:build lab && go1.21
+
+package main
+
+import (
+	"fmt"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync"
+	"time"
+)
+
+// Names the student's line that panics, or that holds the lock.
+
+// guarded calls the student's code. Raftarium shows only the first and last lines of Go's own report.
+func guarded(do func()) {
+	defer func() {
+		if problem := recover(); problem != nil {
+			var stack [16]uintptr
+			stop("panic at %s: %v", placeIn(stack[:runtime.Callers(2, stack[:])]), problem)
+		}
+	}()
+	do()
+}
+
+// A lockWatch remembers who took the Raft's lock.
+type lockWatch struct {
+	takenAt [8]uintptr
+	instant int64
+	taken   int // how often at that instant
+}
+
+func (w *lockWatch) watch(lock *sync.Mutex) {
+	sync.LabWatcherOf = func(m *sync.Mutex) sync.LabWatcher {
+		if m != lock {
+			return nil
+		}
+		return w
+	}
+}
+
+// A loop that only locks and unlocks must not stop the clock.
+func (w *lockWatch) Locking() {
+	const mostAtOnce = 2000
+	if now := runtime.LabNow() / int64(time.Millisecond); now != w.instant {
+		w.instant, w.taken = now, 0
+	}
+	if w.taken++; w.taken > mostAtOnce {
+		time.Sleep(10 * time.Millisecond)
+	}
+}
+
+func (w *lockWatch) Locked()    { runtime.Callers(2, w.takenAt[:]) }
+func (w *lockWatch) Unlocking() {}
+
+func placeIn(stack []uintptr) string {
+	for frames := runtime.CallersFrames(stack); ; {
+		frame, more := frames.Next()
+		if !more || !strings.HasPrefix(frame.Function, "sync.") && !strings.HasPrefix(frame.Function, "runtime.") {
+			return fmt.Sprintf("%s:%d", filepath.Base(frame.File), frame.Line)
+		}
+	}
+}
+`,
+	"core/protocol.go": `//` + `go:build lab && go1.21
+
+// This program runs one server of the lab as a core for Raftarium (docs/own-core.md). Its time is
+// fake, and stands still between two calls.
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"runtime"
+
+	"MODULE/labrpc"
+)
+
+type entry struct {
+	Term  int    ` + "`" + `json:"term"` + "`" + `
+	Index int    ` + "`" + `json:"index"` + "`" + `
+	Data  []byte ` + "`" + `json:"data,omitempty"` + "`" + `
+}
+
+type hardState struct {
+	Term   int ` + "`" + `json:"term"` + "`" + `
+	Vote   int ` + "`" + `json:"vote"` + "`" + ` // nodes count from 1, servers from 0
+	Commit int ` + "`" + `json:"commit"` + "`" + `
+}
+
+type position struct {
+	Index int ` + "`" + `json:"index"` + "`" + `
+	Term  int ` + "`" + `json:"term"` + "`" + `
+}
+
+type snapshot struct {
+	Metadata position ` + "`" + `json:"metadata"` + "`" + `
+}
+
+// Raftarium shows and checks a message's usual fields. The student's code gets only the RPC.
+type message struct {
+	Type     string    ` + "`" + `json:"msg_type"` + "`" + `
+	From     int       ` + "`" + `json:"from"` + "`" + `
+	To       int       ` + "`" + `json:"to"` + "`" + `
+	Term     int       ` + "`" + `json:"term,omitempty"` + "`" + `
+	Index    int       ` + "`" + `json:"index,omitempty"` + "`" + `
+	LogTerm  int       ` + "`" + `json:"log_term,omitempty"` + "`" + `
+	Commit   int       ` + "`" + `json:"commit,omitempty"` + "`" + `
+	Reject   bool      ` + "`" + `json:"reject,omitempty"` + "`" + `
+	Entries  []entry   ` + "`" + `json:"entries,omitempty"` + "`" + `
+	Snapshot *snapshot ` + "`" + `json:"snapshot,omitempty"` + "`" + `
+	RPC      rpc       ` + "`" + `json:"rpc"` + "`" + `
+}
+
+type rpc struct {
+	ID     uint64 ` + "`" + `json:"id"` + "`" + `
+	Method string ` + "`" + `json:"method,omitempty"` + "`" + ` // empty in a reply
+	Data   []byte ` + "`" + `json:"data"` + "`" + `
+}
+
+type call struct {
+	Call         string
+	ID           int
+	Voters       []int
+	ElectionTick int ` + "`" + `json:"election_tick"` + "`" + `
+	Seed         uint64
+	HardState    hardState ` + "`" + `json:"hard_state"` + "`" + `
+	Applied      int
+	Entries      []entry
+	Snapshot     snapshot
+	Disk, Data   []byte
+	Message      message
+}
+
+type ready struct {
+	HardState *hardState ` + "`" + `json:"hard_state,omitempty"` + "`" + `
+	Entries   []entry    ` + "`" + `json:"entries,omitempty"` + "`" + `
+	Snapshot  *snapshot  ` + "`" + `json:"snapshot,omitempty"` + "`" + `
+	Disk      []byte     ` + "`" + `json:"disk,omitempty"` + "`" + `
+	Committed []entry    ` + "`" + `json:"committed_entries,omitempty"` + "`" + `
+	Messages  []message  ` + "`" + `json:"messages,omitempty"` + "`" + `
+}
+
+type progress struct {
+	Match int ` + "`" + `json:"match"` + "`" + `
+	Next  int ` + "`" + `json:"next"` + "`" + `
+}
+
+type status struct {
+	Term     int              ` + "`" + `json:"term"` + "`" + `
+	Vote     int              ` + "`" + `json:"vote"` + "`" + `
+	Leader   int              ` + "`" + `json:"leader"` + "`" + `
+	Role     string           ` + "`" + `json:"role"` + "`" + `
+	Progress map[int]progress ` + "`" + `json:"progress,omitempty"` + "`" + `
+}
+
+type answer struct {
+	Ready  *ready  ` + "`" + `json:"ready,omitempty"` + "`" + `
+	Status *status ` + "`" + `json:"status,omitempty"` + "`" + `
+	Error  string  ` + "`" + `json:"error,omitempty"` + "`" + `
+}
+
+// stop ends the process. Raftarium then halts the node, and shows this sentence.
+func stop(format string, args ...any) {
+	fmt.Fprintf(os.Stderr, format+"\n", args...)
+	os.Exit(1)
+}
+
+func (s *server) answer(c call) answer {
+	switch c.Call {
+	case "start":
+		if err := s.start(c); err != nil {
+			return answer{Error: err.Error()}
+		}
+	case "tick":
+		s.tick()
+	case "step":
+		s.receive(c.Message)
+	case "propose":
+		s.propose(c.Data)
+	case "campaign":
+		s.campaign()
+	case "compact":
+		s.compact(c.Snapshot.Metadata)
+	case "advance":
+		return answer{}
+	default:
+		return answer{Error: "the labs have no call for " + c.Call}
+	}
+	s.offerSnapshot()
+	s.look()
+	if c.Call == "start" {
+		// Some servers start an election at once. Its requests are lost, so that a scenario decides who asks first.
+		s.outbox, s.asked = nil, 0
+	}
+	return answer{Ready: s.ready(), Status: s.status()}
+}
+
+func main() {
+	const callsPerCollection = 500
+	in, out, s := json.NewDecoder(labrpc.Calls), json.NewEncoder(labrpc.Answers), new(server)
+	for calls := 1; ; calls++ {
+		var c call
+		if in.Decode(&c) != nil || out.Encode(s.answer(c)) != nil {
+			return
+		}
+		if calls%callsPerCollection == 0 {
+			runtime.GC()
+		}
+	}
+}
+`,
+	"core/ready.go": `//` + `go:build lab && go1.21
+
+package main
+
+// Compares the server with what Raftarium knows of it, and reports the difference as a Ready.
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"regexp"
+
+	"MODULE/labrpc"
+)
+
+// told is what Raftarium has stored for this node.
+type told struct {
+	stored         hardState
+	saved          []byte
+	dropped        int // the log begins after this index
+	log            []entry
+	commit, handed int // ` + "`" + `handed` + "`" + ` is the last entry that Raftarium has applied
+
+	matched   map[int]progress // the latest that it was told
+	matchedIn int              // in this term
+}
+
+func toldAt(c call) told {
+	t := told{stored: c.HardState, saved: c.Disk, dropped: c.Snapshot.Metadata.Index, log: c.Entries, handed: c.Applied}
+	t.commit = max(c.HardState.Commit, c.Applied)
+	if len(t.saved) == 0 {
+		t.saved = []byte{0} // an empty Persister
+	}
+	return t
+}
+
+func (t *told) last() int          { return t.dropped + len(t.log) }
+func (t *told) at(index int) entry { return t.log[index-t.dropped-1] }
+
+func (t *told) dropThrough(index int) {
+	if index > t.dropped {
+		t.log, t.dropped = t.log[min(index-t.dropped, len(t.log)):], index
+	}
+}
+
+// firstChange returns the server's entries, and the first index at which they differ from the told ones.
+func (s *server) firstChange() (entries []entry, index int) {
+	entries, index = s.entriesAfter(s.dropped), max(s.dropped, s.base().Index)+1
+	for _, e := range entries {
+		if index > s.last() || e.Index != index || e.Term != s.at(index).Term || !bytes.Equal(e.Data, s.at(index).Data) {
+			break
+		}
+		index++
+	}
+	return entries, index
+}
+
+func (s *server) checkRestart() error {
+	const advice = "call persist() after every change, and read everything back (figure 2)"
+	if _, lost := s.firstChange(); lost <= s.last() {
+		// A leader may save its own entries late, as long as it does not count them.
+		if s.stored.Vote != s.id || s.at(lost).Term != s.stored.Term || lost <= max(s.commit, s.dropped+1) {
+			return fmt.Errorf("server %d restarts without entry %d; %s", s.id-1, lost, advice)
+		}
+	}
+	switch forgot := valueOf(labrpc.Numbers(s.raft.Interface()), voteName) == -1; {
+	case s.term < s.stored.Term:
+		fmt.Fprintf(os.Stderr, "lab.go: server %d restarts in term %d, not %d; %s\n", s.id-1, s.term, s.stored.Term, advice)
+	case s.term == s.stored.Term && forgot && s.stored.Vote != 0:
+		fmt.Fprintf(os.Stderr, "lab.go: server %d has forgotten its vote for server %d; %s\n", s.id-1, s.stored.Vote-1, advice)
+	case s.term == s.stored.Term:
+		s.vote = inTerm{s.stored.Vote, s.stored.Term}
+	}
+	return nil
+}
+
+func (s *server) ready() *ready {
+	r := &ready{Messages: s.outbox}
+	s.outbox = nil
+	if base := s.base(); base.Index > s.commit {
+		r.Snapshot = &snapshot{base}
+		s.log, s.dropped, s.commit, s.handed = nil, base.Index, base.Index, base.Index
+	}
+	r.Entries = s.changedEntries()
+	r.Committed = s.committedEntries()
+	if own := valueOf(labrpc.Numbers(s.raft.Interface()), commitIndexName); own != unknown {
+		s.commit = max(s.commit, min(own, s.last()))
+	}
+	if now := s.disk.bytes(); !bytes.Equal(now, s.saved) {
+		r.Disk, s.saved = now, now
+	}
+	if r.Disk == nil && r.Snapshot == nil && len(r.Messages)+len(r.Entries)+len(r.Committed) == 0 && s.commit <= max(s.stored.Commit, s.handed) {
+		return nil // a new term need not be on the disk before the server acts in it
+	}
+	if now := (hardState{s.term, s.vote.in(s.term), s.commit}); now != s.stored && now.Term >= s.stored.Term {
+		r.HardState, s.stored = &now, now
+	}
+	return r
+}
+
+func (s *server) changedEntries() []entry {
+	entries, from := s.firstChange()
+	for len(entries) > 0 && entries[0].Index < from {
+		entries = entries[1:]
+	}
+	if len(entries) == 0 {
+		if from > s.last() || from == s.dropped+1 {
+			return nil
+		}
+		// The protocol shortens a log by repeating the entry that is now its last.
+		entries, from = []entry{s.at(from - 1)}, from-1
+	}
+	s.log = append(s.log[:from-s.dropped-1], entries...)
+	return entries
+}
+
+// committedEntries hands on what came from applyCh. After a restart, the labs apply their log again.
+func (s *server) committedEntries() (entries []entry) {
+	hand := func(e entry) {
+		entries, s.handed, s.commit = append(entries, e), e.Index, max(s.commit, e.Index)
+	}
+	// The service never gets empty entries, or those that a snapshot covers.
+	skipTo := func(index int) {
+		for s.handed < min(index, s.last()) && (s.handed < s.base().Index || len(s.at(s.handed+1).Data) == 0) {
+			hand(s.at(s.handed + 1))
+		}
+	}
+	skipTo(s.base().Index)
+	for _, e := range s.applied {
+		if skipTo(e.Index - 1); e.Index <= s.handed {
+			continue
+		}
+		if e.Index != s.handed+1 || e.Index > s.last() {
+			stop("server %d sends entry %d to applyCh, but the next one is %d, and its log ends at %d", s.id-1, e.Index, s.handed+1, s.last())
+		}
+		e.Term = s.at(e.Index).Term
+		hand(e)
+	}
+	s.applied = nil
+	return entries
+}
+
+var commitIndexName = regexp.MustCompile(` + "`" + `^commit(t?ed)?(index|idx)$` + "`" + `)
+
+func (s *server) status() *status {
+	out := &status{Term: s.term, Vote: s.vote.in(s.term), Leader: s.leader.in(s.term), Role: "follower"}
+	switch {
+	case s.term > 0 && s.leadsIn == s.term:
+		out.Role, out.Leader, out.Progress = "leader", s.id, s.progress()
+		s.leader = inTerm{s.id, s.term}
+	case s.asked == s.term && s.term > 0 && out.Leader == 0:
+		out.Role = "candidate"
+	case out.Leader == s.id: // it has stepped down
+		out.Leader = 0
+	}
+	return out
+}
+
+// progress returns matchIndex and nextIndex. It returns nil if a matchIndex has fallen, or if they do
+// not explain the commit index. Raftarium would report that, although many correct solutions do it.
+func (s *server) progress() map[int]progress {
+	var match, next []int
+	for path, list := range labrpc.Lists(s.raft.Interface()) {
+		if plain(path) == "matchindex" {
+			match = list
+		} else if plain(path) == "nextindex" {
+			next = list
+		}
+	}
+	if len(match) != s.peers || len(next) != s.peers {
+		return nil
+	}
+	if s.matchedIn != s.term {
+		s.matched, s.matchedIn = map[int]progress{}, s.term
+	}
+	all, holders := map[int]progress{}, 0
+	for i := range match {
+		if all[i+1] = (progress{max(0, match[i]+s.shift), max(1, next[i]+s.shift)}); i+1 == s.id {
+			all[i+1] = progress{s.last(), s.last() + 1}
+		}
+		if all[i+1].Match < s.matched[i+1].Match {
+			return nil
+		}
+		if all[i+1].Match >= s.commit {
+			holders++
+		}
+	}
+	if s.commit > s.dropped && s.at(s.commit).Term == s.term && 2*holders <= s.peers {
+		return nil
+	}
+	s.matched = all
+	return all
+}
+`,
+	"core/server.go": `//` + `go:build lab && go1.21
+
+package main
+
+// Starts the student's Raft, and plays the service and the clock for it.
+
+import (
+	"errors"
+	"fmt"
+	"reflect"
+	"time"
+
+	raft "MODULE/RAFT"
+	"MODULE/labrpc"
+)
+
+// The labs' heartbeats and timeouts then take about as many ticks as those of the built-in core.
+const tickLength = 30 * time.Millisecond
+
+type server struct {
+	id, peers int
+	raft      reflect.Value
+	disk      disk
+	lock      lockWatch
+	network
+	told
+
+	slowdown int           // see tick
+	awake    int           // ticks that still pass at full speed
+	ahead    time.Duration // time that has passed outside ticks
+
+	term       int // from GetState, or from a message with a later term
+	leadsIn    int // the term in which GetState last said that it leads; otherwise 0
+	unanswered int // ticks since GetState was called; 0 if it has returned
+
+	applied   []entry     // from applyCh, not yet handed on
+	numbers   map[int]int // the CommandIndex of each entry; it is lower if the Raft hides empty entries
+	service   int         // the index up to which the service has the log
+	delivered position    // the latest snapshot from applyCh
+	compacted position    // Raftarium has dropped its log up to here
+	offered   int         // the index of the last call of Snapshot
+}
+
+// settle returns when all goroutines wait.
+func settle() { time.Sleep(1) }
+
+func (s *server) invoke(method string, args ...any) []reflect.Value {
+	return invoke(s.raft, method, args...)
+}
+
+// invoke returns nil if there is no such method.
+func invoke(receiver reflect.Value, method string, args ...any) []reflect.Value {
+	function := receiver.MethodByName(method)
+	if !function.IsValid() {
+		return nil
+	}
+	values := make([]reflect.Value, len(args))
+	for i, arg := range args {
+		values[i] = reflect.ValueOf(arg)
+	}
+	return append([]reflect.Value{}, function.Call(values)...)
+}
+
+func (s *server) start(c call) error {
+	for i, voter := range c.Voters {
+		if voter != i+1 || c.ID > len(c.Voters) {
+			return errors.New("the labs have no changes of membership")
+		}
+	}
+	s.id, s.peers, s.slowdown = c.ID, len(c.Voters), max(1, c.ElectionTick/20)
+	s.network = network{calls: c.Seed << 20, waiting: map[uint64]chan []byte{}}
+	var peers []*labrpc.ClientEnd
+	for _, voter := range c.Voters {
+		to := voter
+		peers = append(peers, labrpc.RelayedEnd(func(method string, args, reply any) bool { return s.send(to, method, args, reply) }))
+	}
+	// The types of the persister and of the channel differ from year to year.
+	maker := reflect.ValueOf(raft.Make)
+	s.disk = restoredDisk(maker.Type().In(2), c.Disk)
+	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, maker.Type().In(3).Elem()), 0)
+	s.told, s.numbers = toldAt(c), map[int]int{}
+	s.compacted, s.service = c.Snapshot.Metadata, s.disk.snapshot().Index
+	go s.serve(applyCh)
+	s.raft = direct(maker.Call([]reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(c.ID - 1), s.disk.persister, applyCh})[0])
+	s.lock.watch(labrpc.LockOf(s.raft.Interface()))
+	if _, found := labrpc.Entries(s.raft.Interface()); !found {
+		return errors.New("lab.go does not find the log in your Raft; it must be a slice of structs with a term and a command")
+	}
+	s.look()
+	return s.checkRestart()
+}
+
+func direct(v reflect.Value) reflect.Value { return reflect.ValueOf(v.Interface()) }
+
+func (s *server) serve(applyCh reflect.Value) {
+	for {
+		m, open := applyCh.Recv()
+		if !open {
+			return
+		}
+		if m.FieldByName("CommandValid").Bool() {
+			command, _ := m.FieldByName("Command").Interface().(string)
+			if e, ours := entryIn(command); ours {
+				s.applied, s.service = append(s.applied, e), max(s.service, e.Index)
+				s.numbers[e.Index] = int(m.FieldByName("CommandIndex").Int())
+			}
+		} else if valid := m.FieldByName("SnapshotValid"); valid.IsValid() && valid.Bool() {
+			s.takeSnapshot(m.FieldByName("Snapshot").Bytes())
+		}
+	}
+}
+
+func (s *server) takeSnapshot(data []byte) {
+	at := snapshotIn(data)
+	if at.Index <= s.service {
+		return
+	}
+	// Until 2022, the service asks the Raft before it installs a snapshot.
+	if agrees := s.invoke("CondInstallSnapshot", at.Term, at.Index, data); agrees == nil || agrees[0].Bool() {
+		s.delivered, s.service = at, at.Index
+	}
+}
+
+// tick lets time pass. A lab has its own timeouts, so a longer election timeout slows down the clock
+// of a server that does not lead. Just after good news it runs at full speed, for goroutines that poll.
+func (s *server) tick() {
+	const mostTicks = 100
+	length := tickLength
+	if s.awake--; s.awake < 0 && s.leadsIn == 0 {
+		length /= time.Duration(s.slowdown)
+	}
+	early := min(length, s.ahead)
+	s.ahead -= early
+	time.Sleep(length - early)
+	if s.unanswered == 0 {
+		return
+	}
+	if s.unanswered++; s.unanswered > mostTicks {
+		stop("server %d has not released its lock for %d ticks; it took the lock at %s", s.id-1, mostTicks, placeIn(s.lock.takenAt[:]))
+	}
+}
+
+// await lets the clock run until ` + "`" + `done` + "`" + ` holds, for at most ` + "`" + `longest` + "`" + `. It returns the time that passed.
+func await(longest time.Duration, done func() bool) (passed time.Duration) {
+	for settle(); !done() && passed < longest; passed += time.Millisecond {
+		time.Sleep(time.Millisecond)
+		settle()
+	}
+	return passed
+}
+
+// finish waits for work that a call has begun. Raftarium expects its result in the same answer.
+func (s *server) finish(done func() bool) { s.ahead += await(100*time.Millisecond, done) }
+
+func (s *server) propose(data []byte) {
+	index, taken := s.last()+1, true
+	go guarded(func() { taken = s.invoke("Start", commandFor(index, data))[2].Bool() })
+	s.finish(func() bool { return !taken || len(s.entriesAfter(index-1)) > 0 })
+}
+
+// The labs have no call for this, so the server's clock runs until its timeout.
+func (s *server) campaign() {
+	if s.leadsIn == 0 {
+		await(10*time.Second, func() bool { return len(s.outbox) > 0 })
+	}
+}
+
+func (s *server) compact(at position) {
+	s.compacted = at
+	s.dropThrough(at.Index)
+}
+
+// offerSnapshot calls Snapshot once the service has that index. After a restart this takes a while.
+func (s *server) offerSnapshot() {
+	settle()
+	if at := s.compacted; at.Index > max(s.offered, s.base().Index) && s.numbers[at.Index] > 0 {
+		s.offered = at.Index
+		go guarded(func() {
+			s.invoke("Snapshot", s.numbers[at.Index], []byte(fmt.Sprintf(snapshotFormat, at.Index, at.Term)))
+		})
+	}
+}
+
+// look asks GetState. That does not return while another goroutine waits with the lock.
+func (s *server) look() {
+	settle()
+	if s.unanswered > 0 {
+		return
+	}
+	s.unanswered = 1
+	go func() {
+		state := s.invoke("GetState")
+		s.term, s.leadsIn, s.unanswered = int(state[0].Int()), 0, 0
+		if state[1].Bool() {
+			s.leadsIn = s.term
+		}
+	}()
+	settle()
+}
+`,
+	"core/storage.go": `//` + `go:build lab && go1.21
+
+package main
+
+// Reads the server's log, snapshot and disk. The commands and the snapshots are ours, and carry
+// their index. So it does not matter how the student numbers a log.
+
+import (
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"MODULE/labrpc"
+)
+
+func commandFor(index int, data []byte) string { return fmt.Sprintf("#%d %s", index, data) }
+
+// entryIn returns an entry without its term, and whether the command is one of ours.
+func entryIn(command string) (entry, bool) {
+	number, data, _ := strings.Cut(command, " ")
+	index, err := strconv.Atoi(strings.TrimPrefix(number, "#"))
+	if err != nil || number[0] != '#' {
+		return entry{}, false
+	}
+	return entry{Index: index, Data: []byte(data)}, true
+}
+
+// Raftarium moves the service's state itself, so a snapshot is only a name.
+const snapshotMark, snapshotFormat = "snapshot through entry", snapshotMark + " %d of term %d."
+
+// snapshotIn finds a snapshot in any bytes, such as an encoded request. Its index is 0 if there is none.
+func snapshotIn(data []byte) (at position) {
+	if from := bytes.Index(data, []byte(snapshotMark)); from >= 0 {
+		_, _ = fmt.Sscanf(string(data[from:]), snapshotFormat, &at.Index, &at.Term)
+	}
+	return at
+}
+
+// A disk is the lab's Persister. Its bytes are the length of the state, the state, and the snapshot.
+type disk struct{ persister reflect.Value }
+
+func restoredDisk(pointer reflect.Type, stored []byte) disk {
+	d := disk{reflect.New(pointer.Elem())}
+	if length, size := binary.Uvarint(stored); size > 0 && length <= uint64(len(stored)-size) {
+		state, snapshot := slices.Clip(stored[size:][:length]), stored[size:][length:]
+		if invoke(d.persister, "Save", state, snapshot) == nil {
+			invoke(d.persister, "SaveStateAndSnapshot", state, snapshot) // until 2022
+		}
+	}
+	return d
+}
+
+func (d disk) read(method string) []byte { return invoke(d.persister, method)[0].Bytes() }
+func (d disk) snapshot() position        { return snapshotIn(d.read("ReadSnapshot")) }
+
+func (d disk) bytes() []byte {
+	state := d.read("ReadRaftState")
+	return append(append(binary.AppendUvarint(nil, uint64(len(state))), state...), d.read("ReadSnapshot")...)
+}
+
+// base returns the last entry of the server's latest snapshot.
+func (s *server) base() position {
+	if saved := s.disk.snapshot(); saved.Index > s.delivered.Index {
+		return saved
+	}
+	return s.delivered
+}
+
+// entriesAfter returns the server's entries after an index. They begin later if its snapshot does.
+func (s *server) entriesAfter(index int) (entries []entry) {
+	slice, _ := labrpc.Entries(s.raft.Interface())
+	base := s.base().Index
+	next := base + 1
+	for i, held := range slice {
+		e, ours := entryIn(held.Command)
+		placeholder := i == 0 && !ours && (base > 0 || held.Term <= 0)
+		if placeholder || next == base+1 && ours && e.Index <= base {
+			continue
+		}
+		if next == base+1 && ours && e.Index <= s.compacted.Index+1 {
+			next = e.Index // it has dropped entries, but has not saved their snapshot
+		}
+		if next > index {
+			entries = append(entries, entry{held.Term, next, e.Data})
+		}
+		next++
+	}
+	return entries
+}
+`,
 	"labrpc/fields.go": `//` + `go:build lab && go1.21
 
 package labrpc
@@ -2713,7 +4135,7 @@ func shapeOf(t reflect.Type) (shape entryShape, isEntry bool) {
 	if t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
-	if t.Kind() != reflect.Struct || t.Name() == "ApplyMsg" {
+	if t.Kind() != reflect.Struct {
 		return shape, false
 	}
 	for i := t.NumField() - 1; i >= 0; i-- {
@@ -2722,6 +4144,7 @@ func shapeOf(t reflect.Type) (shape entryShape, isEntry bool) {
 		switch {
 		case kind == reflect.Interface:
 			shape.command = i
+		case integer && strings.HasPrefix(name, "snapshot"):
 		case integer && strings.Contains(name, "term"):
 			shape.term = i
 		case integer && (strings.Contains(name, "index") || strings.Contains(name, "idx")):
@@ -2734,7 +4157,9 @@ func shapeOf(t reflect.Type) (shape entryShape, isEntry bool) {
 // logOf returns the first slice of log entries in a struct, or an invalid value.
 func logOf(v reflect.Value) (path string, entries reflect.Value) {
 	eachField(v, func(name string, field reflect.Value) {
-		if field.Kind() == reflect.Slice && !entries.IsValid() {
+		// A slice of ApplyMsg is usually a queue, so any other slice comes first.
+		queue := entries.IsValid() && entries.Type().Elem().Name() == "ApplyMsg"
+		if field.Kind() == reflect.Slice && (!entries.IsValid() || queue && field.Type() != entries.Type()) {
 			if _, isEntry := shapeOf(field.Type().Elem()); isEntry {
 				path, entries = name, field
 			}
@@ -2749,14 +4174,15 @@ type entry struct {
 	command string
 }
 
+func integer(v reflect.Value) int64 {
+	if v.CanInt() {
+		return v.Int()
+	}
+	return int64(v.Uint())
+}
+
 func entriesOf(slice reflect.Value, from int) []entry {
 	shape, _ := shapeOf(slice.Type().Elem())
-	integer := func(v reflect.Value) int64 {
-		if v.CanInt() {
-			return v.Int()
-		}
-		return int64(v.Uint())
-	}
 	entries := make([]entry, slice.Len()-from)
 	for i := range entries {
 		entries[i].index = -1
@@ -2866,8 +4292,9 @@ type ClientEnd struct {
 	net      *Network
 	name, to any
 	enabled  bool
-	changed  chan struct{}           // closed when the end is cut or its server goes; nil if nobody waits
-	owner    atomic.Pointer[watched] // the Raft that calls with it; nil for a clerk
+	changed  chan struct{}                             // closed when the end is cut or its server goes; nil if nobody waits
+	owner    atomic.Pointer[watched]                   // the Raft that calls with it; nil for a clerk
+	relay    func(method string, args, reply any) bool // set in a core, which has no Network
 }
 
 func MakeNetwork() *Network {
@@ -2941,8 +4368,12 @@ func (n *Network) Connect(end, server any) {
 func (n *Network) Enable(end any, enabled bool) {
 	n.locked(func() {
 		if e := n.ends[end]; e != nil {
+			changed := e.enabled != enabled
 			e.enabled = enabled
 			e.announceChange()
+			if w := e.owner.Load(); w != nil && changed {
+				recordLinks(w)
+			}
 		}
 	})
 }
@@ -3005,6 +4436,9 @@ func (e *ClientEnd) reached() (s *Server) {
 
 // Call sends a request and waits for the reply. It returns false if none comes.
 func (e *ClientEnd) Call(method string, args, reply any) bool {
+	if e.relay != nil {
+		return e.relay(method, args, reply)
+	}
 	request := Marshall(args)
 	m := recordCall(e, method, args, request)
 	answer, ok := e.Forward(method, request)
@@ -3226,6 +4660,7 @@ func write(kind string, w *watched, fill func(r *record) bool) {
 		r := new(record)
 		r.WriteString(` + "`" + `{"time":` + "`" + ` + strconv.FormatInt(runtime.LabNow()-recorder.begin, 10))
 		r.text("kind", kind)
+		r.number("goroutine", int(runtime.LabGoroutine()))
 		if w != nil {
 			r.text("server", w.name)
 			if w.holder.Load() != 0 && kind != "state" {
@@ -3293,13 +4728,20 @@ func caller() runtime.Frame {
 }
 
 func callerIn(counters []uintptr) runtime.Frame {
+	frame, _ := callersIn(counters)
+	return frame
+}
+
+// callersIn also returns the function that called the innermost one.
+func callersIn(counters []uintptr) (inner, outer runtime.Frame) {
 	frames := runtime.CallersFrames(counters)
 	for {
 		frame, more := frames.Next()
 		name := frame.Function
 		ours := strings.Contains(name, "labrpc.") || strings.Contains(name, "(*Persister)")
 		if !more || !ours && !strings.HasPrefix(name, "sync.") && !strings.HasPrefix(name, "runtime.") {
-			return frame
+			outer, _ = frames.Next()
+			return frame, outer
 		}
 	}
 }
@@ -3369,6 +4811,31 @@ func recordStart(w *watched) {
 	write("start", w, func(r *record) bool {
 		r.number("peers", len(w.parts.peers))
 		r.state(w)
+		return true
+	})
+	recordLinks(w)
+}
+
+// recordLinks lists the servers that a Raft cannot reach.
+func recordLinks(w *watched) {
+	write("links", w, func(r *record) bool {
+		var cut []string
+		for peer, end := range w.parts.peers {
+			if end != nil && !end.enabled {
+				cut = append(cut, strconv.Itoa(peer))
+			}
+		}
+		r.WriteString(` + "`" + `,"cut":[` + "`" + ` + strings.Join(cut, ",") + "]")
+		return true
+	})
+}
+
+// Waits is called when the test begins to wait for agreement on a command, or without one for a leader.
+func Waits(command ...any) {
+	write("wait", nil, func(r *record) bool {
+		if len(command) > 0 {
+			r.text("text", commandText(reflect.ValueOf(command[0])))
+		}
 		return true
 	})
 }
@@ -3444,7 +4911,11 @@ func recordCall(e *ClientEnd, method string, args any, request []byte) (m *messa
 			r.text("log", path)
 			r.entries(entriesOf(slice, 0))
 		}
-		r.place(caller())
+		counters := make([]uintptr, 24)
+		inner, outer := callersIn(counters[:runtime.Callers(2, counters)])
+		r.place(inner)
+		r.text("outerFile", outer.File)
+		r.number("outerLine", outer.Line)
 		return true
 	})
 	return m
@@ -3560,6 +5031,135 @@ func init() {
 	}
 }
 `,
+	"labrpc/relay.go": `//` + `go:build lab && go1.21
+
+package labrpc
+
+// Only a core has this file. Its process is one server, and Raftarium is the network.
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"log"
+	"os"
+	"reflect"
+	"runtime"
+	"strconv"
+	"sync"
+	"syscall"
+	"time"
+)
+
+// RelayedEnd returns an end whose calls go to ` + "`" + `relay` + "`" + `.
+func RelayedEnd(relay func(method string, args, reply any) bool) *ClientEnd {
+	return &ClientEnd{relay: relay}
+}
+
+// Handle runs a handler of the Raft. It returns the reply, and the reply's bytes.
+func Handle(raft any, method string, request []byte) (any, []byte) {
+	s := MakeServer()
+	s.AddService(MakeService(raft))
+	reply, answer := s.handle(method, request)
+	return reply.Interface(), answer
+}
+
+// Numbers returns the integers and bools of a struct by their paths.
+func Numbers(of any) map[string]int {
+	fields := map[string]int{}
+	for _, n := range numbersOf(reflect.ValueOf(of)) {
+		fields[n.path] = int(n.value)
+	}
+	return fields
+}
+
+// Lists returns the slices of integers in a struct by their paths.
+func Lists(of any) map[string][]int {
+	lists := map[string][]int{}
+	eachField(reflect.ValueOf(of), func(path string, field reflect.Value) {
+		for i := 0; field.Kind() == reflect.Slice && i < field.Len() && field.Index(i).CanInt(); i++ {
+			lists[path] = append(lists[path], int(field.Index(i).Int()))
+		}
+	})
+	return lists
+}
+
+type Entry struct {
+	Term    int
+	Command string // empty unless the command is a string
+}
+
+// Entries returns the first slice of log entries in a struct, and whether there is one.
+func Entries(of any) ([]Entry, bool) {
+	_, slice := logOf(reflect.ValueOf(of))
+	if !slice.IsValid() {
+		return nil, false
+	}
+	shape, _ := shapeOf(slice.Type().Elem())
+	entries := make([]Entry, slice.Len())
+	for i := range entries {
+		if e := direct(slice.Index(i)); e.IsValid() {
+			entries[i].Term = int(integer(e.Field(shape.term)))
+			if command := direct(e.Field(shape.command)); command.Kind() == reflect.String {
+				entries[i].Command = command.String()
+			}
+		}
+	}
+	return entries, true
+}
+
+func LockOf(raft any) *sync.Mutex { return (*sync.Mutex)(partsOf(reflect.ValueOf(raft)).lock) }
+
+// The standard input and output that the process began with.
+var (
+	Calls   io.Reader
+	Answers io.Writer
+)
+
+// takeSeed reads the seed from the first call. Many students seed their random numbers with the time
+// while their package is initialised, so the clock must differ from server to server by then.
+func takeSeed() {
+	in := bufio.NewReader(os.Stdin)
+	line, _ := in.ReadBytes('\n')
+	var start struct{ Seed uint32 }
+	_ = json.Unmarshal(line, &start)
+	runtime.LabReseed(uint64(start.Seed))
+	time.Sleep(time.Duration(start.Seed))
+	Calls = io.MultiReader(bytes.NewReader(line), in)
+}
+
+// The runtime reads its settings before any code runs, so the program starts itself once more. This
+// happens before the student's package is initialised. From then on, all its prints go to standard error.
+func init() {
+	fakeTime = false // Raftarium decides how long things take
+	if file, err := strconv.Atoi(os.Getenv("LAB_ANSWERS")); err == nil {
+		Answers = os.NewFile(uintptr(file), "answers")
+		takeSeed()
+		return
+	}
+	if info, err := os.Stdin.Stat(); len(os.Args) > 1 || err == nil && info.Mode()&os.ModeCharDevice != 0 {
+		fmt.Fprintln(os.Stderr, "This is your Raft as a core. Run: raftarium --core", os.Args[0])
+		os.Exit(2)
+	}
+	program, err := os.Executable()
+	if err != nil {
+		log.Fatal(err)
+	}
+	answers, err := syscall.Dup(1)
+	if err != nil {
+		log.Fatal(err)
+	}
+	_ = syscall.Close(1)
+	_, _ = syscall.Dup(2) // takes the lowest free number, which is 1
+	for name, value := range map[string]string{"LAB_ANSWERS": strconv.Itoa(answers), "LAB_SEED": "1", "LAB_LIMIT": "", "LAB_RECORD": "",
+		"GOMAXPROCS": "1", "GOGC": "off", "GOMEMLIMIT": "1GiB", "GODEBUG": "asyncpreemptoff=1,gcstoptheworld=1,randautoseed=1"} {
+		_ = os.Setenv(name, value)
+	}
+	log.Fatal(syscall.Exec(program, os.Args, os.Environ()))
+}
+`,
 	"labrpc/server.go": `//` + `go:build lab && go1.21
 
 package labrpc
@@ -3629,7 +5229,8 @@ func (s *Server) Start(method string, request []byte) <-chan Answer {
 	runtime.LabSetLife(s.Life) // the new goroutine must outlive a caller that is killed
 	go func() {
 		if s.forward == nil {
-			done <- Answer{s.handle(method, request), true}
+			_, answer := s.handle(method, request)
+			done <- Answer{answer, true}
 			return
 		}
 		answer, ok := s.forward(method, request)
@@ -3639,7 +5240,7 @@ func (s *Server) Start(method string, request []byte) <-chan Answer {
 	return done
 }
 
-func (s *Server) handle(method string, request []byte) []byte {
+func (s *Server) handle(method string, request []byte) (reflect.Value, []byte) {
 	serviceName, name, _ := strings.Cut(method, ".")
 	service := s.service(serviceName)
 	if service == nil {
@@ -3657,7 +5258,7 @@ func (s *Server) handle(method string, request []byte) []byte {
 	// A reply without exported fields cannot be encoded. The caller then reports that.
 	answer := new(bytes.Buffer)
 	_ = labgob.NewEncoder(answer).Encode(reply.Interface())
-	return answer.Bytes()
+	return reply, answer.Bytes()
 }
 
 func Marshall(value any) []byte {
@@ -3977,6 +5578,15 @@ func LabUnseen(f func()) {
 	labRandom.program = program
 }
 
+func labRestart(seed *uint64) {
+	labRandom.seeded = true
+	labRandom.program, labRandom.scheduler = labNext(seed), labNext(seed)
+	labRandom.shuffles = labNext(seed)%2 == 0
+}
+
+// LabReseed is for a core, which learns its seed only when it runs.
+func LabReseed(seed uint64) { labRestart(&seed) }
+
 // labSeed derives all randomness from LAB_SEED. It also shifts the clock a little, because many
 // servers seed their random numbers with the time.
 func labSeed(hashSeed *[32]byte) {
@@ -3991,9 +5601,7 @@ func labSeed(hashSeed *[32]byte) {
 			seed = seed*10 + uint64(digit-'0')
 		}
 		faketime += int64(seed) * 1000003
-		labRandom.seeded = true
-		labRandom.program, labRandom.scheduler = labNext(&seed), labNext(&seed)
-		labRandom.shuffles = labNext(&seed)%2 == 0
+		labRestart(&seed)
 		for k := range hashSeed {
 			hashSeed[k] = byte(labNext(&seed))
 		}
@@ -4202,6 +5810,90 @@ func (dc *DaemonClnt) memSize() uint64 {
 	var stats runtime.MemStats
 	runtime.ReadMemStats(&stats)
 	return stats.HeapAlloc
+}
+`,
+	"../names.go": `package main
+
+// Reads requests and replies by the names of their fields. The core in inside/core uses this file, too.
+
+import (
+	"regexp"
+	"sort"
+	"strings"
+)
+
+// unknown stands for any number that the run does not reveal. It is never taken for 0.
+const unknown = -1 << 40
+
+// plain returns the last part of a path, in lower case and without underscores.
+func plain(path string) string {
+	return strings.ToLower(strings.ReplaceAll(path[strings.LastIndex(path, ".")+1:], "_", ""))
+}
+
+// matching returns the paths whose plain name matches, the shortest first.
+func matching(fields map[string]int, pattern *regexp.Regexp) (paths []string) {
+	for path := range fields {
+		if pattern.MatchString(plain(path)) {
+			paths = append(paths, path)
+		}
+	}
+	sort.Slice(paths, func(a, b int) bool {
+		return len(paths[a]) < len(paths[b]) || len(paths[a]) == len(paths[b]) && paths[a] < paths[b]
+	})
+	return paths
+}
+
+// valueOf returns the first field that matches one of the patterns, which are tried in order.
+func valueOf(fields map[string]int, patterns ...*regexp.Regexp) int {
+	for _, pattern := range patterns {
+		if paths := matching(fields, pattern); len(paths) > 0 {
+			return fields[paths[0]]
+		}
+	}
+	return unknown
+}
+
+var (
+	termName      = regexp.MustCompile(` + "`" + `^(current|cur|curr|leader|leaders|candidate|candidates|follower|my|reply)?term(id)?$` + "`" + `)
+	lastIndexName = regexp.MustCompile(` + "`" + `(last|^snap).*(index|idx)$` + "`" + `)
+	lastTermName  = regexp.MustCompile(` + "`" + `(last|^snap).*term$` + "`" + `)
+	prevIndexName = regexp.MustCompile(` + "`" + `^pre.*(index|idx)$|(index|idx)before` + "`" + `)
+	prevTermName  = regexp.MustCompile(` + "`" + `^pre.*term$|termbefore` + "`" + `)
+	commitName    = regexp.MustCompile(` + "`" + `commit(t?ed)?(index|idx|id)?$` + "`" + `)
+	grantedName   = regexp.MustCompile(` + "`" + `^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|ok|accept(ed)?)\?$` + "`" + `)
+	voteName      = regexp.MustCompile(` + "`" + `^voted?(for|to)?(id)?$` + "`" + `)
+	preVoteName   = regexp.MustCompile(` + "`" + `^(is)?pre.*\?$` + "`" + `)
+)
+
+type request struct {
+	kind string // vote, append, heartbeat or snapshot; empty for any other request
+	term int
+	// For a vote, the candidate's last entry. For an append, the entry before those that it carries.
+	// For a snapshot, the last entry that it covers.
+	index, entryTerm int
+	commit           int
+}
+
+// handlerOf returns "RequestVote" for "Raft.RequestVote".
+func handlerOf(method string) string { return method[strings.Index(method, ".")+1:] }
+
+func readRequest(method string, fields map[string]int, hasEntries bool) (r request) {
+	name := strings.ToLower(handlerOf(method))
+	r.term, r.commit = valueOf(fields, termName), valueOf(fields, commitName)
+	r.index, r.entryTerm = valueOf(fields, lastIndexName), valueOf(fields, lastTermName)
+	switch {
+	case r.term == unknown, strings.Contains(name, "pre"), valueOf(fields, preVoteName) == 1:
+	case strings.Contains(name, "vote"):
+		r.kind = "vote"
+	case strings.Contains(name, "snap"):
+		r.kind = "snapshot"
+	case hasEntries, strings.Contains(name, "append"):
+		r.kind = "append"
+		r.index, r.entryTerm = valueOf(fields, prevIndexName, lastIndexName), valueOf(fields, prevTermName, lastTermName)
+	case strings.Contains(name, "beat"):
+		r.kind = "heartbeat"
+	}
+	return r
 }
 `,
 }

@@ -9,7 +9,6 @@ import (
 	"go/format"
 	"go/parser"
 	"go/token"
-	"io/fs"
 	"log"
 	"os"
 	"path/filepath"
@@ -30,18 +29,20 @@ func insideFiles() (string, error) {
 	var b strings.Builder
 	b.WriteString("// insideFile returns one of the files that the overlay adds to the lab or to Go's library.\n")
 	b.WriteString("func insideFile(name string) string { return insideFiles[name] }\n\nvar insideFiles = map[string]string{\n")
-	inside := os.DirFS("inside")
-	err := fs.WalkDir(inside, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
+	names, err := filepath.Glob("inside/*/*.go")
+	if err != nil {
+		return "", err
+	}
+	for _, name := range append(names, "inside/../names.go") {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			return "", err
 		}
-		text, err := fs.ReadFile(inside, name)
 		// The go command refuses a file with a second build line, even inside a string.
 		literal := strings.NewReplacer("`", "` + \"`\" + `", "//go:build", "//` + `go:build").Replace(string(text))
-		fmt.Fprintf(&b, "%q: `%s`,\n", name, literal)
-		return err
-	})
-	return b.String() + "}\n", err
+		fmt.Fprintf(&b, "%q: `%s`,\n", strings.TrimPrefix(name, "inside/"), literal)
+	}
+	return b.String() + "}\n", nil
 }
 
 func bundle() ([]byte, error) {

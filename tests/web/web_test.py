@@ -5,7 +5,9 @@ PAGES is the folder with raftarium.html and site/. Real clicks and keys go to th
 it shows is left in PICTURES. The desktop program makes links that the page opens, and opens those of the page.
 """
 
+import base64
 import functools
+import gzip
 import http.server
 import json
 import os
@@ -245,6 +247,21 @@ class Cases:
                 else:
                     user.press("Escape")
                     written.unlink()
+
+    def test_program_with_a_trace_inside(self) -> None:
+        """The page as `lab.go test -page` writes it."""
+        trace = (b'{"tick":0,"node":0,"kind":"start","term":0,"first_server":0}\n'
+                 b'{"tick":1,"node":0,"kind":"role","term":7,"role":"leader"}\n')
+        tag = 'id="trace" data-name="TestX-1">' + base64.b64encode(gzip.compress(trace)).decode()
+        page = self.folder / "trace.html"
+        page.write_text((PAGES / "raftarium.html").read_text(encoding="utf-8").replace('id="trace">', tag, 1), encoding="utf-8")
+        self.start()
+        self.user.open(page.as_uri())
+        shown = "document.getElementById('nodes').textContent.includes('S0: leader, term 7')"
+        self.user.wait(shown)
+        self.user.browser.call("refresh", {})
+        self.user.ready()
+        self.user.wait(shown)
 
     def test_bad_links(self) -> None:
         user = self.user

@@ -278,6 +278,10 @@ EMSCRIPTEN_KEEPALIVE const char* web_lesson() {
   return web::answer("lesson=" + lesson->path() + ":" + std::to_string(lesson->walk().step()));
 }
 
+EMSCRIPTEN_KEEPALIVE bool web_shows_trace() {
+  return window->app.playback().run().session() == nullptr;
+}
+
 // After this call, the page is notified whenever another run replaces the current one.
 EMSCRIPTEN_KEEPALIVE void web_watch() {
   window->app.files().watch([] { web::leave(web::kept_run()); });

@@ -1,7 +1,7 @@
 """Makes the pages of the browser edition from what emscripten has built.
 
 raftarium.html holds everything and starts from anywhere, a disk or a mail too. site/ has the same in parts, for hosts that
-compress what they send and for browsers that keep it.
+compress what they send and for browsers that keep it. lab.go is assets/lab/lab.go with raftarium.html inside, for its option -page.
 """
 
 import argparse
@@ -109,6 +109,13 @@ def page(engine: str, parts: dict[str, bytes], connect: str) -> str:
     return out + rest
 
 
+def lab_with(html: str) -> str:
+    before, place, after = (ROOT / "assets/lab/lab.go").read_text(encoding="utf-8").partition('const packedPage = "')
+    if not place:
+        sys.exit("assets/lab/lab.go has no place for the page")
+    return before + place + base64.b64encode(smallest(html.encode())).decode() + after
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("built", type=Path, help="the folder with raftarium_web.js and .wasm; the pages go there")
@@ -117,7 +124,9 @@ def main() -> int:
     if "</script" in engine:
         sys.exit("raftarium_web.js would end the page's script")
     parts = {"raftarium.wasm": (folder / "raftarium_web.wasm").read_bytes(), "files.bin": packed_files()}
-    (folder / "raftarium.html").write_text(page(engine, parts, "'none'"), encoding="utf-8")
+    whole = page(engine, parts, "'none'")
+    (folder / "raftarium.html").write_text(whole, encoding="utf-8")
+    (folder / "lab.go").write_text(lab_with(whole), encoding="utf-8")
     site = folder / "site"
     site.mkdir(exist_ok=True)
     (site / "index.html").write_text(page(engine, {}, "'self'"), encoding="utf-8")

@@ -88,7 +88,7 @@ func shapeOf(t reflect.Type) (shape entryShape, isEntry bool) {
 	if t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
-	if t.Kind() != reflect.Struct || t.Name() == "ApplyMsg" {
+	if t.Kind() != reflect.Struct {
 		return shape, false
 	}
 	for i := t.NumField() - 1; i >= 0; i-- {
@@ -97,6 +97,7 @@ func shapeOf(t reflect.Type) (shape entryShape, isEntry bool) {
 		switch {
 		case kind == reflect.Interface:
 			shape.command = i
+		case integer && strings.HasPrefix(name, "snapshot"):
 		case integer && strings.Contains(name, "term"):
 			shape.term = i
 		case integer && (strings.Contains(name, "index") || strings.Contains(name, "idx")):
@@ -109,7 +110,9 @@ func shapeOf(t reflect.Type) (shape entryShape, isEntry bool) {
 // logOf returns the first slice of log entries in a struct, or an invalid value.
 func logOf(v reflect.Value) (path string, entries reflect.Value) {
 	eachField(v, func(name string, field reflect.Value) {
-		if field.Kind() == reflect.Slice && !entries.IsValid() {
+		// A slice of ApplyMsg is usually a queue, so any other slice comes first.
+		queue := entries.IsValid() && entries.Type().Elem().Name() == "ApplyMsg"
+		if field.Kind() == reflect.Slice && (!entries.IsValid() || queue && field.Type() != entries.Type()) {
 			if _, isEntry := shapeOf(field.Type().Elem()); isEntry {
 				path, entries = name, field
 			}
@@ -124,14 +127,15 @@ type entry struct {
 	command string
 }
 
+func integer(v reflect.Value) int64 {
+	if v.CanInt() {
+		return v.Int()
+	}
+	return int64(v.Uint())
+}
+
 func entriesOf(slice reflect.Value, from int) []entry {
 	shape, _ := shapeOf(slice.Type().Elem())
-	integer := func(v reflect.Value) int64 {
-		if v.CanInt() {
-			return v.Int()
-		}
-		return int64(v.Uint())
-	}
 	entries := make([]entry, slice.Len()-from)
 	for i := range entries {
 		entries[i].index = -1

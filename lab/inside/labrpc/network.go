@@ -34,8 +34,9 @@ type ClientEnd struct {
 	net      *Network
 	name, to any
 	enabled  bool
-	changed  chan struct{}           // closed when the end is cut or its server goes; nil if nobody waits
-	owner    atomic.Pointer[watched] // the Raft that calls with it; nil for a clerk
+	changed  chan struct{}                             // closed when the end is cut or its server goes; nil if nobody waits
+	owner    atomic.Pointer[watched]                   // the Raft that calls with it; nil for a clerk
+	relay    func(method string, args, reply any) bool // set in a core, which has no Network
 }
 
 func MakeNetwork() *Network {
@@ -109,8 +110,12 @@ func (n *Network) Connect(end, server any) {
 func (n *Network) Enable(end any, enabled bool) {
 	n.locked(func() {
 		if e := n.ends[end]; e != nil {
+			changed := e.enabled != enabled
 			e.enabled = enabled
 			e.announceChange()
+			if w := e.owner.Load(); w != nil && changed {
+				recordLinks(w)
+			}
 		}
 	})
 }
@@ -173,6 +178,9 @@ func (e *ClientEnd) reached() (s *Server) {
 
 // Call sends a request and waits for the reply. It returns false if none comes.
 func (e *ClientEnd) Call(method string, args, reply any) bool {
+	if e.relay != nil {
+		return e.relay(method, args, reply)
+	}
 	request := Marshall(args)
 	m := recordCall(e, method, args, request)
 	answer, ok := e.Forward(method, request)

@@ -45,6 +45,7 @@ func write(kind string, w *watched, fill func(r *record) bool) {
 		r := new(record)
 		r.WriteString(`{"time":` + strconv.FormatInt(runtime.LabNow()-recorder.begin, 10))
 		r.text("kind", kind)
+		r.number("goroutine", int(runtime.LabGoroutine()))
 		if w != nil {
 			r.text("server", w.name)
 			if w.holder.Load() != 0 && kind != "state" {
@@ -112,13 +113,20 @@ func caller() runtime.Frame {
 }
 
 func callerIn(counters []uintptr) runtime.Frame {
+	frame, _ := callersIn(counters)
+	return frame
+}
+
+// callersIn also returns the function that called the innermost one.
+func callersIn(counters []uintptr) (inner, outer runtime.Frame) {
 	frames := runtime.CallersFrames(counters)
 	for {
 		frame, more := frames.Next()
 		name := frame.Function
 		ours := strings.Contains(name, "labrpc.") || strings.Contains(name, "(*Persister)")
 		if !more || !ours && !strings.HasPrefix(name, "sync.") && !strings.HasPrefix(name, "runtime.") {
-			return frame
+			outer, _ = frames.Next()
+			return frame, outer
 		}
 	}
 }
@@ -188,6 +196,31 @@ func recordStart(w *watched) {
 	write("start", w, func(r *record) bool {
 		r.number("peers", len(w.parts.peers))
 		r.state(w)
+		return true
+	})
+	recordLinks(w)
+}
+
+// recordLinks lists the servers that a Raft cannot reach.
+func recordLinks(w *watched) {
+	write("links", w, func(r *record) bool {
+		var cut []string
+		for peer, end := range w.parts.peers {
+			if end != nil && !end.enabled {
+				cut = append(cut, strconv.Itoa(peer))
+			}
+		}
+		r.WriteString(`,"cut":[` + strings.Join(cut, ",") + "]")
+		return true
+	})
+}
+
+// Waits is called when the test begins to wait for agreement on a command, or without one for a leader.
+func Waits(command ...any) {
+	write("wait", nil, func(r *record) bool {
+		if len(command) > 0 {
+			r.text("text", commandText(reflect.ValueOf(command[0])))
+		}
 		return true
 	})
 }
@@ -263,7 +296,11 @@ func recordCall(e *ClientEnd, method string, args any, request []byte) (m *messa
 			r.text("log", path)
 			r.entries(entriesOf(slice, 0))
 		}
-		r.place(caller())
+		counters := make([]uintptr, 24)
+		inner, outer := callersIn(counters[:runtime.Callers(2, counters)])
+		r.place(inner)
+		r.text("outerFile", outer.File)
+		r.number("outerLine", outer.Line)
 		return true
 	})
 	return m

@@ -67,7 +67,8 @@ func (s *Server) Start(method string, request []byte) <-chan Answer {
 	runtime.LabSetLife(s.Life) // the new goroutine must outlive a caller that is killed
 	go func() {
 		if s.forward == nil {
-			done <- Answer{s.handle(method, request), true}
+			_, answer := s.handle(method, request)
+			done <- Answer{answer, true}
 			return
 		}
 		answer, ok := s.forward(method, request)
@@ -77,7 +78,7 @@ func (s *Server) Start(method string, request []byte) <-chan Answer {
 	return done
 }
 
-func (s *Server) handle(method string, request []byte) []byte {
+func (s *Server) handle(method string, request []byte) (reflect.Value, []byte) {
 	serviceName, name, _ := strings.Cut(method, ".")
 	service := s.service(serviceName)
 	if service == nil {
@@ -95,7 +96,7 @@ func (s *Server) handle(method string, request []byte) []byte {
 	// A reply without exported fields cannot be encoded. The caller then reports that.
 	answer := new(bytes.Buffer)
 	_ = labgob.NewEncoder(answer).Encode(reply.Interface())
-	return answer.Bytes()
+	return reply, answer.Bytes()
 }
 
 func Marshall(value any) []byte {

@@ -56,6 +56,15 @@ func LabUnseen(f func()) {
 	labRandom.program = program
 }
 
+func labRestart(seed *uint64) {
+	labRandom.seeded = true
+	labRandom.program, labRandom.scheduler = labNext(seed), labNext(seed)
+	labRandom.shuffles = labNext(seed)%2 == 0
+}
+
+// LabReseed is for a core, which learns its seed only when it runs.
+func LabReseed(seed uint64) { labRestart(&seed) }
+
 // labSeed derives all randomness from LAB_SEED. It also shifts the clock a little, because many
 // servers seed their random numbers with the time.
 func labSeed(hashSeed *[32]byte) {
@@ -70,9 +79,7 @@ func labSeed(hashSeed *[32]byte) {
 			seed = seed*10 + uint64(digit-'0')
 		}
 		faketime += int64(seed) * 1000003
-		labRandom.seeded = true
-		labRandom.program, labRandom.scheduler = labNext(&seed), labNext(&seed)
-		labRandom.shuffles = labNext(&seed)%2 == 0
+		labRestart(&seed)
 		for k := range hashSeed {
 			hashSeed[k] = byte(labNext(&seed))
 		}

@@ -48,8 +48,8 @@ const keep = (run) => {
   call('cannot_keep');
   heard();
 };
-/** The run as it stands, or the lesson with its step. */
-const nowKept = () => ask('lesson') || ask('fragment');
+/** The run as it stands, or the lesson with its step. A trace is not kept: the page that brought it opens it again. */
+const nowKept = () => (call('shows_trace') ? '' : ask('lesson') || ask('fragment'));
 
 /** @param {string} name */
 const standAt = (name) => {

@@ -68,12 +68,25 @@ const unpackFiles = (all) => {
 };
 
 /**
+ * Unpacks the trace that lab.go has put into the page.
+ * @returns {Promise<string>} the path of its file, or '' if there is none
+ */
+const unpackTrace = async () => {
+  const packed = element('trace');
+  if (!packed.textContent) return '';
+  const path = `/files/${(packed.dataset.name ?? 'run').replace(/[^\w-]/g, '_')}.jsonl`;
+  program.FS.writeFile(path, new Uint8Array(await (await part('trace')).arrayBuffer()));
+  return path;
+};
+
+/**
  * This tab's own run, that of the address, one that the page brings, a lesson, or the first start.
+ * @param {string} trace
  * @returns {string} what did not work
  */
-const openFirst = () => {
+const openFirst = (trace) => {
   if (openOwn()) return '';
-  const run = location.hash.includes('r=') ? location.hash : element('run').textContent ?? '';
+  const run = location.hash.includes('r=') ? location.hash : element('run').textContent || trace;
   const lesson = wishes.get('lesson');
   const problem = run ? ask('open', run) : lesson ? ask('open_lesson', lesson) : '';
   if (problem || !(run || lesson)) call('first_start');
@@ -109,7 +122,7 @@ const start = async () => {
       : 'Raftarium draws with WebGL 2, and this browser offers none.\nIts settings may have switched it off; the desktop program does without.');
   }
   rememberState(drawing);
-  const came = '<!doctype html>\n' + document.documentElement.outerHTML;
+  const came = '<!doctype html>\n' + document.documentElement.outerHTML.replace(/( id="trace")[^<]*/, '$1>');
   const data = part('files.bin').then((response) => response.arrayBuffer());
   program = await makeProgram({
     canvas,
@@ -128,7 +141,7 @@ const start = async () => {
   const problem = ask('begin', ratio(), language, wishes.get('theme') ?? '', prefers('reduced-motion: reduce'),
     prefers('color-scheme: light'));
   if (problem) throw new Error(problem);
-  const remarks = [openFirst(), wishes.get('panels') ? ask('show_panels', wishes.get('panels') ?? '') : ''];
+  const remarks = [openFirst(await unpackTrace()), wishes.get('panels') ? ask('show_panels', wishes.get('panels') ?? '') : ''];
   const remark = remarks.find((text) => text !== '');
   if (remark) call('remark', remark);
   listen();

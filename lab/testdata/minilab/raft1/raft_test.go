@@ -15,9 +15,9 @@ func TestElections3A(t *testing.T) {
 	c.net.Reliable(false)
 	fmt.Println("the test begins")
 	for range 10 {
-		old := c.leader()
+		old := c.checkOneLeader()
 		c.connect(old, false)
-		c.leader()
+		c.checkOneLeader()
 		c.connect(old, true)
 		for i := range 3 {
 			c.restart(i)
@@ -45,17 +45,17 @@ func TestRestartingVoter3C(t *testing.T) {
 // A leader that is cut off gets many entries, and a later leader must replace them.
 func TestBackUp3B(t *testing.T) {
 	c := newCluster(t, 3, 0)
-	c.agree(1)
-	old := c.leader()
+	c.one(1)
+	old := c.checkOneLeader()
 	c.connect(old, false)
-	c.leader()
+	c.checkOneLeader()
 	for i := range 150 {
 		c.propose(100 + i)
 	}
-	c.agree(2)
-	c.restart(c.leader())
+	c.one(2)
+	c.restart(c.checkOneLeader())
 	c.connect(old, true)
-	c.agree(3)
+	c.one(3)
 }
 
 // Leaders are cut off while the network loses and reorders messages.
@@ -78,7 +78,7 @@ func TestCrashes3C(t *testing.T) {
 	c := newCluster(t, 3, 0)
 	c.net.Reliable(false)
 	for i := range 40 {
-		leader := c.leader()
+		leader := c.checkOneLeader()
 		for k := range rand.Intn(4) {
 			c.propose(10*i + k)
 			sleepUpTo(3)
@@ -99,15 +99,15 @@ func TestSnapshots3D(t *testing.T) {
 	c := newCluster(t, 3, 7)
 	c.net.Reliable(false)
 	for round := range 6 {
-		victim := (c.leader() + round) % 3
+		victim := (c.checkOneLeader() + round) % 3
 		if c.connect(victim, false); round%2 == 0 {
 			c.crash(victim)
 		}
-		c.leader()
+		c.checkOneLeader()
 		for i := range 5 + rand.Intn(15) {
 			c.propose(100*round + i)
 		}
-		c.agree(round)
+		c.one(round)
 		c.heal()
 		c.net.Reliable(false)
 	}

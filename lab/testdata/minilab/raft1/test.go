@@ -122,8 +122,8 @@ func (c *cluster) apply(i, life int, message raftapi.ApplyMsg) (snapshot []byte)
 	return snapshot
 }
 
-// leader waits for a connected leader, and fails the test if a term has two.
-func (c *cluster) leader() int {
+// checkOneLeader waits for a connected leader, and fails the test if a term has two.
+func (c *cluster) checkOneLeader() int {
 	for range 200 {
 		time.Sleep(50 * time.Millisecond)
 		leaders, found, newest := map[int]bool{}, -1, 0
@@ -163,10 +163,10 @@ func (c *cluster) propose(command int) (taker int) {
 	return taker
 }
 
-// agree waits until all connected servers have applied the command.
-func (c *cluster) agree(command int) {
+// one waits until all connected servers have applied the command.
+func (c *cluster) one(command int) {
 	for begin := time.Now(); time.Since(begin) < 10*time.Second; {
-		index, _, leads := c.members[c.leader()].raft.Start(command)
+		index, _, leads := c.members[c.checkOneLeader()].raft.Start(command)
 		for wait := 0; leads && wait < 100; wait++ {
 			if time.Sleep(20 * time.Millisecond); c.allApplied(index, command) {
 				return
@@ -197,5 +197,5 @@ func (c *cluster) heal() {
 		}
 		c.connect(i, true)
 	}
-	c.agree(-1)
+	c.one(-1)
 }

@@ -1,0 +1,75 @@
+package main
+
+// Builds the student's Raft as a core: a program that Raftarium starts for each node.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+const coreDir = "lab_core"
+
+func parseCoreOptions(args []string, messages io.Writer) (program string, err error) {
+	flags := newFlags("core", messages)
+	flags.StringVar(&program, "o", "my-raft", "write the program to this `file`")
+	if err := flags.Parse(args); err != nil {
+		return "", err
+	}
+	if flags.NArg() > 0 {
+		return "", fmt.Errorf("%q is not an option; to name the program, write -o %s", flags.Arg(0), flags.Arg(0))
+	}
+	return program, nil
+}
+
+func (o *overlay) addCore() error {
+	// The Go playground puts a header before each write to standard output or standard error.
+	if err := o.patchLibraryWith(patch{"runtime/time_fake.go", []string{"if !(fd == 1 || fd == 2) {"}, "if true {"}); err != nil {
+		return err
+	}
+	o.put("labrpc/lab_relay.go", "labrpc/relay.go")
+	for _, name := range []string{"protocol", "server", "places", "storage", "network", "ready"} {
+		o.put(coreDir+"/"+name+".go", "core/"+name+".go")
+	}
+	o.texts[o.lab.path(coreDir+"/names.go")] = insideFile("../names.go")
+	return o.save()
+}
+
+func buildCore(ctx context.Context, args []string, out *console) error {
+	program, err := parseCoreOptions(args, os.Stderr)
+	if err != nil {
+		return err
+	}
+	path, err := filepath.Abs(program)
+	if err != nil {
+		return err
+	}
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		return fmt.Errorf("%s is a folder; name a file with -o", program)
+	}
+	o, err := prepare(false)
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(o.work)
+	if err := o.addCore(); err != nil {
+		return err
+	}
+	out.progress("building %s (the first build takes up to a minute)", o.lab.raft)
+	if output, err := o.goCommand(ctx, "build", "-buildvcs=false", "-ldflags=-s -w", "-o", path, "./"+coreDir).CombinedOutput(); err != nil {
+		return errors.New(o.lab.raft + " does not build:\n" + strings.TrimSpace(string(output)))
+	}
+	if !strings.Contains(program, "/") {
+		program = "./" + program
+	}
+	command := shellWord(shellWord(program)) // Raftarium splits the command into words once more
+	out.line("Built %s. Raftarium calls server 0 \"n1\".", program)
+	printDetail(out, "test it", "raftarium core check --lab "+command)
+	printDetail(out, "break it by hand", "raftarium --core "+command)
+	printDetail(out, "break it by seeds", "raftarium fuzz --seeds 1..20 --core "+command)
+	return nil
+}

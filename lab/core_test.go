@@ -1,0 +1,116 @@
+package main
+
+// Runs minilab as a core in Raftarium. RAFTARIUM names the program.
+
+import (
+	"context"
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+)
+
+func coreOf(src string) string {
+	program := filepath.Join(must(os.MkdirTemp(scratch, "core")), "my-raft")
+	cmd := exec.Command(command(), "core", "-o", program)
+	cmd.Dir = src
+	if output, err := cmd.CombinedOutput(); err != nil {
+		panic(string(output))
+	}
+	return program
+}
+
+var minilabCore = sync.OnceValue(func() string { return coreOf(minilabPath) })
+
+func raftarium(t *testing.T, args ...string) (string, error) {
+	if os.Getenv("RAFTARIUM") == "" {
+		t.Skip("RAFTARIUM does not name the program")
+	}
+	output, err := exec.Command(os.Getenv("RAFTARIUM"), args...).CombinedOutput()
+	return string(output), err
+}
+
+func TestCorrectCodeHoldsAsACoreWithTheSameOutputTenTimes(t *testing.T) {
+	for says, args := range map[string][]string{
+		"holds  3D":    {"core", "check", "--lab", minilabCore()},
+		`"done":"yes"`: {"run", "testdata/core.scenario", "--core", minilabCore(), "--state"},
+	} {
+		first, err := raftarium(t, args...)
+		if err != nil || !strings.Contains(first, says) {
+			t.Fatalf("%v: %v\n%s", args, err, first)
+		}
+		for i := 1; i < 10; i++ {
+			if again, _ := raftarium(t, args...); again != first {
+				t.Fatalf("%v, first:\n%s\nthen:\n%s", args, first, again)
+			}
+		}
+	}
+}
+
+func TestCoreCheckNamesEachMistake(t *testing.T) {
+	for _, c := range []struct{ mistake, part, says string }{
+		{"vote-twice", "3A", "votes once in a term: .*I already voted for n1"},
+		{"no-log-check", "3B", "is not elected: .*is older than mine"},
+		{"old-leader", "3B", "refuses the entries of an old leader: "},
+		{"always-truncate", "3B", "a late AppendEntries removes nothing: "},
+		{"commit-old-term", "3B", "by counting"},
+		{"match-too-high", "3B", "waits for a majority"},
+		{"no-back-up", "3B", "go back to an earlier entry"},
+		{"apply-in-goroutines", "3B", "to applyCh, but the next one is"},
+		{"panic", "3B", "panic at " + filepath.Base(markedLine(t, "panic"))},
+		{"vote-not-saved", "3C", "survive a restart: .*I already voted for n1"},
+		{"log-not-saved", "3C", "restarts without entry 1"},
+	} {
+		t.Setenv("MISTAKE", c.mistake)
+		if output, err := raftarium(t, "core", "check", "--lab", "--part", c.part, minilabCore()); err == nil || !regexp.MustCompile("FAILS .*"+c.says).MatchString(output) {
+			t.Errorf("%s: want %q in:\n%s", c.mistake, c.says, output)
+		}
+	}
+}
+
+func TestACampaignSparesCorrectCodeAndFindsAMistake(t *testing.T) {
+	if output, err := raftarium(t, "fuzz", "--seeds", "1..6", "--core", minilabCore()); err != nil {
+		t.Error(output)
+	}
+	t.Setenv("MISTAKE", "no-log-check")
+	if output, err := raftarium(t, "fuzz", "--seeds", "1..20", "--core", minilabCore()); err == nil || !strings.Contains(output, "--core '"+minilabCore()+"'") {
+		t.Error(output)
+	}
+}
+
+func TestALockThatIsNeverReleasedHaltsTheCore(t *testing.T) {
+	core := coreOf(copyOfMinilab(t, func(_, text string) string {
+		return strings.Replace(text, "\tdefer rf.mu.Unlock()\n\tif rf.state == leader {", "\tif rf.state == leader {", 1)
+	}))
+	output, _ := raftarium(t, "run", "testdata/core.scenario", "--core", core)
+	if !strings.Contains(output, "it took the lock at "+filepath.Base(markedLine(t, "no-unlock"))) {
+		t.Error(output)
+	}
+}
+
+func TestTheCoreWritesOnlyItsProgram(t *testing.T) {
+	src := copyOfMinilab(t, unchanged)
+	before := len(filesIn(src))
+	expectRun(t, src, exitPasses, "raftarium --core ./my-raft", "core")
+	if after := filesIn(src); len(after) != before+1 || after["my-raft"] == "" {
+		t.Errorf("%d files, and then %d", before, len(after))
+	}
+	expectRun(t, src, exitCannotRun, "write -o mine", "core", "mine")
+	expectRun(t, src, exitCannotRun, "raft1 is a folder", "core", "-o", "raft1")
+}
+
+// go vet needs the package's folder to exist.
+func TestTheAddedFilesPassVet(t *testing.T) {
+	src := copyOfMinilab(t, unchanged)
+	o := must(makeOverlay(must(describeFolder(src, "raft1")), t.TempDir(), false))
+	if err := errors.Join(o.addCore(), os.Mkdir(filepath.Join(src, coreDir), 0o755)); err != nil {
+		t.Fatal(err)
+	}
+	if output, err := o.goCommand(context.Background(), "vet", "./labrpc", "./"+coreDir).CombinedOutput(); err != nil {
+		t.Errorf("%s", output)
+	}
+}

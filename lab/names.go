@@ -1,0 +1,83 @@
+package main
+
+// Reads requests and replies by the names of their fields. The core in inside/core uses this file, too.
+
+import (
+	"regexp"
+	"sort"
+	"strings"
+)
+
+// unknown stands for any number that the run does not reveal. It is never taken for 0.
+const unknown = -1 << 40
+
+// plain returns the last part of a path, in lower case and without underscores.
+func plain(path string) string {
+	return strings.ToLower(strings.ReplaceAll(path[strings.LastIndex(path, ".")+1:], "_", ""))
+}
+
+// matching returns the paths whose plain name matches, the shortest first.
+func matching(fields map[string]int, pattern *regexp.Regexp) (paths []string) {
+	for path := range fields {
+		if pattern.MatchString(plain(path)) {
+			paths = append(paths, path)
+		}
+	}
+	sort.Slice(paths, func(a, b int) bool {
+		return len(paths[a]) < len(paths[b]) || len(paths[a]) == len(paths[b]) && paths[a] < paths[b]
+	})
+	return paths
+}
+
+// valueOf returns the first field that matches one of the patterns, which are tried in order.
+func valueOf(fields map[string]int, patterns ...*regexp.Regexp) int {
+	for _, pattern := range patterns {
+		if paths := matching(fields, pattern); len(paths) > 0 {
+			return fields[paths[0]]
+		}
+	}
+	return unknown
+}
+
+var (
+	termName      = regexp.MustCompile(`^(current|cur|curr|leader|leaders|candidate|candidates|follower|my|reply)?term(id)?$`)
+	lastIndexName = regexp.MustCompile(`(last|^snap).*(index|idx)$`)
+	lastTermName  = regexp.MustCompile(`(last|^snap).*term$`)
+	prevIndexName = regexp.MustCompile(`^pre.*(index|idx)$|(index|idx)before`)
+	prevTermName  = regexp.MustCompile(`^pre.*term$|termbefore`)
+	commitName    = regexp.MustCompile(`commit(t?ed)?(index|idx|id)?$`)
+	grantedName   = regexp.MustCompile(`^(is)?(vote(granted|grant|d)?|grant(ed)?|succe(ss|ed)|ok|accept(ed)?)\?$`)
+	voteName      = regexp.MustCompile(`^voted?(for|to)?(id)?$`)
+	preVoteName   = regexp.MustCompile(`^(is)?pre.*\?$`)
+)
+
+type request struct {
+	kind string // vote, append, heartbeat or snapshot; empty for any other request
+	term int
+	// For a vote, the candidate's last entry. For an append, the entry before those that it carries.
+	// For a snapshot, the last entry that it covers.
+	index, entryTerm int
+	commit           int
+}
+
+// handlerOf returns "RequestVote" for "Raft.RequestVote".
+func handlerOf(method string) string { return method[strings.Index(method, ".")+1:] }
+
+func readRequest(method string, fields map[string]int, hasEntries bool) (r request) {
+	name := strings.ToLower(handlerOf(method))
+	r.term, r.commit = valueOf(fields, termName), valueOf(fields, commitName)
+	r.index, r.entryTerm = valueOf(fields, lastIndexName), valueOf(fields, lastTermName)
+	switch {
+	case r.term == unknown, strings.Contains(name, "pre"), valueOf(fields, preVoteName) == 1:
+	case strings.Contains(name, "vote"):
+		r.kind = "vote"
+	case strings.Contains(name, "snap"):
+		r.kind = "snapshot"
+	case hasEntries, strings.Contains(name, "append"):
+		r.kind = "append"
+		r.index, r.entryTerm = valueOf(fields, prevIndexName, lastIndexName), valueOf(fields, prevTermName, lastTermName)
+	case strings.Contains(name, "beat"):
+		r.kind = "heartbeat"
+	}
+	return r
+}
