@@ -1,6 +1,6 @@
 package main
 
-// Tells what the test does: which servers it cuts off or connects, and what it waits for.
+// Describes what the test does: which servers it cuts off or connects, and what it waits for.
 
 import (
 	"fmt"

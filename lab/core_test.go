@@ -114,3 +114,13 @@ func TestTheAddedFilesPassVet(t *testing.T) {
 		t.Errorf("%s", output)
 	}
 }
+
+// Many solutions remove a conflicting entry at once. The protocol cannot report that a log is now empty.
+func TestALogThatBecomesEmptyMayRestart(t *testing.T) {
+	core := coreOf(copyOfMinilab(t, func(_, text string) string {
+		return strings.Replace(text, "\t\t\treply.Retry--\n\t\t}\n", "\t\t\treply.Retry--\n\t\t}\n\t\trf.log = rf.log[:prev-rf.trimmed]\n\t\trf.persist()\n", 1)
+	}))
+	if output, err := raftarium(t, "run", "testdata/emptied.scenario", "--core", core); err != nil || strings.Contains(output, "halts") {
+		t.Error(output)
+	}
+}

@@ -27,7 +27,8 @@ func (l raftLog) covers(index, term int) bool {
 // entry, so the first element is left out whenever the server is done with that index.
 func (t *teller) logIn(s *server, r *record) raftLog {
 	first, whole := t.log.firstIn(r), r.whole
-	if _, received := s.snapshots[first]; len(whole) > 0 && (first <= max(s.settled, 0) || received && whole[0].Command == "") {
+	if _, received := s.snapshots[first]; len(whole) > 0 && (first <= max(s.settled, 0) ||
+		whole[0].Command == "" && (received || t.committed[first].Command != "")) {
 		first, whole = first+1, whole[1:]
 	}
 	log := raftLog{first - 1, make([]entry, len(whole))}
@@ -53,7 +54,8 @@ func (t *teller) followLog(s *server, r *record) {
 	first := t.log.firstIn(r)
 	for _, index := range []int{first - 1, first} {
 		// A snapshot that the server received is installed once the log begins there.
-		if term, received := s.snapshots[index]; received && index > s.log.base && (index < first || len(r.whole) > 0 && r.whole[0].Term == term) {
+		if term, received := s.snapshots[index]; received && index > s.log.base &&
+			(index < first || first > t.log.firstIn(s.state) || len(r.whole) > 0 && r.whole[0].Term == term) {
 			t.install(s, index, term)
 		}
 	}

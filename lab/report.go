@@ -84,6 +84,9 @@ func (p *player) playOne(ctx context.Context, out *console) (passes bool, err er
 	}
 	// The test did not notice a broken rule, but the student asked what happened in this run.
 	story := interpret(r.records)
+	if len(story.events) == 0 { // one of the student's own tests, without a network
+		return true, nil
+	}
 	if m := cmp.Or(story.mistake, story.risk); m != nil {
 		p.printFinding(out, "but", p.describe(m))
 	}

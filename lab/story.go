@@ -193,11 +193,12 @@ func (t *teller) start(r *record) {
 }
 
 // settle tells the saves and applies that happened inside the lock, now that the state is known.
+// Only the last save counts: an earlier one may have a new term with the old vote.
 func (t *teller) settle(s *server) {
 	for _, r := range s.waiting {
 		if r.Kind == "apply" {
 			t.apply(s, r)
-		} else if t.vote != "" && t.log != nil {
+		} else if r == s.save && t.vote != "" && t.log != nil {
 			// The server may have appended more after it saved.
 			last := s.log.last() - max(0, len(s.state.whole)-r.Kept)
 			if t.log.first(r.Fields) != t.log.first(s.state.Fields) || t.log.stored && r.Kept > len(s.state.whole) {

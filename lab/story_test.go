@@ -105,3 +105,26 @@ func TestLongCommandsGetShortNames(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheLastSaveInsideTheLockIsTold(t *testing.T) {
+	s := started()
+	s.state("state", "1", 1, 0)
+	for _, vote := range []int{0, 1} {
+		s.add(record{Kind: "save", Server: "1", Held: true, Fields: map[string]int{"term": 2, "votedFor": vote}})
+	}
+	s.state("state", "1", 2, 1)
+	if trace := string(minilab().lab.traceOf(interpret(s.records).events)); strings.Count(trace, "durable") != 1 || !strings.Contains(trace, `"stored_vote":1`) {
+		t.Error(trace)
+	}
+}
+
+// The snapshot replaces entry 2 of term 1, but the server keeps that element as its placeholder.
+func TestAPlaceholderMayKeepAnOldTerm(t *testing.T) {
+	s := acknowledged()
+	s.state("state", "2", 2, 2)
+	s.request("2", "InstallSnapshot", map[string]int{"Term": 2, "LastIncludedIndex": 2, "LastIncludedTerm": 2}, nil,
+		func() { s.state("state", "1", 2, -1, entry{1, 2, ""}) })
+	if trace := string(minilab().lab.traceOf(interpret(s.records).events)); !strings.Contains(trace, `"kind":"snapshot","term":2,"index":2,"entry_term":2`) {
+		t.Error(trace)
+	}
+}

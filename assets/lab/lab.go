@@ -202,7 +202,7 @@ func main() { os.Exit(run(os.Args[1:])) }
 
 // ---- actions.go
 
-// Tells what the test does: which servers it cuts off or connects, and what it waits for.
+// Describes what the test does: which servers it cuts off or connects, and what it waits for.
 
 type link = [2]int
 
@@ -1077,7 +1077,8 @@ func (l raftLog) covers(index, term int) bool {
 // entry, so the first element is left out whenever the server is done with that index.
 func (t *teller) logIn(s *server, r *record) raftLog {
 	first, whole := t.log.firstIn(r), r.whole
-	if _, received := s.snapshots[first]; len(whole) > 0 && (first <= max(s.settled, 0) || received && whole[0].Command == "") {
+	if _, received := s.snapshots[first]; len(whole) > 0 && (first <= max(s.settled, 0) ||
+		whole[0].Command == "" && (received || t.committed[first].Command != "")) {
 		first, whole = first+1, whole[1:]
 	}
 	log := raftLog{first - 1, make([]entry, len(whole))}
@@ -1103,7 +1104,8 @@ func (t *teller) followLog(s *server, r *record) {
 	first := t.log.firstIn(r)
 	for _, index := range []int{first - 1, first} {
 		// A snapshot that the server received is installed once the log begins there.
-		if term, received := s.snapshots[index]; received && index > s.log.base && (index < first || len(r.whole) > 0 && r.whole[0].Term == term) {
+		if term, received := s.snapshots[index]; received && index > s.log.base &&
+			(index < first || first > t.log.firstIn(s.state) || len(r.whole) > 0 && r.whole[0].Term == term) {
 			t.install(s, index, term)
 		}
 	}
@@ -2136,6 +2138,9 @@ func (p *player) playOne(ctx context.Context, out *console) (passes bool, err er
 	}
 	// The test did not notice a broken rule, but the student asked what happened in this run.
 	story := interpret(r.records)
+	if len(story.events) == 0 { // one of the student's own tests, without a network
+		return true, nil
+	}
 	if m := cmp.Or(story.mistake, story.risk); m != nil {
 		p.printFinding(out, "but", p.describe(m))
 	}
@@ -2909,11 +2914,12 @@ func (t *teller) start(r *record) {
 }
 
 // settle tells the saves and applies that happened inside the lock, now that the state is known.
+// Only the last save counts: an earlier one may have a new term with the old vote.
 func (t *teller) settle(s *server) {
 	for _, r := range s.waiting {
 		if r.Kind == "apply" {
 			t.apply(s, r)
-		} else if t.vote != "" && t.log != nil {
+		} else if r == s.save && t.vote != "" && t.log != nil {
 			// The server may have appended more after it saved.
 			last := s.log.last() - max(0, len(s.state.whole)-r.Kept)
 			if t.log.first(r.Fields) != t.log.first(s.state.Fields) || t.log.stored && r.Kept > len(s.state.whole) {
@@ -3184,7 +3190,7 @@ type network struct {
 	asked        int // the last term in which it asked for votes
 }
 
-// An inTerm is a node that has a part in one term.
+// An inTerm is the vote or the leader of one term.
 type inTerm struct{ node, term int }
 
 func (n inTerm) in(term int) int {
@@ -3225,7 +3231,7 @@ func (s *server) send(to int, method string, args, reply any) bool {
 func (s *server) learnShift(r request, carried []labrpc.Entry) {
 	switch {
 	case r.index == unknown:
-	case r.kind == "vote" && r.term >= s.term:
+	case r.kind == "vote" && r.term >= s.term && r.term > s.asked:
 		s.shift = min(max(s.last()-r.index, 0), 1)
 	case r.kind == "append" && len(carried) > 0:
 		if e, ours := entryIn(carried[len(carried)-1].Command); ours {
@@ -3273,9 +3279,9 @@ func (s *server) describe(method string, args any, request []byte) message {
 }
 
 func (s *server) receive(m message) {
-	const goodNewsTicks = 2
+	const awakeTicks = 2
 	if m.Term >= s.term && !m.Reject {
-		s.awake = goodNewsTicks
+		s.awake = awakeTicks
 	}
 	if m.RPC.Method == "" {
 		if back := s.waiting[m.RPC.ID]; back != nil && len(back) == 0 {
@@ -3293,8 +3299,10 @@ func (s *server) receive(m message) {
 		s.reply(m, labrpc.Numbers(reply), answer)
 		handled = true
 	})
-	installs := m.Snapshot != nil && m.Term >= s.term && m.Snapshot.Metadata.Index > s.commit
-	s.finish(func() bool { return handled && (!installs || s.base().Index >= m.Snapshot.Metadata.Index) })
+	s.finish(func() bool { return handled })
+	if m.Snapshot != nil && m.Term >= s.term && m.Snapshot.Metadata.Index > s.commit {
+		s.finishInstall(m.Snapshot.Metadata.Index)
+	}
 }
 
 func (s *server) reply(to message, fields map[string]int, answer []byte) {
@@ -3369,7 +3377,7 @@ func guarded(do func()) {
 	do()
 }
 
-// A lockWatch remembers who took the Raft's lock.
+// A lockWatch remembers the line that took the Raft's lock.
 type lockWatch struct {
 	takenAt [8]uintptr
 	instant int64
@@ -3579,8 +3587,10 @@ type told struct {
 	dropped        int // the log begins after this index
 	log            []entry
 	commit, handed int // ` + "`" + `handed` + "`" + ` is the last entry that Raftarium has applied
+	// The server has removed all of ` + "`" + `log` + "`" + `. The protocol cannot say that, so the next entries replace it.
+	outdated bool
 
-	matched   map[int]progress // the latest that it was told
+	matched   map[int]progress // the progress that was last reported
 	matchedIn int              // in this term
 }
 
@@ -3588,8 +3598,9 @@ func toldAt(c call) told {
 	t := told{stored: c.HardState, saved: c.Disk, dropped: c.Snapshot.Metadata.Index, log: c.Entries, handed: c.Applied}
 	t.commit = max(c.HardState.Commit, c.Applied)
 	if len(t.saved) == 0 {
-		t.saved = []byte{0} // an empty Persister
+		t.saved = []byte{0, 0} // an empty Persister
 	}
+	t.outdated = t.saved[0] == 1
 	return t
 }
 
@@ -3616,9 +3627,9 @@ func (s *server) firstChange() (entries []entry, index int) {
 
 func (s *server) checkRestart() error {
 	const advice = "call persist() after every change, and read everything back (figure 2)"
-	if _, lost := s.firstChange(); lost <= s.last() {
+	if _, lost := s.firstChange(); lost <= s.last() && !s.outdated {
 		// A leader may save its own entries late, as long as it does not count them.
-		if s.stored.Vote != s.id || s.at(lost).Term != s.stored.Term || lost <= max(s.commit, s.dropped+1) {
+		if s.stored.Vote != s.id || s.at(lost).Term != s.stored.Term || lost <= s.commit {
 			return fmt.Errorf("server %d restarts without entry %d; %s", s.id-1, lost, advice)
 		}
 	}
@@ -3645,7 +3656,7 @@ func (s *server) ready() *ready {
 	if own := valueOf(labrpc.Numbers(s.raft.Interface()), commitIndexName); own != unknown {
 		s.commit = max(s.commit, min(own, s.last()))
 	}
-	if now := s.disk.bytes(); !bytes.Equal(now, s.saved) {
+	if now := s.disk.bytes(s.outdated); !bytes.Equal(now, s.saved) {
 		r.Disk, s.saved = now, now
 	}
 	if r.Disk == nil && r.Snapshot == nil && len(r.Messages)+len(r.Entries)+len(r.Committed) == 0 && s.commit <= max(s.stored.Commit, s.handed) {
@@ -3662,8 +3673,9 @@ func (s *server) changedEntries() []entry {
 	for len(entries) > 0 && entries[0].Index < from {
 		entries = entries[1:]
 	}
+	s.outdated = len(entries) == 0 && from == s.dropped+1 && from <= s.last()
 	if len(entries) == 0 {
-		if from > s.last() || from == s.dropped+1 {
+		if from > s.last() || s.outdated {
 			return nil
 		}
 		// The protocol shortens a log by repeating the entry that is now its last.
@@ -3744,7 +3756,7 @@ func (s *server) progress() map[int]progress {
 			holders++
 		}
 	}
-	if s.commit > s.dropped && s.at(s.commit).Term == s.term && 2*holders <= s.peers {
+	if s.commit > s.last() || s.commit > s.dropped && s.at(s.commit).Term == s.term && 2*holders <= s.peers {
 		return nil
 	}
 	s.matched = all
@@ -3875,7 +3887,8 @@ func (s *server) takeSnapshot(data []byte) {
 }
 
 // tick lets time pass. A lab has its own timeouts, so a longer election timeout slows down the clock
-// of a server that does not lead. Just after good news it runs at full speed, for goroutines that poll.
+// of a server that does not lead. After a message that is not a refusal, it runs at full speed for a
+// moment, so that goroutines that poll can act.
 func (s *server) tick() {
 	const mostTicks = 100
 	length := tickLength
@@ -3904,6 +3917,15 @@ func await(longest time.Duration, done func() bool) (passed time.Duration) {
 
 // finish waits for work that a call has begun. Raftarium expects its result in the same answer.
 func (s *server) finish(done func() bool) { s.ahead += await(100*time.Millisecond, done) }
+
+// finishInstall waits longer for a snapshot that is on its way through applyCh.
+func (s *server) finishInstall(index int) {
+	installed := func() bool { return s.base().Index >= index }
+	s.finish(installed)
+	if s.raft.MethodByName("CondInstallSnapshot").IsValid() {
+		s.ahead += await(time.Second, installed)
+	}
+}
 
 func (s *server) propose(data []byte) {
 	index, taken := s.last()+1, true
@@ -3945,7 +3967,7 @@ func (s *server) look() {
 		state := s.invoke("GetState")
 		s.term, s.leadsIn, s.unanswered = int(state[0].Int()), 0, 0
 		if state[1].Bool() {
-			s.leadsIn = s.term
+			s.leadsIn, s.vote = s.term, inTerm{s.id, s.term}
 		}
 	}()
 	settle()
@@ -3993,11 +4015,13 @@ func snapshotIn(data []byte) (at position) {
 	return at
 }
 
-// A disk is the lab's Persister. Its bytes are the length of the state, the state, and the snapshot.
+// A disk is the lab's Persister. Its bytes are told.outdated, the length of the state, the state, and
+// the snapshot.
 type disk struct{ persister reflect.Value }
 
 func restoredDisk(pointer reflect.Type, stored []byte) disk {
 	d := disk{reflect.New(pointer.Elem())}
+	stored = stored[min(1, len(stored)):]
 	if length, size := binary.Uvarint(stored); size > 0 && length <= uint64(len(stored)-size) {
 		state, snapshot := slices.Clip(stored[size:][:length]), stored[size:][length:]
 		if invoke(d.persister, "Save", state, snapshot) == nil {
@@ -4010,9 +4034,12 @@ func restoredDisk(pointer reflect.Type, stored []byte) disk {
 func (d disk) read(method string) []byte { return invoke(d.persister, method)[0].Bytes() }
 func (d disk) snapshot() position        { return snapshotIn(d.read("ReadSnapshot")) }
 
-func (d disk) bytes() []byte {
-	state := d.read("ReadRaftState")
-	return append(append(binary.AppendUvarint(nil, uint64(len(state))), state...), d.read("ReadSnapshot")...)
+func (d disk) bytes(outdated bool) []byte {
+	head, state := []byte{0}, d.read("ReadRaftState")
+	if outdated {
+		head[0] = 1
+	}
+	return append(append(binary.AppendUvarint(head, uint64(len(state))), state...), d.read("ReadSnapshot")...)
 }
 
 // base returns the last entry of the server's latest snapshot.
@@ -4023,6 +4050,16 @@ func (s *server) base() position {
 	return s.delivered
 }
 
+// firstIndexIn returns the index of a slice's first element, or -1 if none of our commands shows it.
+func firstIndexIn(slice []labrpc.Entry) int {
+	for i, held := range slice {
+		if e, ours := entryIn(held.Command); ours {
+			return e.Index - i
+		}
+	}
+	return -1
+}
+
 // entriesAfter returns the server's entries after an index. They begin later if its snapshot does.
 func (s *server) entriesAfter(index int) (entries []entry) {
 	slice, _ := labrpc.Entries(s.raft.Interface())
@@ -4030,7 +4067,7 @@ func (s *server) entriesAfter(index int) (entries []entry) {
 	next := base + 1
 	for i, held := range slice {
 		e, ours := entryIn(held.Command)
-		placeholder := i == 0 && !ours && (base > 0 || held.Term <= 0)
+		placeholder := i == 0 && !ours && (base > 0 || held.Term <= 0) && (base == 0 || firstIndexIn(slice) != base+1)
 		if placeholder || next == base+1 && ours && e.Index <= base {
 			continue
 		}
@@ -4727,6 +4764,12 @@ func caller() runtime.Frame {
 	return callerIn(counters[:runtime.Callers(2, counters)])
 }
 
+// lockWrapper reports whether a function is the student's own lock or unlock.
+func lockWrapper(function string) bool {
+	name := strings.ToLower(function[strings.LastIndex(function, ".")+1:])
+	return name == "lock" || name == "unlock"
+}
+
 func callerIn(counters []uintptr) runtime.Frame {
 	frame, _ := callersIn(counters)
 	return frame
@@ -4739,6 +4782,7 @@ func callersIn(counters []uintptr) (inner, outer runtime.Frame) {
 		frame, more := frames.Next()
 		name := frame.Function
 		ours := strings.Contains(name, "labrpc.") || strings.Contains(name, "(*Persister)")
+		ours = ours || lockWrapper(name)
 		if !more || !ours && !strings.HasPrefix(name, "sync.") && !strings.HasPrefix(name, "runtime.") {
 			outer, _ = frames.Next()
 			return frame, outer

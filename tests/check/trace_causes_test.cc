@@ -73,6 +73,8 @@ TEST(TraceCauses, AnOlderTermIsNotCommittedByCounting) {
   EXPECT_EQ(broken_in(own + commit(7, 1, 4, 1) + commit(7, 1, 4, 2)), Names{}) << "entry by entry";
   EXPECT_EQ(broken_in(before + told(6, 1, 5, R"("kind":"term")") + commit(7, 1, 5, 1)), Names{})
       << "a follower learns of it";
+  const std::string committed = append(1, 2, 2, R"([1,2,"a"])") + commit(1, 2, 2, 1);
+  EXPECT_EQ(broken_in(committed + before + commit(6, 1, 4, 1)), Names{}) << "it was committed";
 }
 
 TEST(TraceCauses, TheEvidenceNamesTheIndexThatWasCommitted) {
@@ -146,6 +148,8 @@ TEST(TraceCauses, ALeaderWalksBackWhenItIsRefused) {
   EXPECT_EQ(broken_in(late), Names{});
   for (int i = 0; i < 10; ++i) late += send(13 + i, 3, 80) + told(13.5 + i, 1, 3, refused);
   EXPECT_EQ(broken_in(late), Names{"liveness"}) << "more than the late ones";
+  const std::string accepted = R"("kind":"receive","type":"append-reply","from":2,"reject":false)";
+  EXPECT_EQ(broken_in(late + told(30, 1, 3, accepted)), Names{}) << "it has caught up after all";
 
   // The refusals alone are told, with the entry that is missing.
   std::string refusals;

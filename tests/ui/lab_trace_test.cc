@@ -23,7 +23,7 @@ constexpr const char* kBegin = R"json({"tick":0,"node":0,"kind":"start","term":0
 {"tick":3,"node":0,"kind":"role","term":1,"role":"leader","id":8,"cause":7}
 {"tick":10,"node":0,"kind":"tester","term":0,"reason":"The test cuts off server 0","cuts":[[0,1],[1,0],[0,2],[2,0]]}
 {"tick":20,"node":0,"kind":"tester","term":0,"reason":"The test waits for agreement on 17"}
-{"tick":30,"node":0,"kind":"tester","term":0,"reason":"The test connects server 0","cuts":[]}
+{"tick":30,"node":0,"kind":"tester","term":0,"reason":"The test connects server 0","cuts":[],"bookmark":true}
 )json";
 constexpr const char* kEnd = R"({"tick":36,"node":2,"kind":"role","term":1,"role":"leader","id":9}
 )";
@@ -71,6 +71,9 @@ TEST_F(LabTrace, TheTestsActionsCutLinksAndStandOnTheTape) {
   ASSERT_EQ(cut.size(), 4U);
   EXPECT_TRUE(cut[0].cut && cut[0].from.node.value == 1 && cut[0].to.node.value == 2);
   EXPECT_TRUE(at(31).empty());
+  EXPECT_TRUE(h.app().playback().run().go_to(session::AtBookmark{"The test connects"}));
+  EXPECT_EQ(h.app().playback().run().lines()->now, 11U);
+  h.frame();
   // The tape spans 40 ticks, so tick 20 is in its middle.
   ASSERT_TRUE(h.hover("tape"));
   h.frame(2);

@@ -72,6 +72,7 @@ void TraceCauses::look(const TraceRecord& record, const sim::Fact& fact) {
 
 void TraceCauses::finish() {
   holders_.finish();
+  for (auto& [link, stall] : stalls_) findings_.add(std::move(stall.violation));
   for (auto& [node, commit] : old_commits_) findings_.add(std::move(commit.violation));
   for (const auto& [node, vote] : votes_) checkers_.count_vote(vote);
 }
@@ -159,6 +160,9 @@ void TraceCauses::see_restart(const TraceRecord& record, const sim::Fact& fact) 
 }
 
 void TraceCauses::see_commit(const sim::Fact& fact) {
+  // A leader may learn from a follower what an earlier leader has committed.
+  if (fact.commit <= committed_) return;
+  committed_ = fact.commit;
   const NodeModel& node = model_.node(fact.node);
   const auto leads = leads_.find(fact.node);
   if (fact.role != Role::kLeader || leads == leads_.end() || leads->second != fact.term) return;
@@ -170,13 +174,13 @@ void TraceCauses::see_commit(const sim::Fact& fact) {
              "entries of its own term, which commit those before them",
              fact.node, fact.term, entry_name(fact.commit, term)),
       holds_note(fact.node, node.log, fact.commit), {fact.node});
-  old_commits_.try_emplace(fact.node, OldCommit{std::move(violation), fact.term});
+  old_commits_.try_emplace(fact.node, Pending{std::move(violation), fact.term});
 }
 
 void TraceCauses::settle_commit(const sim::Fact& fact) {
   const auto waiting = old_commits_.find(fact.node);
   if (waiting == old_commits_.end()) return;
-  OldCommit& commit = waiting->second;
+  Pending& commit = waiting->second;
   const bool same_moment = fact.at.millis <= commit.violation.at.millis + kSameMoment;
   if (same_moment && (fact.kind == FactKind::kCommit || fact.kind == FactKind::kApply)) {
     const Term reached = model_.node(fact.node).log.term_at(fact.commit);
@@ -205,6 +209,8 @@ void TraceCauses::see_answer(const TraceRecord& record, const sim::Fact& fact) {
   if (walk.open > 0) --walk.open;
   if (!refuses) {
     walk.begin({}, {});
+    const auto stall = stalls_.find({leader, follower});
+    if (stall != stalls_.end() && stall->second.term == fact.term) stalls_.erase(stall);
   } else if (appends_have_index_) {
     const bool of_this = !record.index || record.index == walk.before;
     walk.refused = walk.refused || (of_this && !late);
@@ -230,13 +236,14 @@ void TraceCauses::refused_again(Walk& walk, NodeId leader, NodeId follower, Inde
                                 const sim::Fact& fact) {
   if (walk.times++ == 0) walk.first = source_of(fact);
   if (walk.times != (answers_arrive_ ? kMostSeen : kMostSent)) return;
-  findings_.add(
+  Violation violation = violation_at(
       Property::kLiveness, fact,
       phrase("{1} has refused {2} times what follows entry {3}, and {4}, leader of term {5}, does "
              "not go back to an earlier one",
              follower, walk.times, before, leader, fact.term),
       note_of(walk.first, phrase("{1} refuses what follows entry {2}", follower, before)),
       {leader, follower});
+  stalls_.try_emplace({leader, follower}, Pending{std::move(violation), fact.term});
 }
 
 }  // namespace check

@@ -35,7 +35,8 @@ class TraceCauses {
     Term term;
     LogEnd end;
   };
-  struct OldCommit {
+  // A violation that later lines may withdraw.
+  struct Pending {
     Violation violation;
     Term term;
   };
@@ -83,9 +84,13 @@ class TraceCauses {
   // node's next line is a crash, a halt or a start.
   std::map<NodeId, sim::Fact> votes_;
   std::map<NodeId, Term> leads_;  // the last term in which a line showed the node as leader
-  std::map<NodeId, OldCommit> old_commits_;
+  std::map<NodeId, Pending> old_commits_;
+  Index committed_;                   // the highest commit index of any node so far
   std::set<std::uint64_t> refusals_;  // the numbers of the messages that are refusals
   std::map<std::pair<NodeId, NodeId>, Walk> walks_;
+  // By leader and follower. A stall is withdrawn if that follower later accepts the leader's
+  // entries, because some programs ignore the refusals of their heartbeats and still catch it up.
+  std::map<std::pair<NodeId, NodeId>, Pending> stalls_;
 };
 
 }  // namespace check

@@ -278,9 +278,10 @@ void read_display_fields(const JsonValue& object, TraceRecord& record) {
   if (!object["cuts"].is(Kind::kList)) return;
   TraceCuts& cuts = record.cuts.emplace();
   for (const JsonValue& link : object["cuts"].items) {
-    if (link.items.size() != 2) continue;
+    if (link.items.size() != 2) return record.cuts.reset();
     const auto from = small_number(link.items[0]), to = small_number(link.items[1]);
-    if (from && to) cuts.emplace_back(raft::NodeId{*from}, raft::NodeId{*to});
+    if (!from || !to) return record.cuts.reset();
+    cuts.emplace_back(raft::NodeId{*from}, raft::NodeId{*to});
   }
 }
 

@@ -124,6 +124,7 @@ Result<Numbers> replace_names(Files& files, const ServerNames& names) {
   for (TraceFile& file : files) {
     for (TraceRecord& record : file.lines.records) {
       find_servers_among_clients(record, names);
+      record.cuts.reset();  // they have numbers, which say nothing about named servers
       each_server(record, [&](std::string_view /*key*/, raft::NodeId id) { used.insert(id); });
     }
   }

@@ -435,8 +435,13 @@ Status TraceRun::go_to(const session::Target& target) {
   } else if (const auto* line = std::get_if<session::AtEvent>(&target)) {
     if (line->event > lines()) return no("the trace has " + std::to_string(lines()) + " lines");
     seek(static_cast<std::size_t>(line->event));
-  } else if (std::holds_alternative<session::AtBookmark>(target)) {
-    return no("a trace has no bookmarks");
+  } else if (const auto* bookmark = std::get_if<session::AtBookmark>(&target)) {
+    const auto& records = state_->records;
+    const auto found = std::find_if(records.begin(), records.end(), [&](const TraceRecord& one) {
+      return one.bookmark && one.reason.starts_with(bookmark->text);
+    });
+    if (found == records.end()) return no("no bookmark begins with '" + bookmark->text + "'");
+    seek(static_cast<std::size_t>(found - records.begin()) + 1);
   } else {
     seek(lines());
   }

@@ -23,7 +23,7 @@ type network struct {
 	asked        int // the last term in which it asked for votes
 }
 
-// An inTerm is a node that has a part in one term.
+// An inTerm is the vote or the leader of one term.
 type inTerm struct{ node, term int }
 
 func (n inTerm) in(term int) int {
@@ -64,7 +64,7 @@ func (s *server) send(to int, method string, args, reply any) bool {
 func (s *server) learnShift(r request, carried []labrpc.Entry) {
 	switch {
 	case r.index == unknown:
-	case r.kind == "vote" && r.term >= s.term:
+	case r.kind == "vote" && r.term >= s.term && r.term > s.asked:
 		s.shift = min(max(s.last()-r.index, 0), 1)
 	case r.kind == "append" && len(carried) > 0:
 		if e, ours := entryIn(carried[len(carried)-1].Command); ours {
@@ -112,9 +112,9 @@ func (s *server) describe(method string, args any, request []byte) message {
 }
 
 func (s *server) receive(m message) {
-	const goodNewsTicks = 2
+	const awakeTicks = 2
 	if m.Term >= s.term && !m.Reject {
-		s.awake = goodNewsTicks
+		s.awake = awakeTicks
 	}
 	if m.RPC.Method == "" {
 		if back := s.waiting[m.RPC.ID]; back != nil && len(back) == 0 {
@@ -132,8 +132,10 @@ func (s *server) receive(m message) {
 		s.reply(m, labrpc.Numbers(reply), answer)
 		handled = true
 	})
-	installs := m.Snapshot != nil && m.Term >= s.term && m.Snapshot.Metadata.Index > s.commit
-	s.finish(func() bool { return handled && (!installs || s.base().Index >= m.Snapshot.Metadata.Index) })
+	s.finish(func() bool { return handled })
+	if m.Snapshot != nil && m.Term >= s.term && m.Snapshot.Metadata.Index > s.commit {
+		s.finishInstall(m.Snapshot.Metadata.Index)
+	}
 }
 
 func (s *server) reply(to message, fields map[string]int, answer []byte) {

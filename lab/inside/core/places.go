@@ -24,7 +24,7 @@ func guarded(do func()) {
 	do()
 }
 
-// A lockWatch remembers who took the Raft's lock.
+// A lockWatch remembers the line that took the Raft's lock.
 type lockWatch struct {
 	takenAt [8]uintptr
 	instant int64

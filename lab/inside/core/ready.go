@@ -20,8 +20,10 @@ type told struct {
 	dropped        int // the log begins after this index
 	log            []entry
 	commit, handed int // `handed` is the last entry that Raftarium has applied
+	// The server has removed all of `log`. The protocol cannot say that, so the next entries replace it.
+	outdated bool
 
-	matched   map[int]progress // the latest that it was told
+	matched   map[int]progress // the progress that was last reported
 	matchedIn int              // in this term
 }
 
@@ -29,8 +31,9 @@ func toldAt(c call) told {
 	t := told{stored: c.HardState, saved: c.Disk, dropped: c.Snapshot.Metadata.Index, log: c.Entries, handed: c.Applied}
 	t.commit = max(c.HardState.Commit, c.Applied)
 	if len(t.saved) == 0 {
-		t.saved = []byte{0} // an empty Persister
+		t.saved = []byte{0, 0} // an empty Persister
 	}
+	t.outdated = t.saved[0] == 1
 	return t
 }
 
@@ -57,9 +60,9 @@ func (s *server) firstChange() (entries []entry, index int) {
 
 func (s *server) checkRestart() error {
 	const advice = "call persist() after every change, and read everything back (figure 2)"
-	if _, lost := s.firstChange(); lost <= s.last() {
+	if _, lost := s.firstChange(); lost <= s.last() && !s.outdated {
 		// A leader may save its own entries late, as long as it does not count them.
-		if s.stored.Vote != s.id || s.at(lost).Term != s.stored.Term || lost <= max(s.commit, s.dropped+1) {
+		if s.stored.Vote != s.id || s.at(lost).Term != s.stored.Term || lost <= s.commit {
 			return fmt.Errorf("server %d restarts without entry %d; %s", s.id-1, lost, advice)
 		}
 	}
@@ -86,7 +89,7 @@ func (s *server) ready() *ready {
 	if own := valueOf(labrpc.Numbers(s.raft.Interface()), commitIndexName); own != unknown {
 		s.commit = max(s.commit, min(own, s.last()))
 	}
-	if now := s.disk.bytes(); !bytes.Equal(now, s.saved) {
+	if now := s.disk.bytes(s.outdated); !bytes.Equal(now, s.saved) {
 		r.Disk, s.saved = now, now
 	}
 	if r.Disk == nil && r.Snapshot == nil && len(r.Messages)+len(r.Entries)+len(r.Committed) == 0 && s.commit <= max(s.stored.Commit, s.handed) {
@@ -103,8 +106,9 @@ func (s *server) changedEntries() []entry {
 	for len(entries) > 0 && entries[0].Index < from {
 		entries = entries[1:]
 	}
+	s.outdated = len(entries) == 0 && from == s.dropped+1 && from <= s.last()
 	if len(entries) == 0 {
-		if from > s.last() || from == s.dropped+1 {
+		if from > s.last() || s.outdated {
 			return nil
 		}
 		// The protocol shortens a log by repeating the entry that is now its last.
@@ -185,7 +189,7 @@ func (s *server) progress() map[int]progress {
 			holders++
 		}
 	}
-	if s.commit > s.dropped && s.at(s.commit).Term == s.term && 2*holders <= s.peers {
+	if s.commit > s.last() || s.commit > s.dropped && s.at(s.commit).Term == s.term && 2*holders <= s.peers {
 		return nil
 	}
 	s.matched = all

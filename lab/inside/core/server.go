@@ -122,7 +122,8 @@ func (s *server) takeSnapshot(data []byte) {
 }
 
 // tick lets time pass. A lab has its own timeouts, so a longer election timeout slows down the clock
-// of a server that does not lead. Just after good news it runs at full speed, for goroutines that poll.
+// of a server that does not lead. After a message that is not a refusal, it runs at full speed for a
+// moment, so that goroutines that poll can act.
 func (s *server) tick() {
 	const mostTicks = 100
 	length := tickLength
@@ -151,6 +152,15 @@ func await(longest time.Duration, done func() bool) (passed time.Duration) {
 
 // finish waits for work that a call has begun. Raftarium expects its result in the same answer.
 func (s *server) finish(done func() bool) { s.ahead += await(100*time.Millisecond, done) }
+
+// finishInstall waits longer for a snapshot that is on its way through applyCh.
+func (s *server) finishInstall(index int) {
+	installed := func() bool { return s.base().Index >= index }
+	s.finish(installed)
+	if s.raft.MethodByName("CondInstallSnapshot").IsValid() {
+		s.ahead += await(time.Second, installed)
+	}
+}
 
 func (s *server) propose(data []byte) {
 	index, taken := s.last()+1, true
@@ -192,7 +202,7 @@ func (s *server) look() {
 		state := s.invoke("GetState")
 		s.term, s.leadsIn, s.unanswered = int(state[0].Int()), 0, 0
 		if state[1].Bool() {
-			s.leadsIn = s.term
+			s.leadsIn, s.vote = s.term, inTerm{s.id, s.term}
 		}
 	}()
 	settle()

@@ -40,11 +40,13 @@ func snapshotIn(data []byte) (at position) {
 	return at
 }
 
-// A disk is the lab's Persister. Its bytes are the length of the state, the state, and the snapshot.
+// A disk is the lab's Persister. Its bytes are told.outdated, the length of the state, the state, and
+// the snapshot.
 type disk struct{ persister reflect.Value }
 
 func restoredDisk(pointer reflect.Type, stored []byte) disk {
 	d := disk{reflect.New(pointer.Elem())}
+	stored = stored[min(1, len(stored)):]
 	if length, size := binary.Uvarint(stored); size > 0 && length <= uint64(len(stored)-size) {
 		state, snapshot := slices.Clip(stored[size:][:length]), stored[size:][length:]
 		if invoke(d.persister, "Save", state, snapshot) == nil {
@@ -57,9 +59,12 @@ func restoredDisk(pointer reflect.Type, stored []byte) disk {
 func (d disk) read(method string) []byte { return invoke(d.persister, method)[0].Bytes() }
 func (d disk) snapshot() position        { return snapshotIn(d.read("ReadSnapshot")) }
 
-func (d disk) bytes() []byte {
-	state := d.read("ReadRaftState")
-	return append(append(binary.AppendUvarint(nil, uint64(len(state))), state...), d.read("ReadSnapshot")...)
+func (d disk) bytes(outdated bool) []byte {
+	head, state := []byte{0}, d.read("ReadRaftState")
+	if outdated {
+		head[0] = 1
+	}
+	return append(append(binary.AppendUvarint(head, uint64(len(state))), state...), d.read("ReadSnapshot")...)
 }
 
 // base returns the last entry of the server's latest snapshot.
@@ -70,6 +75,16 @@ func (s *server) base() position {
 	return s.delivered
 }
 
+// firstIndexIn returns the index of a slice's first element, or -1 if none of our commands shows it.
+func firstIndexIn(slice []labrpc.Entry) int {
+	for i, held := range slice {
+		if e, ours := entryIn(held.Command); ours {
+			return e.Index - i
+		}
+	}
+	return -1
+}
+
 // entriesAfter returns the server's entries after an index. They begin later if its snapshot does.
 func (s *server) entriesAfter(index int) (entries []entry) {
 	slice, _ := labrpc.Entries(s.raft.Interface())
@@ -77,7 +92,7 @@ func (s *server) entriesAfter(index int) (entries []entry) {
 	next := base + 1
 	for i, held := range slice {
 		e, ours := entryIn(held.Command)
-		placeholder := i == 0 && !ours && (base > 0 || held.Term <= 0)
+		placeholder := i == 0 && !ours && (base > 0 || held.Term <= 0) && (base == 0 || firstIndexIn(slice) != base+1)
 		if placeholder || next == base+1 && ours && e.Index <= base {
 			continue
 		}

@@ -112,6 +112,12 @@ func caller() runtime.Frame {
 	return callerIn(counters[:runtime.Callers(2, counters)])
 }
 
+// lockWrapper reports whether a function is the student's own lock or unlock.
+func lockWrapper(function string) bool {
+	name := strings.ToLower(function[strings.LastIndex(function, ".")+1:])
+	return name == "lock" || name == "unlock"
+}
+
 func callerIn(counters []uintptr) runtime.Frame {
 	frame, _ := callersIn(counters)
 	return frame
@@ -124,6 +130,7 @@ func callersIn(counters []uintptr) (inner, outer runtime.Frame) {
 		frame, more := frames.Next()
 		name := frame.Function
 		ours := strings.Contains(name, "labrpc.") || strings.Contains(name, "(*Persister)")
+		ours = ours || lockWrapper(name)
 		if !more || !ours && !strings.HasPrefix(name, "sync.") && !strings.HasPrefix(name, "runtime.") {
 			outer, _ = frames.Next()
 			return frame, outer
