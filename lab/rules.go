@@ -101,6 +101,7 @@ func (t *teller) checkVote(s *server, m *message, candidate int) {
 	}
 	if !own && newer(t.arrived[m].log) && newer(s.log) {
 		e, _ := s.log.at(s.log.last())
+		where.reads = lastTermName
 		t.broken(where, "%s votes for server %d, whose log is older than its own: it ends with entry %d of term %d, not %d of term %d (§5.4.1)",
 			s.name, candidate, m.index, m.entryTerm, e.Index, e.Term)
 	}

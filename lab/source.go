@@ -7,6 +7,7 @@ import (
 	"go/ast"
 	"go/token"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -16,8 +17,9 @@ type clue struct {
 	handler string // the name of a handler; if it is empty, file and line lie in the function
 	file    string
 	line    int
-	field   string // part of the field's name, in lower case; empty: the place itself is meant
-	outer   *clue  // where that function was called, if it is known
+	field   string         // part of the field's name, in lower case; empty: the place itself is meant
+	reads   *regexp.Regexp // if lines read a field with such a name, those are meant
+	outer   *clue          // where that function was called, if it is known
 }
 
 func (lab *folder) place(file string, line int) string {
@@ -114,12 +116,41 @@ func (s source) assignments(f *ast.FuncDecl, field string) (places []string) {
 	return slices.Compact(places)
 }
 
+// readers finds where `f` reads such a field, and the student's functions to which it passes the value.
+func (s source) readers(f *ast.FuncDecl, name *regexp.Regexp) (places []string) {
+	isField := func(e ast.Expr) bool {
+		_, selected := e.(*ast.SelectorExpr)
+		return name != nil && selected && name.MatchString(plain(lastName(e)))
+	}
+	ast.Inspect(f, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.BinaryExpr:
+			if isField(node.X) || isField(node.Y) {
+				places = append(places, s.placeIn(f, node.Pos()))
+			}
+		case *ast.CallExpr:
+			for _, other := range s.functions {
+				if other.Name.Name == lastName(node.Fun) && slices.ContainsFunc(node.Args, isField) && !printName.MatchString(other.Name.Name) {
+					places = append(places, s.placeIn(f, node.Pos()), s.placeIn(other, other.Pos()))
+				}
+			}
+		}
+		return true
+	})
+	return slices.Compact(places)
+}
+
+var printName = regexp.MustCompile(`(?i)print|debug|^log$`)
+
 func (lab *folder) placesOf(c clue) []string {
 	const most = 4
 	s := lab.source()
 	f := s.functionOf(c)
 	if f == nil {
 		return nil
+	}
+	if places := s.readers(f, c.reads); len(places) > 0 {
+		return places[:min(most, len(places))]
 	}
 	if c.field != "" {
 		if places := s.assignments(f, c.field); len(places) > 0 {

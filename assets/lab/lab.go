@@ -2353,6 +2353,7 @@ func (t *teller) checkVote(s *server, m *message, candidate int) {
 	}
 	if !own && newer(t.arrived[m].log) && newer(s.log) {
 		e, _ := s.log.at(s.log.last())
+		where.reads = lastTermName
 		t.broken(where, "%s votes for server %d, whose log is older than its own: it ends with entry %d of term %d, not %d of term %d (§5.4.1)",
 			s.name, candidate, m.index, m.entryTerm, e.Index, e.Term)
 	}
@@ -2580,8 +2581,9 @@ type clue struct {
 	handler string // the name of a handler; if it is empty, file and line lie in the function
 	file    string
 	line    int
-	field   string // part of the field's name, in lower case; empty: the place itself is meant
-	outer   *clue  // where that function was called, if it is known
+	field   string         // part of the field's name, in lower case; empty: the place itself is meant
+	reads   *regexp.Regexp // if lines read a field with such a name, those are meant
+	outer   *clue          // where that function was called, if it is known
 }
 
 func (lab *folder) place(file string, line int) string {
@@ -2678,12 +2680,41 @@ func (s source) assignments(f *ast.FuncDecl, field string) (places []string) {
 	return slices.Compact(places)
 }
 
+// readers finds where `f` reads such a field, and the student's functions to which it passes the value.
+func (s source) readers(f *ast.FuncDecl, name *regexp.Regexp) (places []string) {
+	isField := func(e ast.Expr) bool {
+		_, selected := e.(*ast.SelectorExpr)
+		return name != nil && selected && name.MatchString(plain(lastName(e)))
+	}
+	ast.Inspect(f, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.BinaryExpr:
+			if isField(node.X) || isField(node.Y) {
+				places = append(places, s.placeIn(f, node.Pos()))
+			}
+		case *ast.CallExpr:
+			for _, other := range s.functions {
+				if other.Name.Name == lastName(node.Fun) && slices.ContainsFunc(node.Args, isField) && !printName.MatchString(other.Name.Name) {
+					places = append(places, s.placeIn(f, node.Pos()), s.placeIn(other, other.Pos()))
+				}
+			}
+		}
+		return true
+	})
+	return slices.Compact(places)
+}
+
+var printName = regexp.MustCompile(`(?i)print|debug|^log$`)
+
 func (lab *folder) placesOf(c clue) []string {
 	const most = 4
 	s := lab.source()
 	f := s.functionOf(c)
 	if f == nil {
 		return nil
+	}
+	if places := s.readers(f, c.reads); len(places) > 0 {
+		return places[:min(most, len(places))]
 	}
 	if c.field != "" {
 		if places := s.assignments(f, c.field); len(places) > 0 {
@@ -3187,10 +3218,11 @@ type network struct {
 	shift   int // 1 if the student calls the first entry 0
 
 	vote, leader inTerm
-	asked        int // the last term in which it asked for votes
+	asked        int            // the last term in which it asked for votes
+	acknowledged map[inTerm]int // the highest index, by follower and term
 }
 
-// An inTerm is the vote or the leader of one term.
+// An inTerm is a node in one term, such as that term's leader.
 type inTerm struct{ node, term int }
 
 func (n inTerm) in(term int) int {
@@ -3282,6 +3314,9 @@ func (s *server) receive(m message) {
 	const awakeTicks = 2
 	if m.Term >= s.term && !m.Reject {
 		s.awake = awakeTicks
+	}
+	if m.Type == "MsgAppendResponse" && !m.Reject {
+		s.acknowledged[inTerm{m.From, m.Term}] = max(s.acknowledged[inTerm{m.From, m.Term}], m.Index)
 	}
 	if m.RPC.Method == "" {
 		if back := s.waiting[m.RPC.ID]; back != nil && len(back) == 0 {
@@ -3586,7 +3621,8 @@ type told struct {
 	saved          []byte
 	dropped        int // the log begins after this index
 	log            []entry
-	commit, handed int // ` + "`" + `handed` + "`" + ` is the last entry that Raftarium has applied
+	commit, handed int  // ` + "`" + `handed` + "`" + ` is the last entry that Raftarium has applied
+	advanced       bool // the last Ready has raised ` + "`" + `commit` + "`" + `
 	// The server has removed all of ` + "`" + `log` + "`" + `. The protocol cannot say that, so the next entries replace it.
 	outdated bool
 
@@ -3645,7 +3681,7 @@ func (s *server) checkRestart() error {
 }
 
 func (s *server) ready() *ready {
-	r := &ready{Messages: s.outbox}
+	r, committed := &ready{Messages: s.outbox}, s.commit
 	s.outbox = nil
 	if base := s.base(); base.Index > s.commit {
 		r.Snapshot = &snapshot{base}
@@ -3655,6 +3691,9 @@ func (s *server) ready() *ready {
 	r.Committed = s.committedEntries()
 	if own := valueOf(labrpc.Numbers(s.raft.Interface()), commitIndexName); own != unknown {
 		s.commit = max(s.commit, min(own, s.last()))
+	}
+	if s.advanced = s.commit > committed; s.advanced && s.leadsIn == s.term {
+		s.commitOwnTerm()
 	}
 	if now := s.disk.bytes(s.outdated); !bytes.Equal(now, s.saved) {
 		r.Disk, s.saved = now, now
@@ -3666,6 +3705,24 @@ func (s *server) ready() *ready {
 		r.HardState, s.stored = &now, now
 	}
 	return r
+}
+
+// commitOwnTerm is for a leader whose commit index is only seen on applyCh. Its entries of older terms
+// appear there first, although it has committed them with an entry of its own term.
+func (s *server) commitOwnTerm() {
+	own := s.commit
+	for own > s.dropped && own <= s.last() && s.at(own).Term < s.term {
+		own++
+	}
+	holders := 1
+	for node := 1; node <= s.peers; node++ {
+		if s.acknowledged[inTerm{node, s.term}] >= own {
+			holders++
+		}
+	}
+	if own <= s.last() && 2*holders > s.peers {
+		s.commit = own
+	}
 }
 
 func (s *server) changedEntries() []entry {
@@ -3756,7 +3813,7 @@ func (s *server) progress() map[int]progress {
 			holders++
 		}
 	}
-	if s.commit > s.last() || s.commit > s.dropped && s.at(s.commit).Term == s.term && 2*holders <= s.peers {
+	if s.advanced && 2*holders <= s.peers {
 		return nil
 	}
 	s.matched = all
@@ -3833,7 +3890,7 @@ func (s *server) start(c call) error {
 		}
 	}
 	s.id, s.peers, s.slowdown = c.ID, len(c.Voters), max(1, c.ElectionTick/20)
-	s.network = network{calls: c.Seed << 20, waiting: map[uint64]chan []byte{}}
+	s.network = network{calls: c.Seed << 20, waiting: map[uint64]chan []byte{}, acknowledged: map[inTerm]int{}}
 	var peers []*labrpc.ClientEnd
 	for _, voter := range c.Voters {
 		to := voter

@@ -32,6 +32,7 @@ TEST(TraceCauses, AVoteForAnOlderLogIsNamedAtTheVote) {
   EXPECT_EQ(report.violations[0].text.english(),
             "n2 votes in term 2 for n1, whose log ends with entry 1 (term 1); its own, which ends "
             "with entry 2 (term 1), is newer");
+  EXPECT_EQ(report.violations[0].later.text.english().find("refuses"), std::string::npos);
 
   EXPECT_EQ(broken_in(logs + role(5, 2, 2, "candidate") + vote_for(6, 1, 2, 2)), Names{});
   // A later term at the end counts more than the length.

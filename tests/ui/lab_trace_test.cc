@@ -112,6 +112,22 @@ TEST_F(LabTrace, TheCausesOfAViolationOutliveTheKeptFacts) {
   EXPECT_TRUE(h.draws("server 1 grants server 0 a vote"));
 }
 
+TEST_F(LabTrace, EndsWithTheTestsLastWord) {
+  Harness h(with_leader());
+  open(h, std::string(kBegin) + R"({"tick":31,"node":0,"kind":"tester","term":0,)"
+                                R"("reason":"The test fails: no agreement","bookmark":true})");
+  EXPECT_TRUE(h.draws("The test fails: no agreement"));
+}
+
+TEST_F(LabTrace, ManyIslandsFitAPhone) {
+  Harness h(with_leader(), 390, 664);
+  open(h, std::string(kBegin) + R"({"tick":31,"node":0,"kind":"tester","term":0,"reason":"cut",)"
+                                R"("cuts":[[0,1],[1,0],[0,2],[2,0],[1,2],[2,1]]})");
+  h.frame(60);
+  EXPECT_TRUE(h.draws("1 out of 3"));
+  EXPECT_EQ(h.words_over_words(), std::vector<std::string>{});
+}
+
 TEST_F(LabTrace, StaysTheSameWhenItIsWrittenAgain) {
   const auto first = check::read_traces({{"a", kBegin}});
   ASSERT_TRUE(first);

@@ -210,6 +210,10 @@ class Adapter {
     fact.core.role = node.role;
     fact.core.term = node.term;
     fact.core.granted = record.granted.value_or(false);
+    if (fact.kind == FactKind::kVote) {
+      fact.core.kind =
+          fact.core.granted ? raft::EventKind::kVoteGranted : raft::EventKind::kVoteRefused;
+    }
     fact.core.peer = record.candidate.value_or(raft::kNoNode);
     fact.vote = node.vote;
     fact.commit = node.commit;

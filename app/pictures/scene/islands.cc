@@ -170,12 +170,16 @@ std::vector<Island> place_islands(const std::vector<std::vector<NodeId>>& groups
     const std::size_t n = island.nodes.size();
     const float ry = std::min(land.h / 2, std::max(1.1f * land.w, 2.2f * room.node)),
                 rx = std::min(land.w / 2, 1.6f * ry);
+    // On a narrow island a ring of nodes would overlap, so they stand in a column.
+    const bool column = n > 2 && rx < room.node && land.h > static_cast<float>(n - 1) * room.node;
     std::vector<Point> slots;
     for (std::size_t i = 0; i < n; ++i) {
       Point unit{0, 0};
       if (n == 2) unit = {i == 0 ? -0.25f : 0.25f, i == 0 ? -0.8f : 0.8f};
       if (n > 2) unit = polar(0, 0, 1, 360 * static_cast<float>(i) / static_cast<float>(n));
-      slots.push_back({unit.x * rx, unit.y * ry});
+      const float down =
+          static_cast<float>(i) / static_cast<float>(std::max<std::size_t>(n, 2) - 1);
+      slots.push_back(column ? Point{0, (down - 0.5f) * land.h} : Point{unit.x * rx, unit.y * ry});
     }
     const std::vector<NodeId> order = turned(island.nodes, slots, places);
     for (std::size_t i = 0; i < n; ++i)
@@ -318,7 +322,10 @@ void draw_island_words(const RingContext& c) {
     }
     if (island.below) {
       const Style style{.size = 14, .color = c.t.ink, .weight = 600, .anchor = island.anchor};
-      const std::string words = title + ", " + count;
+      std::string words = title + ", " + count;
+      // With little room, only the island with a majority says so.
+      const float room = c.input.stage.w / static_cast<float>(c.layout.islands.size());
+      if (c.list.width(words, style) + 8 > room) words = strength.majority ? title : count;
       const float half = c.list.width(words, style) / 2 + 4;
       const Box& stage = c.input.stage;
       at.x = std::max(std::min(at.x, stage.right() - half), stage.x + half);

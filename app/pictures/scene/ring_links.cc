@@ -317,7 +317,10 @@ void draw_links(const RingContext& c) {
       const Color color = c.t.mesh.faded(0.75f);
       const sim::LinkView* there = link_of(c.view, a, b);
       const bool lossy = there != nullptr && there->quality.loss.numerator > 0;
-      if (parted(c.view, a, b) && !c.layout.islands.empty()) {
+      const auto parts_them = [&](const Island& one) {
+        return holds(one.nodes, a) != holds(one.nodes, b);
+      };
+      if (std::any_of(c.layout.islands.begin(), c.layout.islands.end(), parts_them)) {
         // Draw no line between islands.
       } else if (parted(c.view, a, b)) {
         c.list.line(mesh.at(0), mesh.at(0.3f), {.stroke = color});

@@ -195,7 +195,8 @@ void OwnCore::tell_role(raft::Role before, const raft::Message* message) const {
 }
 
 bool OwnCore::take_over_log(const OwnReady& ready, const raft::Message* message) {
-  const bool of_leader = message != nullptr && message->type == raft::MessageType::kAppend;
+  const bool of_leader = message != nullptr && (message->type == raft::MessageType::kAppend ||
+                                                message->type == raft::MessageType::kSnapshot);
   const raft::NodeId leader = of_leader ? message->from : raft::kNoNode;
   if (ready.snapshot != nullptr) {
     log_.reset(raft::next_index(offered_->index));
@@ -204,6 +205,7 @@ bool OwnCore::take_over_log(const OwnReady& ready, const raft::Message* message)
     applied_ = offered_->index;
     commit_ = std::max(commit_, offered_->index);
     tell({.kind = raft::EventKind::kSnapshotRestored,
+          .peer = leader,
           .term = offered_->term,
           .index = offered_->index});
   }

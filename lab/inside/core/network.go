@@ -20,10 +20,11 @@ type network struct {
 	shift   int // 1 if the student calls the first entry 0
 
 	vote, leader inTerm
-	asked        int // the last term in which it asked for votes
+	asked        int            // the last term in which it asked for votes
+	acknowledged map[inTerm]int // the highest index, by follower and term
 }
 
-// An inTerm is the vote or the leader of one term.
+// An inTerm is a node in one term, such as that term's leader.
 type inTerm struct{ node, term int }
 
 func (n inTerm) in(term int) int {
@@ -115,6 +116,9 @@ func (s *server) receive(m message) {
 	const awakeTicks = 2
 	if m.Term >= s.term && !m.Reject {
 		s.awake = awakeTicks
+	}
+	if m.Type == "MsgAppendResponse" && !m.Reject {
+		s.acknowledged[inTerm{m.From, m.Term}] = max(s.acknowledged[inTerm{m.From, m.Term}], m.Index)
 	}
 	if m.RPC.Method == "" {
 		if back := s.waiting[m.RPC.ID]; back != nil && len(back) == 0 {

@@ -19,7 +19,8 @@ type told struct {
 	saved          []byte
 	dropped        int // the log begins after this index
 	log            []entry
-	commit, handed int // `handed` is the last entry that Raftarium has applied
+	commit, handed int  // `handed` is the last entry that Raftarium has applied
+	advanced       bool // the last Ready has raised `commit`
 	// The server has removed all of `log`. The protocol cannot say that, so the next entries replace it.
 	outdated bool
 
@@ -78,7 +79,7 @@ func (s *server) checkRestart() error {
 }
 
 func (s *server) ready() *ready {
-	r := &ready{Messages: s.outbox}
+	r, committed := &ready{Messages: s.outbox}, s.commit
 	s.outbox = nil
 	if base := s.base(); base.Index > s.commit {
 		r.Snapshot = &snapshot{base}
@@ -88,6 +89,9 @@ func (s *server) ready() *ready {
 	r.Committed = s.committedEntries()
 	if own := valueOf(labrpc.Numbers(s.raft.Interface()), commitIndexName); own != unknown {
 		s.commit = max(s.commit, min(own, s.last()))
+	}
+	if s.advanced = s.commit > committed; s.advanced && s.leadsIn == s.term {
+		s.commitOwnTerm()
 	}
 	if now := s.disk.bytes(s.outdated); !bytes.Equal(now, s.saved) {
 		r.Disk, s.saved = now, now
@@ -99,6 +103,24 @@ func (s *server) ready() *ready {
 		r.HardState, s.stored = &now, now
 	}
 	return r
+}
+
+// commitOwnTerm is for a leader whose commit index is only seen on applyCh. Its entries of older terms
+// appear there first, although it has committed them with an entry of its own term.
+func (s *server) commitOwnTerm() {
+	own := s.commit
+	for own > s.dropped && own <= s.last() && s.at(own).Term < s.term {
+		own++
+	}
+	holders := 1
+	for node := 1; node <= s.peers; node++ {
+		if s.acknowledged[inTerm{node, s.term}] >= own {
+			holders++
+		}
+	}
+	if own <= s.last() && 2*holders > s.peers {
+		s.commit = own
+	}
 }
 
 func (s *server) changedEntries() []entry {
@@ -189,7 +211,7 @@ func (s *server) progress() map[int]progress {
 			holders++
 		}
 	}
-	if s.commit > s.last() || s.commit > s.dropped && s.at(s.commit).Term == s.term && 2*holders <= s.peers {
+	if s.advanced && 2*holders <= s.peers {
 		return nil
 	}
 	s.matched = all

@@ -68,7 +68,7 @@ func (s *server) start(c call) error {
 		}
 	}
 	s.id, s.peers, s.slowdown = c.ID, len(c.Voters), max(1, c.ElectionTick/20)
-	s.network = network{calls: c.Seed << 20, waiting: map[uint64]chan []byte{}}
+	s.network = network{calls: c.Seed << 20, waiting: map[uint64]chan []byte{}, acknowledged: map[inTerm]int{}}
 	var peers []*labrpc.ClientEnd
 	for _, voter := range c.Voters {
 		to := voter

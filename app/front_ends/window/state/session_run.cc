@@ -40,6 +40,13 @@ scene::Told ShownRun::told(const sim::Position& now) const {
   const auto hides_fact = [&](const sim::Fact& one) { return covered.hides(one); };
   const scene::Told fact = covered.any() ? explain::narration(facts(), words_of, hides_fact)
                                          : explain::narration(facts(), words_of);
+  if (const auto& passed = milestones(); lines() && !passed.empty()) {
+    // A trace's bookmark is a sentence from its test, such as why the test failed.
+    const session::Milestone& last = passed.back();
+    const bool newest = last.at.events >= fact.event && last.at.events <= now.events;
+    if (last.kind == session::MilestoneKind::kBookmark && newest)
+      return {last.at.events, words::Phrase::as_is(last.text), {}};
+  }
   const auto network = explain::network_told(milestones(), now, fact.event);
   if (!network || hides(network->event)) return fact;
   return *network;

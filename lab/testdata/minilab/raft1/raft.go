@@ -137,10 +137,10 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 	defer rf.mu.Unlock()
 	rf.see(args.Term)
 	lastTerm := rf.termAt(rf.lastIndex())
-	fresh := args.LastLogTerm > lastTerm || args.LastLogTerm == lastTerm && args.LastLogIndex >= rf.lastIndex()
+	fresh := args.LastLogTerm > lastTerm || args.LastLogTerm == lastTerm && args.LastLogIndex >= rf.lastIndex() || mistake == "no-log-check" // wrong: no-log-check
 	free := rf.votedFor < 0 || rf.votedFor == args.CandidateId
-	if args.Term == rf.currentTerm && (free || mistake == "vote-twice") && (fresh || mistake == "no-log-check") {
-		rf.votedFor = args.CandidateId // wrong: vote-twice, no-log-check
+	if args.Term == rf.currentTerm && (free || mistake == "vote-twice") && fresh {
+		rf.votedFor = args.CandidateId // wrong: vote-twice
 		rf.heard, reply.VoteGranted = time.Now(), true
 		rf.persist()
 	}
