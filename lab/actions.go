@@ -19,7 +19,7 @@ type actions struct {
 }
 
 func actionsIn(c *cluster) actions {
-	const longestPause = int64(5 * time.Microsecond)
+	const longestPause = int64(300 * time.Microsecond)
 	a := actions{lastOfChange: map[*record]bool{}, unreachable: map[int][]int{}}
 	var previous *record
 	for _, r := range c.records {

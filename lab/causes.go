@@ -61,8 +61,6 @@ func (t *teller) received(s *server, id int, grantsVote bool) {
 
 func (t *teller) sent(m *message, id int) {
 	delete(t.handling, t.now.Goroutine)
-	t.events[id-1].source = &clue{file: m.call.File, line: m.call.Line}
-	if m.call.OuterFile != "" {
-		t.events[id-1].source.outer = &clue{file: m.call.OuterFile, line: m.call.OuterLine}
-	}
+	place := clueAt(m.call, "")
+	t.events[id-1].source = &place
 }

@@ -46,7 +46,7 @@ func TestAFailureWritesOnlyItsTrace(t *testing.T) {
 	src := copyOfMinilab(t, unchanged)
 	before := filesIn(src)
 	expectRun(t, src+"/raft1", exitPasses, "does not prove the code correct", "test", "-run", "3B", "-seeds", "2")
-	t.Setenv("MISTAKE", "no-log-check")
+	t.Setenv("MISTAKE", "log-not-saved")
 	expectRun(t, src, exitFails, "seed 1 fails: ", "test", "-run", "3B", "-seeds", "1")
 	after := filesIn(src)
 	if !strings.Contains(after["TestBackUp3B-1.jsonl"], `"role":"leader"`) {
@@ -111,6 +111,7 @@ func TestTheTestersMessageIsFound(t *testing.T) {
 		"=== RUN TestX\nmy own print\n    test.go:258: commit index=2 differs\n--- FAIL: TestX\nFAIL": "test.go:258: commit index=2 differs",
 		"Fatal: one(7) failed to reach agreement\n        /src/test.go:9\n--- FAIL: TestX":            "one(7) failed to reach agreement",
 		"2009/11/10 23:00:01 apply error: \x1b[31mred":                                                `apply error: \u001b[31mred`,
+		"apply error: index 2\nmy own print":                                                          "apply error: index 2",
 	} {
 		if got := new(player).testersMessage(result{prints: splitPrints([]byte(output))}); got != want {
 			t.Errorf("got %q, want %q", got, want)
@@ -120,7 +121,7 @@ func TestTheTestersMessageIsFound(t *testing.T) {
 
 func TestThePageHoldsTheTrace(t *testing.T) {
 	src := copyOfMinilab(t, unchanged)
-	t.Setenv("MISTAKE", "no-log-check")
+	t.Setenv("MISTAKE", "log-not-saved")
 	template := must(os.ReadFile("../app/front_ends/web/page/page.html"))
 	if err := os.WriteFile(src+"/raftarium.html", template, 0o644); err != nil {
 		t.Fatal(err)

@@ -38,7 +38,8 @@ func (p *player) testersMessage(r result) string {
 		if strings.HasPrefix(line.text, "--- FAIL") && message != "" {
 			return oneLine(message)
 		}
-		if strings.TrimSpace(line.text) != "" {
+		// In real time, the servers may print more before log.Fatal has ended the program.
+		if strings.TrimSpace(line.text) != "" && !strings.Contains(last, "apply error") {
 			last = logPrefix.ReplaceAllString(line.text, "")
 		}
 	}

@@ -117,6 +117,7 @@ func TestEachMistakeIsFoundAndLocated(t *testing.T) {
 		{"no-log-check", "TestBackUp3B", "whose log is older than its own"},
 		{"log-not-saved", "TestCrashes3C", "restarts without entry"},
 		{"old-leader", "TestPartitions3C", "but accepts AppendEntries from term"},
+		{"late-goroutine", "TestBackUp3B", "in which it has not asked for votes"},
 		{"always-truncate", "TestCrashes3C", "removes entry"},
 		{"commit-old-term", "TestCrashes3C", "by counting replicas"},
 		{"match-too-high", "TestCrashes3C", "servers hold; check how it sets matchIndex"},

@@ -44,14 +44,15 @@ type attempt struct {
 }
 
 type rules struct {
-	leaders   map[int]*server // by term
-	committed map[int]committedEntry
-	arrived   map[*message]arrival
-	attempts  map[[2]int]*attempt // by leader and follower
+	leaders    map[int]*server // by term
+	candidates map[[2]int]bool // by server and term
+	committed  map[int]committedEntry
+	arrived    map[*message]arrival
+	attempts   map[[2]int]*attempt // by leader and follower
 }
 
 func newRules() rules {
-	return rules{map[int]*server{}, map[int]committedEntry{}, map[*message]arrival{}, map[[2]int]*attempt{}}
+	return rules{map[int]*server{}, map[[2]int]bool{}, map[int]committedEntry{}, map[*message]arrival{}, map[[2]int]*attempt{}}
 }
 
 func (t *teller) broken(c clue, format string, args ...any) {
@@ -67,10 +68,20 @@ func (t *teller) risked(c clue, format string, args ...any) {
 }
 
 func clueAt(r *record, field string) clue {
-	return clue{file: r.File, line: r.Line, field: plain(field)}
+	c := clue{file: r.File, line: r.Line, field: plain(field)}
+	if r.OuterFile != "" {
+		c.outer = &clue{file: r.OuterFile, line: r.OuterLine}
+	}
+	return c
 }
 
 func (t *teller) checkLeader(s *server, m *message) {
+	// A server's very first requests for votes may precede its record, but then its state shows its vote.
+	if vote := t.voteIn(s.state); !t.candidates[[2]int{s.number, m.term}] && len(t.candidates) > 0 && vote != unknown && vote != s.number {
+		t.broken(clueAt(m.call, ""), "%s sends %s in term %d, in which it has not asked for votes; check that it still leads when it "+
+			"builds the request", s.name, m.handler(), m.term)
+		return
+	}
 	if other := t.leaders[m.term]; other != nil && other != s {
 		t.broken(clueAt(m.call, ""), "%s sends %s as leader of term %d, but %s leads that term; check how it counts votes, and that it "+
 			"still leads when it builds the request", s.name, m.handler(), m.term, other.name)
@@ -204,6 +215,9 @@ func (t *teller) checkCommit(s *server, commit int, r *record) {
 }
 
 func (t *teller) noteRequest(s *server, m *message) {
+	if m.kind == "vote" {
+		t.candidates[[2]int{s.number, m.term}] = true
+	}
 	if m.kind == "snapshot" {
 		delete(t.attempts, [2]int{s.number, m.to})
 	}

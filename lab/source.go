@@ -157,18 +157,15 @@ func (lab *folder) placesOf(c clue) []string {
 			return places[:min(most, len(places))]
 		}
 	}
-	if c.handler != "" {
-		return []string{s.placeIn(f, f.Pos())}
-	}
-	return []string{fmt.Sprintf("%s (%s)", lab.place(c.file, c.line), f.Name.Name)}
+	return []string{s.lineOf(c)}
 }
 
-// sender returns the line that sent a message. It looks past a wrapper, such as the skeleton's sendRequestVote.
-func (s source) sender(c clue) string {
+// lineOf returns the place itself. It looks past a wrapper, such as the skeleton's sendRequestVote.
+func (s source) lineOf(c clue) string {
 	const longestWrapper = 2
 	f := s.functionOf(c)
 	if f != nil && c.outer != nil && len(f.Body.List) <= longestWrapper && s.functionOf(*c.outer) != nil {
-		return s.sender(*c.outer)
+		return s.lineOf(*c.outer)
 	}
 	switch {
 	case f == nil:

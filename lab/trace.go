@@ -64,7 +64,7 @@ func (w *traceWriter) senderOf(c clue) string {
 		key[1] = *c.outer
 	}
 	if _, known := w.senders[key]; !known {
-		w.senders[key] = w.source.sender(c)
+		w.senders[key] = w.source.lineOf(c)
 	}
 	return w.senders[key]
 }

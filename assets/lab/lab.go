@@ -214,7 +214,7 @@ type actions struct {
 }
 
 func actionsIn(c *cluster) actions {
-	const longestPause = int64(5 * time.Microsecond)
+	const longestPause = int64(300 * time.Microsecond)
 	a := actions{lastOfChange: map[*record]bool{}, unreachable: map[int][]int{}}
 	var previous *record
 	for _, r := range c.records {
@@ -394,10 +394,8 @@ func (t *teller) received(s *server, id int, grantsVote bool) {
 
 func (t *teller) sent(m *message, id int) {
 	delete(t.handling, t.now.Goroutine)
-	t.events[id-1].source = &clue{file: m.call.File, line: m.call.Line}
-	if m.call.OuterFile != "" {
-		t.events[id-1].source.outer = &clue{file: m.call.OuterFile, line: m.call.OuterLine}
-	}
+	place := clueAt(m.call, "")
+	t.events[id-1].source = &place
 }
 
 // ---- console.go
@@ -538,7 +536,8 @@ func (p *player) testersMessage(r result) string {
 		if strings.HasPrefix(line.text, "--- FAIL") && message != "" {
 			return oneLine(message)
 		}
-		if strings.TrimSpace(line.text) != "" {
+		// In real time, the servers may print more before log.Fatal has ended the program.
+		if strings.TrimSpace(line.text) != "" && !strings.Contains(last, "apply error") {
 			last = logPrefix.ReplaceAllString(line.text, "")
 		}
 	}
@@ -2296,14 +2295,15 @@ type attempt struct {
 }
 
 type rules struct {
-	leaders   map[int]*server // by term
-	committed map[int]committedEntry
-	arrived   map[*message]arrival
-	attempts  map[[2]int]*attempt // by leader and follower
+	leaders    map[int]*server // by term
+	candidates map[[2]int]bool // by server and term
+	committed  map[int]committedEntry
+	arrived    map[*message]arrival
+	attempts   map[[2]int]*attempt // by leader and follower
 }
 
 func newRules() rules {
-	return rules{map[int]*server{}, map[int]committedEntry{}, map[*message]arrival{}, map[[2]int]*attempt{}}
+	return rules{map[int]*server{}, map[[2]int]bool{}, map[int]committedEntry{}, map[*message]arrival{}, map[[2]int]*attempt{}}
 }
 
 func (t *teller) broken(c clue, format string, args ...any) {
@@ -2319,10 +2319,20 @@ func (t *teller) risked(c clue, format string, args ...any) {
 }
 
 func clueAt(r *record, field string) clue {
-	return clue{file: r.File, line: r.Line, field: plain(field)}
+	c := clue{file: r.File, line: r.Line, field: plain(field)}
+	if r.OuterFile != "" {
+		c.outer = &clue{file: r.OuterFile, line: r.OuterLine}
+	}
+	return c
 }
 
 func (t *teller) checkLeader(s *server, m *message) {
+	// A server's very first requests for votes may precede its record, but then its state shows its vote.
+	if vote := t.voteIn(s.state); !t.candidates[[2]int{s.number, m.term}] && len(t.candidates) > 0 && vote != unknown && vote != s.number {
+		t.broken(clueAt(m.call, ""), "%s sends %s in term %d, in which it has not asked for votes; check that it still leads when it "+
+			"builds the request", s.name, m.handler(), m.term)
+		return
+	}
 	if other := t.leaders[m.term]; other != nil && other != s {
 		t.broken(clueAt(m.call, ""), "%s sends %s as leader of term %d, but %s leads that term; check how it counts votes, and that it "+
 			"still leads when it builds the request", s.name, m.handler(), m.term, other.name)
@@ -2456,6 +2466,9 @@ func (t *teller) checkCommit(s *server, commit int, r *record) {
 }
 
 func (t *teller) noteRequest(s *server, m *message) {
+	if m.kind == "vote" {
+		t.candidates[[2]int{s.number, m.term}] = true
+	}
 	if m.kind == "snapshot" {
 		delete(t.attempts, [2]int{s.number, m.to})
 	}
@@ -2721,18 +2734,15 @@ func (lab *folder) placesOf(c clue) []string {
 			return places[:min(most, len(places))]
 		}
 	}
-	if c.handler != "" {
-		return []string{s.placeIn(f, f.Pos())}
-	}
-	return []string{fmt.Sprintf("%s (%s)", lab.place(c.file, c.line), f.Name.Name)}
+	return []string{s.lineOf(c)}
 }
 
-// sender returns the line that sent a message. It looks past a wrapper, such as the skeleton's sendRequestVote.
-func (s source) sender(c clue) string {
+// lineOf returns the place itself. It looks past a wrapper, such as the skeleton's sendRequestVote.
+func (s source) lineOf(c clue) string {
 	const longestWrapper = 2
 	f := s.functionOf(c)
 	if f != nil && c.outer != nil && len(f.Body.List) <= longestWrapper && s.functionOf(*c.outer) != nil {
-		return s.sender(*c.outer)
+		return s.lineOf(*c.outer)
 	}
 	switch {
 	case f == nil:
@@ -3135,7 +3145,7 @@ func (w *traceWriter) senderOf(c clue) string {
 		key[1] = *c.outer
 	}
 	if _, known := w.senders[key]; !known {
-		w.senders[key] = w.source.sender(c)
+		w.senders[key] = w.source.lineOf(c)
 	}
 	return w.senders[key]
 }
@@ -4616,15 +4626,17 @@ const timePerByte = 20 * time.Nanosecond // to encode, and to send or save
 
 // Each seed stands for another machine: fast or slow, idle or busy.
 var machine = struct {
-	latency   time.Duration // of a message, on average
-	waitOneIn int           // a goroutine waits before one lock in so many; 0: never
-	wait      time.Duration // for at most this long
-	stalls    bool          // now and then it waits for milliseconds, as on an overloaded machine
+	latency    time.Duration // of a message, on average
+	waitOneIn  int           // a goroutine waits before one lock in so many; 0: never
+	wait       time.Duration // for at most this long
+	stalls     bool          // now and then it waits for milliseconds, as on an overloaded machine
+	lateStarts bool          // a new goroutine may begin only after a whole RPC of another one
 }{
-	latency:   20 * time.Microsecond << below(6),
-	waitOneIn: []int{0, 32, 8, 2}[below(4)],
-	wait:      10 * time.Microsecond << below(5),
-	stalls:    oneIn(3),
+	latency:    20 * time.Microsecond << below(6),
+	waitOneIn:  []int{0, 32, 8, 2}[below(4)],
+	wait:       10 * time.Microsecond << below(5),
+	stalls:     oneIn(3),
+	lateStarts: oneIn(2),
 }
 
 func below(n int) int    { return int(runtime.LabRandom() % uint64(n)) }
@@ -4652,6 +4664,17 @@ func Saved(persister any, bytes int) {
 
 var locksTaken int
 
+// The goroutines that have taken a lock or are handlers, by their lowest bits.
+var begun [1 << 12]uint64
+
+// begins reports whether this is the first call in the current goroutine.
+func begins() bool {
+	id := runtime.LabGoroutine()
+	first := begun[id%uint64(len(begun))] != id
+	begun[id%uint64(len(begun))] = id
+	return first
+}
+
 // beforeLock lets other goroutines overtake the one that is about to take a Raft's lock.
 func beforeLock() {
 	if !fakeTime {
@@ -4659,6 +4682,10 @@ func beforeLock() {
 	}
 	locksTaken++
 	switch {
+	// Go runs a goroutine that was just woken before older ones, and the course's network has no
+	// delay. So of several goroutines that a leader starts, one often gets its reply before the next begins.
+	case machine.lateStarts && begins() && oneIn(2):
+		time.Sleep(upTo(8 * machine.latency))
 	case machine.stalls && oneIn(400):
 		time.Sleep(upTo(10 * time.Millisecond))
 	case machine.waitOneIn > 0 && oneIn(machine.waitOneIn):
@@ -4743,7 +4770,7 @@ type record struct {
 
 // write makes one record about a server. ` + "`" + `fill` + "`" + ` returns false if there is nothing to record.
 func write(kind string, w *watched, fill func(r *record) bool) {
-	if !recording || w != nil && w.gone.Load() {
+	if !recording || w != nil && (w.gone.Load() || kind != "start" && !w.started.Load()) {
 		return
 	}
 	for !recorder.busy.CompareAndSwap(false, true) {
@@ -4912,6 +4939,7 @@ func recordStart(w *watched) {
 	write("start", w, func(r *record) bool {
 		r.number("peers", len(w.parts.peers))
 		r.state(w)
+		w.started.Store(true)
 		return true
 	})
 	recordLinks(w)
@@ -5329,6 +5357,9 @@ func (s *Server) Start(method string, request []byte) <-chan Answer {
 	caller := runtime.LabCurrentLife()
 	runtime.LabSetLife(s.Life) // the new goroutine must outlive a caller that is killed
 	go func() {
+		if fakeTime {
+			begins()
+		}
 		if s.forward == nil {
 			_, answer := s.handle(method, request)
 			done <- Answer{answer, true}
@@ -5394,16 +5425,16 @@ import (
 )
 
 type watched struct {
-	name      string // the server's name in the network
-	raft      reflect.Value
-	parts     parts
-	gone      atomic.Bool
-	holder    atomic.Uint64 // the goroutine that holds the lock, or 0
-	heldSince atomic.Int64
-	stuck     atomic.Bool
-	lockedAt  [8]uintptr  // the stack of the last Lock, if the run is recorded
-	unsettled atomic.Bool // it has saved or applied since its state was last recorded
-	recorded  recordedState
+	name          string // the server's name in the network
+	raft          reflect.Value
+	parts         parts
+	started, gone atomic.Bool
+	holder        atomic.Uint64 // the goroutine that holds the lock, or 0
+	heldSince     atomic.Int64
+	stuck         atomic.Bool
+	lockedAt      [8]uintptr  // the stack of the last Lock, if the run is recorded
+	unsettled     atomic.Bool // it has saved or applied since its state was last recorded
+	recorded      recordedState
 }
 
 var live atomic.Pointer[[]*watched]

@@ -20,15 +20,17 @@ const timePerByte = 20 * time.Nanosecond // to encode, and to send or save
 
 // Each seed stands for another machine: fast or slow, idle or busy.
 var machine = struct {
-	latency   time.Duration // of a message, on average
-	waitOneIn int           // a goroutine waits before one lock in so many; 0: never
-	wait      time.Duration // for at most this long
-	stalls    bool          // now and then it waits for milliseconds, as on an overloaded machine
+	latency    time.Duration // of a message, on average
+	waitOneIn  int           // a goroutine waits before one lock in so many; 0: never
+	wait       time.Duration // for at most this long
+	stalls     bool          // now and then it waits for milliseconds, as on an overloaded machine
+	lateStarts bool          // a new goroutine may begin only after a whole RPC of another one
 }{
-	latency:   20 * time.Microsecond << below(6),
-	waitOneIn: []int{0, 32, 8, 2}[below(4)],
-	wait:      10 * time.Microsecond << below(5),
-	stalls:    oneIn(3),
+	latency:    20 * time.Microsecond << below(6),
+	waitOneIn:  []int{0, 32, 8, 2}[below(4)],
+	wait:       10 * time.Microsecond << below(5),
+	stalls:     oneIn(3),
+	lateStarts: oneIn(2),
 }
 
 func below(n int) int    { return int(runtime.LabRandom() % uint64(n)) }
@@ -56,6 +58,17 @@ func Saved(persister any, bytes int) {
 
 var locksTaken int
 
+// The goroutines that have taken a lock or are handlers, by their lowest bits.
+var begun [1 << 12]uint64
+
+// begins reports whether this is the first call in the current goroutine.
+func begins() bool {
+	id := runtime.LabGoroutine()
+	first := begun[id%uint64(len(begun))] != id
+	begun[id%uint64(len(begun))] = id
+	return first
+}
+
 // beforeLock lets other goroutines overtake the one that is about to take a Raft's lock.
 func beforeLock() {
 	if !fakeTime {
@@ -63,6 +76,10 @@ func beforeLock() {
 	}
 	locksTaken++
 	switch {
+	// Go runs a goroutine that was just woken before older ones, and the course's network has no
+	// delay. So of several goroutines that a leader starts, one often gets its reply before the next begins.
+	case machine.lateStarts && begins() && oneIn(2):
+		time.Sleep(upTo(8 * machine.latency))
 	case machine.stalls && oneIn(400):
 		time.Sleep(upTo(10 * time.Millisecond))
 	case machine.waitOneIn > 0 && oneIn(machine.waitOneIn):

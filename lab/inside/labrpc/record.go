@@ -34,7 +34,7 @@ type record struct {
 
 // write makes one record about a server. `fill` returns false if there is nothing to record.
 func write(kind string, w *watched, fill func(r *record) bool) {
-	if !recording || w != nil && w.gone.Load() {
+	if !recording || w != nil && (w.gone.Load() || kind != "start" && !w.started.Load()) {
 		return
 	}
 	for !recorder.busy.CompareAndSwap(false, true) {
@@ -203,6 +203,7 @@ func recordStart(w *watched) {
 	write("start", w, func(r *record) bool {
 		r.number("peers", len(w.parts.peers))
 		r.state(w)
+		w.started.Store(true)
 		return true
 	})
 	recordLinks(w)

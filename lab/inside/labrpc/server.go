@@ -66,6 +66,9 @@ func (s *Server) Start(method string, request []byte) <-chan Answer {
 	caller := runtime.LabCurrentLife()
 	runtime.LabSetLife(s.Life) // the new goroutine must outlive a caller that is killed
 	go func() {
+		if fakeTime {
+			begins()
+		}
 		if s.forward == nil {
 			_, answer := s.handle(method, request)
 			done <- Answer{answer, true}

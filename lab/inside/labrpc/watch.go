@@ -16,16 +16,16 @@ import (
 )
 
 type watched struct {
-	name      string // the server's name in the network
-	raft      reflect.Value
-	parts     parts
-	gone      atomic.Bool
-	holder    atomic.Uint64 // the goroutine that holds the lock, or 0
-	heldSince atomic.Int64
-	stuck     atomic.Bool
-	lockedAt  [8]uintptr  // the stack of the last Lock, if the run is recorded
-	unsettled atomic.Bool // it has saved or applied since its state was last recorded
-	recorded  recordedState
+	name          string // the server's name in the network
+	raft          reflect.Value
+	parts         parts
+	started, gone atomic.Bool
+	holder        atomic.Uint64 // the goroutine that holds the lock, or 0
+	heldSince     atomic.Int64
+	stuck         atomic.Bool
+	lockedAt      [8]uintptr  // the stack of the last Lock, if the run is recorded
+	unsettled     atomic.Bool // it has saved or applied since its state was last recorded
+	recorded      recordedState
 }
 
 var live atomic.Pointer[[]*watched]

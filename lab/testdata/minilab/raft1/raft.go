@@ -253,7 +253,12 @@ func (rf *Raft) becomeLeader() {
 func (rf *Raft) replicate(peer, term int) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
-	if peer == rf.me || !rf.leadsIn(term) {
+	if mistake == "late-goroutine" && rf.nextIndex[peer] <= rf.lastIndex()+1 {
+		term = rf.currentTerm
+	} else if !rf.leadsIn(term) {
+		return
+	}
+	if peer == rf.me {
 		return
 	}
 	prev := rf.nextIndex[peer] - 1
@@ -264,7 +269,7 @@ func (rf *Raft) replicate(peer, term int) {
 	args := AppendEntriesArgs{term, prev, rf.termAt(prev), rf.commitIndex, slices.Clone(rf.log[prev+1-rf.trimmed:])}
 	reply := AppendEntriesReply{}
 	rf.mu.Unlock()
-	answered := rf.peers[peer].Call("Raft.AppendEntries", &args, &reply)
+	answered := rf.peers[peer].Call("Raft.AppendEntries", &args, &reply) // wrong: late-goroutine
 	rf.mu.Lock()
 	switch rf.see(reply.Term); {
 	case !answered || !rf.leadsIn(term):
