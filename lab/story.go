@@ -269,7 +269,7 @@ func (t *teller) arrival(s *server, m *message) {
 	if m.kind == "snapshot" && m.index != unknown && m.entryTerm != unknown {
 		s.snapshots[m.index] = m.entryTerm
 	}
-	t.arrived[m] = arrival{s.term, s.log}
+	t.arrived[m] = arrival{t.now.Time, s.term, s.log}
 	t.received(s, t.add(s, "receive", "message", 2*m.call.ID, "type", m.kind, "from", m.call.node), false)
 }
 

@@ -2276,6 +2276,7 @@ type promises struct {
 
 // The receiver's state when a request reached it.
 type arrival struct {
+	time int64
 	term int
 	log  raftLog
 }
@@ -2391,6 +2392,9 @@ func (t *teller) checkOrder(s *server, log raftLog, from int, r *record) {
 
 func (t *teller) checkAcknowledgement(s *server, m *message) {
 	if term := t.arrived[m].term; m.term < term {
+		if t.mistake != nil && t.mistake.time >= t.arrived[m].time {
+			t.mistake = nil // the handler broke that rule because it accepted this request
+		}
 		t.broken(clue{handler: m.handler()}, "%s is in term %d, but accepts %s from term %d (§5.1)", s.name, term, m.handler(), m.term)
 	}
 	if m.index == unknown || len(m.call.Entries) == 0 {
@@ -3031,7 +3035,7 @@ func (t *teller) arrival(s *server, m *message) {
 	if m.kind == "snapshot" && m.index != unknown && m.entryTerm != unknown {
 		s.snapshots[m.index] = m.entryTerm
 	}
-	t.arrived[m] = arrival{s.term, s.log}
+	t.arrived[m] = arrival{t.now.Time, s.term, s.log}
 	t.received(s, t.add(s, "receive", "message", 2*m.call.ID, "type", m.kind, "from", m.call.node), false)
 }
 
