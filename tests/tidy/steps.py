@@ -47,7 +47,9 @@ def take(step, info, lines, line):
         step.words += question_words(lines)
     elif info == "slider":
         step.words += len(" ".join(itertools.takewhile(str.strip, lines)).split())  # its sentence
-    elif info not in ("raft", "raft do", "raft hidden", "raft notes", "goal", "hint", "focus"):
+    elif info == "raft window":
+        step.words += len(" ".join(lines).split())
+    elif info not in ("raft", "raft do", "raft hidden", "raft notes", "raft page", "raft opening", "goal", "hint", "focus"):
         step.words += len(" ".join(lines).split())
         step.cut += [line + i for i, code in enumerate(lines, 1) if width(code) > CODE_COLUMNS]
 
@@ -60,14 +62,14 @@ def steps(text):
         mark = FENCE.match(line)
         if fence:
             if mark and not mark.group(2) and len(mark.group(1)) >= fence[0]:
-                take(found[-1], *fence[1:])
+                take(found[-1] if found else Step(), *fence[1:])
                 fence = None
             else:
                 fence[2].append(line)
             continue
         if line.startswith("# "):
             continue
-        if line.startswith("## ") or (not found and line.strip()):
+        if line.startswith("## ") or (not found and line.strip() and line != "```raft opening"):
             found.append(Step())
         if mark:
             fence = (len(mark.group(1)), mark.group(2), [], number)

@@ -387,4 +387,26 @@ Hint read_hint(const Block& block, const std::string& file, std::vector<Complain
   return hint;
 }
 
+Opening read_opening(const Block& block, const std::string& file,
+                     std::vector<Complaint>& complaints) {
+  const std::size_t gap = block.code.find("\n\n");
+  if (gap == std::string::npos) {
+    complaints.emplace_back(block.line, "an opening has a paragraph, an empty line, and commands");
+    return {};
+  }
+  Block paragraph = block;
+  paragraph.code.resize(gap + 1);
+  Opening opening{read_hint(paragraph, file, complaints).blocks, {}, {}};
+  const std::string source = block.code.substr(gap + 2);
+  const std::size_t lines_before = block.line + lines_of(paragraph.code).size() + 1;
+  auto script = scenario::parse_script(std::string(lines_before, '\n') + source, file);
+  if (!script) {
+    complaints.emplace_back(block.line, "in this opening: " + script.error().message);
+    return opening;
+  }
+  opening.config = script->config;
+  opening.commands = {Doing::kByHand, lines_before, source, std::move(script->statements)};
+  return opening;
+}
+
 }  // namespace lesson

@@ -20,6 +20,8 @@ constexpr const char* kFences[] = {"raft", "raft do", "raft hidden"};
 
 std::vector<Shared> shared_blocks(const Lesson& lesson) {
   std::vector<Shared> out;
+  if (const auto& opening = lesson.opening)
+    out.push_back({"raft opening", opening->commands.line, 0, opening->commands.source, nullptr});
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     for (const Part& part : lesson.steps[i].parts) {
       if (const auto* commands = std::get_if<Commands>(&part)) {

@@ -13,7 +13,8 @@ namespace lesson {
 namespace {
 
 constexpr std::uint64_t kMostMinutes = 600;
-constexpr std::array<std::string_view, 4> kKeys = {"title", "goal", "minutes", "needs"};
+constexpr std::array<std::string_view, 7> kKeys = {"title", "goal", "minutes", "needs",
+                                                   "short", "idea", "picture"};
 
 // Returns a hint if a line looks like `---` but has other dashes, as word processors write them.
 std::string other_dashes(const std::vector<std::string_view>& lines, std::size_t begin) {
@@ -50,6 +51,15 @@ struct Reader {
     }
   }
 
+  void picture(std::size_t line, std::string_view value) {
+    const std::string_view view = take_word(value);
+    const auto step = scenario::to_number(value);
+    if ((view != "ring" && view != "logs") || !step || *step == 0)
+      return complain(line, "picture expects ring or logs and the number of a step, as in: ring 3");
+    out.card.logs = view == "logs";
+    out.card.step = static_cast<std::size_t>(std::min<std::uint64_t>(*step, UINT16_MAX));
+  }
+
   void line(std::size_t number, std::string_view raw) {
     const std::string whole = characters::with_plain_blanks(raw);
     const std::string_view text = trimmed(whole);
@@ -83,9 +93,15 @@ struct Reader {
       out.minutes = *minutes;
     } else if (key == "needs") {
       needs(number, value);
+    } else if (key == "short") {
+      out.card.title = value;
+    } else if (key == "idea") {
+      out.card.idea = value;
+    } else if (key == "picture") {
+      picture(number, value);
     } else {
-      std::string what =
-          "there is no key '" + key.substr(0, 40) + "'; there is title, goal, minutes, needs";
+      std::string what = "there is no key '" + key.substr(0, 40) +
+                         "'; there is title, goal, minutes, needs, short, idea, picture";
       const std::string_view near = scenario::nearest_word(key, {kKeys.begin(), kKeys.end()});
       if (!near.empty()) what += "; did you mean " + std::string(near) + "?";
       return complain(number, what);

@@ -9,11 +9,20 @@
 
 namespace lesson {
 
+// What the list of lessons on the web shows. All fields are optional.
+struct Card {
+  std::string title;     // `short`
+  std::string idea;      // one short sentence
+  bool logs = false;     // the picture shows the logs instead of the ring
+  std::size_t step = 1;  // the picture shows the end of this step, counted from 1
+};
+
 struct FrontMatter {
   std::string title;
   std::string goal;
   std::uint64_t minutes = 0;
   std::vector<std::uint64_t> needs;
+  Card card;
   std::size_t lines = 0;  // number of lines, including both `---`
 };
 

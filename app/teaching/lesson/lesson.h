@@ -12,6 +12,7 @@
 
 #include "app/simulation/cluster/config.h"
 #include "app/simulation/scenario/statement.h"
+#include "app/teaching/lesson/front_matter.h"
 #include "app/teaching/lesson/markdown.h"
 #include "app/teaching/lesson/slider.h"
 #include "raft/result.h"
@@ -127,6 +128,17 @@ struct Step {
   const Commands* by_hand() const;
 };
 
+// `raft opening`: something to try before the first step, on the lesson's web page only. It has a
+// run of its own.
+struct Opening {
+  std::vector<Block> prose;
+  sim::ClusterConfig config;
+  Commands commands;
+};
+
+// Where a lesson is read. The prose of `raft window` and `raft page` blocks appears in one of them.
+enum class Medium : std::uint8_t { kWindow, kPage };
+
 struct Lesson {
   std::string file;  // the path to show in errors
   std::string title;
@@ -134,6 +146,8 @@ struct Lesson {
   std::uint64_t minutes = 1;
   std::vector<std::uint64_t> needs;
   std::vector<Step> steps;  // one or more
+  Card card;
+  std::optional<Opening> opening;
 
   // These three fields come from header lines, such as `nodes 3`, in the first block of commands.
   sim::ClusterConfig config;
@@ -162,7 +176,8 @@ struct Parsed {
   std::vector<std::string> errors;  // "FILE:LINE: …" or "FILE:LINE:COL: …", in the order of lines
 };
 
-Parsed parse_lesson(std::string_view text, const std::string& file);
+Parsed parse_lesson(std::string_view text, const std::string& file,
+                    Medium medium = Medium::kWindow);
 
 // Returns an error for each place where the translation differs in more than wording. The errors
 // name the translation's file and line.

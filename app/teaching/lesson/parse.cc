@@ -32,7 +32,8 @@ constexpr std::string_view kEndOfHeader = "say \".\"";
 
 class LessonReader {
  public:
-  LessonReader(std::string text, const std::string& file) : text_(std::move(text)), file_(file) {
+  LessonReader(std::string text, const std::string& file, Medium medium)
+      : text_(std::move(text)), file_(file), medium_(medium) {
     lesson_.file = file;
   }
 
@@ -62,6 +63,7 @@ class LessonReader {
     lesson_.goal = std::move(front.goal);
     lesson_.minutes = front.minutes;
     lesson_.needs = std::move(front.needs);
+    lesson_.card = std::move(front.card);
     auto blocks = parse_markdown(after_lines(text_, front.lines), file_, front.lines + 1);
     if (!blocks) {
       error_ = blocks.error().message;
@@ -70,6 +72,10 @@ class LessonReader {
     for (Block& block : *blocks) take(std::move(block));
     if (!headed_)
       complain(1, "a lesson has steps: headings of level 2, such as ## Look at the ring");
+    if (headed_ && lesson_.card.step > lesson_.steps.size()) {
+      complain(1, "picture names step " + std::to_string(lesson_.card.step) + ", but there are " +
+                      std::to_string(lesson_.steps.size()));
+    }
   }
 
   Step& step(std::size_t line) {
@@ -90,6 +96,10 @@ class LessonReader {
     // Skip a level 1 heading at the top. It only repeats the title for readers on the web.
     if (heading && block.level == 1 && lesson_.steps.empty()) return;
     if (block.kind == BlockKind::kCode && block.fenced && take_code(block)) return;
+    take_prose(std::move(block));
+  }
+
+  void take_prose(Block block) {
     std::vector<Part>& parts = step(block.line).parts;
     if (parts.empty() || !std::holds_alternative<Prose>(parts.back())) parts.emplace_back(Prose{});
     std::get<Prose>(parts.back()).blocks.push_back(std::move(block));
@@ -109,6 +119,11 @@ class LessonReader {
     if (!is_special(word)) return false;
     if (block.depth != 0) {
       complain(block.line, "a block `" + word + "` stands by itself, not in a list or quote");
+      return true;
+    }
+    if (word == "raft" && rest == "opening") {
+      if (lesson_.opening) complain(block.line, "the lesson has a block `raft opening` already");
+      lesson_.opening = read_opening(block, file_, complaints_);
       return true;
     }
     Step& to = step(block.line);
@@ -143,14 +158,22 @@ class LessonReader {
       std::move(notes.begin(), notes.end(), std::back_inserter(to.notes));
       return;
     }
+    if (how == "window" || how == "page") {
+      std::vector<Block> prose = read_hint(block, file_, complaints_).blocks;
+      if ((how == "page") != (medium_ == Medium::kPage)) return;
+      for (Block& each : prose) take_prose(std::move(each));
+      return;
+    }
     Commands commands{Doing::kShown, block.line, block.code, {}};
     if (how == "do") {
       commands.doing = Doing::kByHand;
     } else if (how == "hidden") {
       commands.doing = Doing::kHidden;
     } else if (!how.empty()) {
-      return complain(block.line, "expected nothing, do, hidden or notes behind raft, found '" +
-                                      std::string(how.substr(0, 40)) + "'");
+      return complain(
+          block.line,
+          "expected nothing, do, hidden, notes, window, page or opening after raft, found '" +
+              std::string(how.substr(0, 40)) + "'");
     }
     const bool by_hand = commands.doing == Doing::kByHand;
     if (by_hand && to.by_hand())
@@ -227,6 +250,7 @@ class LessonReader {
 
   const std::string text_;
   const std::string& file_;
+  const Medium medium_;
   Lesson lesson_;
   std::vector<Complaint> complaints_;
   std::string error_;                // from the Markdown or script parser, with file and line
@@ -253,8 +277,8 @@ const Commands* Step::by_hand() const {
   return nullptr;
 }
 
-Parsed parse_lesson(std::string_view text, const std::string& file) {
-  return LessonReader(normalised(text), file).read();
+Parsed parse_lesson(std::string_view text, const std::string& file, Medium medium) {
+  return LessonReader(normalised(text), file, medium).read();
 }
 
 }  // namespace lesson

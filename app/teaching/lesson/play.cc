@@ -115,6 +115,12 @@ class Check {
   Checked out_;
 };
 
+Status check_opening(const Lesson& lesson) {
+  if (!lesson.opening) return ok();
+  RAFT_TRY_ASSIGN(session::Session session, session::Session::start(lesson.opening->config));
+  return play(session, lesson.opening->commands);
+}
+
 }  // namespace
 
 const Part* last_of_goal(const Step& step) {
@@ -178,7 +184,10 @@ Status reach(session::Session& session, const Goal& goal) {
 Checked check_run(const Lesson& lesson) {
   auto session = boot(lesson);
   if (!session) return {{session.error().message}, {}};
-  return Check(*std::move(session), lesson).run();
+  Checked checked = Check(*std::move(session), lesson).run();
+  if (const Status opened = check_opening(lesson); !opened)
+    checked.errors.push_back(opened.error().message);
+  return checked;
 }
 
 }  // namespace lesson
