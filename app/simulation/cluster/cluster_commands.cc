@@ -126,10 +126,10 @@ class Executor {
     state_.tell_node(FactKind::kResume, slot);
     state_.schedule_tick(slot);
     const auto waiting = std::exchange(slot.waiting, {});
-    for (const Waiting& item : waiting) {
-      if (!state_.runs(slot)) break;
+    for (std::size_t i = 0; i < waiting.size() && state_.runs(slot); ++i) {
+      const Waiting& item = waiting[i];
       if (item.message == 0) {
-        state_.log_durable(slot, item.write);
+        state_.log_durable(slot, item.write, std::span(waiting).subspan(i + 1));
         state_.drain(slot);
       } else if (state_.messages.contains(item.message)) {
         state_.hand_over(state_.take(item.message));

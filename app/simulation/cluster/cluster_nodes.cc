@@ -420,7 +420,8 @@ bool Cluster::State::end_oldest_write(NodeSlot& slot) {
   return true;
 }
 
-void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write) {
+void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write,
+                                 std::span<const Waiting> later) {
   cause = write.cause;
   slot.last_fact = 0;
   if (write.chunk > 0) {
@@ -439,6 +440,10 @@ void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write) {
   fact.node = slot.id;
   fact.cause = write.cause;
   fact.core.index = stored_through(slot);
+  // A later write that also finished during the pause may have replaced these entries in memory.
+  for (const Waiting& item : later) {
+    if (const auto kept = kept_by(item.write)) fact.core.index = std::min(fact.core.index, *kept);
+  }
   fact.entries = write.entries;
   fact.durable_term = write.hard_state.term;
   fact.durable_vote = write.hard_state.vote;

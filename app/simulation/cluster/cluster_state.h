@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -372,7 +373,8 @@ struct Cluster::State : ClusterData {
   void sync_done(NodeSlot& node);
   // Makes the oldest pending write durable now. Returns false if there is none.
   bool end_oldest_write(NodeSlot& node);
-  void log_durable(NodeSlot& node, const PendingSync& write);
+  // `later` is what else a resumed node has yet to handle.
+  void log_durable(NodeSlot& node, const PendingSync& write, std::span<const Waiting> later = {});
   void halt(NodeSlot& node, const std::string& reason);
   void stop(NodeSlot& node);
   void crash(NodeSlot& node, Lose lose);
