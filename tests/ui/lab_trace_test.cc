@@ -16,7 +16,7 @@ namespace {
 constexpr const char* kBegin = R"json({"tick":0,"node":0,"kind":"start","term":0,"first_server":0}
 {"tick":0,"node":1,"kind":"start","term":0,"role":"follower","vote":-1,"commit":0,"last":0}
 {"tick":0,"node":2,"kind":"start","term":0}
-{"tick":1,"node":0,"kind":"role","term":1,"role":"candidate","id":4}
+{"tick":1,"node":0,"kind":"role","term":1,"role":"candidate","vote":0,"id":4}
 {"tick":1,"node":0,"kind":"send","term":1,"message":2,"type":"vote","to":1,"source":"raft/raft.go:221 (campaign)","id":5,"cause":4}
 {"tick":2,"node":1,"kind":"receive","term":0,"message":2,"type":"vote","from":0,"id":6}
 {"tick":2,"node":1,"kind":"vote","term":1,"candidate":0,"granted":true,"id":7,"cause":6}
