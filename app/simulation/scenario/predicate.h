@@ -52,6 +52,8 @@ struct InFlightIs { std::string type; sim::Endpoint from, to; Comparison compari
 struct ProgressIs { NodeId leader, follower; raft::ProgressState state = raft::ProgressState::kProbe; };
 struct MatchIs    { NodeId leader, follower; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };
 struct SnapshotsAre { NodeId from, to; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };  // node 0: any
+struct DisksAre   { raft::Index index; raft::Term term; Comparison comparison = Comparison::kEqual; std::uint64_t value = 0; };  // term 0: any
+struct IsCommitted { raft::Index index; raft::Term term; };  // term 0: any
 struct VotersAre  { std::vector<NodeId> voters; };  // ascending
 struct Converged  {};
 struct Not        { PredicatePtr operand; };
@@ -59,9 +61,10 @@ struct And        { std::vector<PredicatePtr> operands; };  // two or more
 struct Or         { std::vector<PredicatePtr> operands; };  // two or more
 // clang-format on
 
-using AnyPredicate = std::variant<LeaderIs, NoLeader, RoleIs, IsUp, IsHalted, NumberIs, VoteIs,
-                                  LogIs, ValueIs, ResultIs, InFlightIs, ProgressIs, MatchIs,
-                                  SnapshotsAre, VotersAre, Converged, Not, And, Or>;
+using AnyPredicate =
+    std::variant<LeaderIs, NoLeader, RoleIs, IsUp, IsHalted, NumberIs, VoteIs, LogIs, ValueIs,
+                 ResultIs, InFlightIs, ProgressIs, MatchIs, SnapshotsAre, DisksAre, IsCommitted,
+                 VotersAre, Converged, Not, And, Or>;
 
 struct Predicate {
   // A struct instead of an alias, to save compile time (see sim::Command).
@@ -91,5 +94,10 @@ std::string explain(const Predicate& predicate, const sim::ClusterView& view);
 std::uint64_t count_in_flight(const sim::ClusterView& view, const InFlightIs& predicate);
 // Counts the snapshot transfers begun from one node to another. Node 0 means any node.
 std::uint64_t snapshots_begun(const sim::ClusterView& view, NodeId from, NodeId to);
+// Counts the nodes whose disks hold the entry, in the log or in a snapshot. With term 0, counts the
+// entry at this index that the most disks hold.
+std::uint64_t disks_with(const sim::ClusterView& view, raft::Index index, raft::Term term);
+// Returns the term of the entry that some node has committed at this index, or 0.
+raft::Term committed_term(const sim::ClusterView& view, raft::Index index);
 
 }  // namespace scenario

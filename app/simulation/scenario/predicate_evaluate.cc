@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <map>
 
 #include "app/simulation/scenario/node_number.h"
 #include "app/simulation/scenario/predicate.h"
@@ -136,6 +137,13 @@ struct Evaluator {
   bool operator()(const SnapshotsAre& p) const {
     return compare(snapshots_begun(view, p.from, p.to), p.comparison, p.value);
   }
+  bool operator()(const DisksAre& p) const {
+    return compare(disks_with(view, p.index, p.term), p.comparison, p.value);
+  }
+  bool operator()(const IsCommitted& p) const {
+    const raft::Term term = committed_term(view, p.index);
+    return term.value != 0 && (p.term.value == 0 || p.term == term);
+  }
   bool operator()(const VotersAre& p) const {
     const raft::ConfState* config = view.members();
     return config && config->voters == p.voters;
@@ -212,6 +220,33 @@ std::uint64_t snapshots_begun(const sim::ClusterView& view, NodeId from, NodeId 
     if (fits) count += begun.count;
   }
   return count;
+}
+
+raft::Term committed_term(const sim::ClusterView& view, raft::Index index) {
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.committed != nullptr) return node.committed->at(index);
+    // A trace has only the nodes' own commit indexes.
+    if (node.log == nullptr || index < node.first || index > std::min(node.commit, node.last))
+      continue;
+    if (const raft::EntryPtr entry = node.log->entry(index)) return entry->term;
+  }
+  return {};
+}
+
+std::uint64_t disks_with(const sim::ClusterView& view, raft::Index index, raft::Term term) {
+  std::map<raft::Term, std::uint64_t> disks;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.log == nullptr || index > std::min(node.durable, node.last)) continue;
+    if (index < node.first) {
+      ++disks[committed_term(view, index)];
+    } else if (const raft::EntryPtr entry = node.log->entry(index)) {
+      ++disks[entry->term];
+    }
+  }
+  if (term.value != 0) return disks[term];
+  std::uint64_t most = 0;
+  for (const auto& [held, count] : disks) most = std::max(most, count);
+  return most;
 }
 
 }  // namespace scenario

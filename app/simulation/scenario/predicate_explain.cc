@@ -131,6 +131,17 @@ struct Explainer {
     return std::to_string(begun) + (begun == 1 ? " transfer was" : " transfers were") +
            " begun there";
   }
+  std::string operator()(const DisksAre& p) const {
+    const std::uint64_t disks = disks_with(view, p.index, p.term);
+    return "it is on " + std::to_string(disks) + (disks == 1 ? " disk" : " disks");
+  }
+  std::string operator()(const IsCommitted& p) const {
+    const raft::Term term = committed_term(view, p.index);
+    const std::string place = "index " + std::to_string(p.index.value);
+    return term.value == 0
+               ? "nothing is committed at " + place
+               : "an entry of term " + std::to_string(term.value) + " is committed at " + place;
+  }
   std::string operator()(const VotersAre&) const {
     const raft::ConfState* config = view.members();
     return config ? "they are " + print(Predicate{VotersAre{config->voters}}).substr(9)

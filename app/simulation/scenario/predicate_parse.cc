@@ -69,6 +69,8 @@ class PredicateParser {
     if (c_.take("in-flight")) return parse_in_flight();
     if (c_.take("progress")) return parse_progress();
     if (c_.take("match")) return compared(MatchIs{c_.node("a leader"), c_.node("a follower")});
+    if (c_.take("disks")) return compared(with_entry(DisksAre{}));
+    if (c_.take("committed")) return Predicate{with_entry(IsCommitted{})};
     if (c_.take("voters")) return parse_voters();
     if (c_.take("converged")) return Predicate{Converged{}};
     if (c_.take("snapshots")) return parse_snapshots();
@@ -78,7 +80,7 @@ class PredicateParser {
     c_.fail_here(
         "a predicate (leader, no leader, role, up, halted, term, commit, applied, first, last, "
         "durable, length, vote, log, value, result, in-flight, progress, match, snapshots, "
-        "voters, converged)");
+        "disks, committed, voters, converged)");
     return {};
   }
 
@@ -98,6 +100,21 @@ class PredicateParser {
         c_.accept(value_named(kComparisonWords, c_.next_word()), "=, !=, <, <=, > or >=");
     out.value = c_.number("a number", 0, UINT64_MAX);
     return Predicate{std::move(out)};
+  }
+
+  // Reads an entry, which is written as INDEX or INDEX:TERM.
+  template <class About>
+  About with_entry(About out) {
+    const std::string_view word = c_.next_word();
+    const std::size_t colon = word.find(':');
+    out.index = {to_number(word.substr(0, colon)).value_or(0)};
+    if (colon != std::string_view::npos) out.term = {to_number(word.substr(colon + 1)).value_or(0)};
+    if (out.index.value == 0 || (colon != std::string_view::npos && out.term.value == 0)) {
+      c_.fail_here("an entry, such as 4 or 4:2 (index and term)");
+    } else {
+      c_.take_any();
+    }
+    return out;
   }
 
   Predicate parse_leader() {

@@ -89,6 +89,15 @@ struct Printer {
     return "match " + raft::node_name(p.leader) + " " + raft::node_name(p.follower) +
            compared(p.comparison, p.value);
   }
+  static std::string entry(raft::Index index, raft::Term term) {
+    return std::to_string(index.value) + (term.value == 0 ? "" : ":" + std::to_string(term.value));
+  }
+  std::string operator()(const DisksAre& p) const {
+    return "disks " + entry(p.index, p.term) + compared(p.comparison, p.value);
+  }
+  std::string operator()(const IsCommitted& p) const {
+    return "committed " + entry(p.index, p.term);
+  }
   std::string operator()(const SnapshotsAre& p) const {
     return "snapshots " + print(sim::Endpoint{p.from, 0}) + "->" + print(sim::Endpoint{p.to, 0}) +
            compared(p.comparison, p.value);

@@ -25,6 +25,8 @@ std::vector<CoverItem> places_of(const scenario::Predicate::What& what) {
   // A learner who sees which entries are applied can work out the stored values.
   if (const auto* p = std::get_if<scenario::ValueIs>(&what))
     return {{Coverable::kStore, p->node}, {Coverable::kCommit, p->node}};
+  if (std::holds_alternative<scenario::DisksAre>(what)) return {{Coverable::kLog, {}}};
+  if (std::holds_alternative<scenario::IsCommitted>(what)) return {{Coverable::kCommit, {}}};
   if (std::holds_alternative<scenario::ResultIs>(what)) return {{Coverable::kClients, {}}};
   if (const auto* p = std::get_if<scenario::ProgressIs>(&what))
     return {{Coverable::kMatch, p->leader}};
