@@ -4,7 +4,7 @@ set(folders
   checking/checks checking/readers checking/interact checking/explore checking/fuzz checking/core_check
   teaching/lesson teaching/progress teaching/puzzle
   pictures/scene pictures/explain pictures/export
-  front_ends/window front_ends/cli)
+  front_ends/pages front_ends/window front_ends/cli)
 if(EMSCRIPTEN)
   # A browser cannot start other programs.
   list(REMOVE_ITEM folders simulation/bench checking/fuzz checking/core_check front_ends/cli)

@@ -76,7 +76,7 @@ PARTS = [
     Part("browser", 600, where_possible("scripts/web-test", "the sources for the browser"), ["build dev"]),
     Part("newest", 360, where_possible("scripts/newest", "the packages of conda-forge")),
     Part("debian 13", 480, where_possible("scripts/systems --quick trixie", "a bare system")),
-    # The tests under clang++ and the sanitizers in one build. It is no unity build, so each file must compile alone.
+    # The tests under clang++ and the sanitizers in one build. Each file of the program must compile alone there.
     Part("build asan", 760, build("asan", "all", "fuzzers")),
     tests("asan", 480, *ONCE, "--exclude-regex", "|".join(SLOW_UNDER_SANITIZERS),
           environment={"UBSAN_OPTIONS": "print_stacktrace=1"}),

@@ -35,7 +35,7 @@ jobs:
       # The page comes first, because the package includes it.
       - name: Build the page and the package
         run: |
-          scripts/web
+          scripts/web --address "https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/"
           scripts/package
           mkdir build/downloads
           cp build/web/raftarium.html build/web/lab.go build/package/*.deb build/downloads/

@@ -2,7 +2,8 @@
 """How soon the browser edition shows its first picture, and what a frame costs: web_start.py [ROUNDS].
 
 Beside it stands a page of the same toolchain with an empty window of ImGui. Both are opened from the disk in a Chromium
-that runs already, for the first time each; build them with `scripts/web` and `ninja -C build/web empty_web`.
+that runs already, for the first time each; build them with `scripts/web` and
+`NODE_PATH=/usr/share/nodejs ninja -C build/web empty_web`.
 """
 
 import base64

@@ -192,6 +192,19 @@ class Texts(CliCase):
         os.rename(path, self.path("A.RAFTREC"))
         self.assertEqual(self.run_cli("replay", self.path("A.RAFTREC"), "--verify").exit, 0)
 
+    def test_the_sentence_of_a_link_has_a_limit(self):
+        path, _ = self.record()
+        self.assertIn("&say=", self.run_cli("link", path, "--say", "Look at n3").out)
+        self.check(1, "--say: the sentence has 5000 bytes", "link", path, "--say", "x" * 5000)
+
+    def test_an_article_is_refused_before_anything_is_written(self):
+        lesson, out = self.write("mine.md", "---\ntitle: Mine\n"), self.path("mine.html")
+        self.check(1, "export to one file at a time", "export", lesson, "--article", out, "--png", out)
+        self.check(1, "--theme does not apply to --article", "export", lesson, "--article", out, "--theme", "dark")
+        self.check(1, "would overwrite what is exported", "export", lesson, "--article", lesson)
+        self.check(2, "nothing.md", "export", self.path("nothing.md"), "--article", out)
+        self.assertFalse(os.path.exists(out))
+
     def test_a_link_in_a_file(self):
         """As a mail program, a shortcut of Windows and a redirected shell have it."""
         path, state = self.record()

@@ -65,6 +65,18 @@ TEST(Link, IsReadHoweverProgramsHandItOn) {
             "https://example.org/#" + fragment);
 }
 
+TEST(Link, CarriesASentence) {
+  const Session session = finished_run();
+  const std::string link = link_to(kPage, session.recording(), session.position(), "看 n3 & #2");
+  EXPECT_EQ(read_link(link)->sentence, "看 n3 & #2");
+  EXPECT_EQ(read_link(link + ").")->sentence, "看 n3 & #2");
+  const std::string plain = link_to(kPage, session.recording(), session.position());
+  EXPECT_EQ(read_link(plain)->sentence, "");
+  EXPECT_EQ(read_link(plain + "&say=%%")->sentence, "");
+  EXPECT_TRUE(check_sentence(std::string(kMostSentenceBytes, 'a')));
+  EXPECT_FALSE(check_sentence(std::string(kMostSentenceBytes + 1, 'a')));
+}
+
 TEST(Link, WhatIsNoLinkIsNone) {
   for (const std::string_view text :
        {"run.raftrec", "odd#r=1.raftrec", "a#b.scenario", "https://example.org/", "r"})

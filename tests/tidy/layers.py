@@ -11,7 +11,7 @@ GROUPS = {
     "checking": ("checks", "readers", "interact", "explore", "fuzz", "core_check"),
     "teaching": ("lesson", "progress", "puzzle"),
     "pictures": ("scene", "explain", "export"),
-    "front_ends": ("window", "cli", "web"),
+    "front_ends": ("window", "pages", "cli", "web"),
 }
 CORE = ("raft", "kv", "storage", "os")
 PATH = {name: name for name in CORE} | {name: f"app/{group}/{name}" for group, names in GROUPS.items() for name in names}
@@ -46,8 +46,9 @@ SEES = {
     "explain": (*SESSION, "scene"),
     "export": (*SESSION, "scene", "explain"),
     "window": WINDOW,
-    "web": (*SESSION, "lesson", "progress", "scene", "explain", "window"),
-    "cli": (*WINDOW, "bench", "interact", "core_check", "fuzz"),
+    "pages": (*SESSION, "explore", "lesson", "progress", "puzzle", "scene", "explain", "export"),
+    "web": (*WINDOW, "pages"),
+    "cli": (*WINDOW, "pages", "bench", "interact", "core_check", "fuzz"),
 }
 MAY_SEE = {PATH[name]: {PATH[other] for other in others} for name, others in SEES.items()}
 

@@ -36,6 +36,7 @@ raftarium_test(ui_test
   rasteriser_test.cc
   sequence_test.cc
   settings_test.cc
+  sharing_test.cc
   stand_ins_test.cc
   stage_test.cc
   trace_test.cc

@@ -378,14 +378,23 @@ TEST(Window, ABandOnTheTapeEndsWhereItsLeaderStepsDown) {
   EXPECT_GT(tape.input.bands[1].from, down->at.at);
 }
 
-TEST(Window, FirstStartShowsTheCardAndTheElection) {
+TEST(Window, FirstStartShowsALeaderAndTheNextOneWithinThreeSecondsOfItsCrash) {
   Harness h(started());
   h.app().begin_first_start();
   h.frame(2);
+  const raft::NodeId first = h.view().leader;
+  const std::string name = "n" + std::to_string(first.value);
+  EXPECT_TRUE(h.draws(name + " leads. Switch it off."));
+  ASSERT_TRUE(h.click("welcome.crash"));
+  h.frame(2);
+  EXPECT_TRUE(h.draws(name + " is silent. Who is next?"));
+  EXPECT_TRUE(h.state().hurried);
+  EXPECT_TRUE(h.frames_until(60 * 3, [&] { return h.view().leader.value != 0; }));
+  EXPECT_NE(h.view().leader, first);
+  h.frame(2);
+  EXPECT_FALSE(h.state().hurried);
+  EXPECT_FALSE(h.app().files().unsaved());
   EXPECT_TRUE(h.has("welcome.play"));
-  EXPECT_EQ(h.view().leader.value, 0u);
-  EXPECT_TRUE(h.frames_until(60 * 20, [&] { return h.view().leader.value != 0; }))
-      << "no leader within twenty seconds";
   h.key(key::kEscape);
   EXPECT_FALSE(h.has("welcome.play"));
 }

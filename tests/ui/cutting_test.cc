@@ -3,7 +3,7 @@
 
 #include <cmath>
 
-#include "app/front_ends/window/state/drift.h"
+#include "app/pictures/scene/drift.h"
 #include "tests/ui/harness.h"
 
 namespace ui {
@@ -72,7 +72,7 @@ scene::RingLayout layout(float x, std::vector<std::vector<raft::NodeId>> groups)
 }
 
 TEST(Drift, TakesTheNodesToTheirIslandAndNoFurther) {
-  Drift drift;
+  scene::Drift drift;
   scene::RingLayout whole = layout(0, {});
   drift.follow(whole, 10, false);
   EXPECT_FALSE(drift.moving());  // what is drawn first is there at once
@@ -91,7 +91,7 @@ TEST(Drift, TakesTheNodesToTheirIslandAndNoFurther) {
 }
 
 TEST(Drift, JumpsForThoseWhoWantNoMotion) {
-  Drift drift;
+  scene::Drift drift;
   scene::RingLayout whole = layout(0, {});
   drift.follow(whole, 10, true);
   scene::RingLayout cut = layout(300, {{{1}}, {{2}}});

@@ -34,6 +34,7 @@ TEST(DialogFits, Branches) { expect_dialog_fits(Dialog::kBranches); }
 TEST(DialogFits, Search) { expect_dialog_fits(Dialog::kSearch); }
 TEST(DialogFits, OwnCore) { expect_dialog_fits(Dialog::kOwnCore); }
 TEST(DialogFits, HandIn) { expect_dialog_fits(Dialog::kHandIn); }
+TEST(DialogFits, Link) { expect_dialog_fits(Dialog::kLink); }
 
 TEST(DialogFits, Exported) {
   expect_dialog_fits(Dialog::kExport,

@@ -29,6 +29,7 @@ FIREFOX_SETTINGS = {
     "marionette.port": 0,
     "network.captive-portal-service.enabled": False,
     "network.connectivity-service.enabled": False,
+    "toolkit.legacyUserProfileCustomizations.stylesheets": True,
     "webgl.force-enabled": True,
 }
 
@@ -122,7 +123,10 @@ class Firefox:
 
     def __init__(self, folder: str, settings: dict[str, Any] | None = None) -> None:
         profile = Path(folder) / "firefox"
-        profile.mkdir(exist_ok=True)
+        (profile / "chrome").mkdir(parents=True, exist_ok=True)
+        # Without its toolbars, the window can be as narrow as a phone.
+        (profile / "chrome/userChrome.css").write_text(":root { min-width: 0 !important; } #nav-bar, #TabsToolbar { display: none !important; }",
+                                                       encoding="utf-8")
         port = free_port()
         chosen = {**FIREFOX_SETTINGS, "marionette.port": port, "browser.download.dir": folder,
                   "browser.download.folderList": 2, **(settings or {})}
@@ -130,7 +134,7 @@ class Firefox:
             "".join(f"user_pref({json.dumps(name)}, {json.dumps(value)});\n" for name, value in chosen.items()),
             encoding="utf-8")
         self.process = subprocess.Popen(
-            ["firefox-esr", "--headless", "--marionette", "--no-remote", "--width=1440", "--height=929", "--profile", str(profile)],
+            ["firefox-esr", "--headless", "--marionette", "--no-remote", "--width=1440", "--height=844", "--profile", str(profile)],
             stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, env={**os.environ, "HOME": folder})
         for _ in range(300):
             try:
@@ -173,7 +177,7 @@ class Firefox:
 
 KEYS = {"Enter": "\ue007", "Escape": "\ue00c", "Control": "\ue009", "Shift": "\ue008", "ArrowRight": "\ue014",
         "ArrowLeft": "\ue012", "PageDown": "\ue00f", "PageUp": "\ue00e", "Home": "\ue011", "End": "\ue010",
-        "Backspace": "\ue003", "Tab": "\ue004", "F2": "\ue032", "F8": "\ue038"}
+        "ArrowDown": "\ue015", "Backspace": "\ue003", "Tab": "\ue004", "F2": "\ue032", "F8": "\ue038"}
 
 
 class User:
@@ -202,13 +206,13 @@ class User:
     def state(self) -> Any:
         return self.get("raftarium.state()")
 
-    def wait(self, expression: str, *values: Any, seconds: float = 60) -> Any:
+    def wait(self, expression: str, *values: Any, seconds: float = 60, pause: float = 0.1) -> Any:
         end = time.monotonic() + seconds
         while time.monotonic() < end:
             found = self.get(expression, *values)
             if found:
                 return found
-            time.sleep(0.1)
+            time.sleep(pause)
         raise AssertionError(f"never came true: {expression} {values}")
 
     def click(self, widget: str, at: float = 0.5, double: bool = False) -> None:
@@ -244,13 +248,25 @@ class User:
         self.act({"type": "key", "id": "keys", "actions": steps})
         self.rest()
 
-    def touch(self, widget: str) -> None:
+    def touch(self, widget: str, milliseconds: int = 60) -> None:
         """With a finger."""
         ratio = self.get("devicePixelRatio")
         x, y, w, h = (value / ratio for value in self.wait("raftarium.places()[arguments[0]]", widget))
-        self.act({"type": "pointer", "id": "finger", "parameters": {"pointerType": "touch"}, "actions": [
-            {"type": "pointerMove", "duration": 0, "x": round(x + w / 2), "y": round(y + h / 2)},
-            {"type": "pointerDown", "button": 0}, {"type": "pause", "duration": 60}, {"type": "pointerUp", "button": 0}]})
+        self.press_at((x + w / 2, y + h / 2), "touch", milliseconds)
+
+    def press_at(self, place: tuple[float, float], kind: str, milliseconds: int = 60) -> None:
+        """`kind` is "mouse" or "touch"."""
+        self.act({"type": "pointer", "id": kind, "parameters": {"pointerType": kind}, "actions": [
+            {"type": "pointerMove", "duration": 0, "x": round(place[0]), "y": round(place[1])},
+            {"type": "pointerDown", "button": 0}, {"type": "pause", "duration": milliseconds}, {"type": "pointerUp", "button": 0}]})
+        self.rest()
+
+    def swipe(self, begin: tuple[float, float], end: tuple[float, float]) -> None:
+        """The finger rests before it lifts, so that nothing glides on."""
+        moves = [{"type": "pointerMove", "duration": 0, "x": round(begin[0] + (end[0] - begin[0]) * i / 4),
+                  "y": round(begin[1] + (end[1] - begin[1]) * i / 4)} for i in range(5)]
+        self.act({"type": "pointer", "id": "touch", "parameters": {"pointerType": "touch"}, "actions": [
+            moves[0], {"type": "pointerDown", "button": 0}, *moves[1:], {"type": "pause", "duration": 120}, {"type": "pointerUp", "button": 0}]})
         self.rest()
 
     def act(self, source: dict[str, Any]) -> None:
@@ -258,7 +274,13 @@ class User:
 
     def rest(self) -> None:
         """Until what was done has been drawn."""
-        self.run("let n = 8; const on = () => (n-- > 0 ? requestAnimationFrame(on) : done(true)); on()")
+        # Firefox never answers a script that waits while a link is followed, so this asks again and again.
+        try:
+            self.get("(window.resting = 8, requestAnimationFrame(function on() { if (--window.resting > 0) requestAnimationFrame(on); }))")
+            self.wait("!(window.resting > 0)", pause=0.03)
+        except RuntimeError as error:
+            if "unloaded" not in str(error):  # a link was followed
+                raise
 
     def picture(self, path: Path) -> None:
         path.parent.mkdir(parents=True, exist_ok=True)

@@ -6,38 +6,18 @@ it shows is left in PICTURES. The desktop program makes links that the page open
 """
 
 import base64
-import functools
 import gzip
-import http.server
 import json
 import os
 import shutil
-import subprocess
-import sys
 import tempfile
-import threading
 import time
 import unittest
 from pathlib import Path
-from typing import Any, ClassVar
+from typing import Any
 
 from browsers import Browser, Chromium, Firefox, User
-
-PROGRAM, PAGES, PICTURES = Path(sys.argv[1]), Path(sys.argv[2]), Path(sys.argv[3])
-del sys.argv[1:4]
-
-
-def run_program(*words: str) -> str:
-    return subprocess.run([PROGRAM, *words], check=True, capture_output=True, text=True).stdout
-
-
-class Quiet(http.server.SimpleHTTPRequestHandler):
-    """Serves the folder, and remembers what was asked for."""
-
-    asked: ClassVar[list[str]] = []
-
-    def log_message(self, *_: Any) -> None:
-        Quiet.asked.append(self.path)
+from hosting import ONE_FILE, PAGES, PICTURES, RELEASED, SERVER, run_program
 
 
 class Cases:
@@ -160,8 +140,7 @@ class Cases:
         self.line("tick 5")
         assert user.state()["digest"] != before["digest"]
         user.choose_file(str(saved))
-        if "dialog.discard" in user.get("raftarium.places()"):
-            user.click("dialog.discard")
+        # Nobody is asked to save the run that is left, because Back restores it.
         user.wait("raftarium.state().digest === arguments[0]", before["digest"])
         user.browser.call("back", {})
         user.wait("raftarium.state().digest !== arguments[0]", before["digest"])
@@ -293,20 +272,22 @@ class Cases:
             user.type("put x ")
             self.browser.call("cdp", {"cmd": "Input.imeSetComposition",
                                       "params": {"text": "ni", "selectionStart": 2, "selectionEnd": 2}})
+            assert user.get("getComputedStyle(document.getElementById('typed')).opacity") == "1", "what is composed is shown"
             user.press("Enter")  # the method's, not the console's
             self.browser.call("cdp", {"cmd": "Input.insertText", "params": {"text": "你好🎉"}})
             user.rest()
+            assert user.get("getComputedStyle(document.getElementById('typed')).opacity") == "0"
             user.press("Enter")
             wanted["x"] = "你好🎉"  # beyond the sixteen bits that ImGui has for a character
         user.press("Escape")
         self.line("tick 3")
         assert user.state()["nodes"][0]["kv"] == wanted, user.state()["nodes"][0]["kv"]
 
-    def test_a_phone_held_upright(self) -> None:
+    def test_the_window_on_a_narrow_screen(self) -> None:
         user = self.user
         user.resize(500, 900)
         try:
-            self.start()
+            self.start("?window")
             user.press("Escape")
             user.touch("play")
             tick = user.state()["tick"]
@@ -335,7 +316,7 @@ class Cases:
         self.start()
         self.line("put x 1")
         names = self.user.get("performance.getEntriesByType('resource').map((entry) => new URL(entry.name).pathname)")
-        assert all(name.endswith(("raftarium.wasm", "files.bin")) for name in names), names
+        assert all(name.endswith(("raftarium.wasm", "files.bin", "fonts.bin")) for name in names), names
 
 
 class PoorBrowsers(unittest.TestCase):
@@ -346,7 +327,7 @@ class PoorBrowsers(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         browser = Firefox(folder.name, {name.replace("_", "."): value for name, value in settings.items()})
         self.addCleanup(browser.quit)
-        browser.call("navigate", {"url": (PAGES / "raftarium.html").resolve().as_uri()})
+        browser.call("navigate", {"url": ONE_FILE})
         return User(browser)
 
     def test_without_webgl_it_says_so(self) -> None:
@@ -364,23 +345,210 @@ class PoorBrowsers(unittest.TestCase):
         user.wait("document.getElementById('now').textContent.includes('save it as a file')")
         assert len(user.state()["nodes"]) == 5
 
-
-def both(browser: str, make: Any) -> dict[str, type]:
-    made: dict[str, type] = {}
-    for place, address in (("disk", (PAGES / "raftarium.html").resolve().as_uri()), ("server", SERVER + "/index.html")):
-        name = f"{browser.capitalize()}From{place.capitalize()}"
-        made[name] = type(name, (Cases, unittest.TestCase),
-                          {"make": staticmethod(make), "address": address, "place": place})
-    return made
+    def test_without_storage_a_lesson_says_that_progress_is_lost(self) -> None:
+        user = self.open_with(dom_storage_enabled=False)
+        user.open(ONE_FILE + "?page=lessons/1")
+        user.get("(document.getElementById('step-3').scrollIntoView(), true)")
+        user.wait("document.getElementById('word').textContent.includes('cannot store your progress')", seconds=20)
 
 
-handler = functools.partial(Quiet, directory=str(PAGES / "site"))
-server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), handler)
-threading.Thread(target=server.serve_forever, daemon=True).start()
-SERVER = f"http://127.0.0.1:{server.server_port}"
-os.chdir(Path(__file__).resolve().parents[2])
-globals().update(both("chromium", Chromium))
-globals().update(both("firefox", Firefox))
+class Manners(unittest.TestCase):
+    """What browsers and hosts do to a page. Events that only macOS or a window manager causes are made by script."""
+
+    user: User
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        folder = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
+        cls.addClassCleanup(folder.cleanup)
+        cls.user = User(Chromium(folder.name))
+        cls.addClassCleanup(cls.user.browser.quit)
+
+    def paused(self) -> User:
+        self.user.open(SERVER + "/index.html")
+        self.user.press("Escape")
+        self.user.get("(raftarium.execute('tick 40'), raftarium.seek('end'), true)")
+        return self.user
+
+    def key_down(self, **fields: Any) -> None:
+        self.user.get("document.dispatchEvent(new KeyboardEvent('keydown', arguments[0]))", fields)
+        self.user.rest()
+
+    def test_a_key_with_cmd_works_each_time(self) -> None:
+        user = self.paused()
+        for node in ("n1", "n2"):
+            user.get("(raftarium.execute(arguments[0]), true)", "crash " + node)
+        for still_down in (1, 0):
+            self.key_down(key="z", code="KeyZ", metaKey=True)
+            user.wait("raftarium.state().nodes.filter((node) => node.status === 'down').length === arguments[0]", still_down, seconds=10)
+
+    def test_keys_are_released_when_the_page_loses_the_focus(self) -> None:
+        user = self.paused()
+        self.key_down(key="ArrowRight", code="ArrowRight")
+        user.get("dispatchEvent(new Event('blur'))")
+        user.rest()
+        event = user.state()["event"]
+        for _ in range(12):
+            user.get("(document.dispatchEvent(new Event('visibilitychange')), true)")
+            user.rest()
+        assert user.state()["event"] == event
+
+    def test_any_file_can_be_chosen_and_is_checked(self) -> None:
+        user = self.paused()
+        assert user.get("document.getElementById('file').accept") == "", "iOS greys out endings that it does not know"
+        user.choose_file(str(Path("LICENSE").resolve()))
+        user.wait("document.getElementById('now').textContent.includes('LICENSE')", seconds=10)
+        assert len(user.state()["nodes"]) == 5
+
+    def test_a_host_may_not_know_the_type_of_the_program(self) -> None:
+        self.user.browser.call("navigate", {"url": SERVER + "/old/index.html"})
+        assert self.user.run("raftarium.ready.then(() => done('runs'), (problem) => done(problem.message))") == "runs"
+
+    def test_a_missing_part_is_named(self) -> None:
+        self.user.browser.call("navigate", {"url": SERVER + "/half/index.html"})
+        said = self.user.run("raftarium.ready.then(() => done('runs'), (problem) => done(problem.message))")
+        assert "raftarium.wasm cannot be loaded (HTTP 404)" in said, said
+
+    def cdp(self, command: str, **parameters: Any) -> Any:
+        return self.user.browser.call("cdp", {"cmd": command, "params": parameters})
+
+    def on_each_page(self, source: str) -> None:
+        added = self.cdp("Page.addScriptToEvaluateOnNewDocument", source=source)
+        self.addCleanup(self.cdp, "Page.removeScriptToEvaluateOnNewDocument", **added)
+
+    def says(self, text: str) -> None:
+        self.user.wait("document.getElementById('now').textContent.includes(arguments[0])", text, seconds=20)
+
+    def copy_link(self) -> None:
+        self.user.click("menu:File")
+        self.user.click("file.copy_link")
+
+    def test_keys_have_their_names_on_a_mac(self) -> None:
+        def keys_in_the_menu() -> str:
+            self.paused().click("menu:File")
+            x, y, width, height = self.user.wait("raftarium.places()['file.open']")
+            return str(self.cdp("Page.captureScreenshot", clip={"x": x, "y": y, "width": width, "height": height, "scale": 1}))
+        others = keys_in_the_menu()
+        assert keys_in_the_menu() == others
+        self.on_each_page("Object.defineProperty(navigator, 'platform', {value: 'MacIntel'})")
+        assert keys_in_the_menu() != others
+        self.user.picture(PICTURES / "keys-on-a-mac.png")
+
+    def test_the_picture_comes_back_after_a_lost_context(self) -> None:
+        user = self.paused()
+        user.rest()
+        before = user.browser.call("picture", {})
+        user.run("""const canvas = document.getElementById('window'), losing = canvas.getContext('webgl2').getExtension('WEBGL_lose_context');
+            canvas.addEventListener('webglcontextlost', () => setTimeout(() => losing.restoreContext(), 100));
+            canvas.addEventListener('webglcontextrestored', () => done(true));
+            losing.loseContext();""")
+        user.rest()
+        assert user.browser.call("picture", {}) == before
+
+    def test_a_page_on_a_disk_makes_links_only_for_a_host(self) -> None:
+        self.on_each_page("navigator.clipboard.writeText = async (text) => { window.copied = text; }")
+        self.user.open(ONE_FILE)
+        self.user.press("Escape")
+        self.copy_link()
+        self.says("This page is on your disk")
+        assert self.user.get("window.copied") is None and "dialog.path" in self.user.get("raftarium.places()")
+        self.user.press("Escape")
+        self.user.get("document.documentElement.dataset.host = 'https://example.org/raft/'")
+        self.copy_link()
+        assert self.user.wait("window.copied").startswith("https://example.org/raft/#r=")
+
+    def test_the_clipboard_is_written_within_the_event_and_the_message_follows_the_result(self) -> None:
+        self.on_each_page("""document.execCommand = () => false;
+            navigator.clipboard.writeText = () => new Promise((resolve, reject) => {
+              window.writing = { during: window.event?.type, resolve, reject };
+            })""")
+        self.user.open(SERVER + "/index.html")
+        self.user.press("Escape")
+        for end, said in (("reject", "did not allow copying"), ("resolve", "is copied")):
+            self.copy_link()
+            assert self.user.get("writing.during") == "pointerup"
+            assert "is copied" not in self.user.get("ask('story')")
+            self.user.get(f"(writing.{end}(), true)")
+            self.says(said)
+
+    def test_an_old_browser_is_told_what_it_takes(self) -> None:
+        self.on_each_page("delete Array.prototype.findLast")
+        self.user.browser.call("navigate", {"url": SERVER + "/index.html"})
+        self.user.wait("document.getElementById('word').textContent.includes('Chrome 97, Firefox 113 or Safari 16.4')")
+
+    def test_a_puzzle_comes_back_with_its_moves(self) -> None:
+        user = self.user
+        user.open(SERVER + "/index.html?lesson=/usr/share/raftarium/puzzles/01-polite-voter.md")
+        user.click("puzzle.move:1")
+        digest = user.state()["digest"]
+        user.browser.call("refresh", {})
+        user.ready()
+        assert user.state()["digest"] == digest
+        user.wait("'puzzle.back' in raftarium.places()")
+        user.press("F8")
+        user.press("Enter")
+        user.wait("!('puzzle.back' in raftarium.places())")
+        user.browser.call("back", {})
+        user.wait("'puzzle.back' in raftarium.places()")
+        assert user.state()["digest"] == digest
+
+    def test_a_slow_host_shows_a_picture_and_text_and_then_progress(self) -> None:
+        self.addCleanup(RELEASED.set)
+        self.user.browser.call("navigate", {"url": SERVER + "/slow/index.html"})
+        self.user.wait("document.getElementById('loading').value > 0")
+        assert 0 < self.user.get("document.getElementById('loading').position") < 0.5
+        assert "leads. Switch it off." in self.user.get("document.body.innerText")
+        assert self.user.get("[...document.querySelectorAll('#picture circle')].some((one) => one.getClientRects().length > 0)")
+        self.user.picture(PICTURES / "slow-host.png")
+        RELEASED.set()
+        self.user.ready()
+
+    def test_a_finger_scrolls_a_lesson_without_answering_and_a_long_press_opens_a_menu(self) -> None:
+        user = self.user
+        user.resize(1024, 560)
+        self.addCleanup(user.resize, 1440, 844)
+        user.open(SERVER + "/index.html?lesson=1")
+        user.click("lesson.next")
+        x, y, _, _ = user.get("raftarium.places()['lesson.next']")
+        for _ in range(20):
+            if "lesson.choice:1" not in user.get("raftarium.places()"):
+                user.swipe((x, y - 80), (x, y - 180))
+        x, y, _, high = user.wait("raftarium.places()['lesson.choice:1']", seconds=5)
+        event = user.state()["event"]
+        user.swipe((x + 60, y + high // 2), (x + 60, y + high // 2 - 60))
+        assert user.get("raftarium.places()['lesson.choice:1'][1]") < y - 20
+        assert user.state()["event"] == event
+        user.touch("node:n1", milliseconds=900)
+        user.wait("'node.crash' in raftarium.places()", seconds=10)
+
+    def test_runs_from_before_a_reload_make_room(self) -> None:
+        user = self.paused()
+        user.get("(sessionStorage.clear(), true)")
+        user.browser.call("refresh", {})
+        user.ready()
+        old = "raftarium.run." + user.get("history.state.place")
+        user.open(SERVER + "/index.html")
+        assert user.get("sessionStorage.getItem(arguments[0]) !== null", old)
+        # The old run grows until the storage is full.
+        user.run("""const [name] = arguments;
+            sessionStorage.removeItem('raftarium.run.' + history.state.place);
+            for (let more = 1 << 22; more > 0; more >>= 1) {
+              try { sessionStorage.setItem(name, sessionStorage.getItem(name) + 'x'.repeat(more)); more <<= 1; } catch { /* full */ }
+            }
+            for (let i = 0; i < 20; ++i) raftarium.execute(`put k${i} ${Math.random()}`);
+            done(true);""", old)
+        user.wait("sessionStorage.getItem(arguments[0]) === null", old, seconds=20)
+
+
+def cases(make: Any, place: str) -> dict[str, type]:
+    name = f"{make.name.capitalize()}From{place.capitalize()}"
+    address = ONE_FILE if place == "disk" else SERVER + "/index.html"
+    return {name: type(name, (Cases, unittest.TestCase), {"make": staticmethod(make), "address": address, "place": place})}
+
+
+globals().update({**cases(Chromium, "server"), **cases(Firefox, "disk")})
+if os.environ.get("WEB_TEST_NIGHT"):
+    globals().update({**cases(Chromium, "disk"), **cases(Firefox, "server")})
 
 if __name__ == "__main__":
     unittest.main(verbosity=2)

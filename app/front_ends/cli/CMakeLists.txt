@@ -28,7 +28,7 @@ raftarium_library(raftarium_cli COLD
   trace_report.cc)
 target_link_libraries(raftarium_cli
   PUBLIC session
-  PRIVATE core_check bench fuzz explore exporter interact lesson progress puzzle)
+  PRIVATE core_check bench fuzz explore exporter interact lesson pages progress puzzle)
 target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 # The window and its pictures, where this build has them.
 if(TARGET ui)

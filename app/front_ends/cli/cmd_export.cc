@@ -4,8 +4,12 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/pages/page.h"
 #include "app/pictures/export/export.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/support/files/whole_file.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/library.h"
 
 namespace cli {
 namespace {
@@ -89,9 +93,36 @@ class Interruptible {
   struct sigaction before_[std::size(kSignals)]{};
 };
 
+Result<Exit> export_article(const Arguments& arguments) {
+  for (const exporter::Format format : exporter::kFormats) {
+    const std::string option = "--" + std::string(exporter::format_name(format));
+    if (arguments.has(option))
+      return usage_error(option + " and --article were both given: export to one file at a time");
+  }
+  for (const std::string option :
+       {"--at", "--from", "--to", "--view", "--size", "--theme", "--fps", "--speed"}) {
+    if (arguments.has(option))
+      return usage_error(option + " does not apply to --article, which shows the whole lesson");
+  }
+  RAFT_TRY_ASSIGN(const std::string out, arguments.path("--article", "file"));
+  const auto path = lesson::find_lesson(arguments.rest().front(), lesson::lessons_folder());
+  if (!path) return fail(Exit::kFile, path.error());
+  if (same_file(*path, out)) return fail(Exit::kUsage, out + ": would overwrite what is exported");
+  RAFT_TRY(check_writable(out));
+  const words::LanguageScope language(lesson::is_translation(*path) ? words::Language::kChinese
+                                                                    : words::Language::kEnglish);
+  const auto html = pages::article_file(*path);
+  if (!html)
+    return fail(html.error().code == Code::kInvalidArgument ? Exit::kUsage : Exit::kFile,
+                html.error());
+  const Status written = files::write_file(out, *html);
+  return written ? Exit::kOk : fail(Exit::kFile, written.error());
+}
+
 }  // namespace
 
 Result<Exit> export_command(const Arguments& arguments) {
+  if (arguments.has("--article")) return export_article(arguments);
   const std::string& file = arguments.rest().front();
   std::string out;
   RAFT_TRY_ASSIGN(const auto options, options_of(arguments, out));

@@ -10,6 +10,8 @@
 namespace cli {
 Result<Exit> link_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const auto target, arguments.target());
+  const std::string sentence = arguments.value("--say").value_or("");
+  RAFT_TRY(or_usage_error(session::check_sentence(sentence), "--say: "));
   const Opened opened = open_run(arguments.rest().front(), target);
   if (!opened.session) return opened.exit;
   RAFT_TRY(or_usage_error(session::check_for_link(opened.session->recording())));
@@ -18,7 +20,7 @@ Result<Exit> link_command(const Arguments& arguments) {
   if (!arguments.has("--page")) page = ui::page_of_links();
 #endif
   const std::string link =
-      session::link_to(page, opened.session->recording(), opened.session->position());
+      session::link_to(page, opened.session->recording(), opened.session->position(), sentence);
   if (link.size() > session::kLongestLink)
     message("This link has " + std::to_string(link.size()) +
             " characters, and many programs cut it; hand on the recording instead.");

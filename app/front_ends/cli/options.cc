@@ -52,6 +52,7 @@ constexpr std::array kBranchesOptions = {
 constexpr std::array kLinkOptions = {
     OptionSpec{"--at", "POS", "the moment it shows: tick:T, event:N, bookmark:TEXT or end"},
     OptionSpec{"--page", "ADDRESS", "what stands before the '#' (default: as the settings say)"},
+    OptionSpec{"--say", "TEXT", "a sentence that says what to look at"},
 };
 
 constexpr std::array kDiffOptions = {
@@ -194,6 +195,7 @@ constexpr std::array kLessonReportOptions = {
 constexpr std::array kExportOptions = {
     OptionSpec{"--html", "OUT", "a page that plays the run, in one file"},
     OptionSpec{"--app", "OUT", "the whole program as a page, with the run in it"},
+    OptionSpec{"--article", "OUT", "a lesson or puzzle as a page, with its live cluster"},
     OptionSpec{"--svg", "OUT", "a drawing of a moment"},
     OptionSpec{"--png", "OUT", "a picture of a moment"},
     OptionSpec{"--pdf", "OUT", "a moment on a page to print"},
@@ -258,7 +260,7 @@ constexpr std::array kCommands = {
     CommandSpec{"lesson report", "FILE|DIR...", "sum up what a class has handed in",
                 "raftarium lesson report handed-in", kLessonReportOptions, 1, 10000,
                 lesson_report_command},
-    CommandSpec{"export", "FILE.raftrec --FORMAT OUT",
+    CommandSpec{"export", "FILE.raftrec --FORMAT OUT | LESSON --article OUT",
                 "write a page, a picture, a film, or the run as data",
                 "raftarium export crash.raftrec --png crash.png --at tick:30", kExportOptions, 1, 1,
                 export_command},

@@ -3,6 +3,9 @@
 #include <emscripten.h>
 
 #include <cstdlib>
+#include <utility>
+
+#include "app/support/words/tr.h"
 
 // These bodies are JavaScript, which the formatter would damage.
 // clang-format off
@@ -15,7 +18,14 @@ EM_JS(void, page_keep, (const char* name, const char* text), {
 });
 EM_JS(char*, page_kept, (const char* name), { return allocateUTF8(Module.page.kept(UTF8ToString(name))); });
 EM_JS(void, page_leave, (const char* run), { Module.page.leave(UTF8ToString(run)); });
-EM_JS(char*, page_address, (), { return allocateUTF8(Module.page.address()); });
+EM_JS(char*, page_address, (), { return allocateUTF8(Module.page.sharedAddress()); });
+EM_JS(char*, page_host, (), { return allocateUTF8(Module.page.host()); });
+EM_JS(bool, page_can_keep, (const char* run), { return Module.page.canKeep(UTF8ToString(run)); });
+EM_JS(void, page_download_progress, (), { Module.page.downloadProgress(); });
+EM_JS(void, page_go_to_lessons, (bool chinese), { Module.page.goToLessons(chinese); });
+EM_JS(float, page_text_width, (const char* text, bool mono, int weight), {
+  return Module.page.textWidth(UTF8ToString(text), mono, weight);
+});
 EM_JS(void, page_fill_screen, (bool whole), { Module.page.fillScreen(whole); });
 EM_JS(void, page_place_caret, (bool typing, float x, float y, float height), {
   Module.page.placeCaret(typing, x, y, height);
@@ -45,5 +55,19 @@ void fill_screen(bool whole) { page_fill_screen(whole); }
 void place_caret(bool typing, float x, float y, float height) {
   page_place_caret(typing, x, y, height);
 }
+std::string host() { return taken(page_host()); }
+bool can_keep(const std::string& run) { return page_can_keep(run.c_str()); }
+void download_progress() { page_download_progress(); }
+void go_to_lessons() { page_go_to_lessons(words::language() == words::Language::kChinese); }
+float text_width(const std::string& text, bool mono, int weight) {
+  return page_text_width(text.c_str(), mono, weight);
+}
+
+const char* answer(std::string text) {
+  static std::string last;
+  last = std::move(text);
+  return last.c_str();
+}
+const char* answer(const Status& done) { return answer(done ? "" : done.error().message); }
 
 }  // namespace web

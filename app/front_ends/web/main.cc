@@ -17,15 +17,20 @@
 #include "app/front_ends/web/learning_store.h"
 #include "app/front_ends/web/story.h"
 #include "app/front_ends/window/app.h"
+#include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/platform/clipboard.h"
 #include "app/front_ends/window/platform/gl_frame.h"
 #include "app/simulation/scenario/cursor.h"
+#include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/state_json.h"
 #include "app/teaching/lesson/library.h"
+#include "app/teaching/puzzle/library.h"
 
 namespace web {
 namespace {
+
+constexpr const char* kShaderVersion = "#version 300 es";
 
 constexpr const char* kSettings = "settings";
 
@@ -43,15 +48,10 @@ struct Window {
   bool demo = false;
   ImGuiMouseCursor cursor = ImGuiMouseCursor_Arrow;
   bool typing = false;
-  std::string answer;  // the last text that the page has asked for
+  bool copying = false;   // the last frame has asked the browser to copy a text
+  std::string if_copied;  // the notice that waits for the browser's result
 };
 std::unique_ptr<Window> window;
-
-const char* answer(std::string text) {
-  window->answer = std::move(text);
-  return window->answer.c_str();
-}
-const char* answer(const Status& done) { return answer(done ? "" : done.error().message); }
 
 void follow_cursor() {
   const ImGuiMouseCursor wanted = ImGui::GetMouseCursor();
@@ -111,8 +111,11 @@ Status begin_window() {
   ImGui::CreateContext();
   ImGuiIO& io = ImGui::GetIO();
   io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors;
-  ui::clipboard::connect(
-      {[] { return window->pasted.c_str(); }, [](const char* text) { copy(text); }});
+  ui::clipboard::connect({[] { return window->pasted.c_str(); },
+                          [](const char* text) {
+                            window->copying = true;
+                            copy(text);
+                          }});
   window = std::make_unique<Window>(std::move(session));
   std::vector<std::string> remarks;
   window->kept = ui::parse_settings(kept(kSettings), {}, remarks);
@@ -121,8 +124,32 @@ Status begin_window() {
   return ok();
 }
 
-std::string kept_run() {
+std::string fragment() {
   return session::link_fragment(window->session.recording(), window->session.position());
+}
+
+// Returns a text that brings back what is shown: "lesson=PATH:STEP" for a built-in lesson,
+// "puzzle=PATH:MOVES" for a built-in puzzle, "" for a trace, and otherwise the run as a link.
+std::string kept_run() {
+  ui::App& app = window->app;
+  if (app.playback().run().session() == nullptr) return "";
+  const ui::LessonRun* lesson = app.guide().lesson();
+  if (lesson != nullptr && lesson->path().starts_with(lesson::lessons_folder()))
+    return "lesson=" + lesson->path() + ":" + std::to_string(lesson->walk().step());
+  const ui::PuzzleRun* puzzle = app.puzzling().puzzle();
+  if (puzzle != nullptr && puzzle->path().starts_with(puzzle::puzzles_folder()))
+    return "puzzle=" + puzzle->path() + ":" + puzzle->game().solution();
+  return fragment();
+}
+
+Status open_puzzle(std::string_view kept) {
+  const std::size_t colon = std::min(kept.find(':'), kept.size());
+  RAFT_TRY(window->app.puzzling().open(std::string(kept.substr(0, colon))));
+  RAFT_TRY_ASSIGN(const scenario::Script moves,
+                  scenario::parse_script(kept.substr(std::min(colon + 1, kept.size())), "moves"));
+  for (const scenario::Statement& move : moves.statements)
+    RAFT_TRY(window->app.playback().run().execute(move));
+  return ok();
 }
 
 // The page has already checked that the browser supports WebGL 2.
@@ -134,7 +161,7 @@ bool begin_drawing() {
   wishes.enableExtensionsByDefault = false;  // we use none, and enabling them all is slow
   const EMSCRIPTEN_WEBGL_CONTEXT_HANDLE made = emscripten_webgl_create_context("#window", &wishes);
   return made > 0 && emscripten_webgl_make_context_current(made) == EMSCRIPTEN_RESULT_SUCCESS &&
-         ImGui_ImplOpenGL3_Init("#version 300 es");
+         ImGui_ImplOpenGL3_Init(kShaderVersion);
 }
 
 }  // namespace
@@ -146,13 +173,9 @@ using web::window;
 
 // Call this once. Returns "" on success, or else the error.
 EMSCRIPTEN_KEEPALIVE const char* web_begin(double ratio, const char* language, const char* theme,
-                                           bool reduced_motion, bool light) {
-  static std::string problem;
-  const Status begun = web::begin_window();
-  if (!begun) {
-    problem = begun.error().message;
-    return problem.c_str();
-  }
+                                           bool reduced_motion, bool light, bool apple) {
+  if (const Status begun = web::begin_window(); !begun) return web::answer(begun);
+  if (apple) ui::control_name() = "⌘";
   ui::App& app = window->app;
   window->ratio = ratio;
   app.look().set_natural_scale(static_cast<int>(std::lround(ratio * 100)));
@@ -180,6 +203,8 @@ EMSCRIPTEN_KEEPALIVE int web_frame(double seconds, int width, int height, double
     return -1;
   }
   web::follow_cursor();
+  if (std::exchange(window->copying, false))
+    window->if_copied = std::exchange(window->app.state().notice, "");
   const bool typing = ImGui::GetIO().WantTextInput;
   if (typing != window->typing) web::place_caret(typing, 0, 0, 0);
   window->typing = typing;
@@ -254,7 +279,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_open(const char* path_or_link) {
   return web::answer(window->app.open_file(what, at));
 }
 
-// Opens a lesson by its number or name, or by the PATH:STEP that web_lesson() returned.
+// Opens a lesson by its number or name, or by the PATH:STEP that web_kept() returned.
 EMSCRIPTEN_KEEPALIVE const char* web_open_lesson(const char* wished) {
   const std::string_view words = wished;
   const std::size_t colon = std::min(words.find(':'), words.size());
@@ -270,21 +295,20 @@ EMSCRIPTEN_KEEPALIVE const char* web_open_lesson(const char* wished) {
   return web::answer(opened);
 }
 
-// Returns "lesson=PATH:STEP" if a built-in lesson is open, and otherwise "".
-EMSCRIPTEN_KEEPALIVE const char* web_lesson() {
-  const ui::LessonRun* lesson = window->app.guide().lesson();
-  if (lesson == nullptr || !lesson->path().starts_with(lesson::lessons_folder()))
-    return web::answer("");
-  return web::answer("lesson=" + lesson->path() + ":" + std::to_string(lesson->walk().step()));
+// Opens a puzzle by the PATH:MOVES that web_kept() returned.
+EMSCRIPTEN_KEEPALIVE const char* web_open_puzzle(const char* kept) {
+  window->frame.heard();
+  return web::answer(web::open_puzzle(kept));
 }
 
-EMSCRIPTEN_KEEPALIVE bool web_shows_trace() {
-  return window->app.playback().run().session() == nullptr;
-}
+EMSCRIPTEN_KEEPALIVE const char* web_kept() { return web::answer(web::kept_run()); }
 
 // After this call, the page is notified whenever another run replaces the current one.
 EMSCRIPTEN_KEEPALIVE void web_watch() {
   window->app.files().watch([] { web::leave(web::kept_run()); });
+  window->app.files().trust([] {
+    return session::check_for_link(window->session.recording()) && web::can_keep(web::fragment());
+  });
 }
 
 EMSCRIPTEN_KEEPALIVE const char* web_show_panels(const char* list) {
@@ -297,6 +321,34 @@ EMSCRIPTEN_KEEPALIVE void web_cannot_keep() {
   window->app.state().notice =
       words::tr("This browser cannot keep the run over a reload: save it as a file");
 }
+
+EMSCRIPTEN_KEEPALIVE const char* web_cannot_keep_progress() {
+  return web::answer(
+      words::tr("This browser cannot store your progress, so it is lost when you close the page"));
+}
+
+EMSCRIPTEN_KEEPALIVE const char* web_cannot_copy() {
+  return web::answer(words::tr("The browser did not allow copying. Try again"));
+}
+
+EMSCRIPTEN_KEEPALIVE void web_copied() {
+  if (!window->if_copied.empty()) window->app.state().notice = std::exchange(window->if_copied, "");
+}
+
+EMSCRIPTEN_KEEPALIVE void web_progress_loaded() {
+  window->app.state().notice = words::tr("Your progress is loaded.");
+}
+
+// The browser has replaced a WebGL context that it had taken away.
+EMSCRIPTEN_KEEPALIVE void web_context_restored() {
+  // Deleting the renderer's objects is not enough: it would remember the sizes of its buffers.
+  ImGui_ImplOpenGL3_Shutdown();
+  ImGui_ImplOpenGL3_Init(web::kShaderVersion);
+  window->frame.forget_context();
+}
+
+// Returns true if a finger that moves here should scroll a pane, instead of dragging something.
+EMSCRIPTEN_KEEPALIVE bool web_scrolls() { return ui::imgui::hovered_window_scrolls(); }
 
 EMSCRIPTEN_KEEPALIVE const char* web_execute(const char* line) {
   window->frame.heard();
@@ -323,7 +375,7 @@ EMSCRIPTEN_KEEPALIVE const char* web_state() {
 }
 
 // Returns the part of a link after the '#' ("r=…&at=…"), for the run at its current moment.
-EMSCRIPTEN_KEEPALIVE const char* web_fragment() { return web::answer(web::kept_run()); }
+EMSCRIPTEN_KEEPALIVE const char* web_fragment() { return web::answer(web::fragment()); }
 
 // Returns a number that changes when a run is started or opened, or the user does something in it.
 EMSCRIPTEN_KEEPALIVE double web_work() { return static_cast<double>(window->session.work()); }

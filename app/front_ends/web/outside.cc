@@ -20,7 +20,13 @@ bool pick_file() {
   return true;
 }
 
-std::string page_address(const std::string& /*set*/) { return web::address(); }
+std::string page_address(const std::string& set) {
+  const std::string here = web::address();
+  return !here.empty() ? here : !set.empty() ? set : web::host();
+}
+
+void hand_over_progress() { web::download_progress(); }
+void show_lesson_pages() { web::go_to_lessons(); }
 
 void hand_over(const std::string& path) { web::download(path); }
 

@@ -1,44 +1,54 @@
 """Makes the pages of the browser edition from what emscripten has built.
 
 raftarium.html holds everything and starts from anywhere, a disk or a mail too. site/ has the same in parts, for hosts that
-compress what they send and for browsers that keep it. lab.go is assets/lab/lab.go with raftarium.html inside, for its option -page.
+compress what they send and for browsers that keep it, and a page for each lesson and puzzle.
+lab.go is assets/lab/lab.go with raftarium.html inside, for its option -page.
 """
 
 import argparse
 import base64
 import gzip
 import hashlib
+import html
+import json
+import shutil
 import struct
 import subprocess
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 PAGE = ROOT / "app/front_ends/web/page"
 FONTS = Path("/usr/share/fonts")
-FACES = [
-    "opentype/inter/Inter-Regular.otf",
-    "opentype/inter/Inter-Medium.otf",
-    "opentype/inter/Inter-SemiBold.otf",
-    "truetype/jetbrains-mono/JetBrainsMono-Regular.ttf",
-    "truetype/jetbrains-mono/JetBrainsMono-Bold.ttf",
-]
+# Each font, with the family and the weights under which pages use it.
+FACES = {
+    "opentype/inter/Inter-Regular.otf": "Inter:400",
+    "opentype/inter/Inter-Medium.otf": "Inter:500",
+    "opentype/inter/Inter-SemiBold.otf": "Inter:600 900",
+    "truetype/jetbrains-mono/JetBrainsMono-Regular.ttf": "JetBrains Mono:400 500",
+    "truetype/jetbrains-mono/JetBrainsMono-Bold.ttf": "JetBrains Mono:600 900",
+}
 CHINESE = "truetype/wqy/wqy-microhei.ttc"
 # Debian's packages with parts that are in the page.
 INSIDE = ["emscripten", "libimgui-dev", "libmd4c-dev", "libprotobuf-dev", "libre2-dev", "libsqlite3-dev", "libstb-dev",
           "libxxhash-dev", "nlohmann-json3-dev", "unicode-data", "zlib1g-dev", "fonts-inter", "fonts-jetbrains-mono",
           "fonts-wqy-microhei"]
-SCRIPTS = ["program", "frames", "keeping", "page", "input", "embedding", "start"]
+SCRIPTS = ["program", "frames", "keeping", "page", "input", "embedding", "loading", "patching", "live", "reading", "list", "start"]
+STYLES = ["page", "article", "start", "list"]
+NO_SCRIPT = {"en": "The live cluster needs JavaScript. On a phone, open this page from a website, not from a mail.",
+             "zh": "实时集群需要 JavaScript。在手机上，请从网站打开本页，而不是从邮件打开。"}
 # What app/front_ends/window/widgets/fonts.cc asks the faces for.
-LATIN = "U+0020-00FF,U+2010-2026,U+2192,U+2212,U+25A1"
+LATIN = "U+0020-00FF,U+2010-2026,U+2192,U+2212,U+2318,U+25A1"
 
 
 def cut(face: Path, to: Path, *what: str) -> bytes:
     """The font with only the characters that are drawn."""
     subprocess.run(
         ["pyftsubset", str(face), f"--output-file={to}", "--layout-features=", "--no-hinting", "--desubroutinize",
-         "--drop-tables+=GSUB,GPOS,GDEF,DSIG,name", *what],
+         "--drop-tables+=GSUB,GPOS,GDEF,DSIG,FFTM,name", *what],
         check=True)
     return to.read_bytes()
 
@@ -55,16 +65,22 @@ def fonts() -> dict[str, bytes]:
     return made
 
 
+def page_fonts() -> dict[str, bytes]:
+    with tempfile.TemporaryDirectory() as folder:
+        return {name: cut(FONTS / face, Path(folder) / "font", f"--unicodes={LATIN}", "--flavor=woff", "--drop-tables-=name")
+                for face, name in FACES.items()}
+
+
 def lessons_and_puzzles() -> dict[str, bytes]:
     return {f"/usr/share/raftarium/{path.relative_to(ROOT)}": path.read_bytes()
             for folder in ("lessons", "puzzles")
             for path in sorted((ROOT / folder).rglob("*")) if path.is_file()}
 
 
-def packed_files() -> bytes:
+def packed(files: dict[str, bytes]) -> bytes:
     """Each file: length of its name, name, length, bytes; lengths in four bytes, the lowest first."""
     out = b""
-    for name, content in {**fonts(), **lessons_and_puzzles()}.items():
+    for name, content in files.items():
         path = name.encode()
         out += struct.pack("<I", len(path)) + path + struct.pack("<I", len(content)) + content
     return out
@@ -86,52 +102,127 @@ def smallest(content: bytes) -> bytes:
     return gzip.compress(content, 9, mtime=0)
 
 
-def page(engine: str, parts: dict[str, bytes], connect: str) -> str:
-    texts = {name: (PAGE / f"page.{name}").read_text(encoding="utf-8") for name in ("html", "css")}
-    texts["js"] = "".join((PAGE / f"{name}.js").read_text(encoding="utf-8") for name in SCRIPTS)
-    filled = {
-        "script-hashes": f"{hash_of(engine)} {hash_of(texts['js'])}",
-        "style-hash": hash_of(texts["css"]).strip("'"),
-        "connect": connect,
-        "icon": base64.b64encode((ROOT / "assets/desktop/raftarium.svg").read_bytes()).decode(),
-        "licences": licences(),
-        "style": texts["css"],
-        "engine": engine,
-        "page": texts["js"],
-        "parts": "\n".join(f'<script type="application/gzip" id="{name}">{base64.b64encode(smallest(content)).decode()}</script>'
-                           for name, content in parts.items()),
-    }
-    out, rest = "", texts["html"]
-    while "{{" in rest:  # one pass: what is put in is not looked at again
-        before, _, rest = rest.partition("{{")
-        name, _, rest = rest.partition("}}")
-        out += before + filled[name]
-    return out + rest
+@dataclass
+class Page:
+    """What app/front_ends/pages/page.h writes."""
+
+    name: str
+    file: str
+    language: str
+    title: str
+    description: str
+    body: str
+    preview: str
+
+    @property
+    def preview_file(self) -> str:
+        return f"previews/{self.name.replace('/', '-') if self.preview else 'start'}.png"
 
 
-def lab_with(html: str) -> str:
+def written_pages(built: Path, files: dict[str, bytes]) -> list[Page]:
+    with tempfile.NamedTemporaryFile("w", suffix=".json") as given:
+        json.dump({name: base64.b64encode(content).decode() for name, content in files.items()}, given)
+        given.flush()
+        done = subprocess.run(["node", Path(__file__).with_name("write_pages.js"), built, given.name], stdout=subprocess.PIPE, check=False)
+    if done.returncode != 0:
+        sys.exit("the pages of the lessons could not be written")
+    return [Page(**fields) for fields in json.loads(done.stdout)]
+
+
+def text_of(name: str) -> str:
+    return (PAGE / name).read_text(encoding="utf-8")
+
+
+class Frame:
+    """Puts a page into page.html."""
+
+    def __init__(self, engine: str, program_bytes: int, host: str) -> None:
+        self.engine, self.program_bytes, self.host = engine, program_bytes, host
+        self.script = "".join(text_of(f"{name}.js") for name in SCRIPTS)
+        self.style = "".join(text_of(f"{name}.css") for name in STYLES)
+
+    def about(self, page: Page, root: str) -> str:
+        """The title, and what chat programs show of a link. Most of them show the picture only if its address is complete."""
+        title = page.title if page.name == "start" else f"{page.title} – Raftarium"
+        told = {"og:title": title, "og:description": page.description, "og:image": (self.host or root) + page.preview_file}
+        return (f'<title>{html.escape(title)}</title>\n<meta name="description" content="{html.escape(page.description)}">\n'
+                + "".join(f'<meta property="{name}" content="{html.escape(text)}">\n' for name, text in told.items())
+                + '<meta name="twitter:card" content="summary_large_image">')
+
+    def filled(self, page: Page, more: dict[str, str]) -> str:
+        root = "../" * page.file.count("/")
+        texts = {
+            "language": page.language, "root": root, "host": html.escape(self.host), "bytes": str(self.program_bytes),
+            "style": self.style, "style-hash": hash_of(self.style).strip("'"), "about": self.about(page, root),
+            "icon": base64.b64encode((ROOT / "assets/desktop/raftarium.svg").read_bytes()).decode(), "icons": text_of("icons.svg"),
+            "body": page.body, "no-script": NO_SCRIPT[page.language], "connect": "'self'",
+            "script-sources": "'self'", "scripts": f'<script src="{root}raftarium.js"></script>', **more,
+        }
+        out, rest = "", text_of("page.html")
+        while "{{" in rest:  # one pass: what is put in is not looked at again
+            before, _, rest = rest.partition("{{")
+            name, _, rest = rest.partition("}}")
+            out += before + texts[name]
+        return out + rest
+
+    def program(self, starts: list[Page], parts: dict[str, bytes]) -> str:
+        """The start page in both languages, with its scripts inside. Without parts, it loads them from beside it."""
+        english, chinese = starts
+        inside = [f'<script type="application/gzip" id="{name}">{base64.b64encode(smallest(content)).decode()}</script>'
+                  for name, content in parts.items()]
+        return self.filled(english, {
+            "body": f'{english.body}<template id="chinese">{chinese.body}</template>',
+            "connect": "'none'" if parts else "'self'",
+            "script-sources": f"{hash_of(self.engine)} {hash_of(self.script)}",
+            "scripts": "\n".join([f'<script type="text/plain" id="licences">{licences()}</script>', *inside,
+                                  f"<script>{self.engine}</script>", f"<script>{self.script}</script>"]),
+        })
+
+
+def write_preview(site: Path, page: Page) -> None:
+    subprocess.run(["rsvg-convert", "--width=1200", "--background-color=#f7f8fa", "--output", site / page.preview_file],
+                   input=page.preview.encode(), check=True)
+
+
+def write_site(site: Path, frame: Frame, pages: list[Page], parts: dict[str, bytes]) -> None:
+    shutil.rmtree(site, ignore_errors=True)
+    texts = {page.file: frame.filled(page, {}) for page in pages if page.name != "start"}
+    texts["index.html"] = frame.program([page for page in pages if page.name == "start"], {})
+    texts["raftarium.js"] = f"// The licences are in index.html.\n{frame.engine}\n{frame.script}"
+    for name, content in {**parts, **{name: text.encode() for name, text in texts.items()}}.items():
+        (site / name).parent.mkdir(parents=True, exist_ok=True)
+        (site / name).write_bytes(content)
+    (site / "previews").mkdir()
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(lambda page: write_preview(site, page), [page for page in pages if page.preview and page.language == "en"]))
+
+
+def lab_with(page: str) -> str:
     before, place, after = (ROOT / "assets/lab/lab.go").read_text(encoding="utf-8").partition('const packedPage = "')
     if not place:
         sys.exit("assets/lab/lab.go has no place for the page")
-    return before + place + base64.b64encode(smallest(html.encode())).decode() + after
+    return before + place + base64.b64encode(smallest(page.encode())).decode() + after
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("built", type=Path, help="the folder with raftarium_web.js and .wasm; the pages go there")
-    folder = parser.parse_args().built
+    parser.add_argument("--address", default="", help="where the site will be, such as https://example.org/raft/")
+    arguments = parser.parse_args()
+    folder, host = arguments.built, arguments.address and arguments.address.rstrip("/") + "/"
+    if host and not host.startswith(("https://", "http://")):
+        parser.error("--address must begin with https:// or http://")
     engine = (folder / "raftarium_web.js").read_text(encoding="utf-8")
     if "</script" in engine:
         sys.exit("raftarium_web.js would end the page's script")
-    parts = {"raftarium.wasm": (folder / "raftarium_web.wasm").read_bytes(), "files.bin": packed_files()}
-    whole = page(engine, parts, "'none'")
+    files = {**fonts(), **lessons_and_puzzles()}
+    parts = {"raftarium.wasm": (folder / "raftarium_web.wasm").read_bytes(), "files.bin": packed(files), "fonts.bin": packed(page_fonts())}
+    pages = written_pages(folder, files)
+    frame = Frame(engine, len(parts["raftarium.wasm"]), host)
+    whole = frame.program([page for page in pages if page.name == "start"], parts)
     (folder / "raftarium.html").write_text(whole, encoding="utf-8")
     (folder / "lab.go").write_text(lab_with(whole), encoding="utf-8")
-    site = folder / "site"
-    site.mkdir(exist_ok=True)
-    (site / "index.html").write_text(page(engine, {}, "'self'"), encoding="utf-8")
-    for name, content in parts.items():
-        (site / name).write_bytes(content)
+    write_site(folder / "site", frame, pages, parts)
     return 0
 
 

@@ -54,8 +54,6 @@ raftarium_library(ui
   platform/png.cc
   platform/ui_dump.cc
   state/changes.cc
-  state/departures.cc
-  state/drift.cc
   state/files.cc
   state/folder.cc
   state/look.cc

@@ -7,6 +7,7 @@
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/state/violations.h"
+#include "app/pictures/explain/first_start.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
 
@@ -75,15 +76,10 @@ bool App::moving() const {
 }
 
 void App::begin_first_start() {
-  // The first election could take half a minute to come. Skip all but the last three ticks.
-  std::uint64_t first = ~0ull;
-  for (const sim::NodeView& node : session_.view().nodes) {
-    if (node.timer && node.timer->limit > node.timer->elapsed)
-      first = std::min(first, node.timer->limit - node.timer->elapsed);
-  }
-  if (first != ~0ull && first > 3) session_.tick(sim::ticks(first - 3));
+  explain::play_first_election(session_);
   state_.playing = true;
-  state_.welcome_open = !look_.settings().welcomed;
+  // The card also offers the lesson that the user has not finished.
+  state_.welcome_open = !look_.settings().welcomed || learning_.begun().has_value();
   if (state_.welcome_open) guide_.find_lessons();
   look_.expect_drawn("中文");  // the welcome card shows this word
   state_.pane_open = false;
@@ -235,7 +231,7 @@ void App::draw_panels() {
   turn_pages(layout, run.view().config.program != nullptr, state_);
   readings.gone.update(run.facts(), run.view(), run.milestones());
   const auto context = [&](const Layout& within) {
-    Drift& drift = readings.drift[gui_.picture ? 1 : 0];
+    scene::Drift& drift = readings.drift[gui_.picture ? 1 : 0];
     return PanelContext{gui_,
                         state_,
                         within,

@@ -4,6 +4,7 @@
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/outside.h"
 #include "app/front_ends/window/state/violations.h"
+#include "app/simulation/session/link.h"
 
 namespace ui {
 namespace {
@@ -91,6 +92,21 @@ struct Handler {
     const std::string& typed = exports ? state.exporting.path : state.dialog.path;
     const bool named = !split_path(typed).rest.empty();
     ask_where_to_write(state, ask.what, with_ending(named ? typed : typed + "run", ending));
+  }
+  void operator()(const SwitchOffLeader&) {
+    const bool unsaved = app.files().unsaved();
+    app.commands().run({"crash " + scene::node_label(app.view().leader)});
+    if (!unsaved) app.files().forgive();
+    app.state().welcome_open = app.state().playing = true;
+  }
+  void operator()(const CopyLink& ask) {
+    DialogState& dialog = app.state().dialog;
+    if (const Status fits = session::check_sentence(ask.sentence); !fits) {
+      dialog.error = fits.error().message;
+      return;
+    }
+    dialog.open = Dialog::kNone;
+    copy_link_with(app, ask.sentence);
   }
   void operator()(const LeaveRun& ask) { app.files().answer_unsaved(ask.save); }
   void operator()(const StartExport&) { report(app.exporting().begin()); }

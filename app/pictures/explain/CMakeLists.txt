@@ -6,9 +6,11 @@ raftarium_library(explain
   compare.cc
   entry_words.cc
   event_log.cc
+  first_start.cc
   forecast.cc
   gone_entries.cc
   moments.cc
+  move_words.cc
   pace.cc
   plain_words.cc
   printed_log.cc

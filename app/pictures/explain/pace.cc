@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/pictures/explain/run_words.h"
+#include "app/pictures/scene/islands.h"
 
 namespace explain {
 namespace {
@@ -102,6 +103,31 @@ sim::Position Pace::at(double second) const {
   sim::Position at = before.at;
   at.at.millis += static_cast<std::uint64_t>(share * span);
   return at;
+}
+
+double least_speed(const sim::ClusterView& view) {
+  constexpr double kWaiting = 14, kVoting = 1.2;
+  // With held links or somebody's own program, an election may never end.
+  const auto held = [](const sim::LinkView& link) { return link.held; };
+  if (view.config.program != nullptr || std::any_of(view.links.begin(), view.links.end(), held))
+    return 0;
+  for (const std::vector<raft::NodeId>& island : scene::islands_of(view)) {
+    const auto leads = [&](raft::NodeId id) {
+      const sim::NodeView& node = *view.node(id);
+      return node.state == sim::NodeState::kUp && node.role == sim::RoleName::kLeader;
+    };
+    if (std::any_of(island.begin(), island.end(), leads) ||
+        !scene::strength_of(view, island).majority)
+      continue;
+    const bool voting =
+        std::any_of(view.messages.begin(), view.messages.end(), [&](const auto& message) {
+          return message.type.find("vote") != std::string_view::npos &&
+                 std::count(island.begin(), island.end(), message.from.node) > 0 &&
+                 std::count(island.begin(), island.end(), message.to.node) > 0;
+        });
+    return voting ? kVoting : kWaiting;
+  }
+  return 0;
 }
 
 }  // namespace explain

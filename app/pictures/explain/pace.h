@@ -7,6 +7,7 @@
 
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/cluster/time.h"
+#include "app/simulation/cluster/view.h"
 
 namespace explain {
 
@@ -37,5 +38,9 @@ class Pace {
 
   std::vector<Key> keys_;
 };
+
+// Returns the slowest speed for free play, in ticks per second, so that nobody has to wait for the
+// next leader. It is 0 unless a majority lacks a leader.
+double least_speed(const sim::ClusterView& view);
 
 }  // namespace explain

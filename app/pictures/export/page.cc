@@ -48,18 +48,23 @@ Result<std::string> page(session::Session& session, const Options& options, cons
   }
 }
 
-Result<std::string> app_page(const session::Session& session, const sim::Position& at) {
+Result<std::string> read_program_page() {
   constexpr std::uint64_t kMostPageBytes = 64u << 20;
-  // This tag must match app/front_ends/web/page/page.html.
-  constexpr std::string_view kPlace = "<script type=\"text/plain\" id=\"run\">";
   const std::string path = files::program_file("build/web/raftarium.html", "raftarium.html");
   if (path.empty())
     return Error{Code::kIo,
                  "the page with the program is not here: scripts/web in the source tree builds it"};
-  RAFT_TRY_ASSIGN(std::string html, files::read_file(path, kMostPageBytes));
+  return files::read_file(path, kMostPageBytes);
+}
+
+Result<std::string> app_page(const session::Session& session, const sim::Position& at) {
+  // This tag must match app/front_ends/web/page/page.html.
+  constexpr std::string_view kPlace = "<script type=\"text/plain\" id=\"run\">";
+  RAFT_TRY_ASSIGN(std::string html, read_program_page());
   const std::size_t place = html.find(kPlace);
   if (place == std::string::npos)
-    return Error{Code::kIo, path + ": has no place for a run; scripts/web builds it anew"};
+    return Error{Code::kIo,
+                 "raftarium.html has no place for a run; build it again with scripts/web"};
   // Replace the tag's contents, because the page may already hold another run.
   const std::size_t begin = place + kPlace.size();
   html.replace(begin, html.find('<', begin) - begin,

@@ -93,26 +93,6 @@ Picture::Picture(const scene::TextMeasure& measure, const Options& options, cons
   small_ = page_.w < 960 || page_.h < 600;
 }
 
-void Picture::follow_ticks(const sim::ClusterView& view) {
-  tick_share_.clear();
-  for (const sim::NodeView& node : view.nodes) {
-    if (!node.timer || node.state != sim::NodeState::kUp) {
-      ticked_.erase(node.id);
-      continue;
-    }
-    const auto [entry, fresh] =
-        ticked_.try_emplace(node.id, Ticked{node.timer->elapsed, view.position.at});
-    if (fresh) continue;
-    if (entry->second.elapsed != node.timer->elapsed)
-      entry->second = {node.timer->elapsed, view.position.at};
-    const float since =
-        static_cast<float>(view.position.at.millis - entry->second.at.millis) / 1000.0f;
-    const float rate = static_cast<float>(node.clock.numerator) /
-                       static_cast<float>(std::max<std::uint64_t>(1, node.clock.denominator));
-    tick_share_[node.id] = std::clamp(since * rate, 0.0f, 0.98f);
-  }
-}
-
 const scene::DisplayList& Picture::build(session::Session& session) {
   list_.clear();
   list_.rect(page_, 0, {.fill = theme_.canvas});
@@ -132,14 +112,14 @@ const scene::DisplayList& Picture::build(session::Session& session) {
 
 void Picture::draw_view(session::Session& session, const scene::Box& box) {
   const sim::ClusterView& view = session.view();
-  follow_ticks(view);
+  tick_shares_.follow(view);
   switch (view_) {
     case View::kRing: {
       scene::RingInput input;
       input.stage = box;
       input.small = small_;
       input.lost = explain::lost_messages(session.facts(), view.position.at);
-      input.tick_share = tick_share_;
+      input.tick_share = tick_shares_.shares();
       for (const check::Violation& violation : session.violations()) {
         if (violation.expected) continue;
         input.broken = violation.nodes;

@@ -8,6 +8,7 @@
 #include "app/pictures/export/options.h"
 #include "app/pictures/scene/display_list.h"
 #include "app/pictures/scene/sequence_model.h"
+#include "app/pictures/scene/tick_shares.h"
 
 namespace exporter {
 
@@ -40,7 +41,6 @@ class Picture {
   void draw_head(session::Session& session, const scene::Box& box);
   void draw_caption(session::Session& session, const scene::Box& box,
                     const std::vector<std::string>& note);
-  void follow_ticks(const sim::ClusterView& view);
 
   View view_;
   bool film_;
@@ -54,12 +54,7 @@ class Picture {
   scene::Box page_;
   scene::DisplayList list_;
   scene::SequenceModel sequence_;
-  struct Ticked {
-    std::uint64_t elapsed = 0;
-    sim::Instant at;
-  };
-  std::map<raft::NodeId, Ticked> ticked_;
-  std::map<raft::NodeId, float> tick_share_;
+  scene::TickShares tick_shares_;
 };
 
 }  // namespace exporter

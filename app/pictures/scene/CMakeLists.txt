@@ -3,7 +3,9 @@ raftarium_library(scene
   answer_sign.cc
   chart.cc
   cutting.cc
+  departures.cc
   display_list.cc
+  drift.cc
   entry_label.cc
   fact_sign.cc
   glyphs.cc
@@ -14,6 +16,7 @@ raftarium_library(scene
   logs.cc
   node_glyph.cc
   ring.cc
+  ring_bare.cc
   ring_cards.cc
   ring_inbox.cc
   ring_links.cc
@@ -26,5 +29,6 @@ raftarium_library(scene
   tape.cc
   term_mark.cc
   theme.cc
+  tick_shares.cc
 )
 target_link_libraries(scene PUBLIC words sim raft PRIVATE characters)

@@ -20,7 +20,25 @@ bool is_cut(const sim::ClusterView& view, NodeId a, NodeId b) {
   return there != nullptr && there->cut && back != nullptr && back->cut;
 }
 
+// Returns true if no link inside any of the `islands` is cut. The caller checks this because the
+// `partition` command would restore such a link.
+bool is_whole(const sim::ClusterView& view, const std::vector<std::vector<raft::NodeId>>& islands) {
+  return std::none_of(view.links.begin(), view.links.end(), [&](const sim::LinkView& link) {
+    return link.cut && std::any_of(islands.begin(), islands.end(), [&](const auto& island) {
+             return holds(island, link.from.node) && holds(island, link.to.node);
+           });
+  });
+}
+
 }  // namespace
+
+std::vector<sim::Command> commands_of(const sim::ClusterView& view, const Parting& parting) {
+  if (parting.empty()) return {};
+  if (parting.parts && is_whole(view, parting.islands)) return {sim::Partition{parting.islands}};
+  std::vector<sim::Command> out;
+  for (const auto& [a, b] : parting.links) out.emplace_back(sim::Cut{{a, 0}, {b, 0}, true});
+  return out;
+}
 
 Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point from, Point to) {
   Parting out;

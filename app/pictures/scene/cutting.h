@@ -16,6 +16,8 @@ struct Parting {
 };
 
 Parting parting_of(const sim::ClusterView& view, const RingLayout& layout, Point from, Point to);
+// Returns the commands that make the cut.
+std::vector<sim::Command> commands_of(const sim::ClusterView& view, const Parting& parting);
 
 // Draws the line and a preview of its effect.
 void draw_parting(const sim::ClusterView& view, const RingLayout& layout, const Parting& parting,

@@ -76,6 +76,9 @@ void draw_members(const RingContext& c) {
 void draw_vote(const RingContext& c, const sim::NodeView& node) {
   const auto to = c.layout.places.find(node.vote);
   if (to == c.layout.places.end() || node.vote == node.id || node.state != NodeState::kUp) return;
+  // A bare ring shows votes only while the election is open, or in a puzzle.
+  if (c.layout.bare && !c.input.all_held && c.view.node(node.vote)->role != RoleName::kCandidate)
+    return;
   const Point p = c.layout.places.at(node.id);
   const float dx = to->second.x - p.x, dy = to->second.y - p.y;
   const float length = std::max(1.0f, std::hypot(dx, dy)), rim = c.layout.r + 0.3f * c.layout.rim;
@@ -265,10 +268,6 @@ float message_share(const sim::MessageView& message, sim::Instant now) {
   return std::clamp(done / whole, 0.0f, 1.0f);
 }
 
-namespace {
-
-// Returns positions for `n` nodes around a unit circle, clockwise from the top. If there are more
-// than kFew nodes, they are spaced evenly in height, so that their cards do not overlap.
 std::vector<Point> ring_places(std::size_t n) {
   std::vector<Point> places;
   if (n <= kFew) {
@@ -289,8 +288,6 @@ std::vector<Point> ring_places(std::size_t n) {
   for (std::size_t i = side; i-- > 0;) places.push_back({-at(i).x, at(i).y});
   return places;
 }
-
-}  // namespace
 
 RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool story) {
   if (is_multitude(view)) return layout_multitude(view, stage);
@@ -457,7 +454,7 @@ void build_ring(const sim::ClusterView& view, const RingInput& input, const Them
     return list.pop_clip();
   }
   if (layout.islands.empty()) {
-    draw_floor(c);
+    if (!layout.bare) draw_floor(c);
     draw_regions(c);
     draw_members(c);
     draw_links(c);
@@ -473,7 +470,7 @@ void build_ring(const sim::ClusterView& view, const RingInput& input, const Them
   const std::uint64_t first = last > layout.cells ? last - layout.cells + 1 : 1;
   const sim::NodeView* leader = view.node(view.leader);
   for (const sim::NodeView& node : view.nodes) draw_card(c, node, leader, first);
-  draw_waiting(c);
+  if (!layout.bare) draw_waiting(c);
   draw_messages(c);
   draw_narration(c);
   list.pop_clip();

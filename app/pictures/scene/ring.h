@@ -73,6 +73,7 @@ struct RingLayout {
   std::uint64_t cells = 8;      // the number of log entries that a card shows
   bool figures = true;          // true if a card has room for the commit and applied indexes
   bool below = false;           // cards lie below their nodes, because the stage is narrow and tall
+  bool bare = false;            // no cards: see layout_bare_ring()
   // A card is wide enough for its log entries and for the longest role name.
   float card_width() const {
     const float strip = static_cast<float>(cells) * (cell_w + 2) - 2;
@@ -81,6 +82,9 @@ struct RingLayout {
 };
 // Fits the ring between the stage's controls and the narration. RingInput explains the flags.
 RingLayout layout_ring(const sim::ClusterView& view, Box stage, bool small, bool story = false);
+// Fills the whole stage with the nodes, for web pages and phones. A node gets at most a few words
+// or its votes, because the page has its own text.
+RingLayout layout_bare_ring(const sim::ClusterView& view, Box stage);
 
 // The path of messages between two nodes' outer rings. As on a road, messages keep to the right.
 struct Lane {

@@ -205,6 +205,7 @@ void draw_yours(const RingContext& c, NodeId node) {
 // Draws the role, disk, newest log entries and indexes on the outer side of the node.
 void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeView* leader,
                std::uint64_t first) {
+  if (c.layout.bare) return draw_bare_card(c, node);
   if (!c.layout.islands.empty()) return draw_island_card(c, node);
   if (inner_card(c, node.id)) return draw_inner_card(c, node);
   if (c.layout.below) return draw_card_below(c, node, leader, first);

@@ -166,13 +166,14 @@ void draw_held(const RingContext& c) {
     const auto way = way_of(c, from, to);
     if (!way) continue;
     const std::size_t shown = queue.size() > 4 ? 3 : queue.size();
-    const float r = c.layout.message_r * 0.75f, step = r * 2.6f;
+    const float r = c.layout.message_r * (c.layout.bare ? 0.95f : 0.75f), step = r * 2.6f;
     const float w = static_cast<float>(shown) * step + (queue.size() > 4 ? 30.0f : 8.0f);
     const float begin = unwritten ? 0.14f : kHeldShare, step_on = unwritten ? 0.05f : -0.05f;
     float place = begin;
     const auto box_at = [&](float share) {
       const Point at = way->at(share);
-      return Box{at.x - w / 2, at.y - r - 7, w, 2 * r + 14};
+      const float around = c.layout.bare ? 4 : 7;
+      return Box{at.x - w / 2, at.y - r - around, w, 2 * (r + around)};
     };
     // If two queues would overlap, move the later one away from the node.
     const auto is_taken = [&](float share) { return overlaps_any(box_at(share), pills); };
@@ -180,11 +181,12 @@ void draw_held(const RingContext& c) {
     if (is_taken(place)) place = begin;
     pills.push_back(box_at(place));
     const Point end = way->at(place);
-    c.list.rect(pills.back(), r + 7, c.pen().stroked(c.t.control, 1.2f).with_fill(c.t.raised));
+    if (!c.layout.bare || queue.size() > 1)
+      c.list.rect(pills.back(), r + 7, c.pen().stroked(c.t.control, 1.2f).with_fill(c.t.raised));
     const float length = std::hypot(way->to.x - way->from.x, way->to.y - way->from.y);
     const float beside = std::min(0.3f, (w / 2 + 16) / std::max(60.0f, length));
     const Point bars = way->at(unwritten ? place + beside : place - beside);
-    draw_icon(c.pen(), Icon::kPause, bars.x, bars.y, c.t.ink, 0.8f);
+    if (!c.layout.bare) draw_icon(c.pen(), Icon::kPause, bars.x, bars.y, c.t.ink, 0.8f);
     for (std::size_t i = 0; i < shown; ++i) {
       MessageGlyph glyph = glyph_of(c, *queue[i]);
       glyph.r = r;
@@ -309,7 +311,7 @@ void draw_links(const RingContext& c) {
   const float rim = c.layout.r + c.layout.rim;
   std::vector<std::pair<Point, std::string>> shares;  // loss rates, with their positions
   // If all links are held, none of them gets a pause sign.
-  const bool all_wait = c.input.all_held || (c.input.inbox && all_links_wait(c));
+  const bool all_wait = c.input.all_held || ((c.input.inbox || c.layout.bare) && all_links_wait(c));
   for (std::size_t i = 0; i < c.view.nodes.size(); ++i) {
     for (std::size_t j = i + 1; j < c.view.nodes.size(); ++j) {
       const NodeId a = c.view.nodes[i].id, b = c.view.nodes[j].id;
@@ -539,7 +541,8 @@ std::vector<Point> draw_broken(const RingContext& c, std::vector<Label>& labels)
     draw_message(c.pen(), p.x, p.y, glyph);
     c.list.pop_alpha();
     broken.push_back(p);
-    if (at_water(c, lost)) continue;  // the gap between the islands explains the loss
+    // The gap between the islands explains the loss. A bare ring has no room for an explanation.
+    if (at_water(c, lost) || c.layout.bare) continue;
     const std::string why = words::loss_words(lost.why).text();
     labels.push_back({p,
                       lost.why == sim::Loss::kOnTheWay ? tr("m{1} {2}", lost.id, why)

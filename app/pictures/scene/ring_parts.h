@@ -15,6 +15,12 @@ struct RingContext {
   Pen pen() const { return {list, t}; }
 };
 
+// Returns positions for `n` nodes around a unit circle, clockwise from the top. More than five
+// nodes are spaced evenly in height, so that their cards do not overlap.
+std::vector<Point> ring_places(std::size_t n);
+// Draws a candidate's votes or a few words beside a node of a bare ring.
+void draw_bare_card(const RingContext& c, const sim::NodeView& node);
+
 // Returns the point at which the node's clients are drawn. It lies beside the node, above its card.
 Point client_place(const RingContext& c, NodeId node);
 bool holds(const std::vector<NodeId>& nodes, NodeId id);

@@ -23,6 +23,7 @@ namespace {
 constexpr float kPeek = 17;   // how far a replaced card sticks out below the new one
 constexpr float kWater = 20;  // the gap between the rows of two islands
 constexpr float kNotes = 160;
+constexpr float kNoteBelow = 20;  // the height of a note below a row
 
 // How safe an entry is on a node. kHeld means that it is unknown whether the disk has it.
 enum class Safety : std::uint8_t { kLost, kHeld, kStored, kCommitted };
@@ -80,6 +81,19 @@ std::string index_text(std::uint64_t index, const StoryLogsInput& input) {
   return is_slim(input) ? short_count(index) : std::to_string(index);
 }
 
+bool peeks(const StoryLogsInput& input, raft::NodeId node) {
+  return std::any_of(input.gone.begin(), input.gone.end(),
+                     [node](const GoneEntry& entry) { return entry.node == node && !entry.crash; });
+}
+
+// Returns the extra height that a row needs for replaced cards and for its note.
+float room_below(const StoryLogsInput& input, raft::NodeId node) {
+  const bool noted =
+      input.upright && std::any_of(input.notes.begin(), input.notes.end(),
+                                   [node](const auto& note) { return note.first == node; });
+  return (peeks(input, node) ? kPeek : 0) + (noted ? kNoteBelow : 0);
+}
+
 struct StoryDrawing {
   const sim::ClusterView& view;
   const StoryLogsInput& input;
@@ -106,7 +120,8 @@ struct StoryDrawing {
 };
 
 void StoryDrawing::heads() {
-  list.text(layout.left, layout.head, tr("Logs"), {.size = 14, .color = t.ink, .weight = 600});
+  if (!input.upright)
+    list.text(layout.left, layout.head, tr("Logs"), {.size = 14, .color = t.ink, .weight = 600});
   const Style style{.size = 13, .color = t.ink3, .face = Face::kMono, .anchor = Anchor::kMiddle};
   for (const StoryColumn& column : layout.columns) {
     const bool hot = input.hovered_index && *input.hovered_index >= column.first &&
@@ -122,8 +137,10 @@ void StoryDrawing::heads() {
     if (wide <= column.w + 6) list.text(column.x + column.w / 2, layout.head, text, own);
   }
   const Style words{.size = 13, .color = t.ink3, .anchor = Anchor::kEnd};
-  list.text(layout.commit, layout.head, is_slim(input) ? tr("com.") : tr("commit"), words);
-  list.text(layout.applied, layout.head, is_slim(input) ? tr("app.") : tr("applied"), words);
+  if (!input.upright) {
+    list.text(layout.commit, layout.head, is_slim(input) ? tr("com.") : tr("commit"), words);
+    list.text(layout.applied, layout.head, is_slim(input) ? tr("app.") : tr("applied"), words);
+  }
   const float foot = layout.rows.empty() ? layout.head : layout.rows.back().y + layout.cell_h + 6;
   for (const std::uint64_t index : input.pointed) {
     for (const StoryColumn& column : layout.columns) {
@@ -320,7 +337,7 @@ void StoryDrawing::row(const StoryRow& row) {
   const float mid = row.y + layout.cell_h / 2;
   draw_row_name(pen, {layout.left, mid}, node, input.small, layout.cell_h,
                 leads_in_vain(view, node));
-  indexes(node, mid);
+  if (!input.upright) indexes(node, mid);
   if (node.unknown.last.is_covered()) {
     const float x = layout.cards;
     const float end = layout.columns.empty() ? std::min(x + 330, layout.right)
@@ -363,8 +380,10 @@ void StoryDrawing::row(const StoryRow& row) {
   if (layout.notes == 0) return;
   for (const auto& [whose, note] : input.notes) {
     if (whose == node.id)
-      list.text_within(layout.notes, mid + 4.5f, note, layout.right - layout.notes,
-                       {.size = 13, .color = t.ink2});
+      list.text_within(
+          layout.notes,
+          input.upright ? row.y + layout.cell_h + room_below(input, node.id) - 4 : mid + 4.5f, note,
+          layout.right - layout.notes, {.size = 13, .color = t.ink2});
   }
 }
 
@@ -414,8 +433,9 @@ void StoryDrawing::legend() {
          for (const float d : {-3.0f, 3.0f})
            list.line({x + 10, mid - d}, {x + 16, mid + d}, pen.stroked(t.danger, 1.8f));
        }}};
-  list.text(layout.left, mid + 4.5f, tr("Marks"), {.size = 13, .color = t.ink3});
-  const float first = layout.left + list.width(tr("Marks"), style) + 22;
+  float first = layout.left;
+  if (!input.upright)
+    first = list.text(first, mid + 4.5f, tr("Marks"), {.size = 13, .color = t.ink3}) + 22;
   const auto end_of = [&](std::string Mark::*words) {
     float x = first;
     for (const Mark& mark : all) x += mark.shown ? 58 + list.width(mark.*words, style) : 0;
@@ -460,16 +480,20 @@ StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput
   g.head = panel.y + (input.small ? 19.0f : 26.0f);
   g.right = panel.right() - pad;
   const bool notes = panel.w >= 900 && !input.small;
-  const float figure = figure_width(view, input);
+  const float figure = input.upright ? 0 : figure_width(view, input);
   g.commit = g.left + names + figure;
   g.applied = g.commit + figure;
   const float x0 = g.cards = g.applied + (is_slim(input) ? 6.0f : 14.0f);
   const float end = notes ? g.right - kNotes : g.right;
   if (notes) g.notes = end + 16;
-  g.columns = story_columns(view, input.gone, {end - x0, input.small ? 56.0f : 84.0f});
+  g.columns = story_columns(view, input.gone,
+                            {end - x0, input.upright ? 70.0f
+                                       : input.small ? 56.0f
+                                                     : 84.0f});
   for (StoryColumn& column : g.columns) column.x += x0;
   if (notes && !g.columns.empty())
     g.notes = std::min(g.notes, g.columns.back().x + g.columns.back().w + 16);
+  if (input.upright) g.notes = x0 + 2;
 
   const auto groups = groups_of(view, input);
   const auto rows = static_cast<float>(std::max<std::size_t>(1, view.nodes.size()));
@@ -480,17 +504,13 @@ StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput
     const float h = input.small ? 26 : 34;
     g.legend = {panel.x, panel.bottom() - h, panel.w, h};
   }
-  const auto peeks = [&](raft::NodeId node) {
-    return std::any_of(input.gone.begin(), input.gone.end(), [node](const GoneEntry& entry) {
-      return entry.node == node && !entry.crash;
-    });
-  };
   float extra = water * static_cast<float>(groups.size() - 1);
-  for (const sim::NodeView& node : view.nodes) extra += peeks(node.id) ? kPeek : 0;
+  for (const sim::NodeView& node : view.nodes) extra += room_below(input, node.id);
   const float top = g.head + (input.small ? 8.0f : 12.0f);
   const float room = panel.bottom() - g.legend.h - top - extra - 4;
-  const float step = std::clamp(room / rows, 14.0f, 44.0f);
-  g.cell_h = std::clamp(step - std::min(input.small ? 7.0f : 10.0f, 0.24f * step), 10.0f, 34.0f);
+  const float step = std::clamp(room / rows, 14.0f, input.upright ? 52.0f : 44.0f);
+  g.cell_h = std::clamp(step - std::min(input.small ? 7.0f : 10.0f, 0.24f * step), 10.0f,
+                        input.upright ? 44.0f : 34.0f);
   float y = top;
   for (const auto& group : groups) {
     if (&group != &groups.front()) {
@@ -499,7 +519,7 @@ StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput
     }
     for (const raft::NodeId node : group) {
       g.rows.push_back({node, y});
-      y += step + (peeks(node) ? kPeek : 0);
+      y += step + room_below(input, node);
     }
   }
   return g;

@@ -27,6 +27,9 @@ struct StoryLogsInput {
   bool small = false;     // use the sizes for a window narrower than 70 em
   bool legend = false;    // show a line that explains the visible marks
   bool foretells = true;  // strike out entries that a newer leader will replace
+  // For a phone's whole screen: taller cards, notes below their rows, and no commit or applied
+  // index.
+  bool upright = false;
   raft::NodeId selected;
   std::optional<std::uint64_t> hovered_index;
   std::vector<GoneEntry> gone;

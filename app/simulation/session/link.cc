@@ -49,8 +49,17 @@ std::string link_fragment(const Recording& recording, const sim::Position& at) {
          "&at=event:" + std::to_string(at.events) + "&tick=" + sim::short_text({at.at.millis});
 }
 
-std::string link_to(std::string_view address, const Recording& recording, const sim::Position& at) {
-  return std::string(address.substr(0, address.find('#'))) + "#" + link_fragment(recording, at);
+std::string link_to(std::string_view address, const Recording& recording, const sim::Position& at,
+                    std::string_view sentence) {
+  return std::string(address.substr(0, address.find('#'))) + "#" + link_fragment(recording, at) +
+         (sentence.empty() ? "" : "&say=" + own::base64url(sentence));
+}
+
+Status check_sentence(std::string_view sentence) {
+  if (sentence.size() <= kMostSentenceBytes) return ok();
+  return Error{Code::kInvalidArgument, "the sentence has " + std::to_string(sentence.size()) +
+                                           " bytes, and a link takes " +
+                                           std::to_string(kMostSentenceBytes) + "; shorten it"};
 }
 
 bool is_link(std::string_view text) {
@@ -76,6 +85,11 @@ Result<LinkedRun> read_link(std::string_view text) {
   RAFT_TRY_ASSIGN(LoadedRecording loaded, decode_recording(*bytes, "the link"));
   RAFT_TRY(check_for_link(loaded.recording));
   LinkedRun linked{std::move(loaded.recording), AtEnd{}};
+  if (const auto said = field(rest, "say")) {
+    // The link may be followed by punctuation. A damaged sentence does not spoil the run.
+    const auto sentence = own::from_base64(said->substr(0, said->find_first_of(".,;:!?)]>\"' ")));
+    if (sentence && check_sentence(*sentence)) linked.sentence = *sentence;
+  }
   // Some programs write ':' as %3A.
   if (const auto at = field(rest, "at")) {
     std::string words(*at);

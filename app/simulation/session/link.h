@@ -14,6 +14,8 @@ namespace session {
 inline constexpr std::size_t kLongestLink = 8000;
 // The web page freezes while it replays a link's run, so the length of that run is limited.
 inline constexpr std::uint64_t kMostLinkTicks = 200'000;
+// The longest sentence that a link carries, in bytes.
+inline constexpr std::size_t kMostSentenceBytes = 300;
 // Longer links are refused before they are decoded.
 inline constexpr std::size_t kMostLinkBytes = 16u << 20;
 
@@ -23,8 +25,11 @@ Status check_for_link(const Recording& recording);
 // Returns the part of a link after the '#', in the form "r=…&at=event:N&tick=T". It holds the
 // recording and the position to show.
 std::string link_fragment(const Recording& recording, const sim::Position& at);
-// `address` is the page's URL, with or without a '#'.
-std::string link_to(std::string_view address, const Recording& recording, const sim::Position& at);
+// `address` is the page's URL, with or without a '#'. `sentence` says what to look at.
+std::string link_to(std::string_view address, const Recording& recording, const sim::Position& at,
+                    std::string_view sentence = {});
+// Errors: kInvalidArgument if the sentence is too long.
+Status check_sentence(std::string_view sentence);
 
 // Whether the text holds a run: a URL with "#r=", or only the part after the '#'.
 bool is_link(std::string_view text);
@@ -32,6 +37,7 @@ bool is_link(std::string_view text);
 struct LinkedRun {
   Recording recording;
   Target target;
+  std::string sentence{};  // a stranger's bytes; may be empty
 };
 // Errors: kCorruption (cut or damaged), kVersion (made by a newer program), or kInvalidArgument
 // (too long, an impossible position, or refused by check_for_link()).

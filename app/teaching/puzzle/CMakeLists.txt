@@ -3,6 +3,7 @@ raftarium_library(puzzle COLD
   game.cc
   library.cc
   parse.cc
+  standing.cc
   text_play.cc
 )
 target_link_libraries(puzzle PUBLIC explore lesson session PRIVATE characters)

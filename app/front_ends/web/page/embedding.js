@@ -9,7 +9,8 @@ ready.catch(() => {});  // the page says it, too
 
 /** @param {string} problem */
 const orThrow = (problem) => {
-  heard();
+  if (inWindow()) heard();
+  else redraw();
   if (problem) throw new Error(problem);
 };
 
@@ -25,18 +26,19 @@ const endingOf = (content) => {
 
 Object.defineProperty(window, 'raftarium', { value: Object.freeze({
   ready,
-  state: () => JSON.parse(ask('state')),
+  state: () => JSON.parse(ask(inWindow() ? 'state' : 'page_state')),
   /** @param {string} line */
-  execute: (line) => orThrow(ask('execute', line)),
+  execute: (line) => orThrow(inWindow() ? ask('execute', line) : ask('page_act', 'execute ' + line)),
   /** @param {ArrayBuffer | Uint8Array} bytes */
   open: (bytes) => {
+    if (!inWindow()) throw new Error('only the window opens files: add ?window to the address');
     const content = new Uint8Array(bytes);
     const path = '/files/run' + endingOf(content);
     program.FS.writeFile(path, content);
     orThrow(ask('open', path));
   },
-  link: () => page.address() + '#' + ask('fragment'),
+  link: () => page.address() + '#' + ask(inWindow() ? 'fragment' : 'page_fragment'),
   /** @param {string} position */
-  seek: (position) => orThrow(ask('seek', position)),
-  places: () => JSON.parse(ask('places')),
+  seek: (position) => orThrow(inWindow() ? ask('seek', position) : ask('page_act', 'seek ' + position)),
+  places: () => (inWindow() ? JSON.parse(ask('places')) : {}),
 }) });

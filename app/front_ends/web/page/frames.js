@@ -1,9 +1,11 @@
 // Draws when something may have changed, and tells those who do not see it.
 
-let due = 0, waiting = 0, before = performance.now();
+let due = 0, waiting = 0, before = performance.now(), contextLost = false;
 
 const draw = () => {
+  cancelAnimationFrame(due);
   due = 0;
+  if (contextLost) return;
   const now = performance.now();
   const wide = Math.round(canvas.clientWidth * ratio()), high = Math.round(canvas.clientHeight * ratio());
   if (canvas.width !== wide || canvas.height !== high) { canvas.width = wide; canvas.height = high; }
@@ -51,4 +53,17 @@ const tell = () => {
   element('now').textContent = story.now;
   list('events', story.events);
   list('nodes', story.nodes);
+};
+
+/** A browser may take the WebGL context away, for example from a tab in the background. */
+const watchContext = () => {
+  canvas.addEventListener('webglcontextlost', (event) => {
+    event.preventDefault();  // asks for a new one
+    contextLost = true;
+  });
+  canvas.addEventListener('webglcontextrestored', () => {
+    contextLost = false;
+    call('context_restored');
+    heard();
+  });
 };

@@ -13,22 +13,37 @@ const takeTyped = () => {
   heard();
 };
 
+/** @type {Map<string, string>} What each key that is down prints, by its place. */
+const held = new Map();
+
+/** The browser reports no release while another window has the focus. */
+const releaseKeys = () => {
+  for (const [code, key] of held) call('key', key, code, false, 0);
+  held.clear();
+  heard();
+};
+
 /** @param {KeyboardEvent} event */
 const onKeyDown = (event) => {
   // What an input method takes does not reach the window; the text that it makes does.
   if (event.isComposing || event.keyCode === 229) return;
   const command = event.ctrlKey || event.metaKey;
   const ours = call('key', event.key, event.code, true, mods(event)) !== 0;
+  // macOS reports no release for a key that is pressed together with Cmd.
+  if (event.metaKey && event.key !== 'Meta') call('key', event.key, event.code, false, mods(event));
+  else held.set(event.code, event.key);
   const character = [...event.key].length === 1 && !command && !event.altKey;
   const inField = document.activeElement === typed;
   if (character && !inField) type(event.key);
   // In the field characters come by its input event.
   if (ours && !(character && inField)) event.preventDefault();
   heard();
+  if (!event.repeat && (event.key === 'Enter' || (command && 'cx'.includes(event.key)))) actNow();
 };
 
 /** @param {KeyboardEvent} event */
 const onKeyUp = (event) => {
+  held.delete(event.code);
   call('key', event.key, event.code, false, mods(event));
   heard();
 };
@@ -40,43 +55,80 @@ const onPaste = (event) => {
   heard();
 };
 
-/** @type {Map<number, PointerEvent>} */
-const fingers = new Map();
-const betweenFingers = () => {
-  let x = 0, y = 0;
-  for (const finger of fingers.values()) { x += finger.clientX / fingers.size; y += finger.clientY / fingers.size; }
-  return { x, y };
+/**
+ * The window acts a few frames after an event. Safari allows the clipboard and the keyboard only during the event.
+ */
+const actNow = () => { for (let frame = 0; frame < 3; ++frame) draw(); };
+
+/**
+ * @param {{clientX: number, clientY: number}} at
+ * @param {number} buttons
+ */
+const point = (at, buttons) => {
+  call('pointer', at.clientX * ratio(), at.clientY * ratio(), buttons);
+  heard();
 };
 
 /**
- * One finger is a mouse, two scroll.
- * @param {PointerEvent} event
+ * The first finger on the screen. It presses nothing before it is clear what it means, so scrolling never clicks.
+ * @type {{first: PointerEvent, last: PointerEvent, means: '' | 'scroll' | 'drag' | 'menu', timer: number} | null}
  */
-const onPointer = (event) => {
-  const touch = event.pointerType === 'touch';
-  const ends = event.type === 'pointerup' || event.type === 'pointercancel';
-  if (touch) {
-    const from = betweenFingers();
-    if (ends) fingers.delete(event.pointerId);
-    else fingers.set(event.pointerId, event);
-    if (fingers.size > 1) {
-      const to = betweenFingers();
-      if (event.type === 'pointermove') call('wheel', (to.x - from.x) / 40, (to.y - from.y) / 40);
-      call('pointer', to.x * ratio(), to.y * ratio(), 0);
-      heard();
-      return;
-    }
+let finger = null;
+
+/** @param {PointerEvent} event */
+const fingerDown = (event) => {
+  if (finger !== null) return;
+  point(event, 0);
+  draw();
+  // A long press is a right click.
+  const timer = setTimeout(() => {
+    if (finger?.means !== '') return;
+    finger.means = 'menu';
+    point(event, 2);
+    draw();
+    point(event, 0);
+  }, 500);
+  finger = { first: event, last: event, means: '', timer };
+};
+
+/** @param {PointerEvent} event */
+const fingerMove = (event) => {
+  if (finger?.first.pointerId !== event.pointerId) return;
+  const { first, last } = finger;
+  if (finger.means === '') {
+    if (Math.hypot(event.clientX - first.clientX, event.clientY - first.clientY) < 10) return;
+    const upright = Math.abs(event.clientY - first.clientY) > Math.abs(event.clientX - first.clientX);
+    finger.means = upright && call('scrolls') ? 'scroll' : 'drag';
+    if (finger.means === 'drag') { point(first, 1); draw(); }
   }
+  finger.last = event;
+  if (finger.means === 'drag') point(event, 1);
+  if (finger.means === 'scroll') { call('wheel', 0, (event.clientY - last.clientY) / 70); heard(); }
+};
+
+/** @param {PointerEvent} event */
+const fingerUp = (event) => {
+  if (finger?.first.pointerId !== event.pointerId) return;
+  clearTimeout(finger.timer);
+  if (finger.means === '' && event.type === 'pointerup') { point(finger.first, 1); draw(); }
+  point(finger.last, 0);
+  finger = null;
+  actNow();
+  point({ clientX: -10000, clientY: -10000 }, 0);  // a finger that is gone hovers over nothing
+};
+
+/** @param {PointerEvent} event */
+const onPointer = (event) => {
   if (event.type === 'pointerdown') {
     canvas.setPointerCapture(event.pointerId);
     if (document.activeElement !== typed) canvas.focus();
   }
-  call('pointer', event.clientX * ratio(), event.clientY * ratio(), event.buttons);
-  heard();
-  if (!touch || !ends) return;
-  // A tablet shows its keyboard only if the field has been reached before this function ends.
-  for (let frame = 0; frame < 4; ++frame) draw();
-  call('pointer', -10000, -10000, 0);  // a finger that is gone hovers over nothing
+  if (event.pointerType === 'touch') {
+    ({ pointerdown: fingerDown, pointermove: fingerMove }[event.type] ?? fingerUp)(event);
+    return;
+  }
+  point(event, event.buttons);
+  if (event.type === 'pointerup') actNow();
 };
 
 /** @param {WheelEvent} event */
@@ -92,6 +144,11 @@ let files = 0;
 /** @param {File | undefined | null} file */
 const openFile = async (file) => {
   if (!file) return;
+  if (await loadProgress(file)) {
+    call('progress_loaded');
+    heard();
+    return;
+  }
   const folder = '/files/' + ++files;
   program.FS.mkdirTree(folder);
   const path = folder + '/' + file.name.replaceAll('/', '_');
@@ -103,9 +160,15 @@ const openFile = async (file) => {
 const listen = () => {
   document.addEventListener('keydown', onKeyDown);
   document.addEventListener('keyup', onKeyUp);
+  addEventListener('blur', releaseKeys);
   document.addEventListener('paste', onPaste);
   typed.addEventListener('input', (event) => { if (!(/** @type {InputEvent} */ (event).isComposing)) takeTyped(); });
-  typed.addEventListener('compositionend', takeTyped);
+  // The window gets a text only when it is finished, so the field shows it until then.
+  typed.addEventListener('compositionstart', () => typed.classList.add('composing'));
+  typed.addEventListener('compositionend', () => {
+    typed.classList.remove('composing');
+    takeTyped();
+  });
   for (const name of /** @type {const} */ (['pointerdown', 'pointermove', 'pointerup', 'pointercancel'])) {
     canvas.addEventListener(name, onPointer);
   }

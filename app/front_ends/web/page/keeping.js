@@ -29,27 +29,51 @@ const newName = () => Math.random().toString(36).slice(2);
 
 /** The place of this tab's history that one stands at. */
 let place = '';
-/** @type {string[]} */
-const places = [];
+/** The places that have a kept run, the oldest first. They outlive a reload, as their runs do. */
+const places = tab.get('places').split(' ').filter((name) => name !== '');
 let work = -1, warned = false, going = false, left = false;
+
+const PROGRESS_HEAD = '{"raftarium":"learning","version":1}\n';
+
+/**
+ * Adds a file of progress to what the browser has. The program merges the lines when it reads them.
+ * @param {File} file
+ * @returns {Promise<boolean>} whether it was such a file
+ */
+const loadProgress = async (file) => {
+  if (await file.slice(0, PROGRESS_HEAD.length - 1).text() !== PROGRESS_HEAD.trim()) return false;
+  page.keep('learning', settings.get('learning') + (await file.text()).trimEnd() + '\n');
+  return true;
+};
+
+/**
+ * @param {string} run
+ * @returns {boolean} whether it was kept
+ */
+const tryToKeep = (run) => {
+  const name = 'run.' + place;
+  let kept = tab.set(name, run);
+  // The oldest makes room.
+  for (const older of places.filter((other) => other !== place)) {
+    if (kept) break;
+    tab.remove('run.' + older);
+    places.splice(places.indexOf(older), 1);
+    kept = tab.set(name, run);
+  }
+  tab.set('places', places.join(' '));
+  return kept;
+};
 
 /** @param {string} run */
 const keep = (run) => {
   work = call('work');
-  const name = 'run.' + place;
-  let kept = tab.set(name, run);
-  // The oldest makes room.
-  while (!kept && places.length > 1 && places[0] !== place) {
-    tab.remove('run.' + places.shift());
-    kept = tab.set(name, run);
-  }
-  if (kept || warned) return;
+  if (tryToKeep(run) || warned) return;
   warned = true;
   call('cannot_keep');
   heard();
 };
-/** The run as it stands, or the lesson with its step. A trace is not kept: the page that brought it opens it again. */
-const nowKept = () => (call('shows_trace') ? '' : ask('lesson') || ask('fragment'));
+/** The run, lesson or puzzle as it stands. A trace is not kept: the page that brought it opens it again. */
+const nowKept = () => ask('kept');
 
 /** @param {string} name */
 const standAt = (name) => {
@@ -71,7 +95,10 @@ const followRun = () => {
  * @param {string} run
  * @returns {string} why not
  */
-const openKept = (run) => (run.startsWith('lesson=') ? ask('open_lesson', run.slice(7)) : ask('open', run));
+const openKept = (run) => {
+  const [, kind, what] = /^(lesson|puzzle)=([^]*)/.exec(run) ?? [];
+  return kind ? ask('open_' + kind, what) : ask('open', run);
+};
 
 const goTo = () => {
   keep(nowKept());

@@ -2,26 +2,61 @@
 
 const picker = /** @type {HTMLInputElement} */ (element('file'));
 
+let warnedOfProgress = false;
+
+/**
+ * @param {BlobPart} content
+ * @param {string} name
+ */
+const download = (content, name) => {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(new Blob([content]));
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60000);
+};
+
+/**
+ * Safari allows this only while it handles the user's event.
+ * @param {string} text
+ * @param {() => void} copied
+ */
+const copy = (text, copied) => {
+  // Pages without HTTPS have no navigator.clipboard.
+  const byEvent = () => {
+    /** @param {ClipboardEvent} event */
+    const fill = (event) => { event.clipboardData?.setData('text/plain', text); event.preventDefault(); };
+    document.addEventListener('copy', fill);
+    const done = document.execCommand('copy');
+    document.removeEventListener('copy', fill);
+    return done;
+  };
+  const written = navigator.clipboard ? navigator.clipboard.writeText(text).then(() => true, byEvent) : Promise.resolve(byEvent());
+  written.then((done) => (done ? copied() : remark(ask('cannot_copy'))));
+};
+
+const measuring = document.createElement('canvas');
+
 const page = {
   pickFile() { picker.value = ''; picker.click(); },
   /** @param {string} path */
-  download(path) {
-    const link = document.createElement('a');
-    link.href = URL.createObjectURL(new Blob([program.FS.readFile(path)]));
-    link.download = path.slice(path.lastIndexOf('/') + 1);
-    link.click();
-    setTimeout(() => URL.revokeObjectURL(link.href), 60000);
+  download(path) { download(program.FS.readFile(path), path.slice(path.lastIndexOf('/') + 1)); },
+  downloadProgress() { download(settings.get('learning') || PROGRESS_HEAD, 'raftarium-progress.jsonl'); },
+  /** @param {boolean} inChinese */
+  goToLessons(inChinese) {
+    location.assign(isOneFile ? `?page=lessons/index&lang=${inChinese ? 'zh' : 'en'}` : `${inChinese ? 'zh/' : ''}lessons/index.html`);
   },
   /** @param {string} text */
-  copy(text) {
-    const old = () => {
-      typed.value = text;
-      typed.select();
-      document.execCommand('copy');
-      typed.value = '';
-    };
-    if (navigator.clipboard) navigator.clipboard.writeText(text).catch(old);
-    else old();
+  copy(text) { copy(text, () => { call('copied'); heard(); }); },
+  /**
+   * @param {string} text
+   * @param {boolean} mono
+   * @param {number} weight
+   */
+  textWidth(text, mono, weight) {
+    const pen = /** @type {CanvasRenderingContext2D} */ (measuring.getContext('2d'));
+    pen.font = `${weight} 100px ${mono ? '"JetBrains Mono", monospace' : 'Inter, system-ui, sans-serif'}`;
+    return pen.measureText(text).width / 100;
   },
   /** @param {string} name */
   setCursor(name) { canvas.style.cursor = name; },
@@ -29,10 +64,19 @@ const page = {
    * @param {string} name
    * @param {string} text
    */
-  keep(name, text) { settings.set(name, text); },
+  keep(name, text) {
+    if (settings.set(name, text) || name !== 'learning' || warnedOfProgress) return;
+    warnedOfProgress = true;
+    needProgram().then(() => remark(ask('cannot_keep_progress')));
+  },
   /** @param {string} name */
   kept(name) { return settings.get(name); },
   address() { return location.href.split('#')[0]; },
+  /** The address that other people can open, or ''. */
+  sharedAddress() { return location.protocol.startsWith('http') ? page.address() : ''; },
+  host() { return document.documentElement.dataset.host ?? ''; },
+  /** @param {string} run */
+  canKeep(run) { return tryToKeep(run); },
   /**
    * Another run takes the place of this one.
    * @param {string} run

@@ -12,6 +12,9 @@
  * }} Program
  */
 
+// The page before any script changes it. Exports put another run into it.
+const came = '<!doctype html>\n' + document.documentElement.outerHTML.replace(/( id="trace")[^<]*/, '$1>');
+
 /** @type {Program} */
 let program;
 
@@ -67,3 +70,38 @@ const chinese = (wishes.get('lang') ?? navigator.language).startsWith('zh');
 
 /** Pixels of the screen to one of the page. */
 const ratio = () => window.devicePixelRatio || 1;
+
+/** @param {string} name */
+const prefers = (name) => matchMedia(`(prefers-${name})`).matches;
+
+/**
+ * @param {string} selector
+ * @param {ParentNode} [within]
+ * @returns {HTMLElement[]}
+ */
+const all = (selector, within = document) => /** @type {HTMLElement[]} */ (Array.from(within.querySelectorAll(selector)));
+
+/**
+ * The element that an event is about, or one around it.
+ * @param {Event} event
+ * @param {string} selector
+ * @returns {HTMLElement | null}
+ */
+const around = (event, selector) => (event.target instanceof Element ? event.target.closest(selector) : null);
+
+/** Whether the window is shown, instead of a page of text. */
+const inWindow = () => document.documentElement.classList.contains('window');
+
+/**
+ * Shows a sentence for some seconds.
+ * @param {string} text
+ */
+const remark = (text) => {
+  if (inWindow()) {
+    call('remark', text);
+    heard();
+    return;
+  }
+  element('word').textContent = text;
+  setTimeout(() => { if (element('word').textContent === text) element('word').textContent = ''; }, 6000);
+};

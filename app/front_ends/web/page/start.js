@@ -1,71 +1,7 @@
-// Unpacks the program, starts it, and shows what the address asks for.
+// Decides what the address asks for, and starts it: the window, the program on a phone, a lesson, a puzzle or a list.
 
-/** @type {Map<string, Response>} What came from the folder beside the page. */
-const beside = new Map();
-
-/**
- * A part of the page, or of the folder beside it.
- * @param {string} name
- * @returns {Promise<Response>}
- */
-const part = async (name) => {
-  const packed = document.getElementById(name);
-  if (packed === null) {
-    const response = await fetch(name);
-    beside.set(name, response.clone());
-    return response;
-  }
-  const text = atob(packed.textContent ?? '');
-  const bytes = new Uint8Array(text.length);
-  for (let i = 0; i < text.length; ++i) bytes[i] = text.charCodeAt(i);
-  packed.remove();
-  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
-  return new Response(stream, { headers: { 'Content-Type': name.endsWith('.wasm') ? 'application/wasm' : '' } });
-};
-
-/**
- * @param {Blob} bytes
- * @returns {Promise<string>}
- */
-const base64 = (bytes) => new Promise((done, failed) => {
-  const reader = new FileReader();
-  reader.onload = () => done(String(reader.result).split(',')[1] ?? '');
-  reader.onerror = () => failed(reader.error);
-  reader.readAsDataURL(bytes);
-});
-
-/**
- * One page that holds everything; exports put another run into it.
- * @param {string} came the page before anything in it changed
- */
-const wholePage = async (came) => {
-  if (beside.size === 0) return came;
-  const parts = await Promise.all([...beside].map(async ([name, response]) => {
-    const packed = new Response(response.body?.pipeThrough(new CompressionStream('gzip')));
-    const script = document.createElement('script');
-    script.type = 'application/gzip';
-    script.id = name;
-    script.textContent = await base64(await packed.blob());
-    return script.outerHTML;
-  }));
-  return came.replace("connect-src 'self'", "connect-src 'none'").replace('<script>', () => parts.join('\n') + '<script>');
-};
-
-/**
- * Files one after the other: length of the name, name, length, bytes; lengths in four bytes.
- * @param {ArrayBuffer} all
- */
-const unpackFiles = (all) => {
-  const view = new DataView(all);
-  for (let at = 0; at < all.byteLength;) {
-    const name = new TextDecoder().decode(new Uint8Array(all, at + 4, view.getUint32(at, true)));
-    at += 4 + view.getUint32(at, true);
-    const bytes = new Uint8Array(all, at + 4, view.getUint32(at, true));
-    at += 4 + bytes.length;
-    program.FS.mkdirTree(name.slice(0, name.lastIndexOf('/')));
-    program.FS.writeFile(name, bytes);
-  }
-};
+/** The run that the address or an exported page brings. */
+const broughtRun = () => (location.hash.includes('r=') ? location.hash : element('run').textContent ?? '');
 
 /**
  * Unpacks the trace that lab.go has put into the page.
@@ -86,7 +22,7 @@ const unpackTrace = async () => {
  */
 const openFirst = (trace) => {
   if (openOwn()) return '';
-  const run = location.hash.includes('r=') ? location.hash : element('run').textContent || trace;
+  const run = broughtRun() || trace;
   const lesson = wishes.get('lesson');
   const problem = run ? ask('open', run) : lesson ? ask('open_lesson', lesson) : '';
   if (problem || !(run || lesson)) call('first_start');
@@ -108,54 +44,86 @@ const rememberState = (drawing) => {
   };
 };
 
-/** @param {string} name */
-const prefers = (name) => matchMedia(`(prefers-${name})`).matches;
-
-const start = async () => {
-  if (typeof WebAssembly !== 'object' || typeof DecompressionStream !== 'function') {
-    throw new Error(chinese ? '浏览器版本太旧：Raftarium 需要 Chrome 80、Firefox 113 或 Safari 16.4 以上。'
-      : 'This browser is too old for Raftarium: it needs Chrome 80, Firefox 113 or Safari 16.4.');
-  }
+const startWindow = async () => {
   const drawing = canvas.getContext('webgl2', { alpha: false, antialias: false, depth: false });
   if (drawing === null) {
     throw new Error(chinese ? 'Raftarium 用 WebGL 2 绘图，而这个浏览器没有提供。\n可能在设置里关掉了；桌面程序不需要它。'
       : 'Raftarium draws with WebGL 2, and this browser offers none.\nIts settings may have switched it off; the desktop program does without.');
   }
   rememberState(drawing);
-  const came = '<!doctype html>\n' + document.documentElement.outerHTML.replace(/( id="trace")[^<]*/, '$1>');
-  const data = part('files.bin').then((response) => response.arrayBuffer());
-  program = await makeProgram({
-    canvas,
-    page,
-    instantiateWasm(imports, done) {
-      part('raftarium.wasm')
-        .then((response) => WebAssembly.instantiateStreaming(response, imports))
-        .then((made) => done(made.instance))
-        .catch(fail);
-      return {};
-    },
-  });
-  unpackFiles(await data);
-  program.FS.mkdirTree('/files');
+  // The start page stays while the window loads, unless it would show another run.
+  if (broughtRun() || wishes.has('lesson') || isEmbedded() || element('trace').textContent) element('page').hidden = true;
+  await needFiles();
   const language = wishes.get('lang') ?? (chinese && !settings.get('settings') ? 'zh' : '');
   const problem = ask('begin', ratio(), language, wishes.get('theme') ?? '', prefers('reduced-motion: reduce'),
-    prefers('color-scheme: light'));
+    prefers('color-scheme: light'), /Mac|iPad|iPhone/.test(navigator.platform));
   if (problem) throw new Error(problem);
   const remarks = [openFirst(await unpackTrace()), wishes.get('panels') ? ask('show_panels', wishes.get('panels') ?? '') : ''];
-  const remark = remarks.find((text) => text !== '');
-  if (remark) call('remark', remark);
+  document.documentElement.classList.add('window');
+  for (const text of remarks.filter((one) => one !== '').slice(0, 1)) remark(text);
   listen();
   watchRuns();
+  watchContext();
   draw();
+  setTimeout(async () => program.FS.writeFile('/usr/share/raftarium/raftarium.html', await wholePage()), 1000);
+};
+
+/** Another page of the same host may control this one, and expects the window. */
+const isEmbedded = () => {
+  try { return parent !== window || opener?.location.origin === location.origin; } catch { return false; }
+};
+
+const wantsWindow = () => {
+  const phone = innerWidth < 900 || (innerHeight < 480 && matchMedia('(pointer: coarse)').matches);
+  return !phone || wishes.has('window') || wishes.has('panels') || isEmbedded() || element('trace').textContent !== '';
+};
+
+/**
+ * Lets the program write a page that this file does not hold.
+ * @param {string} name
+ * @returns {Promise<string>} why not
+ */
+const turnTo = async (name) => {
+  element('page').hidden = true;
+  await needFiles();
+  const written = JSON.parse(ask('page_written', name, chinese ? 'zh' : 'en'));
+  if (written.problem) return written.problem;
+  element('page').outerHTML = written.body;
+  document.title = written.title;
+  document.getElementById(location.hash.slice(1))?.scrollIntoView();
+  return '';
+};
+
+const start = async () => {
+  // findLast came with Chrome 97, the first version that lets a page allow WebAssembly alone.
+  if (typeof WebAssembly !== 'object' || typeof DecompressionStream !== 'function' || !('findLast' in Array.prototype)) {
+    throw new Error(chinese ? '浏览器版本太旧：Raftarium 需要 Chrome 97、Firefox 113 或 Safari 16.4 以上。'
+      : 'This browser is too old for Raftarium: it needs Chrome 97, Firefox 113 or Safari 16.4.');
+  }
+  const inChinese = /** @type {HTMLTemplateElement | null} */ (document.getElementById('chinese'));
+  if (chinese && inChinese) element('page').replaceWith(inChinese.content);
+  // A lesson's page that was exported with a run in it shows that run.
+  const bringsRun = element('run').textContent !== '' && !element('page').classList.contains('start');
+  const wished = wishes.get('page') ?? (bringsRun ? 'start' : null);
+  const problem = wished === null ? '' : await turnTo(wished);
+  if (problem) throw new Error(problem);
+  const starts = element('page').classList.contains('start');
+  // A phone gets a lesson as a page. The window finds more: playlists, and lessons by a part of their name.
+  const usesWindow = starts && (wantsWindow() || (wishes.has('lesson') && await turnTo('lessons/' + wishes.get('lesson')) !== ''));
+  document.documentElement.setAttribute('lang', element('page').lang);
+  mendLinks(document);
+  if (usesWindow) await startWindow();
+  else if (element('page').classList.contains('list')) await startList();
+  else await startLive(element('page').classList.contains('start') ? broughtRun() : '');
+  element('loading').hidden = true;
   // The first picture is on the screen when the browser asks for the one behind the next.
   requestAnimationFrame(() => requestAnimationFrame(() => performance.mark('picture')));
-  element('word').textContent = '';
-  setTimeout(async () => program.FS.writeFile('/usr/share/raftarium/raftarium.html', await wholePage(came)), 1000);
   begun();
 };
 
 /** @param {Error} problem */
 const fail = (problem) => {
+  element('loading').hidden = true;
   element('word').textContent = problem.message;
   failed(problem);
 };

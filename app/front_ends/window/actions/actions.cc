@@ -60,24 +60,8 @@ void ask_what_to_export(App& app) {
   open_dialog(app, Dialog::kExport);
 }
 
-void copy_link(App& app) {
-  if (const Status may = session::check_for_link(app.session().recording()); !may) {
-    app.state().notice = may.error().message;
-    return ask_where_to_save(app);
-  }
-  const std::string page = page_address(app.look().settings().page);
-  const std::string link =
-      session::link_to(page, app.session().recording(), app.session().position());
-  if (link.size() > session::kLongestLink) {
-    app.state().notice =
-        tr("This run is too long for a link ({1} characters): save it as a file", link.size());
-    return ask_where_to_save(app);
-  }
-  ImGui::SetClipboardText(link.c_str());
-  app.state().notice = page.empty() ? tr("Copied. Append it to the address of a Raftarium page, or "
-                                         "name that page in the settings file")
-                                    : tr("The link to this moment is copied");
-}
+void copy_link(App& app) { copy_link_with(app, ""); }
+void ask_for_link_sentence(App& app) { open_dialog(app, Dialog::kLink, ""); }
 
 void copy_moves(App& app) {
   const std::string moves = app.puzzling().puzzle()->game().solution();
@@ -400,6 +384,8 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = ask_what_to_export, .needs = Needs::kSaving}},
     {Action::kCopyLink, Menu::kFile, "file.copy_link", "Copy link", "", 0, false, "Copy an address that shows this run at this moment", "In any browser, and in this program; nothing is sent to anybody.",
      OnWindow{.act = copy_link, .needs = Needs::kSaving}},
+    {Action::kCopyLinkSaying, Menu::kFile, "file.copy_link_saying", "Copy link with a sentence…", "", 0, false, "Copy a link that also says what to look at", "",
+     OnWindow{.act = ask_for_link_sentence, .needs = Needs::kSaving}},
     {Action::kSaveLesson, Menu::kFile, "file.save_lesson", "Save as lesson…", "", 0, false, "Save this run as the beginning of a lesson", "Each command becomes a step, and bookmarks and notes become text. Finish it in an editor.",
      OnWindow{.act = ask_for_lesson_file, .needs = Needs::kSaving}},
     {Action::kQuit, Menu::kFile, "file.quit", "Quit", "Ctrl+Q", 'Q', true, "Close the window", "",
@@ -643,12 +629,45 @@ const ActionInfo& info(Action action) {
   return kTable.back();
 }
 
+void copy_link_with(App& app, const std::string& sentence) {
+  // The dialog covers the notice, so it repeats the reason.
+  const auto offer_a_file = [&app](const std::string& why) {
+    ask_where_to_save(app);
+    app.state().notice = app.state().dialog.error = why;
+  };
+  if (const Status may = session::check_for_link(app.session().recording()); !may)
+    return offer_a_file(may.error().message);
+  const std::string page = page_address(app.look().settings().page);
+  if (kInBrowser && page.empty()) {
+    return offer_a_file(
+        tr("This page is on your disk, so a link would not work for others: send them the run as a "
+           "file"));
+  }
+  const std::string link =
+      session::link_to(page, app.session().recording(), app.session().position(), sentence);
+  if (link.size() > session::kLongestLink) {
+    return offer_a_file(
+        tr("This run is too long for a link ({1} characters): save it as a file", link.size()));
+  }
+  ImGui::SetClipboardText(link.c_str());
+  app.state().notice = page.empty() ? tr("Copied. Append it to the address of a Raftarium page, or "
+                                         "name that page in the settings file")
+                                    : tr("The link to this moment is copied");
+}
+
 std::string key_of(const ActionInfo& row) {
   // Browsers reserve Ctrl+N, so app/front_ends/web/input.cc uses F8 instead.
   if (kInBrowser && row.action == Action::kNewRun) return "F8";
   const auto named = row.keys.empty() ? key_names().end() : key_names().find(row.code);
-  if (named == key_names().end() || named->second.empty()) return std::string(row.keys);
-  return (row.control ? "Ctrl+" : "") + named->second;
+  constexpr std::string_view kControl = "Ctrl+";
+  const bool renamed = named != key_names().end() && !named->second.empty();
+  if (!row.keys.starts_with(kControl)) return renamed ? named->second : std::string(row.keys);
+  return control_name() + (renamed ? named->second : std::string(row.keys.substr(kControl.size())));
+}
+
+std::string& control_name() {
+  static std::string name = "Ctrl+";
+  return name;
 }
 
 void name_key(int code, std::string keys) { key_names()[code] = std::move(keys); }

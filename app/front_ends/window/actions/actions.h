@@ -30,6 +30,7 @@ enum class Action : std::uint8_t {
   kSaveLesson,
   kExport,
   kCopyLink,
+  kCopyLinkSaying,
   kQuit,
   kPlayPause,
   kOneEvent,
@@ -225,6 +226,10 @@ std::string key_of(const ActionInfo& row);
 // Sets which keys are shown for a key code, such as "Shift+7" for kSlash on a German keyboard. An
 // empty string restores the US name. The setting is global.
 void name_key(int code, std::string keys);
+// What key_of() writes for the Control key: "Ctrl+", or "⌘" on a Mac. The setting is global.
+std::string& control_name();
+// Copies a link to this moment, or says why not and offers to save the run.
+void copy_link_with(App& app, const std::string& sentence);
 // The scopes that are active when a key is pressed.
 struct KeyScopes {
   bool message = false, inbox = false, compare = false, lecture = false;

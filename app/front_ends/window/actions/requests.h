@@ -50,6 +50,9 @@ struct ForgetStop {
 };
 struct CheckHistory {};
 
+// Crashes the leader from the welcome card, which stays open and explains what happens.
+struct SwitchOffLeader {};
+
 // --- Runs and files
 struct StartRun {
   std::uint64_t seed = 1, nodes = 5;
@@ -65,6 +68,9 @@ struct SaveFile {
 // The user's answer to whether the current run should be saved before it is replaced.
 struct LeaveRun {
   bool save = false;
+};
+struct CopyLink {
+  std::string sentence;
 };
 struct StartExport {};
 // Opens the file dialog from another dialog.
@@ -95,11 +101,12 @@ struct GoToScene {
   std::size_t scene = 0;
 };
 
-using Request = std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine,
-                             OpenBranch, NameBranch, DeleteBranch, CompareWith, EndComparison,
-                             StopWhen, ForgetStop, CheckHistory, StartRun, OpenFile, SaveFile,
-                             LeaveRun, StartExport, BrowseFor, OpenExported, StartSearch, StartCore,
-                             AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene>;
+using Request =
+    std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch,
+                 NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
+                 CheckHistory, SwitchOffLeader, CopyLink, StartRun, OpenFile, SaveFile, LeaveRun,
+                 StartExport, BrowseFor, OpenExported, StartSearch, StartCore, AnswerLesson,
+                 GoToStep, HandIn, ForgetLearnt, GoToScene>;
 using Outbox = std::vector<Request>;
 
 }  // namespace ui

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "app/front_ends/window/platform/outside.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/puzzle/library.h"
@@ -33,25 +32,7 @@ Status PuzzleRun::act(session::Session& session, const sim::Command& command) {
 
 void PuzzleRun::follow(session::Session& session) {
   game_.look(session);
-  if (looked_at_ != game_.count()) look_ahead();
-  if (!job_ || job_->poll()) return;
-  const std::unique_ptr<explore::Job> done = std::move(job_);
-  if (!done->result()) return;
-  const bool found = !done->scenario().empty();
-  if (!found && done->end() != explore::End::kWhole) return;
-  outlook_ = {true, found ? done->survey().depth + 1 : 0};
-}
-
-void PuzzleRun::look_ahead() {
-  looked_at_ = game_.count();
-  outlook_ = {};
-  job_.reset();
-  if (game_.solved()) return;
-  explore::Limits limits;
-  // In a browser the search blocks the window, so keep it small.
-  limits.bytes = kInBrowser ? 16ull << 20 : 256ull << 20;
-  if (auto job = explore::Job::start(game_.question(), limits))
-    job_ = std::make_unique<explore::Job>(*std::move(job));
+  lookout_.follow(game_);
 }
 
 }  // namespace ui

@@ -2,12 +2,11 @@
 #pragma once
 
 #include <memory>
-#include <optional>
 #include <string>
 
-#include "app/checking/explore/job.h"
-#include "app/front_ends/window/state/departures.h"
+#include "app/pictures/scene/departures.h"
 #include "app/teaching/puzzle/game.h"
+#include "app/teaching/puzzle/standing.h"
 
 namespace ui {
 
@@ -31,31 +30,23 @@ class PuzzleRun {
   // the background search.
   void follow(session::Session& session);
 
-  // The number of moves from here to the goal, found by a background search.
-  struct Outlook {
-    bool known = false;
-    std::uint64_t moves = 0;  // 0: the goal can no longer be reached
-    bool operator==(const Outlook&) const = default;
-  };
-  const Outlook& outlook() const { return outlook_; }
+  using Outlook = puzzle::Outlook;
+  const Outlook& outlook() const { return lookout_.outlook(); }
   bool hides_mistakes() const { return !game_.solved(); }
 
   // --- The state of the puzzle pane.
   std::size_t hints = 0;  // hints shown; an extra last hint gives the distance to the goal
   bool to_top = true;     // scroll to the top in the next frame
   double moved_at = -1;   // ImGui::GetTime() when the player last clicked a move
-  Departures departures;
+  scene::Departures departures;
 
  private:
   PuzzleRun(std::string path, puzzle::Puzzle puzzle);
-  void look_ahead();
 
   std::string path_;
   std::string next_path_;
   puzzle::Game game_;
-  std::unique_ptr<explore::Job> job_;
-  std::optional<std::size_t> looked_at_;  // the move count when the search last started
-  Outlook outlook_;
+  puzzle::Lookout lookout_;
 };
 
 struct PuzzleRun::Opened {

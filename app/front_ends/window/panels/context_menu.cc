@@ -16,7 +16,7 @@ struct Typed {
 
 // What choosing an entry does. A separator or a disabled entry holds monostate. A NodePage opens
 // that page of the node's menu.
-using Chosen = std::variant<std::monostate, sim::Command, NodePage, Typed>;
+using Chosen = std::variant<std::monostate, sim::Command, NodePage, Typed, StopWhen>;
 struct Entry {
   MenuItem item;
   Chosen does;
@@ -123,6 +123,24 @@ void link_entries(Builder& b, const sim::LinkView& link) {
   }
 }
 
+// Offers the conditions on the entry that do not hold yet.
+void stop_entries(Builder& b, const UiState::LogEntry& entry, const sim::ClusterView& view) {
+  const auto add = [&](const std::string& name, const std::string& label,
+                       const scenario::Predicate& when) {
+    const std::string text = scenario::print(when),
+                      why_off = scenario::evaluate(when, view) ? tr("That is true already") : "";
+    b.entries.push_back({{name, label, "", why_off.empty(), false, why_off, text}, StopWhen{text}});
+  };
+  for (std::uint64_t disks = scenario::disks_with(view, entry.index, entry.term) + 1;
+       disks <= view.nodes.size(); ++disks) {
+    add("menu.stop_disks:" + std::to_string(disks),
+        disks == 1 ? tr("Stop when it is on a disk") : tr("Stop when it is on {1} disks", disks),
+        {scenario::DisksAre{entry.index, entry.term, scenario::Comparison::kAtLeast, disks}});
+  }
+  add("menu.stop_committed", tr("Stop when it is committed"),
+      {scenario::IsCommitted{entry.index, entry.term}});
+}
+
 }  // namespace
 
 void draw_context_menu(PanelContext& c) {
@@ -138,7 +156,10 @@ void draw_context_menu(PanelContext& c) {
   const scene::Target& target = c.state.menu_target;
   switch (target.kind) {
     case scene::Target::Kind::kNode:
-      if (const sim::NodeView* node = c.view.node(target.node)) {
+      if (const auto& entry = c.state.menu_entry) {
+        title = tr("Entry {1}, term {2}", entry->index.value, entry->term.value);
+        stop_entries(b, *entry, c.view);
+      } else if (const sim::NodeView* node = c.view.node(target.node)) {
         title = scene::node_label(node->id) + ", " + scene::role_label(*node);
         node_entries(b, c.state.menu_page, *node, c.view);
       }
@@ -176,6 +197,8 @@ void draw_context_menu(PanelContext& c) {
     c.state.console.text = typed->text;
     c.state.console.focus = true;
     c.state.console.caret_to = typed->caret;
+  } else if (const auto* stop = std::get_if<StopWhen>(&does)) {
+    c.out.emplace_back(*stop);
   } else if (const auto* command = std::get_if<sim::Command>(&does)) {
     c.out.emplace_back(*command);
   }

@@ -6,31 +6,8 @@
 #include <utility>
 
 #include "app/front_ends/window/panels/panels.h"
-#include "app/pictures/scene/ring_parts.h"
 
 namespace ui {
-namespace {
-
-// Returns true if no link inside any of the `islands` is cut. The caller checks this because the
-// `partition` command would restore such a link.
-bool is_whole(const sim::ClusterView& view, const std::vector<std::vector<raft::NodeId>>& islands) {
-  return std::none_of(view.links.begin(), view.links.end(), [&](const sim::LinkView& link) {
-    return link.cut && std::any_of(islands.begin(), islands.end(), [&](const auto& island) {
-             return scene::holds(island, link.from.node) && scene::holds(island, link.to.node);
-           });
-  });
-}
-
-void cut(PanelContext& c, scene::Parting parting) {
-  if (parting.parts && is_whole(c.view, parting.islands)) {
-    c.out.emplace_back(sim::Command{sim::Partition{std::move(parting.islands)}});
-    return;
-  }
-  for (const auto& [a, b] : parting.links)
-    c.out.emplace_back(sim::Command{sim::Cut{{a, 0}, {b, 0}, true}});
-}
-
-}  // namespace
 
 bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
                     const scene::RingLayout& layout, const scene::Target& over) {
@@ -46,11 +23,12 @@ bool cut_with_mouse(PanelContext& c, Surface& s, const Touch& touch,
   const bool drawn = std::hypot(to.x - from.x, to.y - from.y) >= kShortest;
   if (!touch.held) begun.reset();
   if (!drawn) return false;
-  scene::Parting parting = scene::parting_of(c.view, layout, from, to);
+  const scene::Parting parting = scene::parting_of(c.view, layout, from, to);
   if (touch.held) {
     scene::draw_parting(c.view, layout, parting, from, to, s.t(), s.list());
-  } else if (!parting.empty()) {
-    cut(c, std::move(parting));
+  } else {
+    for (sim::Command& command : scene::commands_of(c.view, parting))
+      c.out.emplace_back(std::move(command));
   }
   return true;
 }

@@ -8,6 +8,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/scenario/predicate.h"
 
 namespace ui {
 
@@ -82,6 +83,15 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
     return s.tip("logs:covered", touch, {tr("Hidden until you answer"), "", ""});
   if (index > node->last.value) return;
   const scene::CellView cell = scene::cell_view(*node, index, c.view.node(c.view.leader));
+  const bool open =
+      cell.state != scene::CellState::kMissing && cell.state != scene::CellState::kCompacted &&
+      c.run.why_not(Needs::kActing).empty() && c.puzzle == nullptr && !c.run.covers().any();
+  const bool waits = open && scenario::committed_term(c.view, {index}).value == 0;
+  if ((open && touch.right_clicked) ||
+      (waits && touch.clicked && ImGui::GetMouseDragDelta().x == 0)) {
+    open_menu_on(c.state, scene::Target::of_node(holder));
+    c.state.menu_entry = {{index}, cell.term};
+  }
   const std::string where =
       tr("Entry {1} · term {2} on {3}", index, cell.term.value, scene::node_label(node->id));
   Tip tip{where, "", "§5.3"};

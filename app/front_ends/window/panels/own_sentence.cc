@@ -52,9 +52,12 @@ const session::Milestone* told_difference(const PanelContext& c) {
 
 float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
   const session::Milestone* first = told_difference(c);
-  if (!c.state.core.asked && first == nullptr) return 0;
-  const Sentence sentence =
-      c.state.core.asked ? about_end() : about_difference(*first, c.view.position);
+  const bool linked = !c.state.core.asked && first == nullptr;
+  if (linked && c.state.link_sentence.empty()) return 0;
+  const Sentence sentence = linked               ? Sentence{scene::printable(c.state.link_sentence),
+                                              tr("The link that you opened says this."), "", ""}
+                            : c.state.core.asked ? about_end()
+                                                 : about_difference(*first, c.view.position);
 
   const scene::Theme& t = s.t();
   const bool small = c.layout.small;
@@ -74,7 +77,8 @@ float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
   if (sentence.difference) {
     scene::draw_not_equal(s.pen(), box.x + 26, box.y + box.h / 2, 11, true);
   } else {
-    scene::draw_icon(s.pen(), scene::Icon::kPause, box.x + 26, box.y + box.h / 2, t.accent);
+    scene::draw_icon(s.pen(), linked ? scene::Icon::kHand : scene::Icon::kPause, box.x + 26,
+                     box.y + box.h / 2, t.accent);
   }
   float line = box.y + 6 + step;
   for (const std::string& text : lines) {
@@ -95,7 +99,9 @@ float draw_own_sentence(PanelContext& c, Surface& s, float x, float y) {
   s.tip("core.close", closing, {tr("Put this away"), "", ""});
   if (closing.hovered) s.list().rect(close, 5, {.fill = t.raised});
   scene::draw_icon(s.pen(), scene::Icon::kCross, close.x + 14, close.y + 14, t.ink2, 0.7f);
-  if (closing.clicked) (c.state.core.asked ? c.state.core.asked : c.state.core.closed) ^= true;
+  if (closing.clicked && linked) c.state.link_sentence.clear();
+  if (closing.clicked && !linked)
+    (c.state.core.asked ? c.state.core.asked : c.state.core.closed) ^= true;
   // Leave extra room, because the top node has a crown above it when it is the leader.
   return box.h + (small ? 24.0f : 34.0f);
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/front_ends/window/actions/requests.h"
+#include "app/pictures/scene/drift.h"
 
 namespace explain {
 class Comparison;
@@ -27,7 +28,6 @@ struct ClusterView;
 namespace ui {
 
 class Changes;
-class Drift;
 class Learning;
 class Lecture;
 class LessonRun;
@@ -52,7 +52,7 @@ struct PanelContext {
   scene::SequenceModel& sequence;
   explain::RunFigures& figures;
   const Changes& changes;
-  Drift& drift;
+  scene::Drift& drift;
   const std::vector<scene::GoneEntry>& gone;  // entries that were replaced, or lost in a crash
   explain::PrintedLog& printed;               // the output of the user's own core
   explain::Comparison* compare;               // null unless two branches are compared

@@ -6,8 +6,8 @@
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/front_ends/window/state/changes.h"
-#include "app/front_ends/window/state/drift.h"
 #include "app/pictures/explain/run_words.h"
+#include "app/pictures/scene/drift.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 
@@ -114,7 +114,7 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
   input.lost = explain::lost_messages(c.run.facts(), c.view.position.at);
   input.tick_share = c.changes.tick_share();
   if (state.stage_view == StageView::kRing && !state.demo.on && !c.gui.picture &&
-      !c.layout.has_caption) {
+      !c.layout.has_caption && !state.welcome_open) {
     // Do not narrate an event below the ring if the sentence above the ring reports it.
     const session::Milestone* above = told_difference(c);
     if (above == nullptr || above->at.events != state.told.event) input.told = state.told;

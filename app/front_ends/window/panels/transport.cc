@@ -93,13 +93,19 @@ float draw_speed(PanelContext& c, Surface& s, float x, float cy) {
   x += slide + 68;
   const scene::Style mono{
       .size = 14, .color = state.slowed ? t.warn : t.ink, .face = scene::Face::kMono};
-  s.list().text(x, cy + 5, std::string(kSpeeds[static_cast<std::size_t>(state.speed)].label) + "×",
+  s.list().text(x, cy + 5,
+                state.hurried
+                    ? tr("faster")
+                    : std::string(kSpeeds[static_cast<std::size_t>(state.speed)].label) + "×",
                 mono);
   const Touch speed = s.touch("speed.value", {x - 4, cy - 14, 54, 28}, true, false);
   s.tip("speed.value", speed,
         {tr("Speed {1}: at 1, ten ticks pass in a second",
             kSpeeds[static_cast<std::size_t>(state.speed)].label),
-         state.slowed ? tr("The simulation cannot keep pace: time passes more slowly") : "", ""});
+         state.slowed
+             ? tr("The simulation cannot keep pace: time passes more slowly")
+             : tr("Time passes faster while nobody leads, unless you choose a speed below 1/20"),
+         ""});
   x += 62;
   if (state.slowed) {
     scene::draw_warning(s.pen(), x - 4, cy, 0.9f, t.warn, false);

@@ -39,7 +39,9 @@ void draw_window(PanelContext& c) {
     if (c.layout.has_lesson_bar) draw_lesson_bar(c);
     draw_stage(c);
     if (c.layout.has_caption) draw_caption(c);
-    if (c.layout.has_logs) draw_logs(c, c.layout.logs);
+    // In a small window, the welcome card lies where the logs are.
+    if (c.layout.has_logs && !(c.state.welcome_open && c.layout.tabbed))
+      draw_logs(c, c.layout.logs);
     if (c.layout.has_pane && c.state.presenter.notes) {
       draw_notes_pane(c, c.layout.pane);
     } else if (c.layout.has_pane) {

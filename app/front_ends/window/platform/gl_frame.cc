@@ -75,6 +75,11 @@ Status GlFrame::draw(Keyboard& keyboard, Pointer& pointer, ImVec2 size, double s
   return ok();
 }
 
+void GlFrame::forget_context() {
+  names_.clear();
+  heard();
+}
+
 void GlFrame::follow_atlas() {
   if (atlas_ == app_.look().atlas_version()) return;
   imgui::upload_atlas();

@@ -28,6 +28,8 @@ class GlFrame {
 
   // Draws a frame with the pending input from `keyboard` and `pointer`. `size` is in pixels.
   Status draw(Keyboard& keyboard, Pointer& pointer, ImVec2 size, double seconds);
+  // Call when the OpenGL context has been replaced. The next frame makes its objects again.
+  void forget_context();
   // Draws the screen that is shown while waiting for the user's program. It takes no input.
   void draw_waiting(ImVec2 size, const Waiting& waiting);
   // Renders the second window's part of the last frame. REQUIRES: that window's OpenGL context is

@@ -299,4 +299,12 @@ void push_font(ImFont& font, float /*pixels*/) { ImGui::PushFont(&font); }
 
 #endif
 
+bool hovered_window_scrolls() {
+  for (const ImGuiWindow* window = ImGui::GetCurrentContext()->HoveredWindow; window != nullptr;
+       window = window->ParentWindow) {
+    if (window->ScrollMax.y > 0) return true;
+  }
+  return false;
+}
+
 }  // namespace ui::imgui

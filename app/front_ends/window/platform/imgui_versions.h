@@ -96,4 +96,7 @@ Texels texels_of(ImFontAtlas& atlas);
 ImFontBaked& glyphs_of(ImFont& font, float pixels);
 void push_font(ImFont& font, float pixels);
 
+// True if the window under the mouse has more content than it shows.
+bool hovered_window_scrolls();
+
 }  // namespace ui::imgui

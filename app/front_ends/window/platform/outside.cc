@@ -28,5 +28,7 @@ bool pick_file() { return false; }
 std::string page_address(const std::string& set) { return set; }
 
 void hand_over(const std::string& /*path*/) {}
+void hand_over_progress() {}
+void show_lesson_pages() {}
 
 }  // namespace ui

@@ -24,11 +24,16 @@ Status open_outside(const std::string& path);
 // nothing and returns false.
 bool pick_file();
 
-// Returns the base address for links to runs: the current page in a browser, or `set` on a desktop.
+// Returns the base address for links to runs: the current page if it came from a host, or else
+// `set`, or else the address that the page was built for. Returns "" if there is none.
 std::string page_address(const std::string& set);
 
 // Call after writing a file. In a browser this offers the file as a download, because the user
 // cannot see the program's files.
 void hand_over(const std::string& path);
+// In a browser, offers the learner's progress as a download. A desktop keeps it in a file anyway.
+void hand_over_progress();
+// In a browser, goes to the list of lessons as web pages.
+void show_lesson_pages();
 
 }  // namespace ui

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/pictures/scene/logs.h"
+#include "app/pictures/scene/tick_shares.h"
 #include "app/simulation/cluster/view.h"
 
 namespace ui {
@@ -20,23 +21,18 @@ class Changes {
   // Drops all remembered state. Call it after a jump in time.
   void forget();
   // Call once per frame. Interpolates the timers between ticks, so that their arcs move smoothly.
-  void follow_ticks(const sim::ClusterView& view);
+  void follow_ticks(const sim::ClusterView& view) { ticks_.follow(view); }
 
   const std::vector<scene::LogsInput::Changed>& changed() const { return changed_; }
-  const std::map<raft::NodeId, float>& tick_share() const { return tick_share_; }
+  const std::map<raft::NodeId, float>& tick_share() const { return ticks_.shares(); }
 
  private:
   struct Figures {
     std::uint64_t durable = 0, commit = 0, applied = 0;
   };
-  struct Ticked {
-    std::uint64_t elapsed = 0;
-    sim::Instant at;
-  };
   std::map<raft::NodeId, Figures> before_;
   std::vector<scene::LogsInput::Changed> changed_;
-  std::map<raft::NodeId, Ticked> ticked_;
-  std::map<raft::NodeId, float> tick_share_;
+  scene::TickShares ticks_;
 };
 
 }  // namespace ui

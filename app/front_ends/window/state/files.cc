@@ -60,6 +60,7 @@ void Files::settle() {
   if (playback_.own_run().puzzle != nullptr) state_.inbox = false;
   playback_.own_run().puzzle.reset();
   forget_run(state_);
+  state_.link_sentence.clear();
   forgive();
   if (journal_ != nullptr) session_.set_journal(journal_);
 }
@@ -112,6 +113,10 @@ Status Files::open_recording(const std::string& path, const session::Target& at)
   if (!opened) return Error{opened.error().code, name + ": " + opened.error().message};
   begin(std::move(opened->session));
   state_.notice = opened->note.empty() ? loaded.note : name + ": " + opened->note;
+  if (session::is_link(path)) {
+    RAFT_TRY_ASSIGN(const session::LinkedRun linked, session::read_link(path));
+    state_.link_sentence = linked.sentence;
+  }
   // A recovered session is now in our own journal, so delete its old file. Keep that file if part
   // of it could not be replayed.
   const bool left_behind = std::filesystem::path(path).parent_path() == session::journal_folder();
@@ -182,7 +187,7 @@ bool Files::unsaved() const {
 void Files::forgive() { saved_work_ = session_.work(); }
 
 void Files::leave(std::function<Status()> next) {
-  if (!unsaved()) return close_dialog_if(state_, next());
+  if (!unsaved() || (restorable_ && restorable_())) return close_dialog_if(state_, next());
   leaving_ = std::move(next);
   state_.playing = false;
   state_.tour.reset();

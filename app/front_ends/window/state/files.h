@@ -29,6 +29,8 @@ class Files {
 
   // Sets the callback `leaves`, which is called whenever the current run is replaced.
   void watch(std::function<void()> leaves) { leaves_ = std::move(leaves); }
+  // `restorable` says if the run can come back without a file. Then nobody is asked to save it.
+  void trust(std::function<bool()> restorable) { restorable_ = std::move(restorable); }
 
   // Replaces the current run. The new run counts as saved.
   void begin(session::Session run);
@@ -86,6 +88,7 @@ class Files {
   std::optional<std::uint64_t> saved_work_ = 0;  // Session::work() at the last save, if any
   std::function<Status()> leaving_;              // runs after the run is saved or discarded
   std::function<void()> leaves_;
+  std::function<bool()> restorable_;
   std::string offered_;
   session::Journal* journal_ = nullptr;
   std::chrono::steady_clock::time_point pulsed_;

@@ -119,6 +119,7 @@ void Playback::make_way() {
 }
 
 void Playback::pass(double seconds) {
+  state_.hurried = false;
   if (pace_) return move_on(seconds);
   if (walk_ && !session_.seeking()) return walk(seconds);
   if (!state_.playing) {
@@ -126,8 +127,12 @@ void Playback::pass(double seconds) {
     state_.slowed = false;
     return;
   }
-  backlog_ += std::min(seconds, 0.25) * kTicksPerSecond * 1000 *
-              kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
+  const double chosen = kTicksPerSecond * kSpeeds[static_cast<std::size_t>(state_.speed)].factor;
+  // A lesson has its own pace, and a user who has slowed time down wants to watch the timers.
+  const bool free = !trace_ && own_run_.lesson == nullptr && state_.speed >= kFirstSpeed;
+  const double least = free ? explain::least_speed(session_.view()) : 0;
+  state_.hurried = least > chosen;
+  backlog_ += std::min(seconds, 0.25) * 1000 * std::max(chosen, least);
   const auto due = static_cast<std::uint64_t>(backlog_);
   if (due == 0) return;
   backlog_ -= static_cast<double>(due);

@@ -7,7 +7,6 @@
 #include <string>
 
 #include "app/front_ends/window/state/changes.h"
-#include "app/front_ends/window/state/drift.h"
 #include "app/front_ends/window/state/run.h"
 #include "app/pictures/explain/compare.h"
 #include "app/pictures/explain/event_log.h"
@@ -16,6 +15,7 @@
 #include "app/pictures/explain/printed_log.h"
 #include "app/pictures/explain/run_figures.h"
 #include "app/pictures/explain/run_words.h"
+#include "app/pictures/scene/drift.h"
 #include "app/pictures/scene/sequence_model.h"
 
 namespace ui {
@@ -31,7 +31,7 @@ struct Readings {
   Changes changes;
   explain::GoneEntries gone;
   explain::PrintedLog printed;
-  std::array<Drift, 2> drift;  // for the main window and the second window
+  std::array<scene::Drift, 2> drift;  // for the main window and the second window
 };
 
 class Playback {

@@ -18,6 +18,7 @@ std::optional<Page> page_named(std::string_view name) {
 
 void open_menu_on(UiState& state, const scene::Target& target) {
   state.selected = state.menu_target = target;
+  state.menu_entry.reset();
   state.menu_at = ImGui::GetIO().MousePos;
   state.context_asked = true;
 }

@@ -43,7 +43,8 @@ enum class Dialog : std::uint8_t {
   kBranches,
   kSearch,
   kOwnCore,
-  kHandIn
+  kHandIn,
+  kLink
 };
 
 // A playback speed. A factor of 1 is ten ticks per second.
@@ -178,6 +179,7 @@ struct DialogState {
   bool select_name = false;  // select the file name when the field gets the focus
 };
 
+inline constexpr int kFirstSpeed = 3;  // an index into kSpeeds
 inline constexpr double kLargestScale = 3;
 
 struct UiState {
@@ -190,7 +192,7 @@ struct UiState {
   scene::Target menu_target;             // the target of the open context menu
   bool keyboard_focus = false;
   bool playing = false;
-  int speed = 3;
+  int speed = kFirstSpeed;
   bool reduced_motion = false;
   float pane_width = 0, logs_height = 0;  // set by dragging; in 1/16 em; 0: the default
   std::optional<std::size_t> tour;        // the step of the tour that is shown
@@ -230,6 +232,13 @@ struct UiState {
   ImVec2 menu_at{0, 0};
   NodePage menu_page = NodePage::kFirst;  // the open page of a node's menu
   bool menu_turns = false;                // the menu is switching to another page
+  struct LogEntry {
+    raft::Index index;
+    raft::Term term;
+  };
+  std::optional<LogEntry> menu_entry;  // if set, the open context menu is about this entry
+  std::string link_sentence;  // what the maker of the opened link wants the user to look at
+  bool hurried = false;       // time passes faster than the chosen speed, until there is a leader
   bool context_asked = false;
   ConsoleState console;
   LogsState logs;

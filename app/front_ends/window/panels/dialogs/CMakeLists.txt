@@ -3,7 +3,7 @@ target_sources(ui PRIVATE
   export.cc
   file_dialog.cc
   hand_in.cc
-  keys_dialog.cc
+  keys_dialog.cc link_dialog.cc
   new_run.cc
   own_dialog.cc
   palette.cc

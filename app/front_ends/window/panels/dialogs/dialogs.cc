@@ -26,6 +26,7 @@ constexpr DialogInfo kDialogs[] = {
     {Dialog::kSearch, tr_later("Search"), DialogWidth::kUsual, draw_search},
     {Dialog::kOwnCore, tr_later("Own core"), DialogWidth::kUsual, draw_own_dialog},
     {Dialog::kHandIn, tr_later("Hand in"), DialogWidth::kNarrow, draw_hand_in},
+    {Dialog::kLink, tr_later("Copy link"), DialogWidth::kNarrow, draw_link},
 };
 
 }  // namespace

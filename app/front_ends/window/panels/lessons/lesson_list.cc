@@ -7,6 +7,7 @@
 #include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/platform/outside.h"
 
 namespace ui {
 namespace {
@@ -107,6 +108,14 @@ void draw_lesson_list(PanelContext& c) {
     add_suggestions(c, column);
     column.long_list(entries.size(),
                      [&](Column& row, std::size_t i) { add_lesson_row(c, row, *entries[i]); });
+    if (!kInBrowser) return;
+    column.paragraph(
+        tr("This browser keeps your progress. Safari deletes it after seven days without a visit."),
+        column.type().small);
+    column.flow({piece::button(
+        "lessons.keep",
+        {.label = tr("Save it as a file"), .tip = {tr("File > Open… loads it again")}},
+        [] { hand_over_progress(); })});
   });
 }
 

@@ -2,84 +2,21 @@
 // last move.
 #include <algorithm>
 #include <utility>
-#include <variant>
 
 #include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/widgets/rich_text.h"
-#include "app/pictures/scene/entry_label.h"
+#include "app/pictures/explain/move_words.h"
 #include "app/pictures/scene/ring.h"
 #include "app/support/words/reason.h"
+#include "app/teaching/puzzle/standing.h"
 
 namespace ui {
 namespace {
 
-std::string name(raft::NodeId node) { return scene::node_label(node); }
-
-std::string move_count_text(std::uint64_t count) {
-  return tr(count == 1 ? "{1} move" : "{1} moves", count);
-}
-
-bool is_dead_end(const PuzzleRun& run) { return run.outlook().known && run.outlook().moves == 0; }
-
-// The text of a move in the list.
-struct MoveWords {
-  const sim::ClusterView& view;
-  const puzzle::Puzzle& puzzle;
-  std::uint64_t message;
-
-  std::string operator()(const sim::Campaign& move) const {
-    return tr("{1} starts an election", name(move.node));
-  }
-  std::string operator()(const sim::Request& move) const {
-    return move.operation == sim::Operation::kPut
-               ? tr("A client writes {1} at {2}", move.key + "=" + move.value, name(move.via))
-               : tr("A client reads {1} at {2}", move.key, name(move.via));
-  }
-  std::string operator()(const sim::Sync& move) const {
-    return tr("The disk of {1} stores its oldest write", name(move.node));
-  }
-  std::string operator()(const sim::Crash& move) const {
-    return puzzle.bounds.lost_disks ? tr("{1} crashes, and its disk is gone", name(move.node))
-                                    : tr("{1} crashes, and starts again", name(move.node));
-  }
-  std::string operator()(const sim::Transfer& move) const {
-    return tr("{1} hands over to {2}", name(view.leader), name(move.node));
-  }
-  std::string operator()(const sim::Compact& move) const {
-    return tr("{1} compacts its log", name(move.node));
-  }
-  std::string operator()(const sim::Change& move) const {
-    const raft::ConfChangeSingle& change = move.change.changes.front();
-    return change.type == raft::ConfChangeType::kRemoveNode
-               ? tr("{1} leaves the cluster", name(change.node))
-               : tr("{1} joins the cluster again", name(change.node));
-  }
-  std::string operator()(const sim::Deliver&) const { return arrives(); }
-  std::string operator()(const sim::Duplicate&) const {
-    return tr("{1}, and a copy stays under way", arrives());
-  }
-  template <class Other>
-  std::string operator()(const Other&) const {
-    return "";
-  }
-
- private:
-  std::string arrives() const {
-    const sim::MessageView* found = find_message(view, message);
-    if (found == nullptr) return "";
-    std::string words = scene::message_words(*found);
-    if (found->message != nullptr && !found->message->entries.empty()) {
-      words.clear();
-      for (const raft::EntryPtr& entry : found->message->entries)
-        words += (words.empty() ? "" : ", ") + scene::entry_label(*entry);
-    }
-    return tr("{1} to {2}: {3}", scene::endpoint_name(found->from), scene::endpoint_name(found->to),
-              words);
-  }
-};
+bool is_dead_end(const PuzzleRun& run) { return run.outlook().dead_end(); }
 
 class PuzzlePane {
  public:
@@ -95,7 +32,7 @@ class PuzzlePane {
   void draw() {
     if (std::exchange(run_.to_top, false)) ImGui::SetScrollY(0);
     const std::string progress =
-        tr("{1}, the fewest are {2}", move_count_text(game_.count()), puzzle_.fewest);
+        tr("{1}, the fewest are {2}", puzzle::count_words(game_.count()), puzzle_.fewest);
     add_guide_head(column_, run_.number(), progress, puzzle_.title,
                    drawing::puzzle_steps(game_.count(), puzzle_.fewest));
     if (game_.solved()) return add_solution();
@@ -113,28 +50,11 @@ class PuzzlePane {
  private:
   // A puzzle limits some kinds of move, such as crashes. Shows how many of each kind remain.
   void add_moves_left() {
-    const puzzle::Left left = game_.left();
-    const explore::Bounds& bounds = game_.puzzle().bounds;
-    std::string out;
-    const auto add = [&](const char* one, const char* more, std::uint64_t count,
-                         std::uint64_t most) {
-      if (most == 0) return;
-      out += (out.empty() ? "" : " · ") + tr(count == 1 ? one : more, count);
-    };
-    add(tr_later("{1} election"), tr_later("{1} elections"), left.elections, bounds.campaigns);
-    add(tr_later("{1} write"), tr_later("{1} writes"), left.writes, bounds.writes);
-    add(tr_later("{1} read"), tr_later("{1} reads"), left.reads, bounds.reads);
-    add(tr_later("{1} crash"), tr_later("{1} crashes"), left.crashes, bounds.crashes);
-    add(tr_later("{1} copy"), tr_later("{1} copies"), left.duplicates, bounds.duplicates);
-    add(tr_later("{1} change of members"), tr_later("{1} changes of members"), left.changes,
-        bounds.changes);
-    add(tr_later("{1} handover"), tr_later("{1} handovers"), left.transfers, bounds.transfers);
-    add(tr_later("{1} compaction"), tr_later("{1} compactions"), left.compactions,
-        bounds.compactions);
+    const explore::Bounds& bounds = puzzle_.bounds;
     column_.gap(Gap::kMedium);
-    column_.text(tr("You have left: {1}", out), type_.small);
+    column_.text(puzzle::left_words(game_), type_.small);
     // Without a crash, a slow disk cannot lose anything.
-    if (bounds.crashes > 0 && left.crashes == 0 && !bounds.sure_disks)
+    if (bounds.crashes > 0 && game_.left().crashes == 0 && !bounds.sure_disks)
       column_.text(tr("No crash is left, so disks store at once."), type_.small);
   }
 
@@ -147,13 +67,8 @@ class PuzzlePane {
         add_prose(hint, puzzle_.hints[i].blocks, guide_.remark, run_.path());
       });
     }
-    const PuzzleRun::Outlook& outlook = run_.outlook();
     if (run_.hints <= puzzle_.hints.size() || is_dead_end(run_)) return;
-    column_.paragraph(!outlook.known ? tr("counting the moves from here…")
-                      : outlook.moves == 1
-                          ? tr("It takes one more move from here.")
-                          : tr("It takes {1} moves from here, at least.", outlook.moves),
-                      type_.soft);
+    column_.paragraph(puzzle::outlook_words(run_.outlook()), type_.soft);
   }
 
   void add_moves() {
@@ -168,8 +83,9 @@ class PuzzlePane {
   }
 
   void add_move(Column& row, const puzzle::Move& move, std::size_t number) {
-    const std::string text = std::visit(MoveWords{c_.view, puzzle_, move.message}, move.command);
     const sim::MessageView* message = find_message(c_.view, move.message);
+    const std::string text =
+        explain::move_words(c_.view, move.command, message, puzzle_.bounds.lost_disks);
     const Touch touch = row.item("puzzle.move:" + std::to_string(number), {}, [&](Column& item) {
       item.line({drawing::move_sign(c_.view, message), piece::text(text, guide_.row), piece::fill(),
                  piece::label(message ? tr("term {1}", message->term.value) : "", type_.faint)});
@@ -187,12 +103,10 @@ class PuzzlePane {
   }
 
   void add_solution() {
-    const std::string verdict = puzzle_.holds()          ? tr("Raft holds: it cannot be broken.")
-                                : puzzle_.goal.violation ? tr("Done. It is broken.")
-                                                         : tr("Done.");
+    const std::string verdict = puzzle::verdict_words(puzzle_);
     column_.beside(piece::icon(scene::Icon::kCheck, column_.theme().accent),
                    [&](Column& text) { text.text(verdict, guide_.lead); });
-    column_.paragraph(score_text(), colored(guide_.row, column_.theme().ink2));
+    column_.paragraph(puzzle::score_words(game_), colored(guide_.row, column_.theme().ink2));
     if (puzzle_.holds()) add_rule_that_holds();
     for (const raft::Mistake mistake : puzzle_.bounds.mistakes.list())
       column_.paragraph(tr("The broken rule: {1}", tr(raft::mistake_rule(mistake))), guide_.row);
@@ -200,15 +114,6 @@ class PuzzlePane {
     add_prose(column_, puzzle_.behind, guide_.prose, run_.path());
     column_.rule();
     column_.paragraph(puzzle_.point, bold(guide_.row));
-  }
-
-  std::string score_text() const {
-    if (puzzle_.holds()) return tr("You have met the rule that protects it.");
-    const std::string moves = move_count_text(game_.count());
-    if (game_.count() > puzzle_.fewest)
-      return tr("{1}; it can be done with {2}.", moves, puzzle_.fewest);
-    return puzzle_.proven ? tr("{1}: fewer are not possible, every way was tried.", moves)
-                          : tr("{1}: no shorter solution is known.", moves);
   }
 
   void add_rule_that_holds() {

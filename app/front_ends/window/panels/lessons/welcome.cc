@@ -2,11 +2,13 @@
 #include <algorithm>
 #include <vector>
 
+#include "app/front_ends/window/learning/learning.h"
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/panels/lessons/drawings/spotlight.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/pictures/scene/leadership.h"
+#include "app/front_ends/window/platform/outside.h"
+#include "app/pictures/explain/first_start.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {
@@ -23,11 +25,20 @@ std::vector<WelcomeRow> welcome_rows(PanelContext& c) {
   std::vector<WelcomeRow> rows = {{scene::Icon::kRing, "welcome.tour", tr("Take the tour"),
                                    tr("what is where, in seven steps"), "Enter",
                                    c.sends(Action::kTour)}};
-  if (!c.lessons.empty()) {
+  if (const auto begun = c.learning.begun()) {
+    rows.push_back({scene::Icon::kBook, "welcome.go_on", tr("Go on: {1}", begun->title),
+                    tr("step {1} of {2}", begun->step, begun->steps), "",
+                    c.sends(Action::kLessonGoOn)});
+  } else if (!c.lessons.empty()) {
     const LessonEntry& first = c.lessons.front();
     rows.push_back({scene::Icon::kBook, "welcome.lesson", tr("Begin the first lesson"),
                     tr("{1}, {2} minutes", first.title, first.minutes), "",
                     c.sends(OpenFile{first.path})});
+  }
+  if (kInBrowser) {
+    rows.push_back({scene::Icon::kBook, "welcome.pages", tr("Read the lessons"),
+                    tr("as pages that scroll, with the cluster beside the text"), "",
+                    show_lesson_pages});
   }
   rows.push_back({scene::Icon::kFault, "welcome.puzzles", tr("Puzzles"),
                   tr("break a small cluster, or find that you cannot"),
@@ -36,7 +47,7 @@ std::vector<WelcomeRow> welcome_rows(PanelContext& c) {
                   tr("right-click anything to act on it"), "Esc",
                   [&c] { c.state.welcome_open = false; }});
   rows.push_back({scene::Icon::kOpen, "welcome.open", tr("Open…"), tr("a recording or a scenario"),
-                  "Ctrl+O", c.sends(Action::kOpen)});
+                  key_of(info(Action::kOpen)), c.sends(Action::kOpen)});
   return rows;
 }
 
@@ -45,35 +56,38 @@ void add_welcome_rows(PanelContext& c, Column& column) {
   const scene::Theme& t = column.theme();
   const Type& type = column.type();
   const bool small = c.layout.tabbed;
-  bool first = true;
   for (const WelcomeRow& row : welcome_rows(c)) {
     const auto texts = [&](Column& middle) {
-      middle.line({piece::text(row.label, colored(type.subtitle, first ? t.accent : t.ink))});
+      middle.line({piece::text(row.label, type.subtitle)});
       if (!small) middle.line({piece::text(row.hint, type.soft)});
     };
-    const ItemOptions options{.chosen = first, .padding = small ? Gap::kSmall : Gap::kMedium};
+    const ItemOptions options{.padding = small ? Gap::kSmall : Gap::kMedium};
     const Touch touch = column.tile(row.name, options, [&](Column& inside) {
-      inside.beside(piece::icon(row.icon, first ? t.accent : t.ink2), texts,
-                    piece::key(row.key, t.ink2));
+      inside.beside(piece::icon(row.icon, t.ink2), texts, piece::key(row.key, t.ink2));
     });
     if (touch.clicked) row.on_click();
-    first = false;
   }
 }
 
 void add_welcome_text(const PanelContext& c, Column& column) {
   const Type& type = column.type();
-  const bool led = scene::leadership_of(c.view) == scene::Leadership::kLeads;
-  column.text(
-      led ? tr("{1} leads term {2}", scene::node_label(c.view.leader), c.view.led_term().value)
-          : tr("Five nodes choose a leader"),
-      type.title);
+  session::Session* session = c.run.session();
+  const explain::FirstWords words =
+      session == nullptr ? explain::FirstWords{"Raftarium", ""} : explain::first_words(*session);
+  if (!c.layout.tabbed)
+    column.paragraph(tr("Five servers keep the same data with Raft. It all runs here."), type.soft);
+  column.text(words.what, type.title);
   scene::Style style = type.soft;
   if (!c.layout.tabbed) style.size = type.subtitle.size;
-  column.paragraph(
-      tr("A whole Raft cluster runs here, with its logs, disks, messages and clients. Try "
-         "anything: everything is recorded, and the same seed gives the same run."),
-      style);
+  column.paragraph(words.more, style);
+  const bool led = session != nullptr && c.puzzle == nullptr && c.view.leader != raft::kNoNode;
+  column.flow({piece::button(
+      "welcome.crash",
+      {.label = led ? tr("Crash {1}", scene::node_label(c.view.leader)) : tr("Crash the leader"),
+       .kind = ButtonKind::kPrimary,
+       .enabled = led,
+       .tip = {tr("The others will choose a new leader.")}},
+      c.sends(SwitchOffLeader{}))});
   column.gap(Gap::kMedium);
 }
 
@@ -125,6 +139,9 @@ void draw_welcome(PanelContext& c) {
   const float height = height_of(c.gui, box.w, margin, ends, content);
   const bool scrolls = height > box.h;
   box.h = std::min(box.h, height);
+  // With many rows, the card grows upwards and leaves the buttons below it free.
+  if (c.layout.tabbed && !c.layout.narrow && c.layout.has_logs)
+    box.y = std::min(box.y, c.layout.time.y - length(Gap::kSmall) - box.h);
   Pane s(c.gui, "###welcome", box, {}, true, true);
   drawing::draw_floating_frame(c.gui, box);
   Column column(s, margin, ends);

@@ -1,8 +1,8 @@
-#include "app/front_ends/window/state/departures.h"
+#include "app/pictures/scene/departures.h"
 
 #include <algorithm>
 
-namespace ui {
+namespace scene {
 
 std::map<std::uint64_t, float> Departures::follow(const sim::ClusterView& view, double now,
                                                   bool jumps) {
@@ -28,4 +28,4 @@ std::map<std::uint64_t, float> Departures::follow(const sim::ClusterView& view, 
   return out;
 }
 
-}  // namespace ui
+}  // namespace scene

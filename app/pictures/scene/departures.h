@@ -8,7 +8,7 @@
 
 #include "app/simulation/cluster/view.h"
 
-namespace ui {
+namespace scene {
 
 class Departures {
  public:
@@ -23,4 +23,4 @@ class Departures {
   double begun_ = 0;
 };
 
-}  // namespace ui
+}  // namespace scene

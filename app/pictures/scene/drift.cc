@@ -1,14 +1,14 @@
-#include "app/front_ends/window/state/drift.h"
+#include "app/pictures/scene/drift.h"
 
 #include <algorithm>
 #include <utility>
 
-namespace ui {
+namespace scene {
 
-void Drift::follow(scene::RingLayout& to, double now, bool jumps) {
+void Drift::follow(RingLayout& to, double now, bool jumps) {
   constexpr double kSeconds = 0.6;
   std::vector<std::vector<raft::NodeId>> groups;
-  for (const scene::Island& island : to.islands) groups.push_back(island.nodes);
+  for (const Island& island : to.islands) groups.push_back(island.nodes);
   std::sort(groups.begin(), groups.end());
   if (groups != groups_) {
     // The first frame has no earlier positions to animate from.
@@ -33,4 +33,4 @@ void Drift::follow(scene::RingLayout& to, double now, bool jumps) {
   for (const auto& [node, place] : to.places) shown_[node] = place;
 }
 
-}  // namespace ui
+}  // namespace scene

@@ -1,0 +1,20 @@
+raftarium_library(pages COLD
+  PRECOMPILED app/simulation/session/session.h
+  article.cc
+  free_play.cc
+  html.cc
+  lists.cc
+  live.cc
+  node_sheet.cc
+  outline.cc
+  page.cc
+  reading.cc
+  sentences.cc
+  shell.cc
+  slider.cc
+  solving.cc
+  stage.cc
+  svg.cc
+  tables.cc
+)
+target_link_libraries(pages PUBLIC explain lesson progress puzzle scene session PRIVATE exporter)

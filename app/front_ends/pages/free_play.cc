@@ -1,0 +1,277 @@
+#include "app/front_ends/pages/free_play.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/front_ends/pages/html.h"
+#include "app/front_ends/pages/node_sheet.h"
+#include "app/front_ends/pages/sentences.h"
+#include "app/front_ends/pages/svg.h"
+#include "app/pictures/explain/first_start.h"
+#include "app/pictures/scene/cutting.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/simulation/session/link.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/lines.h"
+
+namespace pages {
+namespace {
+
+using scene::node_label;
+using words::tr;
+
+Result<session::Session> led_cluster() {
+  RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
+  explain::play_first_election(session);
+  return session;
+}
+
+// A link to the lesson that was read last, or nothing if that lesson is finished.
+std::string go_on_html(const progress::Learnt& learnt) {
+  const std::pair<const std::string, progress::LessonLearnt>* last = nullptr;
+  for (const auto& lesson : learnt.lessons) {
+    if (lesson.second.file.empty() && (last == nullptr || lesson.second.at >= last->second.at))
+      last = &lesson;
+  }
+  const auto number = last == nullptr ? std::nullopt : lesson::number_of(last->first + ".md");
+  if (!number || last->second.finished || last->second.step == 0) return "";
+  return element(
+      "a", link_to("", "lessons/" + last->first, "#step-" + std::to_string(last->second.step)),
+      icon("book") +
+          text_in("span", "", tr("Go on with lesson {1}, step {2}", *number, last->second.step)) +
+          icon("right"));
+}
+
+std::string headline(const std::string& what, const std::string& more) {
+  return text_in("h2", "", what) + text_in("p", "", more);
+}
+
+}  // namespace
+
+FreePlay::FreePlay(session::Session session, const scene::TextMeasure& measure,
+                   const progress::Memory& memory)
+    : session_(std::move(session)), measure_(measure), memory_(memory), stage_(measure) {}
+
+Result<std::unique_ptr<FreePlay>> FreePlay::begin(const scene::TextMeasure& measure,
+                                                  const progress::Memory& memory) {
+  RAFT_TRY_ASSIGN(session::Session session, led_cluster());
+  return std::unique_ptr<FreePlay>(new FreePlay(std::move(session), measure, memory));
+}
+
+Status FreePlay::execute(std::string_view line) {
+  const scenario::ParsedLine parsed = scenario::parse_line(line);
+  if (parsed.error) return Error{Code::kInvalidArgument, parsed.error->message};
+  first_ = false;
+  return parsed.statement ? session_.execute(*parsed.statement) : ok();
+}
+
+Status FreePlay::run(std::string_view lines) {
+  chosen_ = raft::kNoNode;
+  tapped_.reset();
+  playing_ = true;
+  while (!lines.empty()) {
+    const std::size_t end = std::min(lines.find(';'), lines.size());
+    RAFT_TRY(execute(lines.substr(0, end)));
+    lines.remove_prefix(std::min(end + 1, lines.size()));
+  }
+  return ok();
+}
+
+Status FreePlay::replace(session::Session session) {
+  session_ = std::move(session);
+  chosen_ = raft::kNoNode;
+  tapped_.reset();
+  logs_ = false;
+  stage_.arrive();
+  return ok();
+}
+
+Status FreePlay::open(std::string_view link) {
+  RAFT_TRY_ASSIGN(const session::LinkedRun linked, session::read_link(link));
+  RAFT_TRY_ASSIGN(session::Session session,
+                  session::Session::replay(linked.recording, linked.target));
+  first_ = playing_ = false;
+  remark_ = linked.sentence;
+  return replace(std::move(session));
+}
+
+Status FreePlay::go_to(const session::Target& target) {
+  playing_ = false;
+  stage_.arrive();
+  return session_.seek(target);
+}
+
+Status FreePlay::cut(std::string_view line, bool ends) {
+  line_.reset();
+  if (logs_ || chosen_ != raft::kNoNode) return ok();
+  const scene::Point from = take_point(line), to = take_point(line);
+  if (!ends) {
+    line_ = {from, to};
+    return ok();
+  }
+  const sim::ClusterView& view = session_.view();
+  for (const sim::Command& command :
+       scene::commands_of(view, scene::parting_of(view, stage_.ring(), from, to))) {
+    RAFT_TRY(session_.act(command));
+    first_ = false;
+    playing_ = true;
+  }
+  return ok();
+}
+
+void FreePlay::tap(scene::Point point) {
+  chosen_ = raft::kNoNode;
+  tapped_.reset();
+  const scene::StoryHit hit = scene::hit_story_logs(stage_.logs(), point);
+  if (logs_ && hit.node && hit.column != nullptr) tapped_ = Entry{*hit.node, hit.column->last};
+}
+
+std::string FreePlay::kept() {
+  return first_ ? "" : "open " + session::link_fragment(session_.recording(), session_.position());
+}
+
+Status FreePlay::act(std::string_view line) {
+  const std::string_view word = lesson::take_word(line);
+  if (word == "run" || word == "drop" || word == "new") remark_.clear();
+  if (word == "run") return run(line);
+  if (word == "execute") return execute(line);
+  if (word == "open") return open(line);
+  if (word == "drag" || word == "drop") return cut(line, word == "drop");
+  if (word == "share")
+    return go_to(session::AtTick{
+        {session_.tip().at.millis * std::min<std::size_t>(take_number(line), 1000) / 1000}});
+  if (word == "seek") {
+    RAFT_TRY_ASSIGN(const session::Target target, session::parse_target(line));
+    return go_to(target);
+  }
+  if (word == "back")
+    return go_to(session::AtPosition{
+        session_.previous(session::Landmark::kMoment).value_or(sim::Position{})});
+  if (word == "next")
+    return go_to(
+        session::AtPosition{session_.next(session::Landmark::kMoment).value_or(session_.tip())});
+  if (word == "new") {
+    RAFT_TRY_ASSIGN(session::Session session, led_cluster());
+    first_ = playing_ = true;
+    return replace(std::move(session));
+  }
+  if (word == "choose") {
+    chosen_ = {take_number(line)};
+  } else if (word == "tap") {
+    tap(take_point(line));
+  } else if (word == "cluster" || word == "logs") {
+    logs_ = word == "logs";
+  } else if (word == "play") {
+    playing_ = !playing_;
+  } else if (word == "remark") {
+    remark_ = line;
+  } else {
+    return unknown_act(word);
+  }
+  return ok();
+}
+
+void FreePlay::pass(double seconds) {
+  // Small steps let the speed change as soon as an election begins.
+  constexpr double kTicksPerSecond = 0.8, kStep = 0.02;
+  for (; seconds > 0; seconds -= kStep) {
+    backlog_ += std::min(seconds, kStep) * 1000 *
+                std::max(kTicksPerSecond, explain::least_speed(session_.view()));
+    const auto due = static_cast<std::uint64_t>(backlog_);
+    backlog_ -= static_cast<double>(due);
+    session_.tick({due});
+  }
+}
+
+std::string FreePlay::words_html() {
+  const sim::ClusterView& view = session_.view();
+  if (logs_) {
+    const sim::NodeView* node = tapped_ ? view.node(tapped_->node) : newest_log(view);
+    const EntrySentences said =
+        node == nullptr ? EntrySentences{}
+                        : entry_sentences(view, *node, tapped_ ? tapped_->index : node->last.value);
+    return said.what.empty()
+               ? headline(tr("No entry here."), tr("Tap a node in the cluster to write a value."))
+               : headline(said.what, said.more);
+  }
+  const explain::FirstWords words = explain::first_words(session_);
+  if (first_ && view.leader != raft::kNoNode) {
+    const std::string leader = node_label(view.leader);
+    return headline(words.what, words.more) +
+           button({"run crash " + leader, "crash", tr("Crash {1}", leader), "primary"});
+  }
+  const bool cut =
+      std::any_of(view.links.begin(), view.links.end(), [](const auto& link) { return link.cut; });
+  if (cut)
+    return text_in("h2", "", cluster_sentence(view)) +
+           button({"run heal", "ring", tr("Restore all links"), "plain"});
+  return headline(
+      cluster_sentence(view),
+      (words.explains ? words.more + " " : "") +
+          (view.leader == raft::kNoNode && words.explains
+               ? ""
+               : tr(words.explains
+                        ? "Tap a node to act on it."
+                        : "Tap a node to act on it, or draw a line to cut the network.")));
+}
+
+// The strip of time: who has led, and where nodes crashed or links were cut.
+std::string FreePlay::tape_html(const Room& room) {
+  constexpr float kWidth = 350, kHeight = 28;
+  const sim::Instant tip = std::max(session_.tip().at, session_.position().at);
+  explain::TapeBuilder tape;
+  tape.update(session_.milestones(), session_.position().at, tip);
+  const scene::TapeScale scale{0, kWidth, std::max<std::uint64_t>(tip.millis, 1)};
+  const scene::Theme& theme = room.dark ? scene::dark_theme() : scene::light_theme();
+  scene::DisplayList list(measure_);
+  list.rect({0, 0, kWidth, kHeight}, 4, {.fill = theme.sunken});
+  for (const scene::TapeBand& band : tape.input.bands) {
+    const float left = scale.x_of(band.from), width = scale.x_of(band.to) - left;
+    list.rect({left, 0, width, kHeight}, 0, {.fill = theme.term(band.term)});
+    if (width > 36)
+      list.text(left + 6, 19, node_label(band.leader),
+                {.color = theme.on_term(band.term), .weight = 600});
+  }
+  for (const scene::TapeEvent& event : tape.input.events) {
+    if (event.mark == scene::TapeMark::kCrash || event.mark == scene::TapeMark::kCut)
+      list.rect({scale.x_of(event.at) - 1.5f, 0, 3, kHeight}, 0, {.fill = theme.danger});
+  }
+  return svg_of(list, kWidth, kHeight);
+}
+
+Frame FreePlay::frame(double seconds, const Room& room) {
+  if (runs()) pass(seconds);
+  if (session_.view().node(chosen_) == nullptr) chosen_ = raft::kNoNode;
+  Look look{.ring = !logs_, .logs = logs_, .upright = true, .selected = chosen_, .cut = line_};
+  if (const sim::NodeView* newest = newest_log(session_.view()); tapped_ || newest != nullptr)
+    look.pointed = {tapped_ ? tapped_->index : newest->last.value};
+  Frame frame;
+  frame.picture = stage_.draw(session_, room, look, seconds);
+  frame.moving = runs() || stage_.moving();
+  const sim::ClusterView& view = session_.view();
+  const std::uint64_t now = view.position.at.millis;
+  frame.share = static_cast<double>(now) /
+                static_cast<double>(std::max({now, session_.tip().at.millis, std::uint64_t{1}}));
+  const sim::NodeView* chosen = view.node(chosen_);
+  frame.parts = {
+      {"words", words_html()},
+      {"said", first_ ? "" : escaped(cluster_sentence(view))},
+      {"note", remark_.empty() ? stage_.note() : text_in("span", "remark", remark_)},
+      {"standing", logs_    ? escaped(cluster_sentence(view))
+                   : runs() ? ""
+                            : escaped(tr("time is stopped"))},
+      {"handles", logs_ ? "" : handles_html(stage_)},
+      {"tape", tape_html(room)},
+      {"sheet", chosen == nullptr ? "" : sheet_html(session_, *chosen, view.requests.size() + 1)},
+      {"time", button({"back", "prev", tr("Back"), "", now > 0}) +
+                   button({"play", playing_ ? "pause" : "play", tr(playing_ ? "Pause" : "Play"),
+                           "primary sign"}) +
+                   button({"next", "next", tr("Next"), "", session_.in_past()})},
+      {"go-on", go_on_html(memory_.learnt())}};
+  frame.state = {first_ ? "first" : logs_ ? "logs" : "cluster"};
+  if (chosen != nullptr) frame.state.emplace_back("sheet");
+  return frame;
+}
+
+}  // namespace pages

@@ -1,0 +1,185 @@
+// The lists of lessons and puzzles: a card for each, with a picture from its own run.
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "app/front_ends/pages/html.h"
+#include "app/front_ends/pages/outline.h"
+#include "app/front_ends/pages/shell.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/playlist.h"
+#include "app/teaching/puzzle/game.h"
+#include "app/teaching/puzzle/library.h"
+
+namespace pages {
+namespace {
+
+using words::tr;
+using words::tr_later;
+
+// A chapter has the numbers up to `last`.
+struct Chapter {
+  std::uint64_t last;
+  const char* title;
+};
+constexpr std::array<Chapter, 6> kLessonChapters = {{{5, tr_later("A leader and its log")},
+                                                     {10, tr_later("A broken network")},
+                                                     {14, tr_later("Disks and clients")},
+                                                     {20, tr_later("Late, lost and twice")},
+                                                     {29, tr_later("Changing the members")},
+                                                     {UINT64_MAX, tr_later("Your own Raft")}}};
+constexpr std::array<Chapter, 1> kPuzzleChapters = {
+    {{UINT64_MAX, tr_later("Break Raft, or find that you cannot")}}};
+
+constexpr Room kCardRoom{.w = 352, .h = 184};
+
+struct ListCard {
+  std::string title, idea, picture;
+  std::string text;  // for the search
+};
+
+std::string plain_prose(const std::vector<lesson::Block>& blocks) {
+  std::string text;
+  for (const lesson::Block& block : blocks) text += lesson::plain(block.text) + " ";
+  return text;
+}
+
+Result<ListCard> lesson_card(const std::string& path, const Site& site) {
+  lesson::Loaded loaded = lesson::load_lesson(path);
+  if (!loaded.parsed.lesson)
+    return loaded.error.value_or(Error{Code::kInvalidArgument, path + ": is no lesson"});
+  RAFT_TRY_ASSIGN(const std::unique_ptr<Outline> outline,
+                  outline_of(*std::move(loaded.parsed.lesson)));
+  const lesson::Lesson& lesson = outline->lesson;
+  const lesson::Card& card = lesson.card;
+  const auto pictured = std::find_if(outline->sections.rbegin(), outline->sections.rend(),
+                                     [&](const Section& one) { return one.step < card.step; });
+  RAFT_TRY(outline->run->seek(session::AtPosition{pictured->end()}));
+  std::string text = lesson.title + " " + lesson.goal + " ";
+  for (const auto* prose : lesson::parts_of<lesson::Prose>(lesson.steps))
+    text += plain_prose(prose->blocks);
+  return ListCard{
+      card.title.empty() ? lesson.title : card.title, card.idea.empty() ? lesson.goal : card.idea,
+      still_html(site.measure, *outline->run, kCardRoom,
+                 {.ring = !card.logs, .logs = card.logs, .upright = true, .words = false}),
+      std::move(text)};
+}
+
+Result<ListCard> puzzle_card(const std::string& path, const Site& site) {
+  puzzle::Loaded loaded = puzzle::load_puzzle(path);
+  if (!loaded.parsed.puzzle)
+    return loaded.error.value_or(Error{Code::kInvalidArgument, path + ": is no puzzle"});
+  puzzle::Game game(*std::move(loaded.parsed.puzzle));
+  RAFT_TRY_ASSIGN(session::Session run, game.begin());
+  const puzzle::Puzzle& puzzle = game.puzzle();
+  return ListCard{puzzle.title, plain_prose(puzzle.task),
+                  still_html(site.measure, run, kCardRoom, {.words = false, .puzzle = true}),
+                  plain_prose(puzzle.story)};
+}
+
+Result<std::string> card_html(const std::string& folder, const std::string& path,
+                              const Site& site) {
+  const bool lessons = folder == "lessons";
+  RAFT_TRY_ASSIGN(const ListCard card, lessons ? lesson_card(path, site) : puzzle_card(path, site));
+  const std::string name = lesson::name_of(path),
+                    number = std::to_string(lesson::number_of(path).value_or(0));
+  const std::string title = text_in("span", "unseen", tr(lessons ? "Lesson" : "Puzzle") + " ") +
+                            text_in("small", "", number) + " " + text_in("b", "", card.title) +
+                            element("span", attribute("class", "done"),
+                                    icon("check") + text_in("span", "unseen", ", " + tr("done")));
+  return element("a",
+                 link_to(site.root, folder + "/" + name) + attribute("class", "card") +
+                     attribute("data-name", name) + attribute("data-text", card.text),
+                 element("span", attribute("class", "thumb"), card.picture) +
+                     element("span", attribute("class", "name"), title) +
+                     text_in("span", "idea", card.idea));
+}
+
+std::string playlists_html(const Site& site) {
+  const std::string folder = words::language() == words::Language::kChinese ? "zh/" : "";
+  std::string html;
+  for (const std::string name : {"lecture", "fault-tolerance", "lab"}) {
+    const auto playlist =
+        lesson::load_playlist(lesson::lessons_folder() + "/" + folder + name + ".playlist");
+    if (playlist)
+      html += element("a", link_to(site.root, "start", "&window&lesson=" + playlist->file),
+                      icon("play") + text_in("span", "", playlist->title));
+  }
+  return element("div", attribute("class", "playlists"),
+                 text_in("h2", "", tr("For a class")) + html);
+}
+
+// The page's script fills in the placeholders, because only the browser knows the progress.
+std::string go_on_html(const std::string& folder) {
+  const bool lessons = folder == "lessons";
+  return element(
+      "a",
+      R"( id="go-on" class="primary" hidden)" +
+          attribute("data-begin", tr(lessons ? "Begin with lesson {1}" : "Begin with puzzle {1}")) +
+          attribute("data-go-on", tr(lessons ? "Go on with lesson {1}" : "Go on with puzzle {1}")) +
+          attribute("data-step", tr("step {1} of {2}")),
+      "<span></span><b></b><span></span>");
+}
+
+std::string keeping_html() {
+  return element(
+      "div", attribute("class", "keeping"),
+      text_in("p", "",
+              tr("This browser keeps your progress. Safari deletes it after seven days without a "
+                 "visit.")) +
+          part("button", "save-progress", escaped(tr("Save it as a file"))) +
+          part("button", "load-progress", escaped(tr("Load a file"))) +
+          element("p",
+                  R"( id="kept" role="status")" +
+                      attribute("data-loaded", tr("Your progress is loaded.")) +
+                      attribute(
+                          "data-wrong",
+                          tr("This is not a file with progress. Choose raftarium-progress.jsonl.")),
+                  ""));
+}
+
+}  // namespace
+
+Result<Page> list_page(const std::string& folder, const Site& site) {
+  const bool lessons = folder == "lessons";
+  const std::vector<std::string> files = files_in(folder);
+  std::string contents, chapters;
+  auto file = files.begin();
+  for (const Chapter& chapter : lessons ? std::span<const Chapter>(kLessonChapters)
+                                        : std::span<const Chapter>(kPuzzleChapters)) {
+    std::string cards;
+    for (; file != files.end() && lesson::number_of(*file).value_or(0) <= chapter.last; ++file) {
+      RAFT_TRY_ASSIGN(const std::string card, card_html(folder, *file, site));
+      cards += card;
+    }
+    const std::string id =
+        "chapter-" +
+        std::to_string(&chapter - (lessons ? kLessonChapters.data() : kPuzzleChapters.data()) + 1);
+    contents +=
+        element("a", attribute("href", "#" + id) + attribute("data-count", tr("{1} out of {2}")),
+                text_in("span", "", tr(chapter.title)) + "<small></small>");
+    chapters += part(
+        "section", id,
+        text_in("h2", "", tr(chapter.title)) + element("div", attribute("class", "cards"), cards));
+  }
+  const std::string title = tr(lessons ? "Lessons" : "Puzzles"),
+                    find = tr(lessons ? "Find a lesson" : "Find a puzzle");
+  const std::string search = R"(<input id="search" type="search")" +
+                             attribute("placeholder", find) + attribute("aria-label", find) + ">";
+  const std::string side = element(
+      "div", attribute("class", "side"),
+      go_on_html(folder) + search +
+          element("nav", attribute("class", "chapters") + attribute("aria-label", tr("Chapters")),
+                  text_in("h2", "", tr("Chapters")) + contents) +
+          (lessons ? playlists_html(site) : ""));
+  const std::string none =
+      element("p", R"( id="none" hidden)", escaped(tr("Nothing matches your search.")));
+  const std::string main =
+      text_in("h1", "unseen", title) + side +
+      element("div", attribute("class", "all"), chapters + none + keeping_html());
+  return Page{site.name, title, tr("Learn Raft on a real cluster that runs in your browser."),
+              page_element("list", site, bar_html(site) + element("main", "", main)), ""};
+}
+
+}  // namespace pages

@@ -1,0 +1,198 @@
+#include "app/front_ends/pages/outline.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/front_ends/pages/sentences.h"
+#include "app/pictures/scene/logs.h"
+#include "app/support/words/tr.h"
+#include "app/teaching/lesson/play.h"
+
+namespace pages {
+namespace {
+
+using lesson::Commands;
+using lesson::FocusKind;
+using lesson::Part;
+
+void add_stretch(Section& section, const sim::Command* command) {
+  const bool crash = command != nullptr && std::holds_alternative<sim::Crash>(*command);
+  section.stretches.push_back(
+      {command == nullptr ? words::tr("Let time pass") : command_label(*command),
+       crash ? "crash" : "play", section.run->position()});
+  section.by_hand = true;
+}
+
+// Each command begins a stretch, which includes the time that passes after the command.
+Status play_by_hand(Section& section, std::span<const scenario::Statement> statements) {
+  session::Session& run = *section.run;
+  for (const scenario::Statement& statement : statements) {
+    const sim::Position before = run.position();
+    RAFT_TRY(run.execute(statement));
+    const auto* command = std::get_if<sim::Command>(&statement.what);
+    if (command != nullptr || (section.stretches.empty() && run.position() != before))
+      add_stretch(section, command);
+    if (!section.stretches.empty()) section.stretches.back().end = run.position();
+  }
+  return ok();
+}
+
+// A long preparation is not played: the section starts a few ticks before it rests.
+Status skip_preparation(Section& section) {
+  constexpr std::uint64_t kShown = 3000;  // thousandths of a tick
+  const std::uint64_t rest = section.rest.at.millis;
+  if (rest <= kShown) return ok();
+  RAFT_TRY(section.run->seek(session::AtTick{{rest - kShown}}));
+  section.from = section.run->position();
+  return ok();
+}
+
+Status add_opening(Outline& outline) {
+  const lesson::Opening& opening = *outline.lesson.opening;
+  RAFT_TRY_ASSIGN(session::Session run, session::Session::start(opening.config));
+  outline.opening_run = std::make_unique<session::Session>(std::move(run));
+  Section section;
+  section.run = outline.opening_run.get();
+  section.opening = true;
+  std::span<const scenario::Statement> left = opening.commands.statements;
+  for (; !left.empty() && !std::holds_alternative<sim::Command>(left.front().what);
+       left = left.subspan(1))
+    RAFT_TRY(section.run->execute(left.front()));
+  section.rest = section.run->position();
+  RAFT_TRY(play_by_hand(section, left));
+  RAFT_TRY(skip_preparation(section));
+  outline.sections.push_back(std::move(section));
+  return ok();
+}
+
+class StepReader {
+ public:
+  StepReader(Outline& outline, std::size_t step)
+      : outline_(outline), number_(step), step_(outline.lesson.steps[step]), run_(*outline.run) {}
+
+  Status read() {
+    begin(0);
+    for (std::size_t i = 0; i < step_.parts.size(); ++i) {
+      const Part& part = step_.parts[i];
+      const bool shown = !std::holds_alternative<lesson::Focus>(part) &&
+                         !std::holds_alternative<lesson::Hint>(part) &&
+                         !std::holds_alternative<lesson::Cover>(part);
+      if (decided_ && shown) {
+        end(i);
+        begin(i);
+      }
+      RAFT_TRY(take(part, i));
+    }
+    end(step_.parts.size());
+    return ok();
+  }
+
+ private:
+  void begin(std::size_t part) {
+    section_ = {};
+    section_.run = &run_;
+    section_.step = number_;
+    section_.begins_step = part == 0;
+    section_.from = section_.rest = run_.position();
+    first_ = part;
+    decided_ = false;
+  }
+
+  void end(std::size_t part) {
+    section_.parts = std::span(step_.parts).subspan(first_, part - first_);
+    section_.covers_after = lesson::covers_at(outline_.lesson, number_, part);
+    if (section_.questions.empty() && section_.stretches.empty())
+      section_.covers = section_.covers_after;
+    section_.has_writes = scene::last_index(run_.view()) > 1;
+    outline_.sections.push_back(std::move(section_));
+  }
+
+  // Notes which options have come true.
+  void decide() {
+    decided_ = true;
+    for (const lesson::Predict* question : section_.questions) {
+      for (const lesson::Choice& choice : question->choices) {
+        if (choice.holds) outline_.came_true[&choice] = run_.holds(*choice.holds);
+      }
+    }
+  }
+
+  Status take(const Part& part, std::size_t index) {
+    if (const auto* focus = std::get_if<lesson::Focus>(&part)) section_.focus = focus;
+    if (const auto* question = std::get_if<lesson::Predict>(&part)) {
+      if (section_.questions.empty())
+        section_.covers = lesson::covers_at(outline_.lesson, number_, index);
+      section_.questions.push_back(question);
+    }
+    if (const auto* commands = std::get_if<Commands>(&part)) RAFT_TRY(play(*commands));
+    if (&part != lesson::last_of_goal(step_)) return ok();
+    RAFT_TRY(lesson::reach(run_, *step_.goal()));
+    if (section_.stretches.empty()) add_stretch(section_, nullptr);
+    section_.stretches.back().end = run_.position();
+    decide();
+    return ok();
+  }
+
+  Status play(const Commands& commands) {
+    if (commands.doing == lesson::Doing::kByHand)
+      return play_by_hand(section_, commands.statements);
+    RAFT_TRY(lesson::play(run_, commands));
+    if (!section_.stretches.empty()) {
+      section_.stretches.back().end = run_.position();
+    } else if (section_.questions.empty()) {
+      section_.rest = run_.position();
+    } else {
+      section_.stretches.push_back({"", "", run_.position()});
+      decide();
+    }
+    return ok();
+  }
+
+  Outline& outline_;
+  const std::size_t number_;
+  const lesson::Step& step_;
+  session::Session& run_;
+  Section section_;
+  std::size_t first_ = 0;  // the section's first part
+  bool decided_ = false;   // the section's question or task is over
+};
+
+}  // namespace
+
+bool Section::names_panel(std::string_view name) const {
+  return focus != nullptr &&
+         std::any_of(focus->items.begin(), focus->items.end(), [name](const auto& item) {
+           return item.kind == FocusKind::kPanel && item.panel == name;
+         });
+}
+
+bool Section::is_about_logs() const { return names_panel("logs") || !look().pointed.empty(); }
+
+Look Section::look() const {
+  Look out;
+  if (focus == nullptr) return out;
+  for (const lesson::FocusItem& item : focus->items) {
+    if (item.kind == FocusKind::kNode) out.selected = item.node;
+    if (item.kind == FocusKind::kLog) out.pointed.push_back(item.index);
+  }
+  return out;
+}
+
+Result<std::unique_ptr<Outline>> outline_of(lesson::Lesson lesson) {
+  if (lesson.disk_images)
+    return Error{Code::kInvalidArgument, lesson.file +
+                                             ": a web page cannot hold disk images; build the "
+                                             "cluster's state with commands instead"};
+  auto outline = std::make_unique<Outline>();
+  outline->lesson = std::move(lesson);
+  RAFT_TRY_ASSIGN(session::Session run, lesson::boot(outline->lesson));
+  outline->run = std::make_unique<session::Session>(std::move(run));
+  if (outline->lesson.opening) RAFT_TRY(add_opening(*outline));
+  const std::size_t first = outline->sections.size();
+  for (std::size_t step = 0; step < outline->lesson.steps.size(); ++step)
+    RAFT_TRY(StepReader(*outline, step).read());
+  RAFT_TRY(skip_preparation(outline->sections[first]));
+  return outline;
+}
+
+}  // namespace pages

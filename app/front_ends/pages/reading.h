@@ -1,0 +1,79 @@
+// A lesson that is read as a web page. The cluster plays the section that the reader has scrolled
+// to.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "app/front_ends/pages/live.h"
+#include "app/front_ends/pages/outline.h"
+#include "app/teaching/progress/memory.h"
+
+namespace pages {
+
+// The acts:
+//   section S     the reader has scrolled to it
+//   answer Q C    chooses an option; Q is Predict::index, and C counts from 0
+//   do S          plays the next stretch of a task, or starts the task again
+//   point N       selects a node; 0: none
+//   share P       goes to P thousandths of the current movement
+//   finish        the end of the text is in sight
+//   recall …      see kept()
+//   play, again, logs
+class Reading final : public Live {
+ public:
+  // Progress is kept under `name`, unless that is empty. `measure` and `memory` must outlive this
+  // object.
+  Reading(std::unique_ptr<Outline> outline, std::string name, const scene::TextMeasure& measure,
+          progress::Memory& memory);
+
+  session::Session& session() override { return *shown().run; }
+  Status act(std::string_view line) override;
+  std::string kept() override;
+  Frame frame(double seconds, const Room& room) override;
+
+ private:
+  struct Standing {
+    std::size_t done = 0;  // the stretches that have been started
+    bool seen = false;
+    bool decided = false;  // the last stretch has been played to its end
+    std::string tables;    // empty until the reader's acts have changed them
+  };
+
+  const Section& shown() const { return outline_->sections[current_]; }
+  bool is_answered(const Section& section) const;
+  const lesson::Covers& covers() const;
+  Status enter(std::size_t section);
+  Status move(const sim::Position& from, double most = explain::Pace::kMost);
+  Status play_next_stretch();
+  Status press(std::size_t section);
+  Status answer(std::size_t question, std::size_t choice);
+  Status recall(std::string_view numbers);
+  void settle();
+  Look look_in(const Room& room) const;
+  std::string sentence(const Look& look) const;
+  void add_question(const lesson::Predict& question, std::size_t section, Frame& frame) const;
+
+  std::unique_ptr<Outline> outline_;
+  const std::string name_;
+  progress::Memory& memory_;
+  Stage stage_;
+  Movement movement_;
+  std::vector<Standing> standings_;
+  std::map<std::size_t, std::size_t> answers_;  // by Predict::index
+  std::size_t current_ = 0;
+  bool paused_ = false;
+  bool other_view_ = false;  // the reader has switched between ring and logs
+  bool acted_ = false;       // the reader has started the current movement
+  raft::NodeId pointed_;
+  std::string said_;  // for screen readers
+};
+
+// The pieces that the page shows before the lesson is live.
+std::string task_button(const Section& section, std::size_t number, std::size_t done);
+std::string time_buttons(bool playing);
+std::string unanswered_words();
+
+}  // namespace pages

@@ -1,0 +1,17 @@
+// Writes a display list as an SVG element whose texts stay text.
+#pragma once
+
+#include <string>
+
+#include "app/pictures/scene/display_list.h"
+
+namespace pages {
+
+// Without `words`, texts are left out, because they would be too small to read.
+std::string svg_of(const scene::DisplayList& list, float width, float height, bool words = true);
+
+// Returns ` name="12.5"`.
+std::string number_attribute(std::string_view name, float value);
+std::string box_attributes(const scene::Box& box);
+
+}  // namespace pages

@@ -1,0 +1,108 @@
+// The HTML of lessons.
+#include <filesystem>
+#include <fstream>
+
+#include "app/front_ends/pages/html.h"
+#include "app/support/words/tr.h"
+#include "tests/pages/reader.h"
+
+namespace pages {
+namespace {
+
+std::string html_of(std::string_view markdown) {
+  return prose_html(must(lesson::parse_markdown(markdown, "f.md")), "f.md");
+}
+
+Result<Page> page_of(const std::string& text) {
+  const std::string path =
+      testing::TempDir() + testing::UnitTest::GetInstance()->current_test_info()->name() + ".md";
+  std::ofstream(path) << text;
+  const scene::RoughMeasure measure;
+  Result<Page> page = article(path, {measure, ""});
+  std::filesystem::remove(path);
+  return page;
+}
+
+TEST(Html, ListsNestAndNodesAreMarked) {
+  EXPECT_EQ(html_of("- a\n  1. n3, not n30 or fn1\n- **b**\n\nc"),
+            "<ul><li>a<ol><li value=\"1\"><span class=\"node\">n3</span>, not n30 or "
+            "fn1</li></ol></li><li><strong>b</strong></li></ul><p>c</p>");
+}
+
+TEST(Html, OnlyLinksToTheWebStayLinks) {
+  EXPECT_EQ(html_of("[a](javascript:alert(1)) [b](https://example.org/?a&b)"),
+            "<p>a <a href=\"https://example.org/?a&amp;b\">b</a></p>");
+}
+
+TEST(Article, AnAuthorsTextStaysText) {
+  const auto page = page_of(R"(---
+title: <b>title
+goal: "<b>goal"
+minutes: 1
+---
+## &lt;b>step
+`</script><b>` &lt;!--/page--&gt;
+```raft
+until leader any
+put "<b>" "<b>"
+until converged
+```
+```focus
+panel store, panel clients, panel logs
+```
+```predict
+Q: &lt;b>?
+- [x] &lt;b> | &lt;b> | holds: leader any
+- [ ] no | | holds: no leader
+```
+```raft
+tick
+```
+)");
+  ASSERT_TRUE(page) << page.error().message;
+  EXPECT_NE(page->body.find("<td>&lt;b&gt;</td>"), std::string::npos);
+  for (const char* markup : {"<b>", "<!--"})
+    EXPECT_EQ((page->body + page->preview).find(markup), std::string::npos) << markup;
+}
+
+TEST(Article, HasThePagesProseAndTheWindowHasItsOwn) {
+  const std::string text =
+      "---\ntitle: T\ngoal: G\nminutes: 1\n---\n## S\nBoth.\n```raft "
+      "window\nRight-click.\n```\n```raft page\nTap.\n```\n";
+  const auto page = page_of(text);
+  ASSERT_TRUE(page) << page.error().message;
+  EXPECT_NE(page->body.find("<p>Both.</p><p>Tap.</p></section>"), std::string::npos);
+  const lesson::Lesson lesson = lesson::parse_lesson(text, "f.md").lesson.value();
+  const auto prose = lesson::parts_of<lesson::Prose>(lesson.steps);
+  ASSERT_EQ(prose.size(), 1U);
+  ASSERT_EQ(prose[0]->blocks.size(), 2U);
+  EXPECT_EQ(lesson::plain(prose[0]->blocks[1].text), "Right-click.");
+}
+
+TEST(Article, AMistakeInTheLessonIsNamedWithItsLine) {
+  const std::string head = "---\ntitle: T\ngoal: G\nminutes: 1\n";
+  for (const auto& [rest, said] :
+       {std::pair{"---\n## S\n```raft\nexpect leader n1\n```\n", ".md:8:"},
+        {"---\n```raft opening\nTry.\n\ncrash n9\n```\n## S\nText.\n", ".md:9:"},
+        {"---\n```raft opening\ncrash n1\n```\n## S\nText.\n", ".md:6: an opening has a paragraph"},
+        {"picture: ring 2\n---\n## S\nText.\n", "picture names step 2, but there are 1"},
+        {"picture: tape 1\n---\n## S\nText.\n", ".md:5: picture expects ring or logs"}}) {
+    const auto page = page_of(head + rest);
+    ASSERT_FALSE(page) << rest;
+    EXPECT_NE(page.error().message.find(said), std::string::npos) << page.error().message;
+  }
+}
+
+TEST(Article, APageOfTheSiteIsFoundByItsNumberInEachLanguage) {
+  const scene::RoughMeasure measure;
+  const words::LanguageScope chinese(words::Language::kChinese);
+  const auto page = page_named("lessons/1", measure);
+  ASSERT_TRUE(page) << page.error().message;
+  EXPECT_EQ(page->title, "第一次选举");
+  EXPECT_NE(page->body.find("href=\"../../zh/lessons/02-split-vote.html\""), std::string::npos);
+  EXPECT_NE(page->body.find("href=\"../../lessons/01-first-election.html\""), std::string::npos);
+  EXPECT_EQ(page_named("lessons/../README", measure).error().code, Code::kNotFound);
+}
+
+}  // namespace
+}  // namespace pages

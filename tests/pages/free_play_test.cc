@@ -1,0 +1,90 @@
+// The program on a phone.
+#include "app/front_ends/pages/sentences.h"
+#include "app/simulation/session/link.h"
+#include "tests/pages/reader.h"
+
+namespace pages {
+namespace {
+
+TEST(FreePlay, BeginsWithALeaderAndHasTheNextOneWithinThreeSeconds) {
+  Reader reader;
+  EXPECT_TRUE(reader.is("first"));
+  EXPECT_TRUE(reader.shows("words", "n2 leads. Switch it off."));
+  EXPECT_EQ(reader.live->kept(), "");
+  reader.act("run crash n2");
+  EXPECT_TRUE(reader.is("cluster"));
+  EXPECT_TRUE(reader.shows("words", "n2 is down. Nobody leads."));
+  reader.wait(3);
+  EXPECT_TRUE(reader.shows("words", "n2 fell silent, and a majority elected"));
+}
+
+TEST(FreePlay, ALeaderThatHandedOverAndCrashedLaterDidNotFallSilent) {
+  Reader reader;
+  reader.act("run transfer n4;tick 10;crash n2;tick");
+  EXPECT_EQ(reader.view().leader, raft::NodeId{4});
+  reader.wait(1);
+  EXPECT_FALSE(reader.shows("words", "fell silent"));
+}
+
+TEST(FreePlay, TimeStopsWhileASheetIsOpenAndTheSheetOffersWhatIsPossible) {
+  Reader reader;
+  EXPECT_TRUE(reader.shows("handles", "n4, follows n2, term 1"));
+  reader.act("choose 4");
+  const sim::Position before = reader.view().position;
+  reader.wait(1);
+  EXPECT_EQ(reader.view().position, before);
+  EXPECT_TRUE(reader.shows("sheet", "run campaign n4"));
+  reader.act("run crash n4");
+  EXPECT_FALSE(reader.is("sheet"));
+  reader.act("choose 4");
+  EXPECT_TRUE(reader.shows("sheet", "run restart n4"));
+  EXPECT_TRUE(reader.shows("sheet", "Term 1, its vote (n2), and its log up to index 1."));
+  EXPECT_FALSE(reader.shows("sheet", "run crash"));
+}
+
+TEST(FreePlay, AnEntryOfALeaderThatIsCutOffIsNotCalledCommitted) {
+  Reader reader;
+  reader.act("run partition {n1 n2} {n3 n4 n5};put x 9 via n2;tick 3");
+  reader.act("logs");
+  EXPECT_TRUE(reader.shows("words", "x=9 is on 2 of 5 disks."));
+  EXPECT_TRUE(reader.shows("standing", "n2 leads without a majority."));
+  reader.act("run tick 30");
+  const sim::ClusterView& view = reader.view();
+  EXPECT_EQ(entry_sentences(view, *view.node({2}), 2).more,
+            "Another entry is committed in its place.");
+  EXPECT_EQ(entry_sentences(view, *view.node({2}), 1).what, "no-op is committed.");
+  EXPECT_EQ(entry_sentences(view, *view.node({2}), 3).what, "");
+}
+
+TEST(FreePlay, ALineAcrossTheClusterCutsIt) {
+  Reader reader;
+  reader.act("drag 0 400 616 400");
+  EXPECT_TRUE(reader.view().partition.empty());
+  reader.act("drop 0 400 616 400");
+  EXPECT_EQ(reader.view().partition.size(), 2U);
+  EXPECT_TRUE(reader.shows("words", "run heal"));
+}
+
+TEST(FreePlay, ALinkOpensAtItsMomentWithItsSentence) {
+  Reader sender, reader;
+  sender.act("run crash n1;tick 4");
+  const session::Session& run = sender.live->session();
+  reader.act("open " + session::link_to("", run.recording(), run.position(), "See <n1>"));
+  reader.wait(1);
+  EXPECT_EQ(reader.view().position, run.position());
+  EXPECT_TRUE(reader.shows("note", "See &lt;n1&gt;"));
+  EXPECT_FALSE(reader.live->act("open #r=broken"));
+  EXPECT_EQ(reader.view().position, run.position());
+}
+
+TEST(FreePlay, OffersTheLessonThatWasBegun) {
+  Reader reader;
+  EXPECT_EQ(reader.frame.parts["go-on"], "");
+  reader.memory.remember_step("02-split-vote", 3, 7, false);
+  reader.wait(0);
+  EXPECT_TRUE(reader.shows("go-on", "lessons/02-split-vote.html#step-3"));
+  EXPECT_TRUE(reader.shows("go-on", "Go on with lesson 2, step 3"));
+}
+
+}  // namespace
+}  // namespace pages

@@ -1,0 +1,201 @@
+// Lessons and puzzles as they are played on their pages.
+#include "app/front_ends/pages/outline.h"
+#include "tests/pages/reader.h"
+
+namespace pages {
+namespace {
+
+// Its sections: 0 is the opening, 2 and 6 have questions, and 4 has a question and a task.
+Reader first_lesson() {
+  return Reader(text_of("lessons/01-first-election.md"), "lessons/01-first-election");
+}
+
+TEST(Reading, TheNextLeaderComesWithinThreeSecondsAndTheOldOneCanComeBack) {
+  Reader reader = first_lesson();
+  EXPECT_EQ(reader.frame.parts["sentence"], "n3 leads term 1.");
+  EXPECT_TRUE(reader.shows("task-0", "Crash n3"));
+  reader.act("do 0");
+  reader.wait(0.5);
+  EXPECT_EQ(reader.frame.parts["sentence"], "n3 is down. Nobody leads.");
+  reader.wait(2.5);
+  EXPECT_TRUE(reader.shows("sentence", "leads term 2. n3 is down."));
+  EXPECT_TRUE(reader.shows("said", "leads term 2"));
+  reader.act("again");
+  EXPECT_EQ(reader.frame.parts["sentence"], "n3 leads term 1.");
+  EXPECT_TRUE(reader.shows("task-0", "Crash n3"));
+}
+
+TEST(Reading, TheVerdictWaitsForTheRunAndTheReaderMayChooseAgain) {
+  Reader reader = first_lesson();
+  reader.act("section 2");
+  reader.wait(7);
+  EXPECT_EQ(reader.frame.parts["sentence"], "Nobody leads.");
+  EXPECT_EQ(reader.frame.parts["said"], "") << "scrolling is not announced";
+  reader.act("answer 0 0");
+  EXPECT_TRUE(reader.shows("why-0", "Watch the cluster"));
+  reader.wait(7);
+  EXPECT_EQ(reader.frame.parts["sentence"], "n3 asks for votes.");
+  EXPECT_TRUE(reader.shows("why-0", "No: each has drawn"));
+  EXPECT_EQ(reader.frame.parts["mark-0-0"], "");
+  reader.act("answer 0 1");
+  EXPECT_TRUE(reader.shows("why-0", "Right."));
+  EXPECT_TRUE(reader.shows("mark-0-1", "check"));
+  const auto& questions = reader.memory.learnt().lessons.at("01-first-election").questions;
+  ASSERT_EQ(questions.size(), 1U);
+  ASSERT_EQ(questions.begin()->second.answers.size(), 1U) << "only the first answer counts";
+  EXPECT_FALSE(questions.begin()->second.answers[0].right);
+}
+
+TEST(Reading, AVerdictIsNotLostWhenTheReaderScrollsOn) {
+  Reader reader = first_lesson();
+  reader.act("answer 0 1");
+  reader.act("section 3");
+  EXPECT_TRUE(reader.shows("why-0", "Right."));
+}
+
+TEST(Reading, ATaskIsPlayedCommandByCommandAndComesBackAfterAReload) {
+  Reader reader = first_lesson();
+  reader.act("answer 1 1");
+  for (const char* sender : {"n2", "n5"}) {
+    EXPECT_TRUE(reader.shows("why-1", "button below"));
+    EXPECT_TRUE(reader.shows("task-4", std::string("Deliver ") + sender));
+    EXPECT_EQ(reader.view().leader, raft::kNoNode);
+    reader.act("do 4");
+    reader.wait(3);
+  }
+  EXPECT_EQ(reader.view().leader, raft::NodeId{3});
+  EXPECT_TRUE(reader.shows("why-1", "Right."));
+  Reader again = first_lesson();
+  again.act(reader.live->kept());
+  EXPECT_TRUE(again.shows("why-1", "Right."));
+  EXPECT_EQ(again.frame.chosen, std::vector<std::string>{"1 1"});
+  EXPECT_TRUE(again.memory.learnt().lessons.empty());
+}
+
+TEST(Reading, TheSliderAndThePlayButtonReachTheSameStates) {
+  Reader played = first_lesson(), moved = first_lesson();
+  played.act("section 6");
+  played.wait(7);
+  moved.act("section 6");
+  for (const char* share : {"share 700", "share 200"}) moved.act(share);
+  EXPECT_LT(moved.view().position.at, played.view().position.at);
+  EXPECT_FALSE(moved.frame.moving);
+  moved.act("play");
+  moved.wait(7);
+  EXPECT_EQ(moved.view().position, played.view().position);
+}
+
+constexpr const char* kCovered = R"(---
+title: T
+goal: G
+minutes: 1
+---
+## One
+```raft
+campaign n2
+until converged
+put x 12345
+until converged
+```
+```cover
+store, log, clients
+```
+```focus
+panel store, panel logs, panel clients
+```
+```predict
+Q: What does n1 store?
+- [x] A number | Yes. | holds: value n1 x = 12345
+- [ ] Nothing | It is committed. | holds: value n1 x = absent
+```
+```raft
+tick 1
+```
+That was the answer.
+)";
+
+TEST(Reading, NothingShowsWhatIsCoveredBeforeTheAnswer) {
+  Reader reader(kCovered);
+  reader.wait(7);
+  EXPECT_EQ(json_of(reader.frame).find("12345"), std::string::npos);
+  EXPECT_EQ(reader.frame.veiled, std::vector<std::size_t>{1});
+  reader.act("answer 0 1");
+  reader.wait(7);
+  EXPECT_TRUE(reader.shows("why-0", "Not quite."));
+  EXPECT_NE(reader.frame.picture.find("12345"), std::string::npos);
+  EXPECT_TRUE(reader.shows("tables-0", "<td>12345</td>"));
+  EXPECT_TRUE(reader.frame.veiled.empty());
+}
+
+TEST(Reading, TheRunDecidesAndNotTheMarks) {
+  std::string wrong = kCovered;
+  wrong.replace(wrong.find("[x] A"), 3, "[ ]");
+  wrong.replace(wrong.find("[ ] Nothing"), 3, "[x]");
+  Reader reader(wrong);
+  reader.act("answer 0 0");
+  reader.wait(7);
+  EXPECT_TRUE(reader.shows("why-0", "Right."));
+}
+
+// Answers each question of the lesson rightly, and presses each button.
+void expect_playable(const std::string& path) {
+  SCOPED_TRACE(path);
+  const std::string text = must(lesson::read_lesson_file(path));
+  const auto outline =
+      outline_of(lesson::parse_lesson(text, path, lesson::Medium::kPage).lesson.value());
+  ASSERT_TRUE(outline) << outline.error().message;
+  Reader reader(text, "lessons/it");
+  reader.room = {.w = kPhone.w, .h = kPhone.h, .calm = true};
+  for (const Section& section : (*outline)->sections) {
+    const std::string number = std::to_string(&section - (*outline)->sections.data());
+    reader.act("section " + number);
+    EXPECT_EQ(reader.view().position, section.rest);
+    for (const lesson::Predict* question : section.questions) {
+      const auto right = std::find_if(question->choices.begin(), question->choices.end(),
+                                      [](const auto& one) { return one.right; });
+      reader.act("answer " + std::to_string(question->index) + " " +
+                 std::to_string(right - question->choices.begin()));
+    }
+    for (std::size_t i = 0; section.by_hand && i < section.stretches.size(); ++i)
+      reader.act("do " + number);
+    EXPECT_EQ(reader.view().position, section.end());
+    for (const lesson::Predict* question : section.questions)
+      EXPECT_TRUE(reader.shows("why-" + std::to_string(question->index), "Right."));
+  }
+  EXPECT_TRUE(reader.memory.learnt().lessons.at("it").finished);
+}
+
+TEST(Reading, EveryLessonCanBePlayedToItsEnd) {
+  const auto paths = must(lesson::lessons_in(in_source_tree("lessons"), false));
+  ASSERT_GE(paths.size(), 40U);
+  for (const std::string& path : paths) expect_playable(path);
+}
+
+// Returns the act of the move with these words.
+std::string move_of(Reader& reader, const std::string& words) {
+  const std::string& html = reader.frame.parts["moves"];
+  const std::size_t act = html.rfind("data-act=\"", html.find(words)) + 10;
+  EXPECT_TRUE(reader.shows("moves", words)) << words;
+  return html.substr(act, html.find('"', act) - act);
+}
+
+TEST(Solving, APuzzleHidesItsMistakeUntilItIsSolvedAndComesBackAfterAReload) {
+  const std::string text = text_of("puzzles/01-polite-voter.md");
+  Reader reader(text, "puzzles/01-polite-voter");
+  reader.act(move_of(reader, "n2 starts an election"));
+  reader.act("undo");
+  reader.act(move_of(reader, "n3 starts an election"));
+  reader.act(move_of(reader, "n3 to n2: asks for a vote"));
+  EXPECT_EQ(reader.frame.parts["result"] + reader.frame.parts["note"], "");
+  Reader again(text, "puzzles/01-polite-voter");
+  again.act(reader.live->kept());
+  EXPECT_TRUE(again.shows("score", "2 moves, best is 3"));
+  again.act(move_of(again, "n2 to n3: granted"));
+  EXPECT_TRUE(again.is("solved"));
+  EXPECT_EQ(again.frame.parts["sentence"], "n1 and n3 both lead term 1.");
+  EXPECT_TRUE(again.shows("result", "The broken rule"));
+  EXPECT_EQ(again.memory.best("01-polite-voter"), 3U);
+}
+
+}  // namespace
+}  // namespace pages

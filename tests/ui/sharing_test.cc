@@ -1,0 +1,68 @@
+// Links with a sentence, stops that are chosen at an entry, and coming back to a lesson.
+#include <gtest/gtest.h>
+
+#include "app/simulation/session/link.h"
+#include "tests/ui/harness.h"
+
+namespace ui {
+namespace {
+
+TEST(Sharing, ALinksSentenceIsShownUntilItIsPutAway) {
+  Harness sender(with_leader());
+  sender.app().perform(Action::kCopyLinkSaying);
+  sender.frame(3);
+  sender.type("Watch n3's log.");
+  sender.key(key::kEnter);
+  sender.frame(2);
+  EXPECT_EQ(sender.state().dialog.open, Dialog::kNone);
+  const std::string link = ImGui::GetClipboardText();
+  ASSERT_TRUE(sender.app().open_file(link));
+  sender.frame(2);
+  EXPECT_TRUE(sender.draws("Watch n3's log."));
+  ASSERT_TRUE(sender.click("core.close"));
+  EXPECT_FALSE(sender.draws("Watch n3's log."));
+}
+
+TEST(Sharing, AClickOnAnEntryOffersWhenToStop) {
+  Harness h(with_leader());
+  h.state().details = false;
+  const std::string leader = "n" + std::to_string(h.view().leader.value);
+  h.app().commands().run(
+      {"until converged", "put x 77 via " + leader, "until last " + leader + " = 2"});
+  h.state().console = {};
+  h.frame(2);
+  ImVec2 entry{0, 0};
+  for (const Fonts::Drawn& text : h.drawn()) {
+    if (text.text == "x=77") entry = {text.left + 4, text.top + 4};
+  }
+  h.click_at(entry);
+  h.frame(3);
+  EXPECT_TRUE(h.enabled("menu.stop_committed"));
+  ASSERT_TRUE(h.click("menu.stop_disks:2"));
+  ASSERT_TRUE(h.frames_until(60 * 10, [&] { return !h.state().playing; }));
+  EXPECT_EQ(scenario::disks_with(h.view(), {2}, {1}), 2U);
+}
+
+TEST(Sharing, TimeKeepsItsSpeedForThoseWhoHaveSlowedItDown) {
+  Harness h(started());
+  h.state().playing = true;
+  h.state().speed = kFirstSpeed - 1;
+  h.frame(60);
+  EXPECT_LT(h.view().position.at.millis, 1000U);
+}
+
+TEST(Sharing, SomebodyWhoComesBackIsOfferedTheirStep) {
+  Harness h(started());
+  Settings settings;
+  settings.welcomed = true;
+  h.app().look().adopt(settings);
+  h.app().learning().memory().remember_step("02-split-vote", 3, 7, false);
+  h.app().begin_first_start();
+  h.frame(2);
+  ASSERT_TRUE(h.click("welcome.go_on"));
+  ASSERT_NE(h.app().guide().lesson(), nullptr);
+  EXPECT_EQ(h.app().guide().lesson()->walk().step(), 2U);
+}
+
+}  // namespace
+}  // namespace ui
