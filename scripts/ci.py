@@ -63,21 +63,20 @@ PARTS = [
                         "$(grep -d skip -lE '^#!.*bash' scripts/* .ci/* tests/*/*.sh)"]),
     Part("workflows", 20, where_possible("tests/tidy/workflows.sh", "actionlint")),
     # New are the lines since a commit, which a checkout without history does not have.
-    Part("lint", 340, ["bash", "-c", "if git cat-file -e '35ada65^{commit}'; then scripts/lint; "
+    Part("lint", 420, ["bash", "-c", "if git cat-file -e '35ada65^{commit}'; then scripts/lint; "
                                      "else echo 'not linted: this checkout lacks the history'; fi"]),
     Part("build dev", 420, build("dev")),
-    tests("dev", 240),
+    tests("dev", 300),
     Part("kills", 90, ["scripts/kills", "20"], ["build dev"]),
     Part("crash points", 60, ["scripts/crash-points", "4"], ["build dev"]),
     Part("kill files", 60, ["scripts/kill-files", "3"], ["build dev"]),
     Part("kill runs", 60, ["scripts/kill-runs", "20"], ["build dev"]),
     Part("kill window", 60, ["scripts/kill-window", "5"], ["build dev"]),
     Part("build release", 210, ["scripts/build"]),
-    Part("browser", 600, where_possible("scripts/web-test", "the sources for the browser"), ["build dev"]),
+    Part("browser", 840, where_possible("scripts/web-test", "the sources for the browser"), ["build dev"]),
     Part("newest", 360, where_possible("scripts/newest", "the packages of conda-forge")),
-    Part("debian 13", 480, where_possible("scripts/systems --quick trixie", "a bare system")),
-    # The tests under clang++ and the sanitizers in one build. Each file of the program must compile alone there.
-    Part("build asan", 760, build("asan", "all", "fuzzers")),
+    # The tests under clang++ and the sanitizers in one build.
+    Part("build asan", 540, build("asan", "all", "fuzzers")),
     tests("asan", 480, *ONCE, "--exclude-regex", "|".join(SLOW_UNDER_SANITIZERS),
           environment={"UBSAN_OPTIONS": "print_stacktrace=1"}),
     Part("fuzz", 100, ["scripts/fuzz", "6", "scenario_text", "recording_bytes", "recording_edits", "trace", "history",

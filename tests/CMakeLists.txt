@@ -18,12 +18,7 @@ function(raftarium_test name)
   target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(${name} PRIVATE ${arg_LIBS} source_tree test_main raftarium_warnings)
   list(LENGTH arg_UNPARSED_ARGUMENTS sources)
-  if(RAFTARIUM_SANITIZE)
-    # Only the program's files must compile alone in this build. It is the longest part of CI.
-    set_target_properties(${name} PROPERTIES UNITY_BUILD ON)
-    set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${name}.dir/Unity/unity_0_cxx.cxx
-                                PROPERTIES COMPILE_OPTIONS -Wno-shadow)
-  elseif(sources GREATER 2 AND NOT CMAKE_UNITY_BUILD)
+  if(sources GREATER 2 AND NOT CMAKE_UNITY_BUILD)
     target_precompile_headers(${name} PRIVATE <gtest/gtest.h>)
     if(arg_PRECOMPILED)
       target_precompile_headers(${name} PRIVATE <${arg_PRECOMPILED}>)
