@@ -149,7 +149,8 @@ TEST(Lesson, ErrorsNameFileAndLine) {
       {"---\ntitle: x\ngoal: y\nminutes: 1\nneeds: 3\n---\n## S\n", "f.md:5: needs expects"},
       {"---\ntitle: x\ngoal: y\nminutes: 1\n---\nprose\n", "f.md:1: a lesson has steps"},
       {small("```raft later\ntick\n```\n"),
-       "f.md:8: expected nothing, do, hidden, notes, window, page or opening after raft, found "
+       "f.md:8: expected nothing, do, hidden, notes, wall, window, page or opening after raft, "
+       "found "
        "'later'"},
       {small("```raft do hidden\ntick\n```\n"), "f.md:8: expected nothing, do, hidden, notes"},
       {small("```raft\ntick\n\ncrush n1\n```\n"),

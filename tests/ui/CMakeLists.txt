@@ -23,6 +23,8 @@ raftarium_test(ui_test
   language_test.cc
   learning_test.cc
   lecture_test.cc
+  lecturing_test.cc
+  wall_test.cc
   lesson_fit_test.cc
   lesson_slider_test.cc
   lessons_fit_test.cc

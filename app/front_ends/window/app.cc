@@ -8,8 +8,10 @@
 #include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/state/violations.h"
 #include "app/pictures/explain/first_start.h"
+#include "app/pictures/scene/logs.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
+#include "app/teaching/lesson/wall.h"
 
 namespace ui {
 namespace {
@@ -38,6 +40,11 @@ scene::Box room_above_lesson(Layout& layout) {
   layout.lesson.y += kHeight;
   layout.lesson.h -= kHeight;
   return room;
+}
+
+// Time waits behind our dialogs, which hide the run. The desktop's file dialog leaves it in sight.
+bool dialog_stops_time(const DialogState& dialog) {
+  return dialog.open != Dialog::kNone && !dialog.on_desktop;
 }
 
 }  // namespace
@@ -71,8 +78,9 @@ Status App::prepare(float width, float height) {
 }
 
 bool App::moving() const {
-  return state_.playing || state_.stale || playback_.busy() || state_.alarm > 0 ||
-         state_.console.focus || state_.dialog.fresh || look_.waits();
+  const bool plays = state_.playing && !dialog_stops_time(state_.dialog);
+  return plays || state_.stale || playback_.busy() || state_.alarm > 0 || state_.console.focus ||
+         state_.dialog.fresh || look_.waits();
 }
 
 void App::begin_first_start() {
@@ -139,9 +147,10 @@ void App::frame(double seconds) {
   state_.stale = false;
   state_.alarm = std::max(0.0, state_.alarm - seconds);
   show_console(seconds);
-  playback_.pass(seconds);
+  if (!dialog_stops_time(state_.dialog)) playback_.pass(seconds);
   playback_.follow();
   guide_.follow();
+  lecture_.follow();
   puzzling_.follow();
   learning_.follow();
   exporting_.follow();
@@ -217,6 +226,9 @@ void App::draw_panels() {
   wishes.both = state_.stage_view == StageView::kBoth;
   wishes.demo = state_.demo.on;
   wishes.question = lesson != nullptr;
+  wishes.ring_alone = lesson != nullptr && scene::last_index(run.view()) <= 1 &&
+                      !lesson::is_about_logs(lesson->walk().shown_step());
+  wishes.alarm = checks.broken > 0 && !checks.covered;
   wishes.console = state_.demo.console > 0;
   wishes.compare = playback_.comparison() != nullptr;
   wishes.charts = state_.stage_view == StageView::kHistory;

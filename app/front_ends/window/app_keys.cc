@@ -63,7 +63,8 @@ void App::handle_focus() {
   const auto& order = gui_.order_before;
   const bool completes = state_.console.active && !state_.console.text.empty();
   if (!key_pressed(key::kTab) || completes || order.empty()) return;
-  const auto found = std::find(order.begin(), order.end(), gui_.focus);
+  // A dialog or a click puts the caret into a field without giving it our focus.
+  const auto found = std::find(order.begin(), order.end(), typing ? gui_.edited : gui_.focus);
   const std::size_t count = order.size();
   std::size_t place = static_cast<std::size_t>(found - order.begin());
   if (found == order.end()) {

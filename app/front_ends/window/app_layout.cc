@@ -20,9 +20,18 @@ Layout demo_layout(Layout l, const LayoutWishes& wishes) {
   if (wishes.logs && w > (wishes.question ? 1.25f : 1.5f) * h) {
     const float left = std::round(w * (wishes.question ? 0.6f : 0.66f)), top = 60;
     l.caption = {left + 12, top, w - left - 36, std::max(1.0f, l.time.y - top - 12)};
-    l.stage = {0, head_h, left, std::round((l.time.y - head_h) * 0.52f)};
+    l.stage = {0, head_h, left,
+               std::round((l.time.y - head_h) * (wishes.ring_alone ? 0.98f : 0.52f))};
     l.logs = {0, l.stage.bottom(), left, std::max(1.0f, l.time.y - l.stage.bottom() - 4)};
-    l.has_logs = true;
+    l.has_logs = !wishes.ring_alone;
+  }
+  if (wishes.alarm) {
+    // The alarm stands above the words, unless they have only a strip.
+    const bool beside = l.caption.x > l.stage.w / 2;
+    scene::Box& gives = beside ? l.caption : l.stage;
+    l.alarm = {l.caption.x, gives.y, l.caption.w, std::min(beside ? 104.0f : 68.0f, gives.h / 2)};
+    gives.y += l.alarm.h + 8;
+    gives.h = std::max(1.0f, gives.h - l.alarm.h - 8);
   }
   if (wishes.console) {
     constexpr float kConsole = 44;

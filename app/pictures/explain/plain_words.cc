@@ -97,6 +97,12 @@ Phrase network_words(const std::string& line) {
 words::Narration plain_words(const sim::Fact& fact) {
   if (const auto* ending = std::get_if<sim::Ending>(&fact.detail))
     return ending_words(fact, *ending);
+  if (std::holds_alternative<sim::AsksAgain>(fact.detail)) {
+    return {phrase("{1} will ask again", scene::endpoint_name(fact.to)),
+            phrase("{1} says that the request's entry was replaced", fact.from.node),
+            "",
+            {}};
+  }
   return words::narrate(fact);
 }
 

@@ -57,10 +57,11 @@ int weight(const sim::Fact& fact) {
       }
     case FactKind::kRequest:
       return 3;
+    case FactKind::kReceive:
+      return std::holds_alternative<sim::AsksAgain>(fact.detail) ? 7 : 0;
     case FactKind::kStart:
     case FactKind::kDurable:
     case FactKind::kSend:
-    case FactKind::kReceive:
     case FactKind::kDuplicate:
       return 0;
   }

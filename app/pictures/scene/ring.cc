@@ -105,6 +105,7 @@ void draw_nodes(const RingContext& c) {
     draw_node(c.pen(), p.x, p.y, glyph);
     if (c.input.story) draw_vote(c, node);
     draw_yours(c, node.id);
+    draw_disk_fault(c, node);
     if (holds(c.input.broken, node.id)) {
       const Point at = polar(p.x, p.y, c.layout.r * 1.25f, 45);
       c.list.circle(at.x, at.y + 1, 12, {.fill = c.t.canvas});

@@ -159,6 +159,7 @@ void draw_story_card(const RingContext& c, const sim::NodeView& node) {
   } else if (node.state == NodeState::kHalted) {
     second = words::trouble(node).text();
   }
+  if (node.state == NodeState::kUp && node.disk_full) second = tr("its disk is full");
   c.list.text(
       x, y, title,
       {.size = c.input.small ? 14.0f : 16.0f, .color = c.t.ink, .weight = 600, .anchor = anchor});
@@ -200,6 +201,18 @@ void draw_yours(const RingContext& c, NodeId node) {
   c.list.rect({p.x - w / 2, y - 10, w, 20}, 6,
               c.pen().stroked(c.t.control, 1.2f).with_fill(c.t.raised));
   c.list.text(p.x, y + 4.6f, word, style);
+}
+
+void draw_disk_fault(const RingContext& c, const sim::NodeView& node) {
+  const DiskLook look = disk_look(node);
+  if (look == DiskLook::kOk || (look == DiskLook::kFull && !node.disk_full) || node.unknown.disk)
+    return;
+  const Point p = c.layout.places.at(node.id);
+  const float size = std::max(10.0f, 0.4f * c.layout.r);
+  const Point at{p.x - 0.95f * c.layout.r, p.y + 0.95f * c.layout.r};
+  c.list.circle(at.x, at.y, size, {.fill = c.t.canvas});
+  draw_cylinder(c.pen(), at.x - 0.55f * size, at.y - 0.7f * size, 1.1f * size, 1.4f * size, look,
+                0.3f);
 }
 
 // Draws the role, disk, newest log entries and indexes on the outer side of the node.

@@ -50,6 +50,8 @@ void draw_card(const RingContext& c, const sim::NodeView& node, const sim::NodeV
 std::optional<Box> inner_words(const RingContext& c, const sim::NodeView& node);
 // Draws a badge on the node's lower rim if it runs the user's own program.
 void draw_yours(const RingContext& c, NodeId node);
+// Draws the node's disk on its rim if that disk has a fault.
+void draw_disk_fault(const RingContext& c, const sim::NodeView& node);
 // True if there are too many nodes for cards. The nodes are then drawn as dots without links, and
 // only the leader and the selected node have names.
 bool is_multitude(const sim::ClusterView& view);

@@ -225,14 +225,11 @@ void draw_events(const Pen& pen, const TapeInput& input, const TapeScale& scale,
       float x = 0;
       for (const auto& [at, mark] : group) x += at;
       x /= static_cast<float>(group.size());
-      pen.list.circle(x, y + kLaneHeight / 2, 9.5f, {.fill = pen.t.panel});
-      const std::string count = group.size() > 99 ? "99" : std::to_string(group.size());
+      // A bare number on a leader's band would be read as a term.
+      const std::string count = group.size() > 9 ? "9+" : std::to_string(group.size()) + "×";
+      pen.list.rect({x - 11.5f, y + kLaneHeight / 2 - 9.5f, 23, 19}, 9.5f, {.fill = pen.t.panel});
       pen.list.text(x, y + kLaneHeight / 2 + 4.6f, count,
-                    {.size = 13,
-                     .color = pen.t.ink,
-                     .face = Face::kMono,
-                     .weight = 700,
-                     .anchor = Anchor::kMiddle});
+                    {.size = 13, .color = pen.t.ink2, .anchor = Anchor::kMiddle});
     }
     group.clear();
   };

@@ -240,6 +240,14 @@ void Cluster::State::send_answers(NodeSlot& slot) {
   }
 }
 
+bool Cluster::State::asks_again(const Client& client, const ClientTraffic& reply) const {
+  if (reply.answer.error != kv::ErrorKind::kStaleCommand || !client.open ||
+      client.open->request != reply.request || client.open->attempt != reply.attempt)
+    return false;
+  const Request& asked = request(reply.request).request;
+  return asked.via == raft::kNoNode && !asked.term;
+}
+
 void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
   const ClientTraffic& reply = *message.traffic;
   if (!client.open || client.open->request != reply.request) return;  // the reply to an old request

@@ -202,8 +202,10 @@ void Cluster::State::arrive(std::uint64_t id) {
 
 void Cluster::State::hand_over(InFlight message) {
   if (message.to.client != 0) {
-    cause = tell_message(FactKind::kReceive, message);
-    return reply_arrived(clients.at(message.to.client), message);
+    Client& client = clients.at(message.to.client);
+    cause = tell_message(FactKind::kReceive, message,
+                         asks_again(client, *message.traffic) ? Detail{AsksAgain{}} : Detail{});
+    return reply_arrived(client, message);
   }
   NodeSlot& slot = node(message.to.node);
   if (!slot.server && slot.halted.empty()) return lose(message, Loss::kReceiverDown);

@@ -431,6 +431,8 @@ struct Cluster::State : ClusterData {
   void serve(NodeSlot& node, const InFlight& message);
   void send_answers(NodeSlot& node);
   void reply_arrived(Client& client, const InFlight& message);
+  // True if the reply says that the request's entry was replaced, and the client will ask again.
+  bool asks_again(const Client& client, const ClientTraffic& reply) const;
   void finish(Client& client, Outcome outcome, kv::ErrorKind refusal = kv::ErrorKind::kNone);
   void advance_turn(Client& client);
   void count_finished(const RequestView& record);

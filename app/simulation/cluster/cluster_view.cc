@@ -146,6 +146,7 @@ void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node)
   node.crashed = {crashed.stored, crashed.lost, crashed.torn};
   const std::vector<DiskFault> faults = disk_faults(slot.disk);
   node.disk_fault = faults.empty() ? DiskFaultKind::kOk : faults.front().kind;
+  node.disk_full = slot.disk.bytes_used() >= slot.disk.faults().capacity_bytes;
   node.disk_faults.clear();
   for (const DiskFault& fault : faults) node.disk_faults.push_back(fault_text(fault));
   node.mistakes = slot.mistakes;

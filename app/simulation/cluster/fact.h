@@ -74,11 +74,15 @@ std::string ending_text(const Ending& ending);
 struct DiskLost {
   bool operator==(const DiskLost&) const = default;
 };
+struct AsksAgain {
+  bool operator==(const AsksAgain&) const = default;
+};
 
 // A fact's extra data that does not come from the core. A kDrop fact has a Loss. The kRequest fact
 // that ends a request has an Ending. A kCrash may have DiskLost. A kCommand at a node has a
-// DiskFault. A kNote without `core` has a kv::Note.
-using Detail = std::variant<std::monostate, Loss, Ending, DiskLost, DiskFault, kv::Note>;
+// DiskFault. A kNote without `core` has a kv::Note. A client's kReceive has AsksAgain if the client
+// learns that its entry was replaced, and will repeat the request.
+using Detail = std::variant<std::monostate, Loss, Ending, DiskLost, DiskFault, kv::Note, AsksAgain>;
 
 struct Fact {
   std::uint64_t id = 0;     // from 1

@@ -151,6 +151,7 @@ struct NodeView {
   std::uint64_t transactions = 0;        // since the node started
   std::vector<std::string> disk_faults;  // as in the commands: "full", "write-error after=2"
   DiskFaultKind disk_fault = DiskFaultKind::kOk;  // the kind of the first of these faults
+  bool disk_full = false;                         // the disk has a size limit, and has reached it
   // The nodes with a healthy link to this node; bit i - 1 stands for node i. A healthy link is not
   // cut or held, loses nothing, and has a delay of at most kHealthyDelay.
   std::uint16_t hears = 0;

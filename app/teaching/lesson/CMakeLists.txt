@@ -20,6 +20,7 @@ raftarium_library(lesson COLD
   time_alone.cc
   typed.cc
   walkthrough.cc
+  wall.cc
   wrap.cc
 )
 target_link_libraries(lesson PUBLIC session PRIVATE PkgConfig::MD4C)

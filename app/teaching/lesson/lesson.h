@@ -122,6 +122,7 @@ struct Step {
   std::string title;
   std::vector<Part> parts;
   std::vector<Block> notes;  // `raft notes`: shown to the lecturer, never to the learner
+  std::vector<Block> wall;   // `raft wall`: shown to a class instead of the prose
 
   const Goal* goal() const;
   // Returns the model answer, or null if the step has no `raft do` block.

@@ -46,9 +46,10 @@ struct Block {
   std::string marker;  // "•", "3."
   Text text;
   std::string info;
-  std::string code;     // lines, each with its '\n'
-  bool fenced = false;  // kCode: marked by a fence, not by indentation
-  bool closed = true;   // kCode: false if the closing fence is missing
+  std::string code;      // lines, each with its '\n'
+  bool fenced = false;   // kCode: marked by a fence, not by indentation
+  bool closed = true;    // kCode: false if the closing fence is missing
+  bool at_desk = false;  // from a `raft window` block: it speaks to somebody with a mouse
   bool operator==(const Block&) const = default;
 };
 

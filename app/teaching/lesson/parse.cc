@@ -80,7 +80,7 @@ class LessonReader {
 
   Step& step(std::size_t line) {
     // Text before the first heading becomes a step with the lesson's title.
-    if (lesson_.steps.empty()) lesson_.steps.push_back({line, lesson_.title, {}, {}});
+    if (lesson_.steps.empty()) lesson_.steps.push_back({line, lesson_.title, {}, {}, {}});
     return lesson_.steps.back();
   }
 
@@ -88,7 +88,7 @@ class LessonReader {
     const bool heading = block.kind == BlockKind::kHeading && block.depth == 0;
     if (heading && block.level == 2) {
       headed_ = true;
-      lesson_.steps.push_back({block.line, std::string(trimmed(plain(block.text))), {}, {}});
+      lesson_.steps.push_back({block.line, std::string(trimmed(plain(block.text))), {}, {}, {}});
       if (lesson_.steps.back().title.empty())
         complain(block.line, "the heading of a step says nothing");
       return;
@@ -153,15 +153,18 @@ class LessonReader {
   }
 
   void take_commands(const Block& block, std::string_view how, Step& to) {
-    if (how == "notes") {
-      std::vector<Block> notes = read_hint(block, file_, complaints_).blocks;
-      std::move(notes.begin(), notes.end(), std::back_inserter(to.notes));
+    if (how == "notes" || how == "wall") {
+      std::vector<Block> prose = read_hint(block, file_, complaints_).blocks;
+      std::move(prose.begin(), prose.end(), std::back_inserter(how == "wall" ? to.wall : to.notes));
       return;
     }
     if (how == "window" || how == "page") {
       std::vector<Block> prose = read_hint(block, file_, complaints_).blocks;
       if ((how == "page") != (medium_ == Medium::kPage)) return;
-      for (Block& each : prose) take_prose(std::move(each));
+      for (Block& each : prose) {
+        each.at_desk = how == "window";
+        take_prose(std::move(each));
+      }
       return;
     }
     Commands commands{Doing::kShown, block.line, block.code, {}};
@@ -172,7 +175,7 @@ class LessonReader {
     } else if (!how.empty()) {
       return complain(
           block.line,
-          "expected nothing, do, hidden, notes, window, page or opening after raft, found '" +
+          "expected nothing, do, hidden, notes, wall, window, page or opening after raft, found '" +
               std::string(how.substr(0, 40)) + "'");
     }
     const bool by_hand = commands.doing == Doing::kByHand;

@@ -33,8 +33,11 @@ void open_dialog(App& app, Dialog dialog, std::string path) {
 
 void ask_for_run(App& app) {
   DialogState& dialog = app.state().dialog;
-  dialog.seed = std::to_string(app.session().view().config.seed);
-  dialog.nodes = std::to_string(app.session().view().nodes.size());
+  // The user did not choose the cluster of a lesson or a puzzle, so do not offer it again.
+  const bool given = app.guide().lesson() != nullptr || app.puzzling().puzzle() != nullptr;
+  const sim::ClusterView& view = app.session().view();
+  dialog.seed = given ? DialogState{}.seed : std::to_string(view.config.seed);
+  dialog.nodes = given ? DialogState{}.nodes : std::to_string(view.nodes.size());
   app.state().core.go_on = app.cores().runs();
   open_dialog(app, Dialog::kNew);
 }
@@ -651,7 +654,7 @@ void copy_link_with(App& app, const std::string& sentence) {
   }
   ImGui::SetClipboardText(link.c_str());
   app.state().notice = page.empty() ? tr("Copied. Append it to the address of a Raftarium page, or "
-                                         "name that page in the settings file")
+                                         "name that page in the settings")
                                     : tr("The link to this moment is copied");
 }
 

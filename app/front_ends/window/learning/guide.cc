@@ -39,7 +39,7 @@ Status Guide::open(const std::string& path) {
   state_.file.clear();
   state_.notice.clear();
   state_.welcome_open = false;
-  state_.lessons_open = false;
+  state_.lessons_open = state_.puzzles_open = false;
   state_.lower_page = Page::kStore;  // most lessons write something
   after(lesson()->walk().begin(session_), true);
   return ok();
@@ -47,7 +47,7 @@ Status Guide::open(const std::string& path) {
 
 void Guide::toggle_list() {
   state_.lessons_open = !state_.lessons_open;
-  state_.welcome_open = false;
+  state_.puzzles_open = state_.welcome_open = false;
   if (!state_.lessons_open) return;
   find_lessons();
   state_.faults_open = false;  // the list appears where the faults pane is

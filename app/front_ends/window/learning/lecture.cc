@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/front_ends/window/learning/guide.h"
+#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/platform/outside.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/playback.h"
@@ -39,12 +40,25 @@ Status Lecture::go_to(std::size_t scene) {
   return show(*playlist_, scene);
 }
 
+void Lecture::follow() {
+  const LessonRun* run = guide_.lesson();
+  const lesson::Predict* asked = run == nullptr ? nullptr : run->question();
+  if (asked == nullptr) return;
+  const std::pair question{run->path(), asked->index};
+  if (std::exchange(voted_on_, question) == question) return;
+  state_.presenter.hands.clear();
+  state_.presenter.bars = false;
+}
+
 Status Lecture::show(const lesson::Playlist& playlist, std::size_t number) {
   const lesson::Scene& scene = playlist.scenes[number];
   state_.presenter.hands.clear();
   state_.presenter.bars = false;
   if (scene.file.empty()) {
+    // Whatever was tried before the lecture, or broken in its last lesson, is not this scene's.
     guide_.close();
+    const sim::ClusterConfig fresh;
+    RAFT_TRY(files_.start(fresh.seed, fresh.nodes));
   } else {
     const std::string path = lesson::path_of(playlist, scene);
     const std::string ending = files::ending_of(path);

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "app/teaching/lesson/playlist.h"
 
@@ -27,6 +28,8 @@ class Lecture {
   bool at_last_scene() const { return !playlist_ || scene_ + 1 == playlist_->scenes.size(); }
   // Shows a scene, if it exists. Unsaved changes are first saved to a file, without asking.
   Status go_to(std::size_t scene);
+  // Call once per frame. Clears the hands when another question comes.
+  void follow();
 
   // Returns the wall-clock time since the lecture started.
   std::uint64_t seconds() const;
@@ -52,6 +55,8 @@ class Lecture {
   Guide& guide_;
   std::optional<lesson::Playlist> playlist_;
   std::size_t scene_ = 0;
+  // The file and number of the question that the hands were counted for.
+  std::pair<std::string, std::size_t> voted_on_;
   std::optional<std::chrono::steady_clock::time_point> begun_;
 };
 

@@ -104,7 +104,21 @@ void message_entries(Builder& b, const sim::MessageView& message, const sim::Clu
         sim::Cut{message.from, message.to, false});
 }
 
-void link_entries(Builder& b, const sim::LinkView& link) {
+// Slows a link down, or gives it the speed of the fastest link again.
+void speed_entry(Builder& b, const sim::LinkView& link, const sim::ClusterView& view) {
+  constexpr sim::Duration kSlow = sim::ticks(5);
+  sim::DelayRange usual = link.quality.delay;
+  for (const sim::LinkView& other : view.links) {
+    if (other.quality.delay.high < usual.high) usual = other.quality.delay;
+  }
+  const bool slow = link.quality.delay.low >= kSlow;
+  if (usual.low >= kSlow) usual = sim::LinkQuality{}.delay;
+  b.add("menu.speed",
+        tr(slow ? "Make this direction fast again" : "Slow this direction down to 5 ticks"), "",
+        sim::SetLink{link.from, link.to, slow ? usual : sim::DelayRange{kSlow, kSlow}, {}, {}});
+}
+
+void link_entries(Builder& b, const sim::LinkView& link, const sim::ClusterView& view) {
   const std::string from = scene::endpoint_name(link.from), to = scene::endpoint_name(link.to);
   if (link.cut) {
     b.add("menu.mend", tr("Restore this direction"), "", sim::Mend{link.from, link.to, false});
@@ -121,6 +135,7 @@ void link_entries(Builder& b, const sim::LinkView& link) {
   } else {
     b.add("menu.hold", tr("Hold messages"), "", sim::Hold{link.from, link.to});
   }
+  speed_entry(b, link, view);
 }
 
 // Offers the conditions on the entry that do not hold yet.
@@ -174,7 +189,7 @@ void draw_context_menu(PanelContext& c) {
     case scene::Target::Kind::kLink:
       title = tr("link {1} to {2}", scene::node_label(target.from), scene::node_label(target.to));
       if (const sim::LinkView* link = link_between(c.view, target.from, target.to))
-        link_entries(b, *link);
+        link_entries(b, *link, c.view);
       break;
     case scene::Target::Kind::kFact:
     case scene::Target::Kind::kNone:

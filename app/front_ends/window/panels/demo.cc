@@ -95,13 +95,34 @@ void draw_tape(PanelContext& c) {
     const sim::Instant wanted = std::min(scale.instant_at(s.mouse().x), input.tip);
     if (wanted != input.now) c.out.emplace_back(GoToInstant{wanted});
   }
-  if (c.state.notice.empty()) return;
+  // Notices are for the lecturer.
+  if (c.state.notice.empty() || c.gui.picture) return;
   // Draw over the tape's numbers, because there is no room below them.
   const scene::Style style{.size = 13, .color = t.ink2};
   const float room = s.w() - 48;
   const float w = std::min(room, s.list().width(c.state.notice, style));
   s.list().rect({18, 45, w + 12, 23}, 4, {.fill = t.canvas});
   s.list().text_within(24, 62, c.state.notice, room, style);
+}
+
+// Names the property that broke first, even if the lesson expected that.
+void draw_alarm(PanelContext& c) {
+  const explain::CheckRow* first = nullptr;
+  for (const explain::CheckRow& row : c.checks.rows) {
+    if (row.state == explain::CheckState::kViolated &&
+        (first == nullptr || row.first < first->first))
+      first = &row;
+  }
+  if (first == nullptr) return;
+  const scene::Theme& t = *c.gui.theme;
+  Pane s(c.gui, "###demo_alarm", c.layout.alarm, t.canvas);
+  s.list().rect({0, 0, s.w(), s.h()}, 8, {.fill = t.danger});
+  Column column(s, length(Gap::kMedium), Gap::kSmall);
+  column.text(tr("{1} is broken", tr(explain::words_of(first->property).title)),
+              colored(column.type().subtitle, t.on_status));
+  if (c.checks.violations != nullptr && first->first < c.checks.violations->size())
+    column.text((*c.checks.violations)[first->first].text.text(),
+                colored(column.type().body, t.on_status));
 }
 
 // Draws the console over the picture. The second window shows what is typed in the first.
@@ -175,6 +196,7 @@ void draw_demo(PanelContext& c) {
   draw_stage(c);
   if (c.layout.has_logs) draw_story_logs(c, c.layout.logs);
   draw_head(c);
+  if (c.layout.alarm.h > 0) draw_alarm(c);
   if (c.lesson != nullptr) {
     draw_question(c, c.layout.caption);
   } else {

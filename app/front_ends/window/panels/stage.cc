@@ -128,7 +128,12 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
     room.y -= above;
     room.h += above + (small ? 34.0f : 50.0f);
   }
-  scene::RingLayout layout = scene::layout_ring(c.view, room, small, input.story);
+  // Beside a lesson's text, the class gets the largest nodes that fit.
+  const bool bare = input.story && (state.demo.on || c.gui.picture) && c.lesson != nullptr;
+  constexpr float kEdge = length(Gap::kLarge);  // room for the rings of a selected node
+  const scene::Box inside{box.x + kEdge, box.y, box.w - 2 * kEdge, box.h};
+  scene::RingLayout layout = bare ? scene::layout_bare_ring(c.view, inside)
+                                  : scene::layout_ring(c.view, room, small, input.story);
   c.drift.follow(layout, ImGui::GetTime(), state.reduced_motion);
   state.stale = state.stale || c.drift.moving();
   input.layout = &layout;
@@ -202,6 +207,8 @@ void draw_stage(PanelContext& c) {
   const bool small = c.layout.small;
   scene::Told told = c.run.told(c.view.position);
   tell_answer(c, told);
+  if (state.stepped == c.view.position && told.event != c.view.position.events)
+    told = c.run.told_of_event(c.view.position.events);
   if (!told.what.empty()) state.told = std::move(told);
   const bool roomy = c.layout.beside || c.layout.stacked;
   if (!roomy && state.stage_view == StageView::kBoth) {

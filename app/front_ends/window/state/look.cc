@@ -148,6 +148,7 @@ void Look::adopt(const Settings& settings) {
   state_.details = settings.details;
   state_.legend = settings.legend;
   state_.folder = settings.folder;
+  state_.page_address = settings.page;
   state_.core.started = settings.core;
   state_.pane_width = static_cast<float>(settings.pane_width);
   state_.logs_height = static_cast<float>(settings.logs_height);
@@ -165,6 +166,7 @@ Settings Look::settings() const {
   out.details = state_.details;
   out.legend = state_.legend;
   out.folder = state_.folder;
+  out.page = state_.page_address;
   out.core = state_.core.started;
   out.pane_width = static_cast<int>(std::lround(state_.pane_width));
   out.logs_height = static_cast<int>(std::lround(state_.logs_height));

@@ -32,6 +32,7 @@ void Playback::begin() {
   compare_.reset();
   readings_ = {};
   stand();
+  state_.stepped.reset();
   backlog_ = 0;
 }
 
@@ -217,6 +218,7 @@ void Playback::one_event() {
     return ask_for_program();
   }
   readings_.changes.note(run().view());
+  state_.stepped = run().view().position;
 }
 
 void Playback::one_tick() {
@@ -309,6 +311,7 @@ void Playback::arrive() {
   state_.sequence.lit.clear();
   state_.sequence.shown = 0;
   state_.told = {};
+  state_.stepped.reset();
   // A selected node still exists after a jump, but a message or a fact may not.
   if (state_.selected.kind != scene::Target::Kind::kNode) state_.selected = {};
   state_.hovered = {};

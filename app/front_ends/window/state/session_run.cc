@@ -52,6 +52,19 @@ scene::Told ShownRun::told(const sim::Position& now) const {
   return *network;
 }
 
+scene::Told ShownRun::told_of_event(std::uint64_t event) const {
+  const sim::Fact* first = nullptr;
+  for (auto one = facts().rbegin(); one != facts().rend() && one->event == event; ++one)
+    first = &*one;
+  if (first == nullptr) {
+    return {event, words::phrase("Only time passes"),
+            words::phrase("a clock ticks or a disk works, and nothing follows from it yet")};
+  }
+  if (covers().hides(*first)) return {};
+  const words::Narration told = words(*first);
+  return {event, told.what, told.reason};
+}
+
 SessionRun::SessionRun(session::Session& session) : session_(session) {}
 SessionRun::~SessionRun() = default;
 

@@ -58,6 +58,8 @@ class ShownRun {
   virtual const explain::Forecast& forecast(const sim::MessageView& message) const = 0;
   // Returns the sentence shown below the stage.
   scene::Told told(const sim::Position& now) const;
+  // Describes the latest event, however little happened in it.
+  scene::Told told_of_event(std::uint64_t event) const;
   virtual RunWords speech() const = 0;
   // Returns the parts that a lesson hides until its question is answered. view(), checks() and
   // words() already omit them, so panels need this only for data from other sources.

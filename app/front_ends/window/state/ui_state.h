@@ -257,10 +257,12 @@ struct UiState {
   std::optional<explain::HistoryCheck> history_check;
   explain::EventFilter event_filter;
   std::string folder;            // where a file was last opened or written; empty if none
+  std::string page_address;      // what stands before the '#' in a link; empty if not set
   bool desktop_chooses = false;  // the desktop has its own file dialog
   std::string file;              // the file that the run was saved to or opened from, if any
   scene::Told told;              // the sentence below the stage; it stays until a new one comes
-  std::string notice;            // a message for the user, shown in the console
+  std::optional<sim::Position> stepped;  // where the last step by one event ended
+  std::string notice;                    // a message for the user, shown in the console
   bool quit = false;
   bool stale = true;    // something has changed that needs another frame
   bool tabbed = false;  // the last frame showed the side panes as tabs

@@ -77,6 +77,7 @@ struct Gui {
   // left out.
   std::vector<std::string> order, order_before;
   std::string focus;         // empty: none
+  std::string edited;        // the text field that was last being edited
   bool press = false;        // Enter was pressed on `focus` in this frame
   bool focus_moved = false;  // `focus` just changed; a text field then starts editing
   bool menu_open = false;    // a menu was drawn in the last frame

@@ -197,6 +197,7 @@ bool input(Surface& s, const std::string& name, const Box& box, std::string& tex
   if (shown.text != before) text = from_field(shown.text);
   const bool active = ImGui::IsItemActive();
   gui.fonts->note_drawn(shown.text);
+  if (active) gui.edited = name;
   gui.fonts->note_drawn(options.hint);
   s.gui().widgets.add(name, s.at(box.x, box.y), s.at(box.right(), box.bottom()), true);
   ImGui::PopItemWidth();

@@ -81,6 +81,9 @@ void draw_settings(PanelContext& c, DialogBox& box) {
           {piece::button("settings.panes", {.label = tr("Reset"), .enabled = dragged},
                          [&] { state.pane_width = state.logs_height = 0; })});
   draw_progress_row(c, box);
+  box.field(
+      tr("The address of the page that links lead to"),
+      {piece::input("settings.page", state.page_address, {.hint = "https://example.org/raft/"})});
   const std::string path = settings_path();
   box.text(path.empty() ? tr("Settings cannot be saved: there is no home folder")
                         : tr("kept in {1}", path),

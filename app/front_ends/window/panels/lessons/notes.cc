@@ -40,7 +40,7 @@ class Notes {
     column.scroll_if_needed();
   }
 
-  // Shows this step's notes. If it has none, shows the most recent notes of an earlier step.
+  // Shows this step's notes. If it has none, shows its text.
   void script() {
     constexpr float kWide = 480;
     const scene::Style words{.size = column_.width() > kWide ? 24.0f : 18.0f, .color = t_.ink};
@@ -51,10 +51,8 @@ class Notes {
     scene::Style title = bold(words);
     title.size += 3;
     column_.paragraph(walk.shown_step().title, title);
-    std::size_t at = walk.step();
-    while (at > 0 && steps[at].notes.empty()) --at;
-    if (!steps[at].notes.empty())
-      return add_prose(column_, steps[at].notes, words, c_.lesson->path());
+    if (!walk.shown_step().notes.empty())
+      return add_prose(column_, walk.shown_step().notes, words, c_.lesson->path());
     // Without notes, the lecturer gets the lesson's own text.
     for (const lesson::Part& part : walk.shown_step().parts) {
       if (const auto* prose = std::get_if<lesson::Prose>(&part))

@@ -1,56 +1,36 @@
 // A lesson's text, question and answers for the class, in letters as large as the room allows.
-#include <cmath>
-#include <variant>
+#include <vector>
 
 #include "app/front_ends/window/learning/hands.h"
 #include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/teaching/lesson/lesson.h"
+#include "app/front_ends/window/widgets/rich_text.h"
+#include "app/teaching/lesson/wall.h"
 
 namespace ui {
 namespace {
 
-// Returns the first paragraph of the last prose part before the question `asked`. If `asked` is
-// null, uses the last prose part that is shown.
-std::string sentence_of(const lesson::Walkthrough& walk, const lesson::Predict* asked) {
-  const std::vector<lesson::Part>& parts = walk.shown_step().parts;
-  std::string out;
-  for (std::size_t i = 0; i < walk.shown_parts() && i < parts.size(); ++i) {
-    if (const auto* predict = std::get_if<lesson::Predict>(&parts[i]); predict == asked && asked)
-      break;
-    const auto* prose = std::get_if<lesson::Prose>(&parts[i]);
-    if (prose == nullptr) continue;
-    for (const lesson::Block& block : prose->blocks) {
-      if (block.kind != lesson::BlockKind::kParagraph) continue;
-      out = lesson::plain(block.text);
-      break;
-    }
-  }
-  return out;
-}
-
 class Question {
  public:
-  Question(PanelContext& c, float scale)
+  Question(PanelContext& c, const std::vector<lesson::Block>& prose, float scale)
       : c_(c),
+        prose_(prose),
         t_(*c.gui.theme),
         walk_(c.lesson->walk()),
         asked_(c.lesson->question()),
         head_(scaled(Type(t_).soft, scale)),
         sentence_(scaled({.size = Type(t_).subtitle.size, .color = t_.ink}, scale)),
         question_(scaled(Type(t_).title, scale)),
-        answer_(bold({.size = 17 * scale, .color = t_.ink})),
+        answer_(bold(sentence_)),
         gap_(scale < 1 ? Gap::kSmall : Gap::kMedium) {}
 
   void operator()(Column& column) const {
     column.text(walk_.shown_step().title, head_);
     column.gap(gap_);
-    if (asked_ == nullptr) {
-      column.text(sentence_of(walk_, asked_), question_);
-      return add_last_event(column);
-    }
-    column.text(sentence_of(walk_, asked_), colored(sentence_, t_.ink2));
+    add_prose(column, prose_, colored(sentence_, asked_ == nullptr ? t_.ink : t_.ink2),
+              c_.lesson->path());
+    if (asked_ == nullptr) return add_last_event(column);
     column.gap(gap_);
     column.text(lesson::plain(asked_->question), question_);
     column.gap(Gap::kMedium);
@@ -58,8 +38,9 @@ class Question {
     const Hands hands = count_hands(c_.state.presenter.bars ? c_.state.presenter.hands : "",
                                     asked_->choices.size());
     for (std::size_t i = 0; i < asked_->choices.size(); ++i) add_answer(column, i, open, hands);
-    if (const auto given = walk_.answer_to(*asked_); given && !open)
-      column.text(lesson::plain(asked_->choices[*given].comment), sentence_);
+    for (const lesson::Choice& choice : asked_->choices) {
+      if (choice.right && !open) column.text(lesson::plain(choice.comment), sentence_);
+    }
   }
 
  private:
@@ -107,6 +88,7 @@ class Question {
   }
 
   PanelContext& c_;
+  const std::vector<lesson::Block>& prose_;
   const scene::Theme& t_;
   const lesson::Walkthrough& walk_;
   const lesson::Predict* asked_;
@@ -117,14 +99,23 @@ class Question {
 }  // namespace
 
 void draw_question(PanelContext& c, const scene::Box& box) {
-  constexpr float kLeastScale = 0.6f, kScaleStep = 0.05f;
+  constexpr float kMostScale = 1.1f, kReadableScale = 0.8f, kLeastScale = 0.6f, kScaleStep = 0.05f;
   Pane s(c.gui, "###question", box, c.gui.theme->canvas, true);
   Column column(s, length(Gap::kSmall), Gap::kNone);
-  const float room = s.h() - length(Gap::kMedium);
-  float scale = 1.1f;
-  while (scale > kLeastScale && height_of(c.gui, column.width(), Question(c, scale)) > room)
-    scale -= kScaleStep;
-  Question(c, scale)(column);
+  const lesson::Walkthrough& walk = c.lesson->walk();
+  const lesson::Predict* asked = c.lesson->question();
+  std::vector<lesson::Block> prose =
+      lesson::wall_text(walk.lesson(), walk.step(), c.lesson->parts_in_sight(), asked);
+  const auto fits = [&](float scale) {
+    return height_of(c.gui, column.width(), Question(c, prose, scale)) <=
+           s.h() - length(Gap::kMedium);
+  };
+  // Nobody scrolls a wall. The earliest paragraphs give way.
+  const bool answered = asked != nullptr && walk.asked() != asked;
+  while (lesson::can_give_way(prose, answered) && !fits(kReadableScale)) prose.erase(prose.begin());
+  float scale = kMostScale;
+  while (scale > kLeastScale && !fits(scale)) scale -= kScaleStep;
+  Question(c, prose, scale)(column);
   column.scroll_if_needed();
 }
 
