@@ -70,6 +70,9 @@ def has_its_scale(window, scale):
 
 
 def use(window):
+    # The first frame has a leader already, but Weston passes on the pointer only once it shows the window.
+    first = window.state()["tick"]
+    window.wait_for("two ticks to pass", lambda dump: dump["state"]["tick"] > first + 2)
     press(window, "write", "put x 1")
     window.key("2")
     window.key("c")
