@@ -56,9 +56,10 @@ scene::Told ShownRun::told_of_event(std::uint64_t event) const {
   const sim::Fact* first = nullptr;
   for (auto one = facts().rbegin(); one != facts().rend() && one->event == event; ++one)
     first = &*one;
+  if (first == nullptr && lines()) return {};  // a trace does not tell all that happened
   if (first == nullptr) {
     return {event, words::phrase("Only time passes"),
-            words::phrase("a clock ticks or a disk works, and nothing follows from it yet")};
+            words::phrase("a timer runs, a disk works, or a message waits at a paused node")};
   }
   if (covers().hides(*first)) return {};
   const words::Narration told = words(*first);
