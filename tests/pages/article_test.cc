@@ -4,6 +4,7 @@
 
 #include "app/front_ends/pages/html.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/library.h"
 #include "tests/pages/reader.h"
 
 namespace pages {
@@ -32,6 +33,18 @@ TEST(Html, ListsNestAndNodesAreMarked) {
 TEST(Html, OnlyLinksToTheWebStayLinks) {
   EXPECT_EQ(html_of("[a](javascript:alert(1)) [b](https://example.org/?a&b)"),
             "<p>a <a href=\"https://example.org/?a&amp;b\">b</a></p>");
+}
+
+TEST(List, OffersEveryPlaylist) {
+  const scene::RoughMeasure measure;
+  const std::string html = must(page_named("lessons/index", measure)).body;
+  std::size_t playlists = 0;
+  for (const auto& file : std::filesystem::directory_iterator(lesson::lessons_folder())) {
+    if (file.path().extension() != ".playlist") continue;
+    ++playlists;
+    EXPECT_NE(html.find(file.path().filename().string()), std::string::npos) << file.path();
+  }
+  EXPECT_GT(playlists, 0U);
 }
 
 TEST(Article, AnAuthorsTextStaysText) {

@@ -99,7 +99,7 @@ Result<std::string> card_html(const std::string& folder, const std::string& path
 std::string playlists_html(const Site& site) {
   const std::string folder = words::language() == words::Language::kChinese ? "zh/" : "";
   std::string html;
-  for (const std::string name : {"lecture", "fault-tolerance", "lab"}) {
+  for (const std::string name : {"lecture", "fault-tolerance", "running", "lab"}) {
     const auto playlist =
         lesson::load_playlist(lesson::lessons_folder() + "/" + folder + name + ".playlist");
     if (playlist)
