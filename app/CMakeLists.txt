@@ -4,10 +4,11 @@ set(folders
   checking/checks checking/readers checking/interact checking/explore checking/fuzz checking/core_check
   teaching/lesson teaching/progress teaching/puzzle
   pictures/scene pictures/explain pictures/export
-  front_ends/pages front_ends/window front_ends/cli)
+  classroom/room classroom/host classroom/wall classroom/network
+  front_ends/pages front_ends/window front_ends/desk front_ends/cli)
 if(EMSCRIPTEN)
-  # A browser cannot start other programs.
-  list(REMOVE_ITEM folders simulation/bench checking/fuzz checking/core_check front_ends/cli)
+  # A browser cannot start other programs, or listen.
+  list(REMOVE_ITEM folders simulation/bench checking/fuzz checking/core_check classroom/network front_ends/desk front_ends/cli)
   list(APPEND folders front_ends/web)
 elseif(NOT TARGET raftarium::imgui)
   # The command line then has no pictures of the window.

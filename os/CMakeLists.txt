@@ -13,6 +13,7 @@ raftarium_library(os COLD
   chooser.cc
   chooser_program.cc
   files.cc
+  library.cc
   process.cc
   system.cc
   system_fonts.cc

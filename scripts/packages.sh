@@ -141,6 +141,7 @@ ensure_packages() {
   fi
   if [[ $manager != apt ]] && ! pkg-config --atleast-version=1.86 imgui 2>/dev/null; then ensure_download imgui; fi
   if [[ $manager == brew ]]; then ensure_download stb; fi
+  if [[ $manager != apt ]]; then ensure_download qr-code-generator; fi
 }
 
 sha256_of() {
@@ -202,7 +203,7 @@ apt_get() {
 # build/web/sources. Ends with 2 where they cannot be had.
 ensure_sources() {
   local sources=$root/build/web/sources
-  local libraries="imgui md4c protobuf re2 sqlite3 zlib"
+  local libraries="imgui md4c protobuf qr-code-generator re2 sqlite3 zlib"
   [[ -f $sources/whole && $(<"$sources/whole") == "$libraries" ]] && return 0
   say "Fetching the sources of these libraries: $libraries"
   rm -rf "$sources"

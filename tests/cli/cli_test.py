@@ -83,8 +83,8 @@ class CliTest(CliCase):
         self.assertEqual(cut.exit, 2)
         self.assertIn("the link is cut or damaged", cut.err)
 
-    # Which take long, or make what others must have made.
-    LEFT_OUT = ("bench", "recover", "interact", "fuzz", "explore", "shrink")
+    # Which take long, or make what others must have made. tests/room plays the room's example on loopback.
+    LEFT_OUT = ("bench", "recover", "interact", "fuzz", "explore", "shrink", "room")
 
     def check_cwd(self, *arguments):
         result = self.run_cli(*arguments, cwd=self.folder.name)

@@ -86,7 +86,8 @@ class FilesTest(unittest.TestCase):
         self.assertNotIn(b"/JavaScript", with_objects_unpacked(self.export("b.pdf", recording=self.hostile)))
         if shutil.which("pdftotext"):
             words = subprocess.run(["pdftotext", self.path("a.pdf"), "-"], capture_output=True, check=True).stdout.decode()
-            self.assertIn("partition {n1 n2} {n3 n4 n5}", words)
+            self.assertIn("Majority, 3 out of 5", words)
+            self.assertIn("No majority, 2 out of 5", words)
 
     def test_json(self):
         run = json.loads(self.export("a.json"))
@@ -267,6 +268,18 @@ class FilmTest(unittest.TestCase):
             wrong = sum(abs(a - b) > 60 for a, b in zip(self.pixels(film), self.pixels(other))) / len(wanted)
             self.assertGreater(wrong, 0.02)
         self.assertEqual([name for name in os.listdir(self.folder.name) if ".tmp" in name], [])
+
+    def test_a_short_film_of_a_busy_cluster_is_below_3_mb(self):
+        busy = self.path("busy.scenario")
+        with open(busy, "w", encoding="utf-8") as file:
+            file.write("clients 4\ntick 50\ncrash n1\ntick 25\npartition {n1 n2} {n3 n4 n5}\ntick 15\nheal\nrestart n1\ntick 15\n")
+        recording, film = self.path("busy.raftrec"), self.path("short.gif")
+        case.call("run", busy, "--record", recording)
+        case.call("export", recording, "--gif", film, "--short")
+        probe = subprocess.run(["ffprobe", "-v", "error", "-show_entries", "format=duration", "-of", "json", film], capture_output=True, check=True)
+        self.assertTrue(9 < float(json.loads(probe.stdout)["format"]["duration"]) < 10.1, probe.stdout)
+        self.assertLess(os.path.getsize(film), 3_000_000)
+        case.call("export", recording, "--png", self.path("short.png"), "--short", expect=1)
 
     def test_colours_are_those_that_were_drawn(self) -> None:
         film, still = self.path("colours.mp4"), self.path("colours.png")

@@ -1,5 +1,5 @@
 // The program on a phone.
-#include "app/front_ends/pages/sentences.h"
+#include "app/pictures/explain/sentences.h"
 #include "app/simulation/session/link.h"
 #include "tests/pages/reader.h"
 
@@ -50,10 +50,10 @@ TEST(FreePlay, AnEntryOfALeaderThatIsCutOffIsNotCalledCommitted) {
   EXPECT_TRUE(reader.shows("standing", "n2 leads without a majority."));
   reader.act("run tick 30");
   const sim::ClusterView& view = reader.view();
-  EXPECT_EQ(entry_sentences(view, *view.node({2}), 2).more,
+  EXPECT_EQ(explain::entry_sentences(view, *view.node({2}), 2).more,
             "Another entry is committed in its place.");
-  EXPECT_EQ(entry_sentences(view, *view.node({2}), 1).what, "no-op is committed.");
-  EXPECT_EQ(entry_sentences(view, *view.node({2}), 3).what, "");
+  EXPECT_EQ(explain::entry_sentences(view, *view.node({2}), 1).what, "no-op is committed.");
+  EXPECT_EQ(explain::entry_sentences(view, *view.node({2}), 3).what, "");
 }
 
 TEST(FreePlay, ALineAcrossTheClusterCutsIt) {

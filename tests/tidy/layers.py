@@ -11,14 +11,16 @@ GROUPS = {
     "checking": ("checks", "readers", "interact", "explore", "fuzz", "core_check"),
     "teaching": ("lesson", "progress", "puzzle"),
     "pictures": ("scene", "explain", "export"),
-    "front_ends": ("window", "pages", "cli", "web"),
+    "classroom": ("room", "host", "wall", "network"),
+    "front_ends": ("window", "pages", "desk", "cli", "web"),
 }
 CORE = ("raft", "kv", "storage", "os")
 PATH = {name: name for name in CORE} | {name: f"app/{group}/{name}" for group, names in GROUPS.items() for name in names}
 
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
 SESSION = (*CLUSTER, "files", "words", "checks", "readers", "scenario", "session")
-WINDOW = (*SESSION, "explore", "lesson", "progress", "puzzle", "scene", "explain", "export", "window")
+HOST = (*SESSION, "lesson", "scene", "explain", "export", "room", "host")
+WINDOW = (*HOST, "explore", "progress", "puzzle", "wall", "network", "window")
 # Each folder sees itself and these.
 SEES = {
     "raft": (),
@@ -45,10 +47,15 @@ SEES = {
     "scene": (*CLUSTER, "words"),
     "explain": (*SESSION, "scene"),
     "export": (*SESSION, "scene", "explain"),
+    "room": ("raft", "files"),
+    "host": HOST,
+    "wall": HOST,
+    "network": HOST,
+    "desk": (*HOST, "wall", "pages"),
     "window": WINDOW,
     "pages": (*SESSION, "explore", "lesson", "progress", "puzzle", "scene", "explain", "export"),
     "web": (*WINDOW, "pages"),
-    "cli": (*WINDOW, "pages", "bench", "interact", "core_check", "fuzz"),
+    "cli": (*WINDOW, "pages", "desk", "bench", "interact", "core_check", "fuzz"),
 }
 MAY_SEE = {PATH[name]: {PATH[other] for other in others} for name, others in SEES.items()}
 
@@ -67,6 +74,7 @@ LIBRARIES = [
     (re.compile(r"^GLFW/"), "GLFW", ("app/front_ends/window", "tests/ui")),
     (re.compile(r"^(glad|KHR|GL)/"), "OpenGL", ("app/front_ends/window", "tests/ui")),
     (re.compile(r"^(dbus/|fontconfig/|spawn\.h$|linux/|mach-o/)"), "the system's own libraries", ("os",)),
+    (re.compile(r"^(microhttpd|curl/|qrcodegen)"), "the network", ("app/classroom/network", "tests")),
     (re.compile(r"^re2/"), "RE2", ("app/checking/readers",)),
     (re.compile(r"^md4c"), "md4c", ("app/teaching/lesson",)),
     (re.compile(r"^sqlite3\.h$"), "SQLite", ("storage", "tests/storage", "tests/bench")),

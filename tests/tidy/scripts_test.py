@@ -148,7 +148,7 @@ class SetUp(unittest.TestCase):
         (self.root / "bin" / name).chmod(0o755)
 
     def pin(self, sha256):
-        lines = [f"{name} {sha256} file://{self.archive}\n" for name in ("imgui", "stb")]
+        lines = [f"{name} {sha256} file://{self.archive}\n" for name in ("imgui", "stb", "qr-code-generator")]
         (self.root / "scripts/downloads.txt").write_text("".join(lines))
 
     def set_up(self, manager, *words):
@@ -174,7 +174,7 @@ class SetUp(unittest.TestCase):
     def test_a_download_is_made_once(self):
         for _ in range(2):
             self.assertEqual(self.set_up("none").returncode, 0)
-        self.assertEqual((self.root / "downloads").read_text(), "\n")
+        self.assertEqual((self.root / "downloads").read_text(), "\n\n", "ImGui and the QR code generator")
 
     def test_another_hash_unpacks_nothing_and_leaves_what_was_there(self):
         self.assertEqual(self.set_up("none", "imgui", self.archive).returncode, 0)

@@ -6,6 +6,7 @@ raftarium_test(ui_test
   branches_test.cc
   checks_test.cc
   choosing_test.cc
+  classroom_test.cc
   compare_test.cc
   contrast_test.cc
   cover_test.cc
@@ -47,7 +48,7 @@ raftarium_test(ui_test
   wire_test.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/input.cc
   ${PROJECT_SOURCE_DIR}/app/front_ends/web/story.cc
-  LIBS ui session sim)
+  LIBS ui network session sim)
 
 # Pictures of the window at a moment of a scenario, for looking at: ui_shots SCENARIO OUT.png [WxH] [SCALE] [THEME].
 add_executable(ui_shots shots.cc harness.cc)

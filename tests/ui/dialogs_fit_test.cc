@@ -35,6 +35,15 @@ TEST(DialogFits, Search) { expect_dialog_fits(Dialog::kSearch); }
 TEST(DialogFits, OwnCore) { expect_dialog_fits(Dialog::kOwnCore); }
 TEST(DialogFits, HandIn) { expect_dialog_fits(Dialog::kHandIn); }
 TEST(DialogFits, Link) { expect_dialog_fits(Dialog::kLink); }
+TEST(DialogFits, Room) { expect_dialog_fits(Dialog::kRoom); }
+
+TEST(DialogFits, OpenRoom) {
+  expect_dialog_fits(Dialog::kRoom, [](Harness& h) {
+    ASSERT_TRUE(h.app().classroom().open("127.0.0.1:0"));
+    h.state().demo.on = false;
+    h.state().dialog.open = Dialog::kRoom;
+  });
+}
 
 TEST(DialogFits, Exported) {
   expect_dialog_fits(Dialog::kExport,

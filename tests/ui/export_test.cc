@@ -42,6 +42,20 @@ class ExportDialog : public ::testing::Test {
   std::filesystem::path folder_;
 };
 
+TEST_F(ExportDialog, OneKeyWritesAShortFilmBesideAnOlderOne) {
+  if (std::system("command -v ffmpeg >/dev/null") != 0) GTEST_SKIP() << "no ffmpeg";
+  Harness h(started());
+  h.session().tick(sim::ticks(1));
+  h.state().folder = folder_.string();
+  std::ofstream(path("moments-1.gif")) << "older";
+  h.frame();
+  h.key(key::kF6);
+  ASSERT_TRUE(wait(h));
+  EXPECT_EQ(h.state().exporting.written, path("moments-2.gif")) << h.state().dialog.error;
+  EXPECT_TRUE(files::read_file(path("moments-2.gif"), 3'000'000)->starts_with("GIF"));
+  EXPECT_EQ(*files::read_file(path("moments-1.gif"), 100), "older");
+}
+
 TEST_F(ExportDialog, WritesAPageInTwoClicks) {
   Harness h(with_leader());
   h.app().perform(Action::kExport);

@@ -110,5 +110,26 @@ TEST_F(Wall, APlaylistBeginsWithAFreshCluster) {
   EXPECT_TRUE(shows("What goes wrong in a year"));
 }
 
+TEST(LessonList, HasChaptersWholeSentencesPicturesAndAllPlaylists) {
+  Harness h(started(), 1024, 768);
+  h.app().perform(Action::kLessons);
+  h.frame(10);
+  EXPECT_TRUE(h.draws("A leader and its log"));
+  EXPECT_TRUE(h.has("lesson.open:running"));
+  std::string all;
+  for (const Fonts::Drawn& text : h.drawn())
+    all += text.pane == "###lessons" ? text.text + " " : "";
+  EXPECT_NE(all.find("Five equals choose one, without a judge."), std::string::npos) << all;
+  EXPECT_EQ(all.find("…"), std::string::npos) << all;
+  const scene::RoughMeasure measure;
+  for (const LessonEntry& entry : h.app().guide().lessons()) {
+    scene::DisplayList list(measure);
+    h.app().learning().pictures().begin_frame();
+    if (entry.lecture) continue;
+    ASSERT_TRUE(h.app().learning().pictures().draw({list, *h.state().theme}, entry.path, {}));
+    EXPECT_GT(list.shapes().size(), 5U) << entry.name;
+  }
+}
+
 }  // namespace
 }  // namespace ui

@@ -17,6 +17,7 @@ raftarium_library(raftarium_cli COLD
   cmd_picture.cc
   cmd_recover.cc
   cmd_replay.cc
+  cmd_room.cc
   cmd_run.cc
   cmd_view.cc
   generate.cc
@@ -28,7 +29,7 @@ raftarium_library(raftarium_cli COLD
   trace_report.cc)
 target_link_libraries(raftarium_cli
   PUBLIC session
-  PRIVATE core_check bench fuzz explore exporter interact lesson pages progress puzzle)
+  PRIVATE core_check bench desk fuzz explore exporter interact lesson network pages progress puzzle)
 target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 # The window and its pictures, where this build has them.
 if(TARGET ui)

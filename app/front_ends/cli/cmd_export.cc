@@ -64,6 +64,12 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
     options.millis_per_second = parsed->millis;
   }
   RAFT_TRY(or_usage_error(exporter::check(options)));
+  if (!arguments.has("--short")) return options;
+  if (!exporter::is_film(options.format)) return usage_error("--short needs --gif or --mp4");
+  for (const std::string option : {"--from", "--size", "--fps", "--speed"}) {
+    if (arguments.has(option))
+      return usage_error("--short chooses " + option + " itself: give one of them");
+  }
   return options;
 }
 
@@ -100,7 +106,7 @@ Result<Exit> export_article(const Arguments& arguments) {
       return usage_error(option + " and --article were both given: export to one file at a time");
   }
   for (const std::string option :
-       {"--at", "--from", "--to", "--view", "--size", "--theme", "--fps", "--speed"}) {
+       {"--at", "--from", "--to", "--view", "--size", "--theme", "--fps", "--speed", "--short"}) {
     if (arguments.has(option))
       return usage_error(option + " does not apply to --article, which shows the whole lesson");
   }
@@ -125,11 +131,16 @@ Result<Exit> export_command(const Arguments& arguments) {
   if (arguments.has("--article")) return export_article(arguments);
   const std::string& file = arguments.rest().front();
   std::string out;
-  RAFT_TRY_ASSIGN(const auto options, options_of(arguments, out));
+  RAFT_TRY_ASSIGN(auto options, options_of(arguments, out));
   if (same_file(file, out)) return fail(Exit::kUsage, out + ": would overwrite what is exported");
   RAFT_TRY(check_writable(out));
   Opened opened = open_recording(file, session::AtEnd{});
   if (!opened.session) return opened.exit;
+  if (arguments.has("--short")) {
+    RAFT_TRY(
+        or_usage_error(opened.session->seek(options.to.value_or(session::AtEnd{})), file + ": "));
+    options = exporter::short_film(*opened.session, options);
+  }
   const Interruptible interruptible;
   StatusLine progress;
   const session::Progress show = progress.percent("exporting");

@@ -110,7 +110,9 @@ Result<Exit> window_command(const Arguments& arguments) {
     for (const std::string& error : loaded.parsed.errors) message(error);
     if (!loaded.parsed.lesson) return Exit::kUsage;
   }
-  return static_cast<Exit>(ui::run_window(std::move(file), {.target = target, .core = core}));
+  return static_cast<Exit>(ui::run_window(
+      std::move(file),
+      {.target = target, .core = core, .room = arguments.value("--room").value_or("")}));
 }
 
 Exit lesson_window(const std::string& path, const std::optional<std::string>& language) {

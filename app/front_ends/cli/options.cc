@@ -11,6 +11,18 @@ constexpr std::array kWindowOptions = {
     OptionSpec{
         "--core", "CMD",
         "the nodes run this program, your own Raft, instead of ours; a recording of one goes on"},
+    OptionSpec{
+        "--room", "ADDRESS",
+        "open a room for phones: HOST:PORT here, or the lecturer's address of `raftarium room`"},
+};
+
+constexpr std::array kRoomOptions = {
+    OptionSpec{"--listen", "HOST:PORT", "where to listen; port 0 picks a free one"},
+    OptionSpec{"--address", "URL",
+               "what phones open, if that is a proxy or another name of this computer"},
+    OptionSpec{"--page", "URL",
+               "with a playlist: the page in which a run that is taken home opens"},
+    OptionSpec{"--language", "L", "with a playlist: en or zh"},
 };
 
 constexpr std::array kRunOptions = {
@@ -206,6 +218,8 @@ constexpr std::array kExportOptions = {
     OptionSpec{"--at", "POS", "which moment: tick:T, event:N, bookmark:TEXT or end (default)"},
     OptionSpec{"--from", "POS", "where the part begins (default tick:0)"},
     OptionSpec{"--to", "POS", "where it ends (default end)"},
+    OptionSpec{"--short", "",
+               "of a film: only the last moments before --to, small and ten seconds at most"},
     OptionSpec{"--view", "V", "ring (default), sequence or logs"},
     OptionSpec{"--size", "WxH", "pixels (default 1600x1000; --pdf A4 across, films 1280x720)"},
     OptionSpec{"--theme", "T", "dark (default; --pdf light), light or projector"},
@@ -260,6 +274,8 @@ constexpr std::array kCommands = {
     CommandSpec{"lesson report", "FILE|DIR...", "sum up what a class has handed in",
                 "raftarium lesson report handed-in", kLessonReportOptions, 1, 10000,
                 lesson_report_command},
+    CommandSpec{"room", "[PLAYLIST] --listen HOST:PORT", "let a class vote with its phones",
+                "raftarium room lecture --listen 0.0.0.0:7080", kRoomOptions, 0, 1, room_command},
     CommandSpec{"export", "FILE.raftrec --FORMAT OUT | LESSON --article OUT",
                 "write a page, a picture, a film, or the run as data",
                 "raftarium export crash.raftrec --png crash.png --at tick:30", kExportOptions, 1, 1,

@@ -70,6 +70,7 @@ Result<Exit> lesson_check_command(const Arguments& arguments);
 Result<Exit> lesson_play_command(const Arguments& arguments);
 Result<Exit> lesson_hand_in_command(const Arguments& arguments);
 Result<Exit> lesson_report_command(const Arguments& arguments);
+Result<Exit> room_command(const Arguments& arguments);
 Result<Exit> fuzz_command(const Arguments& arguments);
 Result<Exit> explore_command(const Arguments& arguments);
 Result<Exit> shrink_command(const Arguments& arguments);

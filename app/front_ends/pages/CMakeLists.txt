@@ -9,12 +9,10 @@ raftarium_library(pages COLD
   outline.cc
   page.cc
   reading.cc
-  sentences.cc
   shell.cc
   slider.cc
   solving.cc
   stage.cc
-  svg.cc
   tables.cc
 )
 target_link_libraries(pages PUBLIC explain lesson progress puzzle scene session PRIVATE exporter)

@@ -4,11 +4,11 @@
 
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/reading.h"
-#include "app/front_ends/pages/sentences.h"
 #include "app/front_ends/pages/shell.h"
 #include "app/front_ends/pages/slider.h"
 #include "app/front_ends/pages/solving.h"
 #include "app/front_ends/pages/tables.h"
+#include "app/pictures/explain/sentences.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
@@ -135,7 +135,7 @@ Result<std::string> section_html(const Outline& outline, std::size_t number, con
   RAFT_TRY_ASSIGN(const std::string parts, parts_html(outline, number));
   const std::string& title = outline.lesson.steps[section.step].title;
   const bool headed = section.begins_step && (section.step > 0 || title != outline.lesson.title);
-  const std::string sentence = cluster_sentence(section.covers.seen(section.run->view()));
+  const std::string sentence = explain::cluster_sentence(section.covers.seen(section.run->view()));
   const std::string figure =
       element("figure", "",
               still_html(site.measure, *section.run, {}, still_look(section)) +
@@ -162,7 +162,7 @@ Result<Page> lesson_page(std::string_view text, const std::string& path, const S
   const std::string still =
       still_html(site.measure, *first.run, {.w = 420, .h = 300}, {.covers = first.covers});
   const std::string cluster =
-      cluster_html(still, escaped(cluster_sentence(first.covers.seen(first.run->view()))),
+      cluster_html(still, escaped(explain::cluster_sentence(first.covers.seen(first.run->view()))),
                    part("span", "time", time_buttons(false)) + share_html());
   const std::string bar = bar_html(
       site, moment_html(site) + R"(<progress id="read" value="0" aria-hidden="true"></progress>)");

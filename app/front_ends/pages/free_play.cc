@@ -5,9 +5,9 @@
 
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/node_sheet.h"
-#include "app/front_ends/pages/sentences.h"
-#include "app/front_ends/pages/svg.h"
 #include "app/pictures/explain/first_start.h"
+#include "app/pictures/explain/sentences.h"
+#include "app/pictures/export/svg.h"
 #include "app/pictures/scene/cutting.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
@@ -187,10 +187,11 @@ void FreePlay::pass(double seconds) {
 std::string FreePlay::words_html() {
   const sim::ClusterView& view = session_.view();
   if (logs_) {
-    const sim::NodeView* node = tapped_ ? view.node(tapped_->node) : newest_log(view);
-    const EntrySentences said =
-        node == nullptr ? EntrySentences{}
-                        : entry_sentences(view, *node, tapped_ ? tapped_->index : node->last.value);
+    const sim::NodeView* node = tapped_ ? view.node(tapped_->node) : explain::newest_log(view);
+    const explain::EntrySentences said =
+        node == nullptr
+            ? explain::EntrySentences{}
+            : explain::entry_sentences(view, *node, tapped_ ? tapped_->index : node->last.value);
     return said.what.empty()
                ? headline(tr("No entry here."), tr("Tap a node in the cluster to write a value."))
                : headline(said.what, said.more);
@@ -204,10 +205,10 @@ std::string FreePlay::words_html() {
   const bool cut =
       std::any_of(view.links.begin(), view.links.end(), [](const auto& link) { return link.cut; });
   if (cut)
-    return text_in("h2", "", cluster_sentence(view)) +
+    return text_in("h2", "", explain::cluster_sentence(view)) +
            button({"run heal", "ring", tr("Restore all links"), "plain"});
   return headline(
-      cluster_sentence(view),
+      explain::cluster_sentence(view),
       (words.explains ? words.more + " " : "") +
           (view.leader == raft::kNoNode && words.explains
                ? ""
@@ -237,14 +238,15 @@ std::string FreePlay::tape_html(const Room& room) {
     if (event.mark == scene::TapeMark::kCrash || event.mark == scene::TapeMark::kCut)
       list.rect({scale.x_of(event.at) - 1.5f, 0, 3, kHeight}, 0, {.fill = theme.danger});
   }
-  return svg_of(list, kWidth, kHeight);
+  return exporter::svg_of(list, kWidth, kHeight);
 }
 
 Frame FreePlay::frame(double seconds, const Room& room) {
   if (runs()) pass(seconds);
   if (session_.view().node(chosen_) == nullptr) chosen_ = raft::kNoNode;
   Look look{.ring = !logs_, .logs = logs_, .upright = true, .selected = chosen_, .cut = line_};
-  if (const sim::NodeView* newest = newest_log(session_.view()); tapped_ || newest != nullptr)
+  if (const sim::NodeView* newest = explain::newest_log(session_.view());
+      tapped_ || newest != nullptr)
     look.pointed = {tapped_ ? tapped_->index : newest->last.value};
   Frame frame;
   frame.picture = stage_.draw(session_, room, look, seconds);
@@ -256,9 +258,9 @@ Frame FreePlay::frame(double seconds, const Room& room) {
   const sim::NodeView* chosen = view.node(chosen_);
   frame.parts = {
       {"words", words_html()},
-      {"said", first_ ? "" : escaped(cluster_sentence(view))},
+      {"said", first_ ? "" : escaped(explain::cluster_sentence(view))},
       {"note", remark_.empty() ? stage_.note() : text_in("span", "remark", remark_)},
-      {"standing", logs_    ? escaped(cluster_sentence(view))
+      {"standing", logs_    ? escaped(explain::cluster_sentence(view))
                    : runs() ? ""
                             : escaped(tr("time is stopped"))},
       {"handles", logs_ ? "" : handles_html(stage_)},

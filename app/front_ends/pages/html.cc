@@ -71,19 +71,6 @@ std::string block_html(const Block& block, const std::string& file) {
 
 }  // namespace
 
-std::string attribute(std::string_view name, std::string_view value) {
-  return " " + std::string(name) + "=\"" + escaped(value) + "\"";
-}
-
-std::string element(std::string_view name, std::string_view attributes_html,
-                    std::string_view html) {
-  std::string out = "<";
-  for (const std::string_view piece :
-       std::initializer_list<std::string_view>{name, attributes_html, ">", html, "</", name, ">"})
-    out += piece;
-  return out;
-}
-
 std::string text_in(std::string_view name, std::string_view kind, std::string_view text) {
   return element(name, kind.empty() ? "" : attribute("class", kind), escaped(text));
 }

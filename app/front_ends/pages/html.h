@@ -11,11 +11,10 @@
 
 namespace pages {
 
+using exporter::attribute;
+using exporter::element;
 using exporter::escaped;
 
-// Returns ` name="value"`.
-std::string attribute(std::string_view name, std::string_view value);
-std::string element(std::string_view name, std::string_view attributes_html, std::string_view html);
 // An element with a text, and with a class unless `kind` is empty.
 std::string text_in(std::string_view name, std::string_view kind, std::string_view text);
 // An element whose content a Frame replaces.

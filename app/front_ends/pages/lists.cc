@@ -7,6 +7,7 @@
 #include "app/front_ends/pages/outline.h"
 #include "app/front_ends/pages/shell.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/playlist.h"
 #include "app/teaching/puzzle/game.h"
@@ -18,17 +19,7 @@ namespace {
 using words::tr;
 using words::tr_later;
 
-// A chapter has the numbers up to `last`.
-struct Chapter {
-  std::uint64_t last;
-  const char* title;
-};
-constexpr std::array<Chapter, 6> kLessonChapters = {{{5, tr_later("A leader and its log")},
-                                                     {10, tr_later("A broken network")},
-                                                     {14, tr_later("Disks and clients")},
-                                                     {20, tr_later("Late, lost and twice")},
-                                                     {29, tr_later("Changing the members")},
-                                                     {UINT64_MAX, tr_later("Your own Raft")}}};
+using lesson::Chapter;
 constexpr std::array<Chapter, 1> kPuzzleChapters = {
     {{UINT64_MAX, tr_later("Break Raft, or find that you cannot")}}};
 
@@ -99,7 +90,7 @@ Result<std::string> card_html(const std::string& folder, const std::string& path
 std::string playlists_html(const Site& site) {
   const std::string folder = words::language() == words::Language::kChinese ? "zh/" : "";
   std::string html;
-  for (const std::string name : {"lecture", "fault-tolerance", "running", "lab"}) {
+  for (const std::string name : lesson::kPlaylists) {
     const auto playlist =
         lesson::load_playlist(lesson::lessons_folder() + "/" + folder + name + ".playlist");
     if (playlist)
@@ -146,7 +137,7 @@ Result<Page> list_page(const std::string& folder, const Site& site) {
   const std::vector<std::string> files = files_in(folder);
   std::string contents, chapters;
   auto file = files.begin();
-  for (const Chapter& chapter : lessons ? std::span<const Chapter>(kLessonChapters)
+  for (const Chapter& chapter : lessons ? std::span<const Chapter>(lesson::kChapters)
                                         : std::span<const Chapter>(kPuzzleChapters)) {
     std::string cards;
     for (; file != files.end() && lesson::number_of(*file).value_or(0) <= chapter.last; ++file) {
@@ -155,7 +146,8 @@ Result<Page> list_page(const std::string& folder, const Site& site) {
     }
     const std::string id =
         "chapter-" +
-        std::to_string(&chapter - (lessons ? kLessonChapters.data() : kPuzzleChapters.data()) + 1);
+        std::to_string(&chapter - (lessons ? lesson::kChapters.data() : kPuzzleChapters.data()) +
+                       1);
     contents +=
         element("a", attribute("href", "#" + id) + attribute("data-count", tr("{1} out of {2}")),
                 text_in("span", "", tr(chapter.title)) + "<small></small>");

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "app/front_ends/pages/html.h"
-#include "app/front_ends/pages/sentences.h"
-#include "app/front_ends/pages/svg.h"
 #include "app/pictures/explain/plain_words.h"
 #include "app/pictures/explain/run_words.h"
+#include "app/pictures/explain/sentences.h"
+#include "app/pictures/export/svg.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/support/words/tr.h"
 
@@ -75,7 +75,7 @@ std::string decisions_html(session::Session& session, raft::NodeId node) {
 }
 
 std::string standing_words(const sim::ClusterView& view, const sim::NodeView& node) {
-  const std::string standing = node_standing(view, node);
+  const std::string standing = explain::node_standing(view, node);
   return node.state == NodeState::kDown ? standing
                                         : standing + ", " + tr("term {1}", node.term.value);
 }
@@ -99,12 +99,13 @@ std::string handles_html(const Stage& stage) {
   for (const auto& [id, place] : stage.ring().places) {
     const std::string label =
         node_label(id) + ", " + standing_words(stage.view(), *stage.view().node(id));
-    html += element("foreignObject",
-                    box_attributes({place.x - reach, place.y - reach, 2 * reach, 2 * reach}),
-                    element("button",
-                            attribute("data-act", "choose " + std::to_string(id.value)) +
-                                attribute("aria-label", label),
-                            ""));
+    html +=
+        element("foreignObject",
+                exporter::box_attributes({place.x - reach, place.y - reach, 2 * reach, 2 * reach}),
+                element("button",
+                        attribute("data-act", "choose " + std::to_string(id.value)) +
+                            attribute("aria-label", label),
+                        ""));
   }
   return element("svg", attribute("role", "group") + attribute("aria-label", tr("The nodes")),
                  html);

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/pages/sentences.h"
+#include "app/pictures/explain/sentences.h"
 #include "app/pictures/scene/logs.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/play.h"
@@ -18,7 +18,7 @@ using lesson::Part;
 void add_stretch(Section& section, const sim::Command* command) {
   const bool crash = command != nullptr && std::holds_alternative<sim::Crash>(*command);
   section.stretches.push_back(
-      {command == nullptr ? words::tr("Let time pass") : command_label(*command),
+      {command == nullptr ? words::tr("Let time pass") : explain::command_label(*command),
        crash ? "crash" : "play", section.run->position()});
   section.by_hand = true;
 }

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "app/front_ends/pages/html.h"
-#include "app/front_ends/pages/sentences.h"
 #include "app/front_ends/pages/tables.h"
+#include "app/pictures/explain/sentences.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
 
@@ -203,10 +203,11 @@ Look Reading::look_in(const Room& room) const {
 
 std::string Reading::sentence(const Look& look) const {
   const sim::ClusterView& view = stage_.view();
-  const sim::NodeView* node = newest_log(view);
-  const std::string entry =
-      look.ring || node == nullptr ? "" : entry_sentences(view, *node, node->last.value).what;
-  return entry.empty() ? cluster_sentence(view) : entry;
+  const sim::NodeView* node = explain::newest_log(view);
+  const std::string entry = look.ring || node == nullptr
+                                ? ""
+                                : explain::entry_sentences(view, *node, node->last.value).what;
+  return entry.empty() ? explain::cluster_sentence(view) : entry;
 }
 
 void Reading::add_question(const lesson::Predict& question, std::size_t section,

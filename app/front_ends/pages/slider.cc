@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "app/front_ends/pages/html.h"
-#include "app/front_ends/pages/svg.h"
+#include "app/pictures/export/svg.h"
 
 namespace pages {
 namespace {
@@ -37,8 +37,8 @@ std::string bars_html(const lesson::Slider& slider, const lesson::Curve& curve,
     const float height = std::max(
         1.0f, kHeight * static_cast<float>((*curve[i])[measure]) / static_cast<float>(most));
     bars += element("rect",
-                    box_attributes({kColumn * static_cast<float>(i) + 1, kHeight - height,
-                                    kColumn - 2, height}) +
+                    exporter::box_attributes({kColumn * static_cast<float>(i) + 1, kHeight - height,
+                                              kColumn - 2, height}) +
                         attribute("data-value", std::to_string(i)) +
                         (i == slider.at ? attribute("class", "chosen") : ""),
                     "");

@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "app/front_ends/pages/html.h"
-#include "app/front_ends/pages/sentences.h"
-#include "app/front_ends/pages/svg.h"
 #include "app/pictures/explain/move_words.h"
 #include "app/pictures/explain/plain_words.h"
+#include "app/pictures/explain/sentences.h"
+#include "app/pictures/export/svg.h"
 #include "app/pictures/scene/logs.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/support/words/reason.h"
@@ -35,7 +35,8 @@ std::string move_sign(const scene::TextMeasure& measure, const sim::ClusterView&
   } else if (const sim::NodeView* node = view.node(move.node)) {
     scene::draw_term_badge(pen, kSize / 2, kSize / 2, 11, node->term);
   }
-  return element("span", R"( class="glyph" aria-hidden="true")", svg_of(list, kSize, kSize));
+  return element("span", R"( class="glyph" aria-hidden="true")",
+                 exporter::svg_of(list, kSize, kSize));
 }
 
 }  // namespace
@@ -183,7 +184,7 @@ Frame Solving::still(const Room& room, double seconds) {
   Frame frame;
   frame.picture = stage_.draw(session_, room, look_in(room), seconds);
   const bool begun = game_.count() > 0, solved = game_.solved();
-  const std::string sentence = escaped(cluster_sentence(stage_.view()));
+  const std::string sentence = escaped(explain::cluster_sentence(stage_.view()));
   frame.parts = {{"sentence", sentence},
                  {"said", begun ? sentence : ""},
                  {"note", stage_.note()},

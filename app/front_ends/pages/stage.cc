@@ -4,10 +4,10 @@
 #include <set>
 
 #include "app/front_ends/pages/html.h"
-#include "app/front_ends/pages/svg.h"
 #include "app/pictures/explain/answers.h"
 #include "app/pictures/explain/row_note.h"
 #include "app/pictures/explain/run_words.h"
+#include "app/pictures/export/svg.h"
 #include "app/pictures/scene/cutting.h"
 #include "app/support/words/tr.h"
 
@@ -84,7 +84,7 @@ std::string Stage::draw(session::Session& session, const Room& room, const Look&
                    : std::min(room.h / 2, kHead + kRow * static_cast<float>(seen_.nodes.size()));
   if (look.ring) draw_ring(session, room, look, {0, 0, room.w, room.h - logs});
   if (look.logs) draw_logs(room, look, {0, room.h - logs, room.w, logs});
-  return svg_of(list_, room.w, room.h, look.words);
+  return exporter::svg_of(list_, room.w, room.h, look.words);
 }
 
 void Stage::draw_ring(session::Session& session, const Room& room, const Look& look,

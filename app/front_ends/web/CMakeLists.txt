@@ -1,4 +1,4 @@
-add_executable(raftarium_web browser.cc input.cc live_page.cc main.cc outside.cc story.cc ${PROJECT_SOURCE_DIR}/app/front_ends/window/platform/gl_frame.cc)
+add_executable(raftarium_web browser.cc input.cc live_page.cc main.cc outside.cc room_line.cc story.cc ${PROJECT_SOURCE_DIR}/app/front_ends/window/platform/gl_frame.cc)
 target_link_libraries(raftarium_web PRIVATE exporter pages ui raftarium_warnings)
 target_link_options(raftarium_web PRIVATE
   -sMODULARIZE=1 -sEXPORT_NAME=makeProgram -sENVIRONMENT=web

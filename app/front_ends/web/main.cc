@@ -301,6 +301,11 @@ EMSCRIPTEN_KEEPALIVE const char* web_open_puzzle(const char* kept) {
   return web::answer(web::open_puzzle(kept));
 }
 
+EMSCRIPTEN_KEEPALIVE const char* web_open_room(const char* address) {
+  window->frame.heard();
+  return web::answer(window->app.classroom().open(address));
+}
+
 EMSCRIPTEN_KEEPALIVE const char* web_kept() { return web::answer(web::kept_run()); }
 
 // After this call, the page is notified whenever another run replaces the current one.

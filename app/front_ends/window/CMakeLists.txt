@@ -20,9 +20,11 @@ raftarium_library(ui
   actions/node_actions.cc
   actions/own_cores.cc
   actions/searching.cc
+  learning/classroom.cc
   learning/guide.cc
   learning/learning.cc
   learning/lecture.cc
+  learning/lesson_pictures.cc
   learning/lesson_run.cc
   learning/missing_time.cc
   learning/puzzle_run.cc
@@ -45,6 +47,7 @@ raftarium_library(ui
   panels/story_logs.cc
   panels/transport.cc
   panels/waiting.cc
+  panels/wall.cc
   panels/window.cc
   platform/clipboard.cc
   platform/composing.cc
@@ -91,8 +94,8 @@ set_source_files_properties(${sources} PROPERTIES UNITY_GROUP panels)
 # These files write tens of thousands of vertices in each frame.
 set_source_files_properties(widgets/imgui_back_end.cc widgets/kept_drawings.cc PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 target_link_libraries(ui
-  PUBLIC explore exporter explain lesson progress puzzle scene session scenario check sim raftarium::imgui
-  PRIVATE os raftarium::stb)
+  PUBLIC explore exporter explain host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
+  PRIVATE os raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
 
 if(RAFTARIUM_UI AND NOT EMSCRIPTEN)
   # GLFW 3.3 does not pass on all that X reports about keys.

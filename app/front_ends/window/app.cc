@@ -1,17 +1,17 @@
 #include "app/front_ends/window/app.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "app/classroom/wall/wall.h"
 #include "app/front_ends/window/app_layout.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/state/violations.h"
 #include "app/pictures/explain/first_start.h"
-#include "app/pictures/scene/logs.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/server_names.h"
-#include "app/teaching/lesson/wall.h"
 
 namespace ui {
 namespace {
@@ -58,6 +58,7 @@ App::App(session::Session& session)
       guide_(session, state_, playback_, files_, look_),
       puzzling_(session, state_, playback_, files_, look_),
       lecture_(state_, playback_, files_, guide_),
+      classroom_(session, state_, playback_, guide_, lecture_),
       learning_(state_, guide_, puzzling_),
       exporting_(session, state_),
       searching_(session, state_, files_),
@@ -149,8 +150,10 @@ void App::frame(double seconds) {
   show_console(seconds);
   if (!dialog_stops_time(state_.dialog)) playback_.pass(seconds);
   playback_.follow();
+  classroom_.play(seconds);
   guide_.follow();
   lecture_.follow();
+  classroom_.show(seconds);
   puzzling_.follow();
   learning_.follow();
   exporting_.follow();
@@ -213,6 +216,7 @@ void App::draw_panels() {
   const bool elsewhere = lesson != nullptr && !lesson->away && lesson->focused_page().has_value();
   notice_violations(checks, elsewhere, state_);
   Readings& readings = playback_.readings();
+  readings.gone.update(run.facts(), run.view(), run.milestones());
   LayoutWishes wishes;
   const bool list = state_.lessons_open || state_.puzzles_open;
   wishes.pane = state_.pane_open && !(list && guide_.shares_pane());
@@ -225,10 +229,14 @@ void App::draw_panels() {
   wishes.lanes = std::min<std::size_t>(readings.tape.input.kept.size(), scene::kMostKeptLanes);
   wishes.both = state_.stage_view == StageView::kBoth;
   wishes.demo = state_.demo.on;
-  wishes.question = lesson != nullptr;
-  wishes.ring_alone = lesson != nullptr && scene::last_index(run.view()) <= 1 &&
-                      !lesson::is_about_logs(lesson->walk().shown_step());
   wishes.alarm = checks.broken > 0 && !checks.covered;
+  const host::Host* host = classroom_.host();
+  const bool room_has_wall = host != nullptr && host->screen() != host::Screen::kLecture;
+  if ((state_.demo.on || state_.presenter.wall) &&
+      (lesson != nullptr || lecture_.is_spoken() || room_has_wall))
+    wishes.wall =
+        wall::wishes_of(run.view(), readings.gone.list(),
+                        lesson == nullptr ? nullptr : &lesson->walk(), host, wishes.alarm);
   wishes.console = state_.demo.console > 0;
   wishes.compare = playback_.comparison() != nullptr;
   wishes.charts = state_.stage_view == StageView::kHistory;
@@ -241,7 +249,6 @@ void App::draw_panels() {
       learning_.round() != nullptr && !list && playback_.comparison() == nullptr;
   const scene::Box again = asks_again ? room_above_lesson(layout) : scene::Box{};
   turn_pages(layout, run.view().config.program != nullptr, state_);
-  readings.gone.update(run.facts(), run.view(), run.milestones());
   const auto context = [&](const Layout& within) {
     scene::Drift& drift = readings.drift[gui_.picture ? 1 : 0];
     return PanelContext{gui_,
@@ -261,6 +268,7 @@ void App::draw_panels() {
                         playback_.comparison(),
                         lesson,
                         lecture_,
+                        classroom_,
                         learning_,
                         guide_.lessons(),
                         [this](Action action) { return why_off(action); },
@@ -279,6 +287,7 @@ void App::draw_wall(const std::function<PanelContext(const Layout&)>& context,
                     LayoutWishes wishes) {
   const float k = gui_.k;
   const Fonts* const fonts = gui_.fonts;
+  const scene::Theme* const theme = std::exchange(gui_.theme, &scene::projector_theme());
   gui_.picture = true;
   gui_.origin = {gui_.display.x, 0};
   gui_.k = look_.wall_scale();
@@ -293,6 +302,7 @@ void App::draw_wall(const std::function<PanelContext(const Layout&)>& context,
   gui_.origin = {0, 0};
   gui_.k = k;
   gui_.fonts = fonts;
+  gui_.theme = theme;
 }
 
 }  // namespace ui

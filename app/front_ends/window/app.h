@@ -13,6 +13,7 @@
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/actions/requests.h"
 #include "app/front_ends/window/actions/searching.h"
+#include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/guide.h"
 #include "app/front_ends/window/learning/learning.h"
 #include "app/front_ends/window/learning/lecture.h"
@@ -85,6 +86,7 @@ class App {
   Guide& guide() { return guide_; }
   Puzzling& puzzling() { return puzzling_; }
   Lecture& lecture() { return lecture_; }
+  Classroom& classroom() { return classroom_; }
   Learning& learning() { return learning_; }
   Exporting& exporting() { return exporting_; }
   Searching& searching() { return searching_; }
@@ -113,6 +115,7 @@ class App {
   Guide guide_;
   Puzzling puzzling_;
   Lecture lecture_;
+  Classroom classroom_;
   Learning learning_;
   Exporting exporting_;
   Searching searching_;

@@ -17,13 +17,12 @@ Layout demo_layout(Layout l, const LayoutWishes& wishes) {
   l.caption = {24, l.time.y - caption_h, w - 48, caption_h};
   l.stage = {0, head_h, w, std::max(1.0f, l.caption.y - 6 - head_h)};
   // A wide window also shows the logs below the ring, and moves the caption to the right side.
-  if (wishes.logs && w > (wishes.question ? 1.25f : 1.5f) * h) {
-    const float left = std::round(w * (wishes.question ? 0.6f : 0.66f)), top = 60;
+  if (wishes.logs && w > 1.5F * h) {
+    const float left = std::round(w * 0.66F), top = 60;
     l.caption = {left + 12, top, w - left - 36, std::max(1.0f, l.time.y - top - 12)};
-    l.stage = {0, head_h, left,
-               std::round((l.time.y - head_h) * (wishes.ring_alone ? 0.98f : 0.52f))};
+    l.stage = {0, head_h, left, std::round((l.time.y - head_h) * 0.52F)};
     l.logs = {0, l.stage.bottom(), left, std::max(1.0f, l.time.y - l.stage.bottom() - 4)};
-    l.has_logs = !wishes.ring_alone;
+    l.has_logs = true;
   }
   if (wishes.alarm) {
     // The alarm stands above the words, unless they have only a strip.
@@ -33,11 +32,27 @@ Layout demo_layout(Layout l, const LayoutWishes& wishes) {
     gives.y += l.alarm.h + 8;
     gives.h = std::max(1.0f, gives.h - l.alarm.h - 8);
   }
-  if (wishes.console) {
-    constexpr float kConsole = 44;
-    l.console = {l.caption.x, l.caption.bottom() - kConsole, l.caption.w, kConsole};
-    l.caption.h = std::max(1.0f, l.caption.h - kConsole - 8);
-  }
+  return l;
+}
+
+Layout wall_layout(Layout l, const wall::Wishes& wishes) {
+  const wall::Layout parts = wall::layout_of(l.w, l.h, wishes);
+  l.wall = l.small = true;
+  l.header = parts.head;
+  l.stage = parts.stage;
+  l.time = parts.foot;
+  l.logs = parts.logs;
+  l.has_logs = parts.logs.h > 0;
+  l.alarm = parts.alarm;
+  l.caption = parts.words;
+  return l;
+}
+
+// The console takes its room from the words.
+Layout with_console(Layout l) {
+  constexpr float kConsole = 44;
+  l.console = {l.caption.x, l.caption.bottom() - kConsole, l.caption.w, kConsole};
+  l.caption.h = std::max(1.0F, l.caption.h - kConsole - 8);
   return l;
 }
 
@@ -67,7 +82,10 @@ Layout layout_window(float w, float h, const LayoutWishes& wishes) {
   l.tabbed = w < 70 * kEm - 0.5f;
   l.narrow = w < 45 * kEm;
   l.small = l.tabbed || h < 54 * kEm;
-  if (wishes.demo) return demo_layout(l, wishes);
+  if (wishes.demo) {
+    l = wishes.wall ? wall_layout(l, *wishes.wall) : demo_layout(l, wishes);
+    return wishes.console ? with_console(l) : l;
+  }
   constexpr float kQuickBeside = 1240, kQuickRow = 36;
   l.quick_beside = wishes.quick && w >= kQuickBeside;
   // Leave out the row of quick actions when charts, a lesson or the notes need the height.

@@ -3,6 +3,9 @@
 // side panes become tabs. In one narrower than 45 em, these tabs also take the place of the logs.
 #pragma once
 
+#include <optional>
+
+#include "app/classroom/wall/layout.h"
 #include "app/pictures/scene/tape.h"
 
 namespace ui {
@@ -23,6 +26,8 @@ struct Layout {
   scene::Box console;     // used in demo mode, while the user types
   scene::Box alarm;       // used in demo mode, while a property is broken
   scene::Box caption;     // the latest event in large type, in demo mode and on an upright phone
+  // Demo mode shows a lecture's wall. Its words stand in `caption`, and its seats in `time`.
+  bool wall = false;
   bool has_pane = false, has_rail = false, has_faults = false, has_logs = false, has_lesson = false,
        has_lesson_bar = false, has_caption = false;
 };
@@ -37,18 +42,17 @@ struct LayoutWishes {
   bool story = false;  // the logs hide details, and use taller cards
   bool faults = false;
   bool lesson = false;
-  bool page = false;        // the user has selected something that the right pane shows
-  std::size_t lanes = 0;    // number of other branches shown below the tape
-  bool both = false;        // show ring and sequence together
-  bool demo = false;        // show only stage, caption and tape
-  bool question = false;    // in demo mode: a lesson is shown beside the picture
-  bool console = false;     // in demo mode: the user is typing
-  bool alarm = false;       // in demo mode: a property is broken
-  bool ring_alone = false;  // in demo mode: the lesson's step is not about the logs
-  bool charts = false;      // the stage shows the charts
-  bool quick = false;       // show the quick actions
-  bool notes = false;       // show the lecturer's notes; the class sees a second window
-  bool compare = false;     // two branches are compared; a small window hides the right pane
+  bool page = false;      // the user has selected something that the right pane shows
+  std::size_t lanes = 0;  // number of other branches shown below the tape
+  bool both = false;      // show ring and sequence together
+  bool demo = false;      // show only stage, caption and tape
+  bool console = false;   // in demo mode: the user is typing
+  bool alarm = false;     // in demo mode: a property is broken
+  bool charts = false;    // the stage shows the charts
+  bool quick = false;     // show the quick actions
+  bool notes = false;     // show the lecturer's notes; the class sees a second window
+  bool compare = false;   // two branches are compared; a small window hides the right pane
+  std::optional<wall::Wishes> wall{};  // in demo mode: a lecture's words stand beside the picture
   // The sizes that the user set by dragging, or 0 for the defaults. The layout clamps them to fit
   // the window.
   float pane_width = 0, logs_height = 0;

@@ -82,6 +82,8 @@ struct Handler {
         dialog.open = Dialog::kHandIn;
         dialog.overwrite = exists ? ask.path : "";
         return (*this)(HandIn{ask.path, dialog.name});
+      case Writing::kTallies:
+        return save_tallies(ask.path);
     }
   }
   void operator()(const BrowseFor& ask) {
@@ -140,8 +142,20 @@ struct Handler {
         forgotten ? tr("What you have learnt is forgotten") : forgotten.error().message;
   }
   void operator()(const GoToScene& ask) { show_error(app.state(), app.lecture().go_to(ask.scene)); }
+  void operator()(const OpenRoom& ask) {
+    report(app.classroom().open(ask.where));
+    DialogState& dialog = app.state().dialog;
+    dialog.fresh = dialog.open == Dialog::kRoom;
+  }
+  void operator()(const GiveHome& ask) { app.classroom().give_home(ask.minutes); }
 
  private:
+  void save_tallies(const std::string& path) {
+    app.state().dialog.open = Dialog::kSave;
+    const Status saved = app.classroom().save_tallies(path);
+    close_dialog_if(app.state(), saved);
+    if (saved) app.state().notice = tr("saved {1}", path);
+  }
   // Shows the error, if any, in the dialog. The dialog stays open.
   void report(const Status& done) { app.state().dialog.error = done ? "" : done.error().message; }
 };

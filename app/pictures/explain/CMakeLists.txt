@@ -17,6 +17,8 @@ raftarium_library(explain
   row_note.cc
   run_figures.cc
   run_words.cc
+  sentences.cc
+  story_picture.cc
   trace_node.cc
   trace_run.cc
   trace_words.cc

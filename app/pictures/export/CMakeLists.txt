@@ -26,6 +26,7 @@ raftarium_library(exporter
   page_sprites.cc
   picture.cc
   run_json.cc
+  svg.cc
   vector_clocks.cc
   walk.cc
   ${by_platform}

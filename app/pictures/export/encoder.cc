@@ -49,8 +49,17 @@ std::vector<std::string> words_of(const Encoder::Film& film, const std::string& 
   const auto add = [&](std::initializer_list<const char*> more) {
     words.insert(words.end(), more.begin(), more.end());
   };
-  if (film.gif) {
-    // Use a palette for each frame. One shared palette would keep the whole film in memory.
+  // With one palette, a frame holds only what has changed. But ffmpeg then keeps all frames in
+  // memory.
+  constexpr std::uint64_t kMostKeptPixels = 100'000'000;
+  const auto pixels =
+      static_cast<std::uint64_t>(film.width) * static_cast<std::uint64_t>(film.height);
+  if (film.gif && film.frames * pixels <= kMostKeptPixels) {
+    add({"-vf",
+         "split[a][b];[a]palettegen=max_colors=128[p];[b][p]paletteuse=dither=none:diff_mode="
+         "rectangle",
+         "-f", "gif"});
+  } else if (film.gif) {
     add({"-vf", "split[a][b];[a]palettegen=stats_mode=single[p];[b][p]paletteuse=new=1:dither=none",
          "-f", "gif"});
   } else {

@@ -16,6 +16,7 @@ class Encoder {
     int width = 0, height = 0;
     std::uint64_t fps = 25;
     bool gif = false;
+    std::uint64_t frames = 0;
   };
   // Starts ffmpeg, which writes `path` itself. Errors: kIo, also if it is not installed.
   static Result<Encoder> start(const Film& film, const std::string& path);

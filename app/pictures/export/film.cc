@@ -32,9 +32,10 @@ Status write_film(session::Session& session, const Options& options, const Range
 
   // Open the file first, so that a bad path is reported before anything is drawn.
   RAFT_TRY_ASSIGN(files::NewFile file, files::NewFile::begin(path));
-  RAFT_TRY_ASSIGN(
-      Encoder encoder,
-      Encoder::start({width, height, options.fps, options.format == Format::kGif}, file.place()));
+  RAFT_TRY_ASSIGN(Encoder encoder,
+                  Encoder::start({width, height, options.fps, options.format == Format::kGif,
+                                  film_frames(options, range)},
+                                 file.place()));
   const Canvas canvas(cairo_image_surface_create(CAIRO_FORMAT_RGB24, width, height));
   const auto size = static_cast<std::size_t>(cairo_image_surface_get_stride(canvas.surface)) *
                     static_cast<std::size_t>(height);

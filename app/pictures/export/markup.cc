@@ -38,4 +38,17 @@ std::string escaped(std::string_view text) {
   return out;
 }
 
+std::string attribute(std::string_view name, std::string_view value) {
+  return " " + std::string(name) + "=\"" + escaped(value) + "\"";
+}
+
+std::string element(std::string_view name, std::string_view attributes_html,
+                    std::string_view html) {
+  std::string out = "<";
+  for (const std::string_view piece :
+       std::initializer_list<std::string_view>{name, attributes_html, ">", html, "</", name, ">"})
+    out += piece;
+  return out;
+}
+
 }  // namespace exporter

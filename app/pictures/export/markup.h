@@ -8,5 +8,8 @@ namespace exporter {
 
 // Control characters and invalid UTF-8 become \xHH, and & < > " ' become entities.
 std::string escaped(std::string_view text);
+// Returns ` name="value"`.
+std::string attribute(std::string_view name, std::string_view value);
+std::string element(std::string_view name, std::string_view attributes_html, std::string_view html);
 
 }  // namespace exporter

@@ -1,7 +1,9 @@
 #include "app/pictures/export/options.h"
 
+#include <algorithm>
 #include <iterator>
 
+#include "app/simulation/session/line.h"
 #include "app/simulation/session/position_text.h"
 
 namespace exporter {
@@ -43,6 +45,28 @@ std::optional<View> find_view(std::string_view name) {
     if (view_name(view) == name) return view;
   }
   return std::nullopt;
+}
+
+Options short_film(const session::Session& session, Options options) {
+  constexpr std::uint64_t kMoments = 3, kLeadIn = 2000, kShortest = 10'000, kLongest = 60'000,
+                          kSeconds = 9;
+  const sim::Position now = session.position();
+  std::uint64_t span = kShortest, moments = 0;
+  const std::vector<session::Milestone>& all = session.milestones();
+  for (auto one = all.rbegin(); one != all.rend() && moments < kMoments; ++one) {
+    if (!session::is_moment(one->kind) || session::is_before(now, one->at)) continue;
+    const std::uint64_t since = (now.at - one->at.at).millis + kLeadIn;
+    if (since <= kLongest) span = std::max(span, since);
+    ++moments;
+  }
+  span = std::min(span, now.at.millis);
+  options.from = session::AtTick{{now.at.millis - span}};
+  options.to = session::AtPosition{now};
+  options.width = 800;
+  options.height = 500;
+  options.fps = 20;
+  options.millis_per_second = std::max<std::uint64_t>(1000, (span + kSeconds - 1) / kSeconds);
+  return options;
 }
 
 Status check(const Options& options) {

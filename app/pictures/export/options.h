@@ -24,6 +24,10 @@ struct Options {
   std::uint64_t millis_per_second = 1000;  // thousandths of a tick per second of playback
 };
 
+// Returns the options of a film that is small enough for a chat or a slide. It shows the last key
+// moments before the session's position, in ten seconds at most.
+Options short_film(const session::Session& session, Options options);
+
 // Checks that the options fit together. Errors: kInvalidArgument, naming the option.
 Status check(const Options& options);
 

@@ -22,7 +22,13 @@ std::string hash_source(const PlayerFile& file) {
   return "sha256-" + own::base64(bytes);
 }
 
+std::string program_page_path() {
+  return files::program_file("build/web/raftarium.html", "raftarium.html");
+}
+
 }  // namespace
+
+bool has_program_page() { return !program_page_path().empty(); }
 
 Result<std::string> page(session::Session& session, const Options& options, const Range& range,
                          const session::Progress& progress) {
@@ -50,7 +56,7 @@ Result<std::string> page(session::Session& session, const Options& options, cons
 
 Result<std::string> read_program_page() {
   constexpr std::uint64_t kMostPageBytes = 64u << 20;
-  const std::string path = files::program_file("build/web/raftarium.html", "raftarium.html");
+  const std::string path = program_page_path();
   if (path.empty())
     return Error{Code::kIo,
                  "the page with the program is not here: scripts/web in the source tree builds it"};

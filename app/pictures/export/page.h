@@ -12,6 +12,7 @@ Result<std::string> page(session::Session& session, const Options& options, cons
 // Returns a web page that contains the whole program (`scripts/web` builds it) and opens the
 // session's recording at `at`. Errors: kIo if the page is not installed.
 Result<std::string> app_page(const session::Session& session, const sim::Position& at);
+bool has_program_page();
 // Returns raftarium.html. Errors: kIo if it has not been built.
 Result<std::string> read_program_page();
 

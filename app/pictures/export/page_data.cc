@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "app/pictures/explain/run_words.h"
+#include "app/pictures/explain/story_picture.h"
 #include "app/pictures/export/page_sprites.h"
 #include "app/pictures/export/picture.h"
 #include "app/pictures/export/walk.h"
-#include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/tape.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/line.h"
@@ -21,8 +21,8 @@ std::string page_string(std::string_view text) {
   return session::json_string(scenario::printable_lines(text));
 }
 
-constexpr float kLogsWidth = 1060;
-constexpr scene::Box kTape{0, 0, 1060, 64};
+constexpr float kLogsWidth = 420;
+constexpr scene::Box kTape{0, 0, 760, 64};
 
 std::string node_word(raft::NodeId id) { return id.value == 0 ? "none" : raft::node_name(id); }
 
@@ -141,6 +141,7 @@ class PageData {
   std::optional<Layer> logs_;
   float logs_height_ = 0;
   Sprites sprites_;
+  explain::GoneEntries gone_;
   Dictionary strings_;
   std::size_t moments_ = 0;
   std::size_t violations_ = 0;
@@ -157,7 +158,7 @@ class PageData {
 Status PageData::make(session::Session& session, const session::Progress& progress) {
   // The session is at the end of the range, so this includes nodes that are added during the run.
   const std::size_t rows = std::max<std::size_t>(session.view().nodes.size(), 1);
-  logs_height_ = 92 + 42 * static_cast<float>(rows);
+  logs_height_ = 70 + 46 * static_cast<float>(rows);
   logs_.emplace(book_, "logs", kLogsWidth, logs_height_);
   before_ = range_.from.at;
   return walk(session, range_, progress, [&](const auto& fresh) { moment(session, fresh); });
@@ -177,11 +178,13 @@ void PageData::moment(session::Session& session, const std::deque<sim::Fact>& fr
   ring_.add(moments_, [&](const scene::Theme& theme, scene::DisplayList& list) {
     draw_page_ring(ground, ring, theme, list);
   });
+  gone_.update(session.facts(), view, session.milestones());
   logs_->add(moments_, [&](const scene::Theme& theme, scene::DisplayList& list) {
-    scene::LogsInput input;
+    scene::StoryLogsInput input;
     input.panel = {0, 0, kLogsWidth, logs_height_};
-    input.first = scene::log_scroll_end(view, scene::layout_logs(view, input.panel, false));
-    scene::build_logs(view, input, theme, list);
+    input.small = input.upright = input.legend = true;
+    input.gone = gone_.list();
+    explain::draw_story_logs(view, input, {list, theme});
   });
   sprites_.add(moments_, session);
   take_table(view);

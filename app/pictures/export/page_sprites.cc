@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "app/pictures/explain/run_words.h"
+#include "app/pictures/explain/story_picture.h"
 
 namespace exporter {
 namespace {
@@ -30,7 +31,7 @@ bool alike(const Pose& a, const Pose& b) {
   return true;
 }
 
-std::vector<scene::Point> places(const Pose& pose) {
+std::vector<scene::Point> points_of(const Pose& pose) {
   std::vector<scene::Point> out;
   for (std::size_t i = pose.first; i < pose.end; ++i) {
     const scene::Shape& shape = pose.list.shapes()[i];
@@ -45,7 +46,7 @@ std::vector<scene::Point> places(const Pose& pose) {
 
 // True if each point of `middle` lies half way between `a` and `b`, to within one unit.
 bool straight(const Pose& a, const Pose& middle, const Pose& b) {
-  const auto p = places(a), m = places(middle), q = places(b);
+  const auto p = points_of(a), m = points_of(middle), q = points_of(b);
   for (std::size_t i = 0; i < m.size(); ++i) {
     if (std::abs((p[i].x + q[i].x) / 2 - m[i].x) > 1 ||
         std::abs((p[i].y + q[i].y) / 2 - m[i].y) > 1)
@@ -66,14 +67,19 @@ void split(const Poses& poses, const Pose& a, const Pose& b,
   split(poses, middle, b, emit);
 }
 
+// Changes whenever the nodes stand elsewhere, as they do on islands.
+std::string places_of(const sim::ClusterView& view) {
+  std::string key;
+  for (const auto& island : scene::islands_of(view)) key += words::names(island) + "/";
+  return key;
+}
+
 }  // namespace
 
 void draw_page_ring(const sim::ClusterView& view, scene::RingInput input, const scene::Theme& theme,
                     DisplayList& list) {
   input.stage = kPageRing;
-  input.labels = false;
-  std::vector<scene::HitRegion> hits;
-  scene::build_ring(view, input, theme, list, hits);
+  explain::draw_story_ring(view, std::move(input), {list, theme});
 }
 
 std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
@@ -82,9 +88,9 @@ std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
                     scene::endpoint_name(message.to) + "|" + std::to_string(message.term.value) +
                     "|" + std::to_string(static_cast<int>(message.fate)) +
                     (message.duplicate ? "d" : "") + (message.message == nullptr ? "c" : "") + "|" +
-                    message.text + "|" + std::to_string(view.nodes.size());
-  // A refusal has a label with its details, so it gets its own sprite.
-  if (message.refusal) key += "|m" + std::to_string(message.id);
+                    message.text + "|" + places_of(view);
+  // A refusal and a snapshot show their details, so each gets its own sprite.
+  if (message.refusal || message.snapshot != nullptr) key += "|m" + std::to_string(message.id);
   if (message.message != nullptr) key += "|" + std::to_string(message.message->entries.size());
   if (const sim::NodeView* sender = view.node(message.from.node))
     key += "|" + std::to_string(sender->term.value);
@@ -155,14 +161,16 @@ std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
 void Sprites::add(std::size_t moment, session::Session& session) {
   const sim::ClusterView& view = session.view();
   std::map<std::uint64_t, Flying> still;
+  const std::string places = places_of(view);
   for (const sim::MessageView& message : view.messages) {
     if (!message.due) continue;
     const auto before = flying_.find(message.id);
-    if (before != flying_.end() && before->second.due == *message.due) {
+    if (before != flying_.end() && before->second.due == *message.due &&
+        before->second.places == places) {
       still.insert(flying_.extract(before));
       continue;
     }
-    Flying flying{std::nullopt, *message.due};
+    Flying flying{std::nullopt, *message.due, places};
     if (const auto sprite = sprite_of(view, message)) {
       flying.object = objects_.size();
       objects_.push_back(

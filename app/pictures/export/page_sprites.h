@@ -13,7 +13,8 @@
 
 namespace exporter {
 
-inline constexpr scene::Box kPageRing{0, 0, 1060, 640};
+// Small enough to be read on a phone. A wider page shows it larger, beside the logs.
+inline constexpr scene::Box kPageRing{0, 0, 420, 380};
 // Draws the ring at the size of the page, without a label for the newest message.
 void draw_page_ring(const sim::ClusterView& view, scene::RingInput input, const scene::Theme& theme,
                     scene::DisplayList& list);
@@ -38,6 +39,7 @@ class Sprites {
   struct Flying {
     std::optional<std::size_t> object;  // an index into objects_; nullopt: the message is not drawn
     sim::Instant due;
+    std::string places;
   };
   std::optional<std::size_t> sprite_of(const sim::ClusterView& view,
                                        const sim::MessageView& message);

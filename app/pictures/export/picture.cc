@@ -4,8 +4,8 @@
 
 #include "app/pictures/explain/plain_words.h"
 #include "app/pictures/explain/run_words.h"
+#include "app/pictures/explain/story_picture.h"
 #include "app/pictures/scene/leadership.h"
-#include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/sequence.h"
 #include "app/simulation/session/line.h"
@@ -118,6 +118,13 @@ void Picture::draw_view(session::Session& session, const scene::Box& box) {
       scene::RingInput input;
       input.stage = box;
       input.small = small_;
+      input.story = true;
+      // The window has controls above the ring and a sentence below it. Here the ring gets their
+      // room.
+      const float above = scene::islands_of(view).size() < 2 ? 0.0F : 24.0F;
+      const scene::RingLayout layout =
+          scene::layout_ring(view, {box.x, box.y - above, box.w, box.h + above + 34}, small_, true);
+      input.layout = &layout;
       input.lost = explain::lost_messages(session.facts(), view.position.at);
       input.tick_share = tick_shares_.shares();
       for (const check::Violation& violation : session.violations()) {
@@ -132,12 +139,16 @@ void Picture::draw_view(session::Session& session, const scene::Box& box) {
     case View::kSequence:
       return draw_sequence(session, box);
     case View::kLogs: {
-      scene::LogsInput input;
-      input.panel = box;
+      gone_.update(session.facts(), view, session.milestones());
+      scene::StoryLogsInput input;
+      // The rows have a largest height, and the legend should stay near them.
+      const float high = std::min(box.h, 150 + 48 * static_cast<float>(view.nodes.size()));
+      input.panel = {box.x, box.y + (box.h - high) / 2, box.w, high};
       input.small = small_;
-      input.first = scene::log_scroll_end(view, scene::layout_logs(view, box, small_));
+      input.legend = true;
+      input.gone = gone_.list();
       list_.rect(box, 0, {.fill = theme_.panel});
-      scene::build_logs(view, input, theme_, list_);
+      explain::draw_story_logs(view, input, {list_, theme_});
       return;
     }
   }

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "app/pictures/explain/gone_entries.h"
 #include "app/pictures/export/options.h"
 #include "app/pictures/scene/display_list.h"
 #include "app/pictures/scene/sequence_model.h"
@@ -55,6 +56,7 @@ class Picture {
   scene::DisplayList list_;
   scene::SequenceModel sequence_;
   scene::TickShares tick_shares_;
+  explain::GoneEntries gone_;
 };
 
 }  // namespace exporter

@@ -18,10 +18,12 @@ raftarium_library(scene
   ring.cc
   ring_bare.cc
   ring_cards.cc
+  ring_held.cc
   ring_inbox.cc
   ring_links.cc
   ring_multitude.cc
   ring_words.cc
+  seats.cc
   sequence.cc
   sequence_model.cc
   story_columns.cc

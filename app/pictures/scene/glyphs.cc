@@ -32,7 +32,37 @@ void draw_outcome(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
   }
 }
 
+std::string replaced_entries(const MessageGlyph& glyph) {
+  return glyph.replaces.value == 1 ? "1" : "1–" + std::to_string(glyph.replaces.value);
+}
+
+Style replaced_style(const MessageGlyph& glyph, Color color) {
+  return {.size = std::clamp(glyph.r, 11.0F, 15.0F),
+          .color = color,
+          .face = Face::kMono,
+          .weight = 700};
+}
+
+// Looks like the block that stands for the same entries in the logs.
+void draw_flying_snapshot(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
+  const float r = glyph.r, w = snapshot_width(pen.list.measure(), glyph);
+  const Color color = pen.t.term(glyph.term);
+  const Box box{x - w / 2, y - r, w, 2 * r};
+  pen.list.rect(box, 0.3F * r,
+                pen.stroked(color, 2).with_fill(color.faded(0.1F).over(pen.t.canvas)));
+  for (const float f : {-0.5F, 0.0F, 0.5F})
+    pen.list.line({box.x + 0.45F * r, y + f * r}, {box.x + 1.5F * r, y + f * r},
+                  {.stroke = color, .width = 0.22F * r});
+  const Style style = replaced_style(glyph, pen.t.ink);
+  pen.list.text(box.x + 1.9F * r, y + 0.36F * style.size, replaced_entries(glyph), style);
+}
+
 }  // namespace
+
+float snapshot_width(const TextMeasure& measure, const MessageGlyph& glyph) {
+  if (glyph.replaces.value == 0) return 0;
+  return 2.4F * glyph.r + measure.width_in(replaced_entries(glyph), replaced_style(glyph, {}));
+}
 
 void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
   DisplayList& list = pen.list;
@@ -99,6 +129,8 @@ void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph) {
     list.circle(x, y, r * 0.62f, body);
     hatch(r * 0.62f);
     if (glyph.duplicate) list.circle(x, y, r * 0.62f + more, copy);
+  } else if (glyph.replaces.value != 0) {
+    draw_flying_snapshot(pen, x, y, glyph);
   } else if (is("snapshot")) {
     const float a = r * 0.95f;
     list.rect({x - a, y - a, 2 * a, 2 * a}, r * 0.18f, body);

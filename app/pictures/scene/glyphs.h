@@ -46,13 +46,16 @@ struct MessageGlyph {
   raft::Term term{};
   raft::Term sender_term{};  // for pre-votes: the sender's current term
   Answer answer = Answer::kRequest;
-  std::string label{};  // the number of entries, or the text of a client's request
+  std::string label{};     // the number of entries, or the text of a client's request
+  raft::Index replaces{};  // for a snapshot: its last entry; 0: draw only a small sign
   float r = 13;
   bool lost = false;
   bool duplicate = false;
   bool selected = false;
 };
 void draw_message(const Pen& pen, float x, float y, const MessageGlyph& glyph);
+// The width of a snapshot that is drawn as the entries it replaces. 0 for any other sign.
+float snapshot_width(const TextMeasure& measure, const MessageGlyph& glyph);
 
 void draw_crown(const Pen& pen, float x, float y, float width, Color color);  // y: bottom
 // The crown of a leader that has no majority.

@@ -77,7 +77,7 @@ void draw_core(const Pen& pen, float x, float y, const NodeGlyph& glyph) {
   const float term_size = std::max(11.5f, 11.5f * k);
   const float up = sign ? 0 : 0.8f * (term_size - 11.5f * k);
   list.text(x, y + (sign ? -3 : 2.5f) * k - up, glyph.name,
-            {.size = 22 * k, .color = on, .weight = 600, .anchor = Anchor::kMiddle});
+            {.size = name_size_of(r), .color = on, .weight = 600, .anchor = Anchor::kMiddle});
   if (glyph.state == NodeState::kPaused) {
     for (const float dx : {-7.0f, 2.0f})
       list.rect({x + dx * k, y + 5 * k, 5 * k, 15 * k}, 1, {.fill = on});

@@ -23,6 +23,7 @@ struct NodeGlyph {
   bool selected = false;
   bool hovered = false;  // also set if it is selected with the keyboard
 };
+inline float name_size_of(float r) { return 22 * r / 36; }
 void draw_node(const Pen& pen, float x, float y, const NodeGlyph& glyph);
 
 // Draws a disc in the term's colour. Term 0 is hollow.

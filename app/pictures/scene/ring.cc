@@ -6,6 +6,7 @@
 
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring_parts.h"
+#include "app/pictures/scene/seats.h"
 #include "app/support/words/tr.h"
 
 namespace scene {
@@ -37,14 +38,29 @@ void draw_floor(const RingContext& c) {
   c.list.path(points, true, {.fill = c.t.floor});
 }
 
+// The seats shrink until they fit between the nodes.
+void draw_middle_seats(const RingContext& c) {
+  const Seats seats = seats_of(c.view);
+  const auto box_of = [&](float r) {
+    const Point size = seats_size(seats, {.r = r});
+    return Box{c.layout.centre.x - size.x / 2, c.layout.centre.y - size.y / 2, size.x, size.y};
+  };
+  float r = 13;
+  while (r > 6 && covers_node(c, box_of(r))) r -= 1;
+  const Box box = box_of(r);
+  c.list.rect(box.inset(-3), r, {.fill = c.t.canvas.faded(0.92F)});
+  draw_seats(c.pen(), seats, {box.x, box.y}, {.r = r});
+}
+
 // Lists the members in the middle of the ring, unless all nodes are simply voters.
 void draw_members(const RingContext& c) {
   const raft::ConfState* members = c.view.members();
-  if (members == nullptr || members->voters.empty()) return;
+  if (members == nullptr || members->voters.empty() || c.input.wall) return;
   const bool joint = !members->outgoing.empty();
   const bool plain =
       !joint && members->learners.empty() && members->voters.size() == c.view.nodes.size();
   if (plain) return;
+  if (c.input.story && (c.layout.bare || !crowded(c))) return draw_middle_seats(c);
   std::vector<std::pair<std::string, std::string>> lines;
   if (joint) {
     lines.emplace_back(tr("joint: majorities of both"), "");
@@ -397,6 +413,19 @@ bool has_room_down_to(const RingContext& c, NodeId node, float y) {
   });
 }
 
+bool covers_node(const RingContext& c, const Box& box) {
+  const float r = c.layout.r;
+  return std::any_of(c.view.nodes.begin(), c.view.nodes.end(), [&](const sim::NodeView& node) {
+    const Point p = c.layout.places.at(node.id);
+    const float away = std::hypot(p.x - std::clamp(p.x, box.x, box.right()),
+                                  p.y - std::clamp(p.y, box.y, box.bottom()));
+    const bool crowned = node.role == RoleName::kLeader && node.state != NodeState::kDown;
+    return away < 1.3F * r ||
+           (crowned &&
+            overlaps_any(box, {{p.x - 0.32F * r, p.y - 1.96F * r, 0.64F * r, 0.6F * r}}));
+  });
+}
+
 bool crowded(const RingContext& c) { return c.view.nodes.size() > kFew; }
 
 NodeGlyph glyph_of(const sim::NodeView& node, float r) {
@@ -457,8 +486,8 @@ void build_ring(const sim::ClusterView& view, const RingInput& input, const Them
   if (layout.islands.empty()) {
     if (!layout.bare) draw_floor(c);
     draw_regions(c);
-    draw_members(c);
     draw_links(c);
+    draw_members(c);
     draw_wall(c);
   } else {
     draw_islands(c);

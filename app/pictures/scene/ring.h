@@ -47,6 +47,9 @@ struct RingInput {
   std::map<NodeId, float> tick_share;
   Told told;
   bool labels = true;
+  // A wall shows the members outside the ring. Nobody clicks its messages, so a queue may show
+  // fewer.
+  bool wall = false;
   bool jumps = false;             // reduced motion: messages and timers move in steps
   std::vector<NodeId> broken;     // the nodes involved in a violation
   std::vector<NodeId> differing;  // nodes that differ from another run

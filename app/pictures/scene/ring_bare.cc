@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "app/pictures/scene/ring_parts.h"
+#include "app/support/words/tr.h"
 
 namespace scene {
 namespace {
@@ -93,8 +94,14 @@ void draw_bare_card(const RingContext& c, const sim::NodeView& node) {
   if (asks && node.state == sim::NodeState::kUp) {
     VotePips pips = vote_pips(node);
     pips.size = std::clamp(0.16f * c.layout.r, 4.6f, 8.0f);
-    pips.gap = pips.size;
     const auto count = static_cast<float>(pips.granted + pips.unknown + pips.refused);
+    // Above or below the node, messages would cover them. So they rather shrink to fit beside it.
+    const Point p = c.layout.places.at(node.id);
+    const float edge = on_left(c, node.id) ? p.x - c.input.stage.x : c.input.stage.right() - p.x;
+    const float fitting =
+        (edge - kRings * c.layout.r - (c.input.wall ? 18.0F : 7.0F)) / (3 * count - 1);
+    if (fitting >= 4.6F) pips.size = std::min(pips.size, fitting);
+    pips.gap = pips.size;
     const float width = (3 * count - 1) * pips.size;
     const Point at = label_place(c, node.id, width);
     draw_pips(c.pen(), at.x - width / 2, at.y, pips);
@@ -102,7 +109,12 @@ void draw_bare_card(const RingContext& c, const sim::NodeView& node) {
   }
   if (node.role == RoleName::kLeader || node.role == RoleName::kFollower) return;
   const Style style{.size = 14, .color = c.t.ink2, .anchor = Anchor::kMiddle};
-  const std::string role = role_label(node);
+  // A new member learns only from its log that it is one.
+  const raft::ConfState* members = c.view.members();
+  const bool joining = node.role == RoleName::kNone && !node.unknown.role &&
+                       node.state == sim::NodeState::kUp && members != nullptr &&
+                       (holds(members->voters, node.id) || holds(members->learners, node.id));
+  const std::string role = joining ? words::tr("joining") : role_label(node);
   const Point at = label_place(c, node.id, c.list.width(role, style));
   c.list.text(at.x, at.y + 5, role, style);
 }

@@ -89,6 +89,7 @@ void draw_inboxes(const RingContext& c) {
       }
       MessageGlyph glyph = glyph_of(c, message);
       glyph.selected = false;
+      glyph.replaces = {};
       glyph.r = row * 0.34f;
       draw_message(c.pen(), box.x + 18, y, glyph);
       const Style id{.size = 12, .color = c.t.ink3, .face = Face::kMono, .anchor = Anchor::kEnd};

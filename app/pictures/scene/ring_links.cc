@@ -21,6 +21,12 @@ bool parted(const sim::ClusterView& view, NodeId a, NodeId b) {
                      [&](const auto& group) { return holds(group, a) != holds(group, b); });
 }
 
+bool has_held(const sim::ClusterView& view, const sim::LinkView& link) {
+  return std::any_of(view.messages.begin(), view.messages.end(), [&](const MessageView& message) {
+    return !message.due && message.from == link.from && message.to == link.to;
+  });
+}
+
 // Places labels, and omits those that would overlap a node or another label.
 class LabelPlaces {
  public:
@@ -111,6 +117,10 @@ void draw_trail(const RingContext& c, const Lane& way, float share, Color color)
               {.stroke = color.faded(0.35f), .width = 1.4f, .dash_on = 2, .dash_off = 5});
 }
 
+constexpr float kLostShare = 0.5f, kCutShare = 0.47f;
+
+}  // namespace
+
 std::optional<Lane> way_of(const RingContext& c, const sim::Endpoint& from,
                            const sim::Endpoint& to) {
   const auto place = [&](const sim::Endpoint& end, NodeId other) -> std::optional<Point> {
@@ -131,77 +141,6 @@ std::optional<Lane> way_of(const RingContext& c, const sim::Endpoint& from,
   if (to.client != 0) way = {lane(*p, *q, c.layout.r + c.layout.rim + 10, 0).from, *q};
   return way;
 }
-
-constexpr float kLostShare = 0.5f, kCutShare = 0.47f;
-
-// A held message waits at this fraction of its lane.
-constexpr float kHeldShare = 0.86f;
-
-// Draws a held message that is still flying to its waiting place. Returns false for others.
-bool draw_departed(const RingContext& c, const MessageView& message) {
-  const auto flown = c.input.departed.find(message.id);
-  if (flown == c.input.departed.end() || message.unwritten) return false;
-  const auto way = way_of(c, message.from, message.to);
-  if (!way) return false;
-  const Point p = way->at(flown->second * kHeldShare);
-  const MessageGlyph glyph = glyph_of(c, message);
-  draw_message(c.pen(), p.x, p.y, glyph);
-  c.hits.push_back({Target::of_message(message.id), false, p, p, glyph.r + 5});
-  return true;
-}
-
-void draw_held(const RingContext& c) {
-  // Draw a message near its sender if it waits for the disk, and near its receiver if it is held.
-  std::map<std::tuple<sim::Endpoint, sim::Endpoint, bool>, std::vector<const MessageView*>> queues;
-  for (const MessageView& message : c.view.messages) {
-    if (message.due) continue;
-    // The inbox view lists these messages beside their receiver instead.
-    if (c.input.inbox && message.to.client == 0 && !message.unwritten) continue;
-    if (draw_departed(c, message)) continue;
-    queues[{message.from, message.to, message.unwritten}].push_back(&message);
-  }
-  std::vector<Box> pills;
-  for (const auto& [key, queue] : queues) {
-    const auto& [from, to, unwritten] = key;
-    const auto way = way_of(c, from, to);
-    if (!way) continue;
-    const std::size_t shown = queue.size() > 4 ? 3 : queue.size();
-    const float r = c.layout.message_r * (c.layout.bare ? 0.95f : 0.75f), step = r * 2.6f;
-    const float w = static_cast<float>(shown) * step + (queue.size() > 4 ? 30.0f : 8.0f);
-    const float begin = unwritten ? 0.14f : kHeldShare, step_on = unwritten ? 0.05f : -0.05f;
-    float place = begin;
-    const auto box_at = [&](float share) {
-      const Point at = way->at(share);
-      const float around = c.layout.bare ? 4 : 7;
-      return Box{at.x - w / 2, at.y - r - around, w, 2 * (r + around)};
-    };
-    // If two queues would overlap, move the later one away from the node.
-    const auto is_taken = [&](float share) { return overlaps_any(box_at(share), pills); };
-    while (std::abs(place - begin) < 0.5f && is_taken(place)) place += step_on;
-    if (is_taken(place)) place = begin;
-    pills.push_back(box_at(place));
-    const Point end = way->at(place);
-    if (!c.layout.bare || queue.size() > 1)
-      c.list.rect(pills.back(), r + 7, c.pen().stroked(c.t.control, 1.2f).with_fill(c.t.raised));
-    const float length = std::hypot(way->to.x - way->from.x, way->to.y - way->from.y);
-    const float beside = std::min(0.3f, (w / 2 + 16) / std::max(60.0f, length));
-    const Point bars = way->at(unwritten ? place + beside : place - beside);
-    if (!c.layout.bare) draw_icon(c.pen(), Icon::kPause, bars.x, bars.y, c.t.ink, 0.8f);
-    for (std::size_t i = 0; i < shown; ++i) {
-      MessageGlyph glyph = glyph_of(c, *queue[i]);
-      glyph.r = r;
-      const Point p{end.x + w / 2 - step * (static_cast<float>(i) + 0.5f) - 3, end.y};
-      draw_message(c.pen(), p.x, p.y, glyph);
-      c.hits.push_back({Target::of_message(queue[i]->id), false, p, p, r + 5});
-    }
-    if (queue.size() > 4) {
-      c.list.text(end.x - w / 2 + 8, end.y + 5, "+" + std::to_string(queue.size() - shown),
-                  {.size = 13, .color = c.t.ink2, .face = Face::kMono});
-    }
-  }
-}
-
-}  // namespace
 
 const sim::LinkView* link_of(const sim::ClusterView& view, NodeId from, NodeId to) {
   for (const sim::LinkView& link : view.links) {
@@ -257,6 +196,10 @@ MessageGlyph glyph_of(const sim::ClusterView& view, const MessageView& message) 
 MessageGlyph glyph_of(const RingContext& c, const MessageView& message) {
   MessageGlyph glyph = glyph_of(c.view, message);
   glyph.r = c.layout.message_r;
+  if (c.input.story && message.snapshot != nullptr) {
+    glyph.replaces = message.snapshot->index;
+    glyph.term = message.snapshot->term;
+  }
   if (message.type == "request" && !c.input.small)
     glyph.label = message.text.substr(0, message.text.find('='));
   glyph.selected = (c.input.selected.kind == Target::Kind::kMessage ||
@@ -352,7 +295,8 @@ void draw_links(const RingContext& c) {
           const Point p = way.at(share);
           draw_cut_mark(c.pen(), p.x, p.y, way.heading(), c.input.small ? 0.95f : 1.15f);
         }
-        if (link != nullptr && link->held && !all_wait) {
+        if (link != nullptr && link->held && !all_wait &&
+            !(c.layout.bare && has_held(c.view, *link))) {
           const Point p = way.at(0.72f);
           draw_icon(c.pen(), Icon::kPause, p.x, p.y, c.t.ink2, 0.7f);
         }
@@ -438,6 +382,7 @@ class Traffic {
       if (crowded && !chosen) {
         glyph.r *= 0.7f;
         glyph.label.clear();
+        if (message.chunk > 1) glyph.replaces = {};
       }
       if (over && !glyph.selected)
         c_.list.circle(p.x, p.y, glyph.r + 8, c_.pen().stroked(c_.t.accent.faded(0.6f), 1.5f));
@@ -468,8 +413,14 @@ class Traffic {
                     is_client(message.to)};
     auto known = numbers_.find(ends);
     if (known == numbers_.end()) {
-      const auto way = way_of(c_, message.from, message.to);
+      auto way = way_of(c_, message.from, message.to);
       if (!way) return std::nullopt;
+      if (c_.layout.bare) {
+        // The signs are large here, and would lie on the nodes at the lane's ends.
+        const float length = std::hypot(way->to.x - way->from.x, way->to.y - way->from.y);
+        const float end = std::min(0.3F, c_.layout.message_r / std::max(1.0F, length));
+        way = Lane{way->at(end), way->at(1 - end)};
+      }
       known = numbers_.emplace(ends, roads_.size()).first;
       roads_.push_back({*way, 0, {}, false});
     }

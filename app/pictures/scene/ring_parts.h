@@ -39,6 +39,8 @@ std::string waiting_words(std::size_t requests);
 bool on_left(const RingContext& c, NodeId node);
 // True if the node's card can reach down to `y` without covering the next node.
 bool has_room_down_to(const RingContext& c, NodeId node, float y);
+// True if the box lies on a node, on its rings or on its crown.
+bool covers_node(const RingContext& c, const Box& box);
 // True if there is no room for a card beside every node.
 bool crowded(const RingContext& c);
 // True if this node's card lies inside the ring.
@@ -60,6 +62,11 @@ void draw_multitude(const RingContext& c);
 void draw_regions(const RingContext& c);
 void draw_links(const RingContext& c);
 void draw_wall(const RingContext& c);
+// Returns nullopt if an end has no place in the picture.
+std::optional<Lane> way_of(const RingContext& c, const sim::Endpoint& from,
+                           const sim::Endpoint& to);
+// Draws the messages that are held, or wait for their sender's disk.
+void draw_held(const RingContext& c);
 void draw_messages(const RingContext& c);
 // The node's glyph, without its timer and selection.
 NodeGlyph glyph_of(const sim::NodeView& node, float r);

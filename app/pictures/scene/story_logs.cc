@@ -169,7 +169,7 @@ void StoryDrawing::fit(StoryLabel& label, float room, float most) const {
   const std::string words = label.entry == nullptr ? "" : entry_label(*label.entry);
   Style says{.size = most, .face = Face::kMono};
   const float wide = list.width(words, says);
-  if (wide > room) says.size = std::max(12.0f, std::floor(says.size * room / wide));
+  if (wide > room) says.size = std::min(most, std::max(12.0F, std::floor(says.size * room / wide)));
   label.text = wide > room ? fitting(list.measure(), words, room, says) : words;
   label.size = says.size;
 }
@@ -197,7 +197,9 @@ void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safe
   const Color c = t.term(term), ink = ground(box, term, safety);
   const bool filled = safety == Safety::kCommitted;
   const std::string number = std::to_string(term.value);
-  const float size = std::min(13.0f, box.h * 0.45f);
+  // In a low card, the text keeps its size for as long as it fits.
+  const float least = std::min(13.0F, box.h - 6),
+              size = std::min(13.0F, std::max(least - 1, box.h * 0.45F));
   const Style small{.size = size, .color = ink, .face = Face::kMono, .weight = 600};
   if (box.h < 15) return;  // no room for text
   const float base = box.y + box.h / 2;
@@ -211,7 +213,8 @@ void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safe
   list.line({box.x + edge, box.y + 3}, {box.x + edge, box.bottom() - 3},
             {.stroke = filled ? ink.faded(0.35f) : c.faded(0.7f), .width = 1.2f});
   if (label.size == 0)
-    fit(label, box.w - edge - 8, std::min(input.small ? 14.0f : 17.0f, box.h * 0.55f));
+    fit(label, box.w - edge - 8,
+        std::min(input.small ? 14.0F : 17.0F, std::max(least, box.h * 0.55F)));
   list.text(box.x + edge + (box.w - edge) / 2, base + label.size * 0.35f, label.text,
             {.size = label.size, .color = ink, .face = Face::kMono, .anchor = Anchor::kMiddle});
 }
@@ -471,6 +474,14 @@ std::vector<std::vector<raft::NodeId>> groups_of(const sim::ClusterView& view,
 }
 
 }  // namespace
+
+float room_for_replaced(const std::vector<GoneEntry>& gone) {
+  std::set<raft::NodeId> rows;
+  for (const GoneEntry& entry : gone) {
+    if (!entry.crash) rows.insert(entry.node);
+  }
+  return kPeek * static_cast<float>(rows.size());
+}
 
 StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput& input) {
   StoryLayout g;

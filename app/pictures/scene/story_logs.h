@@ -68,6 +68,8 @@ struct StoryLayout {
   Box legend;
 };
 StoryLayout layout_story_logs(const sim::ClusterView& view, const StoryLogsInput& input);
+// Returns the height that the rows need in addition, to show their replaced entries.
+float room_for_replaced(const std::vector<GoneEntry>& gone);
 
 struct StoryHit {
   std::optional<raft::NodeId> node;

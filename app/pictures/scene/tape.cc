@@ -165,9 +165,39 @@ void draw_gaps(const Pen& pen, const TapeInput& input, const TapeScale& scale, f
   hatch_until(end);
 }
 
+// Marks that would overlap merge into one that shows their count. The marks of writes never merge.
+struct MarkGroup {
+  float x = 0;
+  TapeMark mark = TapeMark::kCrash;
+  std::size_t count = 0;
+};
+constexpr float kHalfMark = 11.5F;
+
+std::vector<MarkGroup> group_marks(const TapeInput& input, const TapeScale& scale) {
+  std::vector<MarkGroup> groups;
+  for (const TapeEvent& event : input.events) {
+    if (event.mark == TapeMark::kWrite) continue;
+    const float x = scale.x_of(event.at);
+    if (groups.empty() || x - groups.back().x >= 2 * kHalfMark)
+      groups.push_back({x, event.mark, 0});
+    ++groups.back().count;
+  }
+  return groups;
+}
+
+// Returns the leftmost place between `from` and `to` at which a text of this width meets no mark.
+std::optional<float> free_place(const std::vector<MarkGroup>& marks, float from, float to,
+                                float width) {
+  for (const MarkGroup& mark : marks) {
+    if (mark.x - kHalfMark >= from + width) break;
+    from = std::max(from, mark.x + kHalfMark + 2);
+  }
+  return from + width <= to ? std::optional(from) : std::nullopt;
+}
+
 // Draws each leader's band in its term's colour, with the longest label that overlaps no mark.
-void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
-                float tip) {
+void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y, float tip,
+                const std::vector<MarkGroup>& marks) {
   float last_drawn = -1;
   for (const TapeBand& band : input.bands) {
     const float from = scale.x_of(band.from), to = std::min(tip, scale.x_of(band.to));
@@ -180,19 +210,14 @@ void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, 
     if (w < 3) paint.stroke = {};
     pen.list.rect({from, y, w, kLaneHeight}, std::min(4.0f, w / 2), paint);
     hatch_term(pen, {from, y, w, kLaneHeight}, band.term, TermGround::kFilled);
-    float room = w - 16;
-    for (const TapeEvent& event : input.events) {
-      if (event.mark != TapeMark::kWrite && event.at >= band.from && event.at < band.to) {
-        room = std::min(room, scale.x_of(event.at) - from - 20);
-        break;
-      }
-    }
+    if (w < 20) continue;
     const std::string number = std::to_string(band.term.value);
     const Style style{.size = 13, .color = pen.t.on_term(band.term), .weight = 600};
     for (const std::string& label : {tr("term {1} · {2}", number, words::short_name(band.leader)),
                                      tr("term {1}", number), number}) {
-      if (pen.list.width(label, style) > room) continue;
-      pen.list.text(from + 10, y + 17, label, style);
+      const auto x = free_place(marks, from + 10, to - 6, pen.list.width(label, style));
+      if (!x) continue;
+      pen.list.text(*x, y + 17, label, style);
       break;
     }
   }
@@ -212,38 +237,28 @@ void draw_axis(const Pen& pen, const TapeScale& scale, float y) {
   }
 }
 
-// Draws the events as marks. Marks closer than 1.2 em merge into one that shows their count. The
-// marks of writes never merge, but at most one is drawn in each scene unit.
-void draw_events(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y) {
+// Draws the events as marks, and at most one write in each scene unit.
+void draw_events(const Pen& pen, const TapeInput& input, const TapeScale& scale, float y,
+                 const std::vector<MarkGroup>& marks) {
   float last_write = -10;
-  std::vector<std::pair<float, TapeMark>> group;
-  const auto flush = [&] {
-    if (group.empty()) return;
-    if (group.size() == 1) {
-      draw_mark(pen, group[0].first, y, group[0].second);
-    } else {
-      float x = 0;
-      for (const auto& [at, mark] : group) x += at;
-      x /= static_cast<float>(group.size());
-      // A bare number on a leader's band would be read as a term.
-      const std::string count = group.size() > 9 ? "9+" : std::to_string(group.size()) + "×";
-      pen.list.rect({x - 11.5f, y + kLaneHeight / 2 - 9.5f, 23, 19}, 9.5f, {.fill = pen.t.panel});
-      pen.list.text(x, y + kLaneHeight / 2 + 4.6f, count,
-                    {.size = 13, .color = pen.t.ink2, .anchor = Anchor::kMiddle});
-    }
-    group.clear();
-  };
   for (const TapeEvent& event : input.events) {
+    if (event.mark != TapeMark::kWrite) continue;
     const float x = scale.x_of(event.at);
-    if (event.mark == TapeMark::kWrite) {
-      if (x - last_write >= 1) draw_mark(pen, x, y, event.mark);
-      last_write = std::max(last_write, x);
+    if (x - last_write >= 1) draw_mark(pen, x, y, event.mark);
+    last_write = std::max(last_write, x);
+  }
+  for (const MarkGroup& group : marks) {
+    if (group.count == 1) {
+      draw_mark(pen, group.x, y, group.mark);
       continue;
     }
-    if (!group.empty() && x - group.front().first >= 19) flush();
-    group.emplace_back(x, event.mark);
+    // A bare number on a leader's band would be read as a term.
+    const std::string count = group.count > 9 ? "9+" : std::to_string(group.count) + "×";
+    pen.list.rect({group.x - kHalfMark, y + kLaneHeight / 2 - 9.5F, 2 * kHalfMark, 19}, 9.5F,
+                  {.fill = pen.t.panel});
+    pen.list.text(group.x, y + kLaneHeight / 2 + 4.6F, count,
+                  {.size = 13, .color = pen.t.ink2, .anchor = Anchor::kMiddle});
   }
-  flush();
 }
 
 }  // namespace
@@ -262,16 +277,19 @@ void build_tape(const TapeInput& input, const Theme& theme, DisplayList& list) {
   const float tip = scale.x_of(std::max(input.now, input.tip));
   const float known = scale.x_of(std::max(input.now, input.known));
   draw_gaps(pen, input, scale, y, tip, std::min(tip, known));
-  draw_bands(pen, input, scale, y, tip);
+  const std::vector<MarkGroup> marks = group_marks(input, scale);
+  draw_bands(pen, input, scale, y, tip, marks);
   if (input.bands.empty() && now - x0 > 150) {
-    const Style style{.size = 13, .color = theme.ink2, .anchor = Anchor::kMiddle};
-    const float w = list.width(tr("nobody leads yet"), style);
-    list.rect({(x0 + now - w) / 2 - 10, y + 2, w + 20, kLaneHeight - 4}, 4, {.fill = theme.panel});
-    list.text((x0 + now) / 2, y + 17, tr("nobody leads yet"), style);
+    const Style style{.size = 13, .color = theme.ink2};
+    const float w = list.width(tr("nobody leads yet"), style) + 20;
+    if (const auto x = free_place(marks, (x0 + now - w) / 2, now, w)) {
+      list.rect({*x, y + 2, w, kLaneHeight - 4}, 4, {.fill = theme.panel});
+      list.text(*x + 10, y + 17, tr("nobody leads yet"), style);
+    }
   }
 
   draw_axis(pen, scale, y);
-  draw_events(pen, input, scale, y);
+  draw_events(pen, input, scale, y, marks);
   for (std::size_t i = lanes; i-- > 0;) draw_kept(pen, input, i, y + kLaneHeight);
   if (input.kept.size() > lanes) {
     list.text(x1, y + kLaneHeight + 26 + static_cast<float>(lanes) * kKeptLane - 4,

@@ -199,6 +199,7 @@ MessageView view_message(const InFlight& message, const Cluster::State& state) {
     view.term = message.chunk->term;
     view.chunk = message.chunk->number;
     view.chunks = message.chunk->count;
+    view.snapshot = message.chunk->snapshot.get();
     view.text = "chunk " + std::to_string(view.chunk) + " of " + std::to_string(view.chunks);
   } else if (message.chunk_reply) {
     view.term = message.chunk_reply->term;

@@ -186,6 +186,7 @@ struct MessageView {
   bool answer_unknown = false;             // a trace did not report whether this reply rejects
   std::uint64_t chunk = 0;                 // the snapshot chunk that it carries or answers; 0: none
   std::uint64_t chunks = 0;                // the snapshot's number of chunks; 0 in a reply
+  const raft::Snapshot* snapshot = nullptr;  // the snapshot that it carries a part of
 };
 
 struct RequestView {

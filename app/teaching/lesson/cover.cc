@@ -156,6 +156,7 @@ void Covers::cover(sim::MessageView& message) const {
   message.refusal = false;
   message.message = nullptr;
   message.wire = nullptr;
+  message.snapshot = nullptr;
   message.bytes = 0;
   message.text.clear();
 }

@@ -9,7 +9,7 @@
 
 namespace lesson {
 
-// What the list of lessons on the web shows. All fields are optional.
+// What the lists of lessons show. All fields are optional.
 struct Card {
   std::string title;     // `short`
   std::string idea;      // one short sentence

@@ -178,6 +178,20 @@ Status Walkthrough::next(session::Session& session) {
   return advance(session);
 }
 
+Status Walkthrough::go_on(session::Session& session) {
+  switch (waits_) {
+    case Waits::kAnswer:
+      return pass(session);
+    case Waits::kGoal:
+      return show(session);
+    case Waits::kStuck:
+      return start_over(session);
+    case Waits::kNothing:
+      break;
+  }
+  return next(session);
+}
+
 Status Walkthrough::back(session::Session& session) {
   return step_ == 0 ? ok() : go_to(session, step_ - 1);
 }

@@ -90,6 +90,8 @@ class Walkthrough {
   // These go to the next or the previous step, if any. next() REQUIRES: the shown step is over.
   Status next(session::Session& session);
   Status back(session::Session& session);
+  // Does what Page Down does: skips the question, plays the model answer, or goes to the next step.
+  Status go_on(session::Session& session);
   // Goes to a step that was shown before.
   Status go_to(session::Session& session, std::size_t step);
   std::size_t reached_step() const { return furthest_; }

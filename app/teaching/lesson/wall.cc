@@ -4,29 +4,54 @@
 #include <iterator>
 #include <variant>
 
+#include "app/teaching/lesson/walkthrough.h"
+
 namespace lesson {
+namespace {
+
+// True for a paragraph that begins with a bold word and a colon.
+bool has_label(const Block& block) {
+  if (block.depth > 0 || block.text.size() < 2 || !block.text.front().strong) return false;
+  const std::string &label = block.text[0].text, &rest = block.text[1].text;
+  return label.ends_with(':') || label.ends_with("：") || rest.starts_with(':') ||
+         rest.starts_with("：");
+}
+
+}  // namespace
+
+ClassQuestion class_question(const Walkthrough& walk) {
+  if (walk.asked() != nullptr) return {walk.asked(), true, false};
+  const Predict* last = nullptr;
+  for (std::size_t i = 0; i < walk.shown_parts(); ++i) {
+    if (const auto* predict = std::get_if<Predict>(&walk.shown_step().parts[i])) last = predict;
+  }
+  return {last, false, last != nullptr && walk.decided(*last)};
+}
 
 std::vector<Block> wall_text(const Lesson& lesson, std::size_t step, std::size_t parts,
-                             const Predict* asked) {
+                             const ClassQuestion& question) {
   const Step& shown = lesson.steps[step];
-  if (!shown.wall.empty()) return shown.wall;
+  if (!shown.wall.empty()) return question.decided ? std::vector<Block>{} : shown.wall;
+  const Part* decision = question.decided ? decides(shown, *question.predict) : nullptr;
   std::vector<Block> blocks;
   for (std::size_t i = 0; i < std::min(parts, shown.parts.size()); ++i) {
-    if (asked != nullptr && std::get_if<Predict>(&shown.parts[i]) == asked) break;
-    if (const auto* prose = std::get_if<Prose>(&shown.parts[i])) {
+    const Part& part = shown.parts[i];
+    const bool asks =
+        question.predict != nullptr && std::get_if<Predict>(&part) == question.predict;
+    if (asks && question.open) break;
+    if ((asks && question.decided) || &part == decision) blocks.clear();
+    if (const auto* prose = std::get_if<Prose>(&part)) {
       std::copy_if(prose->blocks.begin(), prose->blocks.end(), std::back_inserter(blocks),
                    [](const Block& block) { return !block.at_desk; });
     }
   }
   const auto in_list = [](const Block& block) { return block.depth > 0 && !block.quote; };
-  const bool sums_up = step + 1 == lesson.steps.size() && asked == nullptr;
+  const bool sums_up = step + 1 == lesson.steps.size() && question.predict == nullptr;
+  // "Sources:" and "Try next:" are for readers.
+  if (sums_up) std::erase_if(blocks, has_label);
   if (sums_up && std::any_of(blocks.begin(), blocks.end(), in_list))
     std::erase_if(blocks, [&](const Block& block) { return !in_list(block); });
   return blocks;
-}
-
-bool can_give_way(const std::vector<Block>& text, bool answered) {
-  return text.size() > (answered ? 0U : 1U) && text.front().depth == 0;
 }
 
 bool is_about_logs(const Step& step) {

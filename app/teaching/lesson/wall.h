@@ -8,15 +8,21 @@
 
 namespace lesson {
 
-// Returns the text of a step of which `parts` parts are visible. That is the author's `raft wall`
-// block, or the last step's list of take-aways, or else the prose. The prose ends at the question
-// `asked`, if there is one, and has no instructions for a mouse.
-std::vector<Block> wall_text(const Lesson& lesson, std::size_t step, std::size_t parts,
-                             const Predict* asked);
+class Walkthrough;
 
-// True if the first block may be left out to make room. A list stays whole. The last paragraph
-// leads to the question, so it stays until that is answered.
-bool can_give_way(const std::vector<Block>& text, bool answered);
+// The question that a class has before it.
+struct ClassQuestion {
+  const Predict* predict = nullptr;  // null: there is none
+  bool open = false;                 // it waits for an answer
+  bool decided = false;              // the run has shown the right answer
+};
+ClassQuestion class_question(const Walkthrough& walk);
+
+// Returns the text of a step of which `parts` parts are visible. That is the author's `raft wall`
+// block, or the last step's list of take-aways, or else the prose without instructions for a mouse.
+// An open question gets the prose before it, and a decided one the prose after its decision.
+std::vector<Block> wall_text(const Lesson& lesson, std::size_t step, std::size_t parts,
+                             const ClassQuestion& question);
 
 // True if the step points at the logs or at an entry.
 bool is_about_logs(const Step& step);

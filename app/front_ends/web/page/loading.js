@@ -110,6 +110,7 @@ const loadProgram = async () => {
     makeProgram({
       canvas,
       page,
+      room: roomLine,
       instantiateWasm(imports, instantiated) {
         instantiate(response, imports).then((made) => instantiated(made.instance)).catch(failed);
         return {};

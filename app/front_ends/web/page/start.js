@@ -59,6 +59,7 @@ const startWindow = async () => {
     prefers('color-scheme: light'), /Mac|iPad|iPhone/.test(navigator.platform));
   if (problem) throw new Error(problem);
   const remarks = [openFirst(await unpackTrace()), wishes.get('panels') ? ask('show_panels', wishes.get('panels') ?? '') : ''];
+  if (wantedRoom()) remarks.push(ask('open_room', wantedRoom()));
   document.documentElement.classList.add('window');
   for (const text of remarks.filter((one) => one !== '').slice(0, 1)) remark(text);
   listen();
@@ -75,7 +76,7 @@ const isEmbedded = () => {
 
 const wantsWindow = () => {
   const phone = innerWidth < 900 || (innerHeight < 480 && matchMedia('(pointer: coarse)').matches);
-  return !phone || wishes.has('window') || wishes.has('panels') || isEmbedded() || element('trace').textContent !== '';
+  return wantedRoom() !== '' || !phone || wishes.has('window') || wishes.has('panels') || isEmbedded() || element('trace').textContent !== '';
 };
 
 /**

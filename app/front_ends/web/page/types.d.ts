@@ -12,5 +12,6 @@ declare class CompressionStream {
 declare function makeProgram(module: {
   canvas: HTMLCanvasElement;
   page: object;
+  room: object;
   instantiateWasm(imports: WebAssembly.Imports, done: (instance: WebAssembly.Instance) => void): object;
 }): Promise<any>;

@@ -63,6 +63,13 @@ void ask_what_to_export(App& app) {
   open_dialog(app, Dialog::kExport);
 }
 
+// The export dialog shows the progress, and the file afterwards.
+void make_short_film(App& app) {
+  open_dialog(app, Dialog::kExport);
+  if (const Status begun = app.exporting().begin_short_film(); !begun)
+    app.state().dialog.error = begun.error().message;
+}
+
 void copy_link(App& app) { copy_link_with(app, ""); }
 void ask_for_link_sentence(App& app) { open_dialog(app, Dialog::kLink, ""); }
 
@@ -136,6 +143,7 @@ void undo(App& app) {
 }
 
 void previous_bookmark(App& app) {
+  if (app.classroom().put_away()) return;
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
   const LessonRun* lesson = app.guide().lesson();
   const bool first = lesson == nullptr || lesson->walk().step() == 0;
@@ -146,6 +154,7 @@ void previous_bookmark(App& app) {
 }
 
 void next_bookmark(App& app) {
+  if (app.classroom().put_away()) return;
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().next();
   if (scene_is_over(app))
     return show_error(app.state(), app.lecture().go_to(app.lecture().scene() + 1));
@@ -385,6 +394,8 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = ask_where_to_save, .needs = Needs::kSaving}},
     {Action::kExport, Menu::kFile, "file.export", "Export…", "Ctrl+E", 'E', true, "Write a page that plays this run, a picture, a film or data", "For those who do not have the program.",
      OnWindow{.act = ask_what_to_export, .needs = Needs::kSaving}},
+    {Action::kShortFilm, Menu::kFile, "file.short_film", "Film of the last moments", "F6", key::kF6, false, "Write a short GIF of what has just happened", "Ten seconds at most, small enough for a chat.",
+     OnWindow{.act = make_short_film, .why_off = why_not_in_browser, .needs = Needs::kSaving}},
     {Action::kCopyLink, Menu::kFile, "file.copy_link", "Copy link", "", 0, false, "Copy an address that shows this run at this moment", "In any browser, and in this program; nothing is sent to anybody.",
      OnWindow{.act = copy_link, .needs = Needs::kSaving}},
     {Action::kCopyLinkSaying, Menu::kFile, "file.copy_link_saying", "Copy link with a sentence…", "", 0, false, "Copy a link that also says what to look at", "",
@@ -589,6 +600,20 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.guide().close(); }, .why_off = why_no_lesson}, kAfterLine},
     {Action::kHandIn, Menu::kLesson, "lesson.hand_in", "Hand in…", "", 0, false, "Write your answers to a file for your lecturer", "Nothing is sent anywhere.",
      OnWindow{.act = ask_what_to_hand_in, .why_off = why_nothing_learnt}, kAfterLine},
+    {Action::kRoom, Menu::kLesson, "room.open", "Open a room…", "", 0, false, "Let the class vote with its phones", "While a room is open, this shows its buttons.",
+     OnWindow{.act = [](App& app) { open_dialog(app, Dialog::kRoom, usual_room()); }}},
+    {Action::kRoomCode, Menu::kNone, "room.code", "Show the code", "J", 'J', false, "Show the room's QR code on the wall, or put it away", "",
+     OnWindow{.act = [](App& app) { app.classroom().switch_code(); }, .why_off = [](App& app) { return app.classroom().why_closed(); }}},
+    {Action::kVoteAgain, Menu::kNone, "room.again", "Vote again", "Q", 'Q', false, "The class talks it over, and votes a second time", "",
+     OnWindow{.act = [](App& app) { app.classroom().vote_again(); }, .why_off = [](App& app) { return app.classroom().why_no_second_vote(); }}},
+    {Action::kGremlins, Menu::kNone, "room.gremlins", "Gremlins", "Z", 'Z', false, "For 30 seconds, each phone may crash one node or cut one link", "",
+     OnWindow{.act = [](App& app) { app.classroom().switch_game(room::GameKind::kGremlins); }, .why_off = [](App& app) { return app.classroom().why_no_game(); }}},
+    {Action::kHandOver, Menu::kNone, "room.hand_over", "Hand over", "O", 'O', false, "Let one phone steer the cluster, or take it back", "",
+     OnWindow{.act = [](App& app) { app.classroom().switch_game(room::GameKind::kSteering); }, .why_off = [](App& app) { return app.classroom().why_no_game(); }}},
+    {Action::kSaveTallies, Menu::kNone, "room.tallies", "Save the tallies…", "", 0, false, "Write the votes for each answer to a CSV file", "",
+     OnWindow{.act = [](App& app) { ask_where_to_write(app.state(), Writing::kTallies, "tallies.csv"); }, .why_off = [](App& app) { return app.classroom().has_tallies() ? "" : tr("Nobody has voted yet"); }}},
+    {Action::kCloseRoom, Menu::kNone, "room.close", "Close the room", "", 0, false, "The room forgets its phones and their votes", "",
+     OnWindow{.act = [](App& app) { app.classroom().close(); app.state().dialog.open = Dialog::kNone; }, .why_off = [](App& app) { return app.classroom().why_closed(); }}},
     {Action::kPuzzles, Menu::kLesson, "puzzle.list", "Puzzles…", "F7", key::kF7, false, "Small clusters in which you are the fault", "",
      OnWindow{.act = [](App& app) { app.puzzling().toggle_list(); }}, kAfterLine},
     {Action::kPuzzleNext, Menu::kLesson, "puzzle.menu_next", "Next puzzle", "", 0, false, "Open the puzzle that follows", "",

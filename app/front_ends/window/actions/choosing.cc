@@ -45,6 +45,7 @@ std::string choosing_title(const DialogState& dialog) {
   if (dialog.open == Dialog::kOpen) return tr("Open");
   if (dialog.writing == Writing::kExport) return tr("Export");
   if (dialog.writing == Writing::kAnswers) return tr("Hand in");
+  if (dialog.writing == Writing::kTallies) return tr("Save the tallies");
   return files::names_lesson(dialog.path) ? tr("Save as lesson") : tr("Save recording");
 }
 

@@ -68,9 +68,28 @@ Status Exporting::begin() {
     state.overwrite = state.path;
     return Error{Code::kInvalidArgument, state.path + " already exists. Replace it?"};
   }
-  RAFT_TRY(files::check_can_write(path.string()));
-  RAFT_TRY_ASSIGN(exporter::Job job,
-                  exporter::Job::start(session_.recording(), options, path.string()));
+  return start(options, path.string());
+}
+
+Status Exporting::begin_short_film() {
+  ExportState& state = state_.exporting;
+  state.written.clear();
+  state.format = exporter::Format::kGif;
+  std::error_code error;
+  std::size_t number = 0;
+  do {
+    state.path = in_last_folder(state_, "moments-" + std::to_string(++number) + ".gif");
+  } while (std::filesystem::exists(state.path, error));
+  exporter::Options options;
+  options.format = state.format;
+  options.theme = state_.theme;
+  return start(exporter::short_film(session_, options), state.path);
+}
+
+Status Exporting::start(const exporter::Options& options, const std::string& path) {
+  ExportState& state = state_.exporting;
+  RAFT_TRY(files::check_can_write(path));
+  RAFT_TRY_ASSIGN(exporter::Job job, exporter::Job::start(session_.recording(), options, path));
   job_ = std::make_unique<exporter::Job>(std::move(job));
   state.running = true;
   state.permille = 0;

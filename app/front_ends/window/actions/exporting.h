@@ -2,12 +2,14 @@
 #pragma once
 
 #include <memory>
+#include <string>
 
 #include "raft/result.h"
 
 namespace exporter {
 class Job;
-}
+struct Options;
+}  // namespace exporter
 namespace session {
 class Session;
 }
@@ -25,9 +27,13 @@ class Exporting {
   void open_dialog();
   // Starts the export. Errors: a field is invalid, or an existing file would be overwritten.
   Status begin();
+  // Starts a GIF of the last moments, under a name that no file has.
+  Status begin_short_film();
   void follow();  // call once per frame
 
  private:
+  Status start(const exporter::Options& options, const std::string& path);
+
   session::Session& session_;
   UiState& state_;
   std::unique_ptr<exporter::Job> job_;

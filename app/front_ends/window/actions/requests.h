@@ -100,13 +100,19 @@ struct ForgetLearnt {};
 struct GoToScene {
   std::size_t scene = 0;
 };
+struct OpenRoom {
+  std::string where;
+};
+struct GiveHome {
+  std::uint64_t minutes = 0;
+};
 
 using Request =
     std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch,
                  NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
                  CheckHistory, SwitchOffLeader, CopyLink, StartRun, OpenFile, SaveFile, LeaveRun,
                  StartExport, BrowseFor, OpenExported, StartSearch, StartCore, AnswerLesson,
-                 GoToStep, HandIn, ForgetLearnt, GoToScene>;
+                 GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom, GiveHome>;
 using Outbox = std::vector<Request>;
 
 }  // namespace ui

@@ -77,7 +77,7 @@ void Guide::expect(const std::string& path) {
 bool Guide::shares_pane() const { return look_.units_wide() < kLessonBesideFrom; }
 
 bool Guide::in_lecture() const {
-  return lecture_ || state_.presenter.notes || state_.presenter.wall;
+  return lecture_ || state_.presenter.notes || state_.presenter.wall || state_.presenter.room;
 }
 
 void Guide::go_on(const sim::Position& from, bool reached, const Step& step) {

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/learning/lesson_pictures.h"
 #include "app/teaching/progress/memory.h"
 
 namespace lesson {
@@ -59,6 +60,7 @@ class Learning {
 
   progress::Memory& memory() { return memory_; }
   const progress::Memory& memory() const { return memory_; }
+  LessonPictures& pictures() { return pictures_; }
 
   // Call once per frame. Records new progress in the open lesson or puzzle.
   void follow();
@@ -114,6 +116,7 @@ class Learning {
   Guide& guide_;
   Puzzling& puzzling_;
   progress::Memory memory_;
+  LessonPictures pictures_;
   std::chrono::steady_clock::time_point refreshed_;
   Seen seen_;
   std::map<std::string, std::size_t> answers_;   // the open lesson's answers, by question id

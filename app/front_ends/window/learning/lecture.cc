@@ -79,7 +79,12 @@ Status Lecture::show(const lesson::Playlist& playlist, std::size_t number) {
     }
   }
   scene_ = number;
+  run_ = playback_.runs();
   return ok();
+}
+
+bool Lecture::is_spoken() const {
+  return playlist_ && playlist_->scenes[scene_].file.empty() && run_ == playback_.runs();
 }
 
 // Saves the run automatically, because a lecturer should not face a dialog in front of the class.

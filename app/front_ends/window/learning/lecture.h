@@ -25,6 +25,8 @@ class Lecture {
   Status open(const std::string& path);
   const lesson::Playlist* playlist() const { return playlist_ ? &*playlist_ : nullptr; }
   std::size_t scene() const { return scene_; }
+  // True while the scene in which the lecturer only talks is shown, with its own run.
+  bool is_spoken() const;
   bool at_last_scene() const { return !playlist_ || scene_ + 1 == playlist_->scenes.size(); }
   // Shows a scene, if it exists. Unsaved changes are first saved to a file, without asking.
   Status go_to(std::size_t scene);
@@ -55,6 +57,7 @@ class Lecture {
   Guide& guide_;
   std::optional<lesson::Playlist> playlist_;
   std::size_t scene_ = 0;
+  std::uint64_t run_ = 0;  // Playback::runs() when the scene began
   // The file and number of the question that the hands were counted for.
   std::pair<std::string, std::size_t> voted_on_;
   std::optional<std::chrono::steady_clock::time_point> begun_;

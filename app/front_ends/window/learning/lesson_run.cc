@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/front_matter.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
@@ -20,7 +21,7 @@ std::filesystem::file_time_type time_of(const std::string& path) {
 
 void add_lectures(bool chinese, std::vector<LessonEntry>& out) {
   const std::filesystem::path folder(lesson::lessons_folder());
-  for (const std::string name : {"lecture", "fault-tolerance", "lab"}) {
+  for (const std::string name : lesson::kPlaylists) {
     const std::string file = name + ".playlist";
     const auto playlist =
         lesson::load_playlist((chinese ? folder / "zh" / file : folder / file).string());
@@ -56,6 +57,13 @@ const lesson::Predict* LessonRun::question() const {
   return last != nullptr && tells_verdict(*last) ? last : nullptr;
 }
 
+lesson::ClassQuestion LessonRun::class_question() const {
+  const lesson::ClassQuestion asked = lesson::class_question(walk_);
+  if (asked.predict == nullptr || asked.predict == question()) return asked;
+  // The run is still on its way to the question, or to its answer.
+  return {asked.open ? nullptr : asked.predict, false, false};
+}
+
 std::optional<Page> LessonRun::focused_page() const {
   std::optional<Page> page;
   const lesson::Focus* focus = walk_.focus();
@@ -78,7 +86,7 @@ std::vector<LessonEntry> lesson_entries(words::Language language) {
     const auto number = lesson::number_of(path);
     out.push_back({path, lesson::name_of(path), number ? std::to_string(*number) : "",
                    read.title.empty() ? lesson::name_of(path) : read.title, read.goal, read.minutes,
-                   false});
+                   false, read.card.idea.empty() ? read.goal : read.card.idea});
   }
   add_lectures(chinese, out);
   return out;

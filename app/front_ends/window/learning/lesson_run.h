@@ -10,6 +10,7 @@
 
 #include "app/front_ends/window/panels/pages/pages.h"
 #include "app/teaching/lesson/walkthrough.h"
+#include "app/teaching/lesson/wall.h"
 
 namespace ui {
 
@@ -20,6 +21,7 @@ struct LessonEntry {
   std::string path, name, number, title, goal;
   std::uint64_t minutes = 0;
   bool lecture = false;  // a playlist instead of a single lesson
+  std::string idea{};    // one short sentence; the goal if the lesson has none
 };
 // Lists the bundled lessons, translated where possible, followed by the lectures.
 std::vector<LessonEntry> lesson_entries(words::Language language);
@@ -64,6 +66,8 @@ class LessonRun {
   // Returns the shown step's unanswered question. If there is none, returns the step's last
   // question, provided that its outcome is shown. Returns null otherwise.
   const lesson::Predict* question() const;
+  // The same for a class, which also knows a question that is closed but not decided.
+  lesson::ClassQuestion class_question() const;
   // Returns the last page that the shown step asks the learner to look at.
   std::optional<Page> focused_page() const;
   // Returns true if the event belongs to a command block that is hidden until the lesson ends.

@@ -2,8 +2,9 @@
 // presenter's remote steps through the bookmarks.
 #include <algorithm>
 
+#include "app/classroom/wall/wall.h"
+#include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/lecture.h"
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/explain/run_words.h"
@@ -34,16 +35,10 @@ std::string words_before_term(const sim::ClusterView& view) {
   return tr("{1} leads term", leader);
 }
 
-// Draws the title of the lesson or of the last bookmark at the left, and the leader at the right.
+// Draws the title of the last bookmark at the left, and the leader at the right.
 void draw_head(PanelContext& c) {
   const scene::Theme& t = *c.gui.theme;
-  UiState::Demo demo = c.state.demo;
-  if (c.lesson != nullptr) {
-    const lesson::Walkthrough& walk = c.lesson->walk();
-    demo.title = walk.lesson().title;
-    demo.place = walk.step() + 1;
-    demo.of = walk.lesson().steps.size();
-  }
+  const UiState::Demo& demo = c.state.demo;
   const float wide = std::max(80.0f, c.layout.w / 2 - 150);
   if (!demo.title.empty()) {
     Pane s(c.gui, "###demo_title", {0, 0, wide, c.layout.header.h}, {});
@@ -114,15 +109,9 @@ void draw_alarm(PanelContext& c) {
       first = &row;
   }
   if (first == nullptr) return;
-  const scene::Theme& t = *c.gui.theme;
-  Pane s(c.gui, "###demo_alarm", c.layout.alarm, t.canvas);
-  s.list().rect({0, 0, s.w(), s.h()}, 8, {.fill = t.danger});
-  Column column(s, length(Gap::kMedium), Gap::kSmall);
-  column.text(tr("{1} is broken", tr(explain::words_of(first->property).title)),
-              colored(column.type().subtitle, t.on_status));
-  if (c.checks.violations != nullptr && first->first < c.checks.violations->size())
-    column.text((*c.checks.violations)[first->first].text.text(),
-                colored(column.type().body, t.on_status));
+  if (c.checks.violations == nullptr || first->first >= c.checks.violations->size()) return;
+  Pane s(c.gui, "###demo_alarm", c.layout.alarm, c.gui.theme->canvas);
+  wall::draw_alarm(s.pen(), {0, 0, s.w(), s.h()}, (*c.checks.violations)[first->first]);
 }
 
 // Draws the console over the picture. The second window shows what is typed in the first.
@@ -193,16 +182,14 @@ void draw_demo(PanelContext& c) {
     const Pane s(c.gui, "###demo_black", {0, 0, c.layout.w, c.layout.h}, {0, 0, 0, 255});
     return;
   }
+  if (wall::invites(c.classroom.host())) return draw_invitation(c);
   draw_stage(c);
   if (c.layout.has_logs) draw_story_logs(c, c.layout.logs);
-  draw_head(c);
   if (c.layout.alarm.h > 0) draw_alarm(c);
-  if (c.lesson != nullptr) {
-    draw_question(c, c.layout.caption);
-  } else {
-    draw_caption(c);
-  }
   if (c.layout.console.w > 0) draw_typed(c);
+  if (c.layout.wall) return draw_around_cluster(c);
+  draw_head(c);
+  draw_caption(c);
   draw_tape(c);
 }
 

@@ -28,6 +28,7 @@ struct ClusterView;
 namespace ui {
 
 class Changes;
+class Classroom;
 class Learning;
 class Lecture;
 class LessonRun;
@@ -58,6 +59,7 @@ struct PanelContext {
   explain::Comparison* compare;               // null unless two branches are compared
   LessonRun* lesson;                          // null: none is open
   Lecture& lecture;
+  const Classroom& classroom;
   Learning& learning;                       // the learner's progress
   const std::vector<LessonEntry>& lessons;  // the built-in lessons; loaded on first use
   // why_off() returns why an action is disabled, or "" if it is enabled. line_of() returns the

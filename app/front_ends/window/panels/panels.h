@@ -46,6 +46,11 @@ const session::Milestone* told_difference(const PanelContext& c);
 void draw_comparison(PanelContext& c);
 void draw_differences(PanelContext& c, Column& page, const explain::Differences& all);
 void draw_demo(PanelContext& c);
+// These draw the parts of a lecture's wall that app/classroom/wall provides.
+void draw_around_cluster(PanelContext& c);
+void draw_invitation(PanelContext& c);
+// The title may lie in a corner of the stage, so it is drawn on the stage's surface.
+void draw_wall_head(PanelContext& c, Surface& s);
 // Draws the last event and its reason in large letters.
 void draw_caption(PanelContext& c);
 void draw_time(PanelContext& c);

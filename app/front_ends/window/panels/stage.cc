@@ -2,6 +2,7 @@
 #include <cmath>
 #include <utility>
 
+#include "app/classroom/wall/wall.h"
 #include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"
@@ -129,10 +130,12 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
     room.h += above + (small ? 34.0f : 50.0f);
   }
   // Beside a lesson's text, the class gets the largest nodes that fit.
-  const bool bare = input.story && (state.demo.on || c.gui.picture) && c.lesson != nullptr;
-  constexpr float kEdge = length(Gap::kLarge);  // room for the rings of a selected node
-  const scene::Box inside{box.x + kEdge, box.y, box.w - 2 * kEdge, box.h};
-  scene::RingLayout layout = bare ? scene::layout_bare_ring(c.view, inside)
+  // So does the small ring in the notes, above its sentence.
+  constexpr float kSentence = 48;
+  const bool bare = input.story && (c.layout.wall || c.layout.notes.w > 0);
+  const scene::Box free{box.x, box.y, box.w, box.h - (c.layout.wall ? 0 : kSentence)};
+  input.wall = c.layout.wall;
+  scene::RingLayout layout = bare ? scene::layout_bare_ring(c.view, wall::ring_box(free))
                                   : scene::layout_ring(c.view, room, small, input.story);
   c.drift.follow(layout, ImGui::GetTime(), state.reduced_motion);
   state.stale = state.stale || c.drift.moving();
@@ -202,7 +205,10 @@ void name_places(PanelContext& c, Surface& s, std::vector<scene::HitRegion> hits
 }  // namespace
 
 void draw_stage(PanelContext& c) {
-  Pane s(c.gui, "###stage", c.layout.stage, c.gui.theme->canvas);
+  const scene::Box& place = c.layout.stage;
+  const float above = c.layout.wall ? place.y : 0;  // the wall's title
+  Pane s(c.gui, "###stage", {place.x, place.y - above, place.w, place.h + above},
+         c.gui.theme->canvas);
   UiState& state = c.state;
   const bool small = c.layout.small;
   scene::Told told = c.run.told(c.view.position);
@@ -218,9 +224,10 @@ void draw_stage(PanelContext& c) {
   }
   const StageView shown = state.stage_view;
   if (state.demo.on || c.gui.picture || c.layout.notes.w > 0) {
-    const StageBoxes boxes = split_stage(shown, {0, 0, s.w(), s.h()}, c.layout.beside);
+    const StageBoxes boxes = split_stage(shown, {0, above, s.w(), s.h() - above}, c.layout.beside);
+    if (c.layout.wall) draw_wall_head(c, s);
     std::vector<scene::HitRegion> shown_hits;
-    if (boxes.has_ring) draw_ring(c, s, boxes.ring, s.h() < 450, shown_hits);
+    if (boxes.has_ring) draw_ring(c, s, boxes.ring, c.layout.wall || s.h() < 450, shown_hits);
     if (boxes.has_sequence) draw_sequence(c, s, boxes.sequence, shown_hits);
     name_places(c, s, std::move(shown_hits));
     return;

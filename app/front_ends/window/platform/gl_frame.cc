@@ -28,7 +28,7 @@ std::optional<double> GlFrame::rest(const Keyboard& keyboard) {
   // occasional frame. Otherwise wait for input.
   constexpr double kProgress = 0.1, kCaret = 0.4;
   if (app_.state().exporting.running || app_.state().search.running) return kProgress;
-  if (app_.state().dialog.on_desktop) return kProgress;
+  if (app_.state().dialog.on_desktop || app_.state().presenter.room) return kProgress;
   if (ImGui::GetIO().WantTextInput) return kCaret;
   constexpr double kClock = 1;
   if (app_.state().presenter.notes) return kClock;
@@ -110,7 +110,8 @@ void GlFrame::render(ImVec2 from, ImVec2 size) {
   data.DisplaySize = size;
   glViewport(0, 0, static_cast<int>(size.x), static_cast<int>(size.y));
   const auto part = [](std::uint8_t value) { return static_cast<float>(value) / 255.0f; };
-  const scene::Theme& theme = *app_.state().theme;
+  const bool second = from.x > 0;
+  const scene::Theme& theme = second ? scene::projector_theme() : *app_.state().theme;
   glClearColor(part(theme.canvas.r), part(theme.canvas.g), part(theme.canvas.b), 1);
   glClear(GL_COLOR_BUFFER_BIT);
   ImGui_ImplOpenGL3_RenderDrawData(&data);

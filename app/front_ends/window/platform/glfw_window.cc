@@ -364,6 +364,10 @@ int run_window(std::optional<std::string> file, const WindowOptions& options) {
   } else {
     app.begin_first_start();
   }
+  if (!options.room.empty()) {
+    const Status opened = app.classroom().open(options.room);
+    if (!opened) return fail("--room: " + opened.error().message);
+  }
   if (!kept.remarks.empty()) app.state().notice = kept.remarks.front();
   if (!journal) {
     app.state().notice = journal.error().message;

@@ -2,6 +2,8 @@
 
 #include <sys/wait.h>
 
+#include "app/classroom/network/listening.h"
+#include "app/classroom/network/server.h"
 #include "os/process.h"
 #include "os/system.h"
 
@@ -30,5 +32,17 @@ std::string page_address(const std::string& set) { return set; }
 void hand_over(const std::string& /*path*/) {}
 void hand_over_progress() {}
 void show_lesson_pages() {}
+
+Result<std::unique_ptr<host::Line>> open_room_line(const std::string& where) {
+  if (where.find('/') != std::string::npos) {
+    RAFT_TRY_ASSIGN(const host::RoomAddress address, host::parse_room_address(where));
+    return network::remote_line(address);
+  }
+  RAFT_TRY_ASSIGN(std::shared_ptr<network::Server> server,
+                  network::Server::start({.listen = where}));
+  return network::local_line(std::move(server));
+}
+
+std::string usual_room() { return network::own_ip_address() + ":7080"; }
 
 }  // namespace ui

@@ -28,6 +28,7 @@ Playback::Playback(session::Session& session, UiState& state)
     : session_(session), state_(state), own_run_(session) {}
 
 void Playback::begin() {
+  ++runs_;
   trace_.reset();
   compare_.reset();
   readings_ = {};

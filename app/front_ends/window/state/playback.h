@@ -46,6 +46,8 @@ class Playback {
   // Starts showing a new run: the session's run, or a trace.
   void begin();
   void begin(explain::TraceRun trace);
+  // Counts the runs that were shown.
+  std::uint64_t runs() const { return runs_; }
 
   // --- Each frame
   void pass(double seconds);
@@ -115,6 +117,7 @@ class Playback {
   SessionRun own_run_;
   std::unique_ptr<Run> trace_;
   Readings readings_;
+  std::uint64_t runs_ = 0;
   // The stretch of time that walk_to_next() plays: the last ticks before a landmark.
   struct Walk {
     sim::Position to;

@@ -44,7 +44,8 @@ enum class Dialog : std::uint8_t {
   kSearch,
   kOwnCore,
   kHandIn,
-  kLink
+  kLink,
+  kRoom
 };
 
 // A playback speed. A factor of 1 is ten ticks per second.
@@ -152,7 +153,7 @@ struct CoreState {
 };
 
 // What the Save dialog is about to write.
-enum class Writing : std::uint8_t { kRun, kExport, kAnswers };
+enum class Writing : std::uint8_t { kRun, kExport, kAnswers, kTallies };
 
 struct DialogState {
   Dialog open = Dialog::kNone;
@@ -224,6 +225,7 @@ struct UiState {
     ImVec2 size{0, 0};    // the second window's size in pixels; 0 while it is closed
     std::string hands;    // the typed counts of raised hands, one per answer
     bool bars = false;    // the class sees those counts as bars
+    bool room = false;    // a room for phones is open
   };
   Presenter presenter;
   bool inbox = false;              // while time is stopped, messages wait beside their receivers

@@ -7,6 +7,7 @@ target_sources(ui PRIVATE
   new_run.cc
   own_dialog.cc
   palette.cc
+  room.cc
   search.cc
   settings.cc
   time_dialogs.cc

@@ -27,6 +27,7 @@ constexpr DialogInfo kDialogs[] = {
     {Dialog::kOwnCore, tr_later("Own core"), DialogWidth::kUsual, draw_own_dialog},
     {Dialog::kHandIn, tr_later("Hand in"), DialogWidth::kNarrow, draw_hand_in},
     {Dialog::kLink, tr_later("Copy link"), DialogWidth::kNarrow, draw_link},
+    {Dialog::kRoom, tr_later("A room for phones"), DialogWidth::kUsual, draw_room},
 };
 
 }  // namespace

@@ -1,6 +1,7 @@
 // The dialog File > Export. The user chooses a format, a part of the run, and the file to write.
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/platform/outside.h"
+#include "app/pictures/export/page.h"
 
 namespace ui {
 namespace {
@@ -92,6 +93,13 @@ void draw_export(PanelContext& c, DialogBox& box) {
   if (!state.written.empty()) return draw_written(c, box);
   draw_format_choice(state, box);
   const bool whole = state.format == Format::kApp;
+  if (whole && !kInBrowser && !exporter::has_program_page()) {
+    box.paragraph(tr("This needs the browser edition, which is not here. Run scripts/web in the "
+                     "source folder, or "
+                     "choose Page."),
+                  box.type().body);
+    return box.foot(Foot{});
+  }
   if (!whole && state.format != Format::kJson && state.format != Format::kTrace)
     draw_view_choice(state, box);
   if (whole || exporter::is_still(state.format)) {

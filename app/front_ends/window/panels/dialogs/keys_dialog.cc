@@ -8,8 +8,6 @@
 namespace ui {
 namespace {
 
-constexpr const char* kWidestKeys = "Ctrl+Home";
-
 struct Line {
   std::string keys;  // empty: a heading
   std::string label;
@@ -21,8 +19,9 @@ enum Place : std::uint8_t {
   kSession,
   kNode,
   kMessage,
-  kComparing,
   kNotes,
+  kRoom,
+  kComparing,
   kLesson,
   kView,
   kHelp,
@@ -34,6 +33,7 @@ Place place_of(const ActionInfo& row) {
   if (row.scope == KeyScope::kMessage || row.scope == KeyScope::kInbox) return kMessage;
   if (row.scope == KeyScope::kCompare) return kComparing;
   if (row.scope == KeyScope::kLecture) return kNotes;
+  if (row.name.starts_with("room.")) return kRoom;
   if (row.menu == Menu::kFile) return kFile;
   if (row.menu == Menu::kSession) return kSession;
   if (row.menu == Menu::kLesson) return kLesson;
@@ -41,12 +41,17 @@ Place place_of(const ActionInfo& row) {
 }
 
 std::vector<Group> groups() {
-  const std::array<std::string, kPlaces> headings = {
-      tr("File"),          tr("Session"),
-      tr("A chosen node"), tr("A chosen message, and the inbox"),
-      tr("Comparing"),     tr("With lecturer's notes"),
-      tr("Lesson"),        tr("View"),
-      tr("Help")};
+  const std::array<std::string, kPlaces> headings = {tr("File"),
+                                                     tr("Session"),
+                                                     tr("A chosen node"),
+                                                     tr("A chosen message, and the inbox"),
+
+                                                     tr("With lecturer's notes"),
+                                                     tr("A room for phones"),
+                                                     tr("Comparing"),
+                                                     tr("Lesson"),
+                                                     tr("View"),
+                                                     tr("Help")};
   std::vector<Group> out;
   for (const std::string& heading : headings) out.push_back({{"", heading}});
   out[kNode].push_back({tr("1 to 9"), tr("Choose a node")});
@@ -59,8 +64,11 @@ std::vector<Group> groups() {
 void draw_key_group(Column& column, const Group& lines) {
   const Type& type = column.type();
   column.heading(lines.front().label);
+  const auto widest = std::max_element(
+      lines.begin(), lines.end(),
+      [](const Line& one, const Line& other) { return one.keys.size() < other.keys.size(); });
   for (const Line& line : std::span(lines).subspan(1)) {
-    column.between({piece::label(line.keys, type.code, kWidestKeys)},
+    column.between({piece::label(line.keys, type.code, widest->keys)},
                    [&](Column& words) { words.text(line.label, type.soft); });
   }
 }

@@ -12,7 +12,7 @@ target_sources(ui PRIVATE
   prediction.cc
   puzzle.cc
   puzzle_list.cc
-  question.cc
+  room_controls.cc
   tour.cc
   welcome.cc
 )

@@ -1,6 +1,6 @@
 // The list of the lessons that come with the program, and the bar that leads back to a lesson.
 #include <algorithm>
-#include <vector>
+#include <utility>
 
 #include "app/front_ends/window/learning/learning.h"
 #include "app/front_ends/window/learning/lesson_run.h"
@@ -8,6 +8,8 @@
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/platform/outside.h"
+#include "app/teaching/lesson/contents.h"
+#include "app/teaching/lesson/library.h"
 
 namespace ui {
 namespace {
@@ -54,22 +56,32 @@ void add_suggestions(PanelContext& c, Column& column) {
   column.gap(Gap::kMedium);
 }
 
-// The title and the goal, with the learner's progress at the right.
+Piece lesson_picture(PanelContext& c, const LessonEntry& entry) {
+  return piece::picture(LessonPictures::kSize, [&c, &entry](Surface& s, const scene::Box& box) {
+    if (!s.visible(box)) return;
+    s.list().rect(box, length(Gap::kSmall), {.fill = s.t().canvas, .stroke = s.t().divider});
+    if (!c.learning.pictures().draw(s.pen(), entry.path, {box.x, box.y})) c.state.stale = true;
+  });
+}
+
+// The title and the idea, which wrap, and the learner's progress.
 void add_lesson_lines(PanelContext& c, Column& column, const LessonEntry& entry) {
   const Type& type = column.type();
   const LessonStanding standing = c.learning.standing(entry);
   const bool begun = standing.step > 0;
+  column.text(entry.number.empty() ? entry.title : entry.number + "  " + entry.title,
+              bold(GuideType(c).row));
+  column.text(entry.idea, type.small);
   column.line(
-      {piece::text(entry.title, bold(GuideType(c).row)), piece::fill(),
-       standing.finished ? piece::icon(scene::Icon::kCheck, column.theme().accent) : piece::none(),
-       begun && !standing.finished
-           ? piece::label(tr("step {1} of {2}", standing.step, standing.steps), type.small)
-           : piece::label(std::to_string(entry.minutes) + " min", type.faint)});
-  const std::string score = begun && standing.questions > 0
-                                ? tr("{1} of {2} right", standing.right, standing.questions)
-                                : "";
-  // If the lesson has no goal, a space keeps its row as tall as the other rows.
-  column.caption(entry.goal.empty() ? " " : entry.goal, type.small, score, type.small);
+      {begun && !standing.finished
+           ? piece::text(tr("step {1} of {2}", standing.step, standing.steps), type.small)
+           : piece::text(std::to_string(entry.minutes) + " min", type.faint),
+       piece::fill(),
+       begun && standing.questions > 0
+           ? piece::label(tr("{1} of {2} right", standing.right, standing.questions), type.small)
+           : piece::none(),
+       standing.finished ? piece::icon(scene::Icon::kCheck, column.theme().accent)
+                         : piece::none()});
 }
 
 void add_lesson_row(PanelContext& c, Column& column, const LessonEntry& entry) {
@@ -82,32 +94,54 @@ void add_lesson_row(PanelContext& c, Column& column, const LessonEntry& entry) {
               ""},
       .paint = {open ? t.select : scene::Color{}}};
   const Touch touch = column.item("lesson.open:" + entry.name, options, [&](Column& item) {
-    item.between(
-        {entry.lecture ? piece::icon(scene::Icon::kPlay, t.ink2) : list_number(item, entry.number)},
-        [&](Column& lines) { add_lesson_lines(c, lines, entry); });
+    if (entry.lecture) {
+      item.between({piece::icon(scene::Icon::kPlay, t.ink2)},
+                   [&](Column& lines) { lines.text(entry.title, bold(GuideType(c).row)); },
+                   {piece::label(std::to_string(entry.minutes) + " min", item.type().faint)});
+    } else {
+      item.beside(lesson_picture(c, entry),
+                  [&](Column& lines) { add_lesson_lines(c, lines, entry); });
+    }
   });
   if (touch.clicked) c.out.emplace_back(OpenFile{entry.path});
+}
+
+std::string chapter_of(const LessonEntry& entry) {
+  if (entry.lecture) return tr("For a class");
+  const std::uint64_t number = lesson::number_of(entry.path).value_or(UINT64_MAX);
+  return tr(
+      std::find_if(lesson::kChapters.begin(), lesson::kChapters.end(),
+                   [number](const lesson::Chapter& chapter) { return number <= chapter.last; })
+          ->title);
+}
+
+void add_chapters(PanelContext& c, Column& column) {
+  c.learning.pictures().begin_frame();
+  std::string chapter;
+  for (const bool lectures : {true, false}) {
+    for (const LessonEntry& entry : c.lessons) {
+      if (entry.lecture != lectures) continue;
+      if (const std::string own = chapter_of(entry); std::exchange(chapter, own) != own) {
+        column.gap(Gap::kLarge);
+        column.paragraph(chapter, column.type().subtitle);
+      }
+      add_lesson_row(c, column, entry);
+    }
+  }
 }
 
 }  // namespace
 
 void draw_lesson_list(PanelContext& c) {
-  // Lectures come first.
-  std::vector<const LessonEntry*> entries;
-  entries.reserve(c.lessons.size());
-  for (const LessonEntry& entry : c.lessons) entries.push_back(&entry);
-  std::stable_partition(entries.begin(), entries.end(),
-                        [](const LessonEntry* entry) { return entry->lecture; });
   show_guide_pane(c, "###lessons", [&](Column& column) {
     add_list_head(c, column, "lessons", tr("Lessons"), Action::kLessons);
-    if (entries.empty()) {
+    if (c.lessons.empty()) {
       column.paragraph(tr("No lessons were found in the source tree or in share/raftarium/lessons. "
                           "A lesson is a file: open one with File, Open…"),
                        column.type().soft);
     }
     add_suggestions(c, column);
-    column.long_list(entries.size(),
-                     [&](Column& row, std::size_t i) { add_lesson_row(c, row, *entries[i]); });
+    add_chapters(c, column);
     if (!kInBrowser) return;
     column.paragraph(
         tr("This browser keeps your progress. Safari deletes it after seven days without a visit."),

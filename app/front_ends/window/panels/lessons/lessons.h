@@ -25,8 +25,8 @@ std::vector<std::uint64_t> focused_entries(const PanelContext& c);
 // Fills the window with the lecturer's notes. Used while the class sees a second window.
 void draw_notes(PanelContext& c);
 void draw_notes_pane(PanelContext& c, const scene::Box& box);
-// The lesson's text and question in large letters, for the class.
-void draw_question(PanelContext& c, const scene::Box& box);
+// The buttons of an open room, for the notes and for its dialog.
+void add_room_controls(PanelContext& c, Column& column);
 
 // The height that the ring leaves free for the welcome card in a small window without logs.
 inline constexpr float kWelcomeFoot = 192;

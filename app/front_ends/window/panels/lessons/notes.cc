@@ -4,6 +4,7 @@
 #include <initializer_list>
 #include <variant>
 
+#include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/hands.h"
 #include "app/front_ends/window/learning/lecture.h"
 #include "app/front_ends/window/learning/lesson_run.h"
@@ -100,8 +101,16 @@ class Notes {
   void answers() {
     const lesson::Predict* asked = c_.lesson == nullptr ? nullptr : c_.lesson->question();
     if (asked == nullptr) return;
-    const Hands hands = count_hands(presenter_.hands, asked->choices.size());
-    column_.heading(tr("The class's answers"), hands.all > 0 ? tr("{1} hands", hands.all) : "");
+    Hands hands = count_hands(presenter_.hands, asked->choices.size());
+    std::string aside = hands.all > 0 ? tr("{1} hands", hands.all) : "";
+    const host::Host* host = c_.classroom.host();
+    const host::Poll* poll = host == nullptr || hands.all > 0 ? nullptr : host->polls().shown();
+    const bool again = poll != nullptr && poll->question.second;
+    if (poll != nullptr) {
+      hands = {again ? poll->second : poll->first, poll->votes_now()};
+      aside = tr("votes: {1}", hands.all);
+    }
+    column_.heading(tr("The class's answers"), aside);
     column_.paragraph(lesson::plain(asked->question), type_.heading);
     for (std::size_t i = 0; i < asked->choices.size(); ++i) {
       const lesson::Choice& choice = asked->choices[i];
@@ -109,7 +118,9 @@ class Notes {
         row.line(
             {piece::text(lesson::plain(choice.text), choice.right ? type_.heading : type_.body),
              piece::fill(), choice.right ? piece::icon(scene::Icon::kCheck, t_.ink) : piece::none(),
-             piece::label(std::to_string(hands.of[i]), type_.code)});
+             piece::label((again ? std::to_string(poll->first[i]) + " → " : "") +
+                              std::to_string(hands.of[i]),
+                          type_.code)});
         row.line({piece::progress(hands.share(i))});
       });
       column_.gap(Gap::kSmall);
@@ -129,6 +140,8 @@ class Notes {
     add(Action::kLessonStart, tr("All of it, from the start"));
     add(Action::kHealthy, tr("A healthy cluster with its first leader"));
   }
+
+  void room() { add_room_controls(c_, column_); }
 
   // The buttons for the second window, which the class sees.
   void wall() {
@@ -209,7 +222,7 @@ class Notes {
 void draw_notes_pane(PanelContext& c, const scene::Box& box) {
   Notes::show(c, "###notes", box,
               {&Notes::script, &Notes::answers, &Notes::next, &Notes::clock, &Notes::ways_back,
-               &Notes::wall});
+               &Notes::wall, &Notes::room});
 }
 
 // The stage is at the top left. The notes fill one to three columns, depending on the window's
@@ -223,7 +236,7 @@ void draw_notes(PanelContext& c) {
   const scene::Box below{all.x, above.bottom(), c.layout.narrow ? all.w : above.w,
                          all.bottom() - above.bottom()};
   if (c.layout.narrow) return draw_notes_pane(c, below);
-  Notes::show(c, "###notes_safe", below, {&Notes::wall, &Notes::ways_back});
+  Notes::show(c, "###notes_safe", below, {&Notes::wall, &Notes::room, &Notes::ways_back});
   scene::Box rest{above.right(), all.y, all.w - above.w, all.h};
   if (rest.w <= kTwoColumns) {
     return Notes::show(c, "###notes", rest,

@@ -99,19 +99,4 @@ Piece move_sign(const sim::ClusterView& view, const sim::MessageView* message) {
   });
 }
 
-Piece letter_square(std::string letter, const scene::Style& style, scene::Color fill) {
-  const float side = 1.9f * style.size;
-  scene::Style centred = style;
-  centred.anchor = scene::Anchor::kMiddle;
-  return piece::picture(
-      {side, side}, [letter = std::move(letter), centred, fill](Surface& s, const Box& box) {
-        s.list().rect(box, 5, {.fill = fill});
-        s.list().text(box.x + box.w / 2, box.y + box.h / 2 + 0.36f * centred.size, letter, centred);
-      });
-}
-
-void draw_share(Surface& s, const Box& answer, float share, scene::Color color) {
-  s.list().rect({answer.x, answer.bottom() - 5, answer.w * share, 5}, 2, {.fill = color});
-}
-
 }  // namespace ui::drawing

@@ -24,10 +24,5 @@ Piece lecture_plan(const lesson::Playlist& playlist, std::size_t current, std::u
 Piece radio_button(bool chosen);
 // The symbol for the message that a puzzle move delivers, or a dot if `message` is null.
 Piece move_sign(const sim::ClusterView& view, const sim::MessageView* message);
-// An answer's letter on a square.
-Piece letter_square(std::string letter, const scene::Style& style, scene::Color fill);
-// Draws a bar at the bottom of an answer's box. `share` is the part of the class that chose this
-// answer, from 0 to 1.
-void draw_share(Surface& s, const scene::Box& answer, float share, scene::Color color);
 
 }  // namespace ui::drawing

@@ -5,7 +5,7 @@
 
 #include "app/pictures/scene/display_list.h"
 
-namespace pages {
+namespace exporter {
 
 // Without `words`, texts are left out, because they would be too small to read.
 std::string svg_of(const scene::DisplayList& list, float width, float height, bool words = true);
@@ -14,4 +14,4 @@ std::string svg_of(const scene::DisplayList& list, float width, float height, bo
 std::string number_attribute(std::string_view name, float value);
 std::string box_attributes(const scene::Box& box);
 
-}  // namespace pages
+}  // namespace exporter

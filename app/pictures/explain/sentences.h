@@ -1,4 +1,5 @@
-// The short sentences of web pages. One that describes the cluster fits one line of a phone.
+// Short sentences for web pages, phones and the wall. One that describes the cluster fits one line
+// of a phone.
 #pragma once
 
 #include <cstdint>
@@ -6,7 +7,7 @@
 
 #include "app/simulation/cluster/view.h"
 
-namespace pages {
+namespace explain {
 
 // "n3 leads term 1. n2 is down."
 std::string cluster_sentence(const sim::ClusterView& view);
@@ -26,4 +27,4 @@ const sim::NodeView* newest_log(const sim::ClusterView& view);
 // The label of a button that runs the command: "Crash n3".
 std::string command_label(const sim::Command& command);
 
-}  // namespace pages
+}  // namespace explain

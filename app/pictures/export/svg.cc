@@ -1,11 +1,11 @@
-#include "app/front_ends/pages/svg.h"
+#include "app/pictures/export/svg.h"
 
 #include <cmath>
 #include <cstdlib>
 
-#include "app/front_ends/pages/html.h"
+#include "app/pictures/export/markup.h"
 
-namespace pages {
+namespace exporter {
 namespace {
 
 // Rounds to one decimal, whatever the locale.
@@ -112,4 +112,4 @@ std::string svg_of(const scene::DisplayList& list, float width, float height, bo
       out);
 }
 
-}  // namespace pages
+}  // namespace exporter

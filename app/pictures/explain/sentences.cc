@@ -1,4 +1,4 @@
-#include "app/front_ends/pages/sentences.h"
+#include "app/pictures/explain/sentences.h"
 
 #include <algorithm>
 #include <variant>
@@ -11,20 +11,20 @@
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/tr.h"
 
-namespace pages {
+namespace explain {
 namespace {
 
 using scene::node_label;
 using sim::NodeState;
 using sim::RoleName;
 using words::tr;
-using Nodes = std::vector<const sim::NodeView*>;
+using NodeList = std::vector<const sim::NodeView*>;
 
 std::string term_of(const sim::NodeView& node) {
   return scene::figure_text(node.term.value, node.unknown.term);
 }
 
-std::string names(const Nodes& nodes) {
+std::string names(const NodeList& nodes) {
   std::string before;
   for (std::size_t i = 0; i + 1 < nodes.size(); ++i)
     before += (i == 0 ? "" : ", ") + node_label(nodes[i]->id);
@@ -32,8 +32,8 @@ std::string names(const Nodes& nodes) {
   return before.empty() ? last : tr("{1} and {2}", before, last);
 }
 
-Nodes running_as(const sim::ClusterView& view, RoleName role) {
-  Nodes out;
+NodeList running_as(const sim::ClusterView& view, RoleName role) {
+  NodeList out;
   for (const sim::NodeView& node : view.nodes) {
     if (node.state == NodeState::kUp && node.role == role) out.push_back(&node);
   }
@@ -41,7 +41,7 @@ Nodes running_as(const sim::ClusterView& view, RoleName role) {
 }
 
 std::string missing_sentence(const sim::ClusterView& view) {
-  Nodes missing;
+  NodeList missing;
   for (const sim::NodeView& node : view.nodes) {
     if (node.state != NodeState::kUp) missing.push_back(&node);
   }
@@ -57,7 +57,7 @@ std::string both(const std::string& first, const std::string& second) {
   return first + (first.empty() || second.empty() ? "" : " ") + second;
 }
 
-std::string leaders_sentence(const sim::ClusterView& view, const Nodes& leaders) {
+std::string leaders_sentence(const sim::ClusterView& view, const NodeList& leaders) {
   const sim::NodeView& one = *leaders.front();
   if (leaders.size() == 1) {
     if (scene::leads_in_vain(view, one)) return tr("{1} leads without a majority.", names(leaders));
@@ -125,9 +125,9 @@ struct Label {
 }  // namespace
 
 std::string cluster_sentence(const sim::ClusterView& view) {
-  const Nodes leaders = running_as(view, RoleName::kLeader),
-              candidates = running_as(view, RoleName::kCandidate),
-              asking = running_as(view, RoleName::kPreCandidate);
+  const NodeList leaders = running_as(view, RoleName::kLeader),
+                 candidates = running_as(view, RoleName::kCandidate),
+                 asking = running_as(view, RoleName::kPreCandidate);
   if (leaders.size() == 1 && candidates.size() == 1)
     return tr("{1} leads. {2} asks for votes.", names(leaders), names(candidates));
   if (!leaders.empty()) return leaders_sentence(view, leaders);
@@ -182,4 +182,4 @@ std::string command_label(const sim::Command& command) {
   return label.empty() ? tr("Run: {1}", scenario::print(command)) : label;
 }
 
-}  // namespace pages
+}  // namespace explain

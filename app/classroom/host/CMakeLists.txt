@@ -1,0 +1,9 @@
+raftarium_library(host COLD
+  games.cc
+  host.cc
+  line.cc
+  offers.cc
+  polls.cc
+  write_ledger.cc
+)
+target_link_libraries(host PUBLIC room lesson session scene PRIVATE explain exporter)

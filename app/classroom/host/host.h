@@ -1,0 +1,101 @@
+// The lecturer's side of a room. It shows the lecture on the phones, and brings their votes and
+// acts back. The window uses it, and so does `raftarium room PLAYLIST`. Nothing here waits for the
+// network, so the lecture goes on if the room fails.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "app/classroom/host/games.h"
+#include "app/classroom/host/line.h"
+#include "app/classroom/host/polls.h"
+#include "app/support/words/tr.h"
+
+namespace host {
+
+// What the room has put on the wall.
+enum class Screen : std::uint8_t { kLecture, kJoin, kGame, kHome };
+
+// How long a lecturer can let the room keep a run.
+struct HomeTime {
+  std::uint64_t minutes;
+  const char* label;
+};
+inline constexpr std::array<HomeTime, 3> kHomeTimes = {{{60, words::tr_later("an hour")},
+                                                        {1440, words::tr_later("a day")},
+                                                        {10080, words::tr_later("a week")}}};
+
+struct Shown {
+  const sim::ClusterView& view;  // without what a lesson hides
+  std::string title;
+  std::string lesson;  // its name; empty if none is open
+  lesson::ClassQuestion question;
+};
+
+class Host {
+ public:
+  explicit Host(std::unique_ptr<Line> line);
+  // Closes the room, which then forgets its phones and their votes.
+  ~Host();
+  Host(const Host&) = delete;
+  Host& operator=(const Host&) = delete;
+  Host(Host&&) = delete;
+  Host& operator=(Host&&) = delete;
+
+  // Call these two several times a second, in this order. `run` changes when another run replaces
+  // the session's. Both return true if the wall must be drawn again.
+  bool play(session::Session& session, std::uint64_t run, double seconds);
+  bool show(const Shown& shown, double seconds);
+
+  // A code is shown only while it works.
+  Screen screen() const;
+  // Returns null until the room has answered, and while it does not.
+  const room::Report* report() const { return report_ && trouble_.empty() ? &*report_ : nullptr; }
+  const std::string& trouble() const { return trouble_; }
+  const Polls& polls() const { return polls_; }
+  const Game* game() const { return game_ ? &*game_ : nullptr; }
+  bool plays(room::GameKind kind) const { return game_ && game_->kind() == kind; }
+  bool steered() const {
+    return report() != nullptr && report()->game == games_ && report()->steered;
+  }
+  std::uint64_t home_minutes() const { return home_minutes_; }
+
+  // --- What the lecturer does. Each function ends what was on the wall before.
+  // Shows the QR code, or puts it away if it is shown.
+  void switch_code(session::Session& session);
+  // These return why the phones cannot do that now, or "". It is also the error of the next two.
+  std::string why_no_game() const;
+  std::string why_no_second_vote() const;
+  Status vote_again(session::Session& session);
+  // Begins the game, or ends it if it is played.
+  Status switch_game(room::GameKind kind, session::Session& session);
+  // `program` is the address of the lecturer's Raftarium page, or "". Errors: the run is too long,
+  // or the room does not answer.
+  Status give_home(session::Session& session, std::uint64_t minutes, const std::string& program);
+  // Gives the wall back to the lecture. Returns false if the lecture had it already.
+  bool put_away(session::Session& session);
+
+ private:
+  room::Slide slide_of(const Shown& shown);
+  bool listen();
+
+  std::unique_ptr<Line> line_;
+  std::string name_;
+  Screen screen_ = Screen::kJoin;
+  Polls polls_;
+  std::optional<Game> game_;
+  std::uint64_t games_ = 0, run_ = 0, acts_done_ = 0;
+  sim::Position played_to_;
+  std::optional<room::Souvenir> souvenir_;  // until the room has it
+  std::uint64_t souvenirs_ = 0, home_minutes_ = 0;
+  std::optional<room::Report> report_;
+  std::string trouble_;
+  room::Slide sent_;
+  bool waiting_ = false;
+  double since_word_ = 1, since_picture_ = 1;
+};
+
+}  // namespace host

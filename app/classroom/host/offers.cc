@@ -1,0 +1,80 @@
+#include "app/classroom/host/offers.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "app/pictures/explain/sentences.h"
+#include "app/pictures/scene/ring.h"
+#include "app/simulation/scenario/print.h"
+#include "app/support/words/tr.h"
+
+namespace host {
+namespace {
+
+using scene::node_label;
+using words::tr;
+
+Move move_of(const sim::Command& command, raft::NodeId node = {}) {
+  return {{.line = scenario::print(command),
+           .label = explain::command_label(command),
+           .node = node.value},
+          command};
+}
+
+// Offers the link at both of its ends.
+void add_link(const sim::Command& command, const sim::LinkView& link, const std::string& done,
+              std::vector<Move>& moves) {
+  const raft::NodeId from = link.from.node, to = link.to.node;
+  for (const auto& [node, peer] : {std::pair{from, to}, std::pair{to, from}})
+    moves.push_back(
+        {{scenario::print(command), node_label(peer), done, node.value, peer.value}, command});
+}
+
+}  // namespace
+
+std::vector<Move> gremlin_moves(const sim::ClusterView& view) {
+  std::vector<Move> moves;
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.state != sim::NodeState::kUp) continue;
+    moves.push_back(move_of(sim::Crash{node.id}, node.id));
+    moves.back().offer.done = tr("You crashed {1}.", node_label(node.id));
+  }
+  for (const sim::LinkView& link : view.links) {
+    const raft::NodeId from = link.from.node, to = link.to.node;
+    if (from < to && !link.cut)
+      add_link(sim::Cut{link.from, link.to, true}, link,
+               tr("You cut the link between {1} and {2}.", node_label(from), node_label(to)),
+               moves);
+  }
+  return moves;
+}
+
+std::vector<Move> steering_moves(const sim::ClusterView& view) {
+  std::vector<Move> moves = gremlin_moves(view);
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.state == sim::NodeState::kDown)
+      moves.push_back(move_of(sim::Restart{node.id}, node.id));
+    if (node.state == sim::NodeState::kPaused)
+      moves.push_back(move_of(sim::Resume{node.id}, node.id));
+    if (node.state == sim::NodeState::kUp && node.role != sim::RoleName::kLeader)
+      moves.push_back(move_of(sim::Campaign{node.id}, node.id));
+  }
+  std::set<std::pair<raft::NodeId, raft::NodeId>> lanes;
+  for (const sim::MessageView& message : view.messages) {
+    if (message.due || message.unwritten || message.message == nullptr) continue;
+    if (!lanes.emplace(message.from.node, message.to.node).second) continue;
+    const sim::MessageSelector oldest{0, std::string(message.type), message.from, message.to};
+    moves.push_back(move_of(sim::Deliver{oldest}, message.to.node));
+  }
+  sim::Request write;
+  write.key = "x";
+  write.value = std::to_string(view.requests.size() + 1);
+  moves.push_back(move_of(write));
+  if (std::any_of(view.links.begin(), view.links.end(),
+                  [](const sim::LinkView& link) { return link.cut || link.held; }))
+    moves.push_back(move_of(sim::Heal{}));
+  return moves;
+}
+
+}  // namespace host

@@ -1,0 +1,110 @@
+#include "app/classroom/host/polls.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace host {
+namespace {
+
+std::uint64_t sum_of(const std::vector<std::uint64_t>& votes) {
+  return std::accumulate(votes.begin(), votes.end(), std::uint64_t{0});
+}
+
+bool got_votes(const Poll& poll) { return sum_of(poll.first) + sum_of(poll.second) > 0; }
+
+// A spreadsheet would run a field that begins like a formula.
+std::string csv_field(const std::string& text) {
+  std::string out = text.find_first_of("=+-@\t\r") == 0 ? "\"'" : "\"";
+  for (const char c : text) out += c == '"' ? "\"\"" : std::string(1, c);
+  return out + '"';
+}
+
+void describe(const lesson::Predict& predict, room::Question& question) {
+  question = {
+      .id = question.id, .text = lesson::plain(predict.question), .second = question.second};
+  for (const lesson::Choice& choice : predict.choices) {
+    if (choice.right) {
+      question.right.push_back(question.answers.size());
+      question.reason += (question.reason.empty() ? "" : " ") + lesson::plain(choice.comment);
+      question.by_run = choice.holds.has_value();
+    }
+    question.answers.push_back(lesson::plain(choice.text));
+  }
+}
+
+}  // namespace
+
+std::uint64_t Poll::votes_now() const { return sum_of(question.second ? second : first); }
+
+void Polls::follow(const std::string& lesson, const std::string& title,
+                   const lesson::ClassQuestion& question) {
+  shown_.reset();
+  if (question.predict == nullptr) return;
+  const std::size_t answers = question.predict->choices.size();
+  const auto same = std::find_if(polls_.rbegin(), polls_.rend(), [&](const Poll& poll) {
+    return poll.lesson == lesson && poll.index == question.predict->index &&
+           poll.first.size() == answers;
+  });
+  const bool known = same != polls_.rend();
+  if (question.open && (!known || same->question.stand != room::Stand::kOpen)) {
+    const std::vector<std::uint64_t> none(answers);
+    polls_.push_back(
+        {lesson, title, question.predict->index, {.id = polls_.size() + 1}, none, none});
+    shown_ = polls_.size() - 1;
+  } else if (known) {
+    shown_ = static_cast<std::size_t>(polls_.rend() - same) - 1;
+  } else {
+    return;
+  }
+  room::Question& asked = polls_[*shown_].question;
+  describe(*question.predict, asked);
+  if (!question.open) asked.stand = question.decided ? room::Stand::kDecided : room::Stand::kClosed;
+}
+
+void Polls::count(const room::Report& report) {
+  if (report.question == 0 || report.question > polls_.size()) return;
+  Poll& poll = polls_[report.question - 1];
+  if (report.first.size() != poll.first.size() || report.second.size() != poll.first.size()) return;
+  // A room that was restarted has forgotten the votes, but the lecturer still wants them.
+  if (sum_of(report.first) >= sum_of(poll.first)) poll.first = report.first;
+  if (sum_of(report.second) >= sum_of(poll.second)) poll.second = report.second;
+}
+
+std::optional<room::Question> Polls::for_phones() const {
+  if (shown() == nullptr) return std::nullopt;
+  room::Question question = shown()->question;
+  if (question.stand != room::Stand::kDecided) {
+    question.right.clear();
+    question.reason.clear();
+  }
+  return question;
+}
+
+bool Polls::can_vote_again() const {
+  return shown() != nullptr && shown()->question.stand == room::Stand::kOpen &&
+         !shown()->question.second;
+}
+
+void Polls::vote_again() {
+  if (shown_ && can_vote_again()) polls_[*shown_].question.second = true;
+}
+
+bool Polls::has_votes() const { return std::any_of(polls_.begin(), polls_.end(), got_votes); }
+
+std::string Polls::csv() const {
+  // Without the byte order mark, Excel garbles Chinese.
+  std::string out = "\xEF\xBB\xBFlesson,question,letter,answer,right,first_vote,second_vote\n";
+  for (const Poll& poll : polls_) {
+    const room::Question& asked = poll.question;
+    for (std::size_t i = 0; got_votes(poll) && i < asked.answers.size(); ++i) {
+      const bool right = std::find(asked.right.begin(), asked.right.end(), i) != asked.right.end();
+      out += csv_field(poll.title) + "," + csv_field(asked.text) + "," +
+             static_cast<char>('A' + i) + "," + csv_field(asked.answers[i]) +
+             (right ? ",yes," : ",no,") + std::to_string(poll.first[i]) + "," +
+             (asked.second ? std::to_string(poll.second[i]) : "") + "\n";
+    }
+  }
+  return out;
+}
+
+}  // namespace host

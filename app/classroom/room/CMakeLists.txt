@@ -1,0 +1,6 @@
+raftarium_library(room COLD
+  room.cc
+  routes.cc
+  wire.cc
+)
+target_link_libraries(room PRIVATE files nlohmann_json::nlohmann_json)

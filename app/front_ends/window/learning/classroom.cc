@@ -1,0 +1,127 @@
+#include "app/front_ends/window/learning/classroom.h"
+
+#include <utility>
+
+#include "app/front_ends/window/learning/guide.h"
+#include "app/front_ends/window/learning/lecture.h"
+#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/ui_state.h"
+#include "app/support/characters/meant.h"
+#include "app/support/files/whole_file.h"
+#include "app/teaching/lesson/library.h"
+
+namespace ui {
+
+using words::tr;
+
+Classroom::Classroom(session::Session& session, UiState& state, Playback& playback, Guide& guide,
+                     const Lecture& lecture)
+    : session_(session), state_(state), playback_(playback), guide_(guide), lecture_(lecture) {}
+
+Status Classroom::open(const std::string& where) {
+  RAFT_TRY_ASSIGN(std::unique_ptr<host::Line> line,
+                  open_room_line(std::string(characters::unquoted(characters::shown_part(where)))));
+  host_ = std::make_unique<host::Host>(std::move(line));
+  state_.presenter.room = true;
+  told_.clear();
+  present(ok());
+  return ok();
+}
+
+void Classroom::close() {
+  if (host_ == nullptr) return;
+  put_away();
+  last_polls_ = host_->polls();
+  host_.reset();
+  state_.presenter.room = false;
+  state_.notice = tr("The room is closed.");
+}
+
+void Classroom::play(double seconds) {
+  if (host_ == nullptr || session_.seeking()) return;
+  if (host_->play(session_, playback_.runs(), seconds)) state_.stale = true;
+  // A game has its own pace.
+  if (host_->game() != nullptr && !host_->game()->over()) state_.playing = false;
+}
+
+void Classroom::show(double seconds) {
+  if (host_ == nullptr) return;
+  const LessonRun* run = guide_.lesson();
+  const lesson::Playlist* playlist = lecture_.playlist();
+  host::Shown shown{playback_.run().view(), playlist != nullptr ? playlist->title : "", "", {}};
+  if (run != nullptr) {
+    shown.title = run->walk().lesson().title;
+    shown.lesson = lesson::name_of(run->path());
+    shown.question = run->class_question();
+  }
+  if (!host_->show(shown, seconds)) return;
+  state_.stale = true;
+  const room::Report* report = host_->report();
+  const std::string news =
+      report != nullptr
+          ? tr("The room is open at {1}", report->address)
+          : tr("The room does not answer: {1}. The lecture goes on without it", host_->trouble());
+  if (std::exchange(told_, news) != news) state_.notice = news;
+}
+
+std::string Classroom::why_closed() const { return host_ == nullptr ? tr("No room is open") : ""; }
+
+std::string Classroom::why_no_game() const {
+  if (host_ == nullptr) return why_closed();
+  if (playback_.own_run().puzzle != nullptr)
+    return tr("Time stands still in a puzzle: choose what happens next");
+  const std::string why = playback_.run().why_not(Needs::kActing);
+  return why.empty() ? host_->why_no_game() : why;
+}
+
+std::string Classroom::why_no_second_vote() const {
+  return host_ == nullptr ? why_closed() : host_->why_no_second_vote();
+}
+
+// Without a second window, this one becomes the wall.
+void Classroom::present(const Status& done) {
+  state_.notice = done ? "" : done.error().message;
+  state_.dialog.error = state_.notice;
+  if (!done) return;
+  state_.dialog.open = Dialog::kNone;
+  state_.welcome_open = false;
+  playback_.end_comparison();
+  state_.stage_view = StageView::kRing;
+  if (!state_.presenter.wall) state_.demo.on = true;
+}
+
+void Classroom::switch_code() {
+  if (host_ == nullptr) return;
+  host_->switch_code(session_);
+  present(ok());
+}
+
+void Classroom::vote_again() {
+  if (host_ != nullptr) present(host_->vote_again(session_));
+}
+
+void Classroom::switch_game(room::GameKind kind) {
+  if (host_ == nullptr) return;
+  playback_.make_way();
+  present(host_->switch_game(kind, session_));
+}
+
+void Classroom::give_home(std::uint64_t minutes) {
+  if (host_ == nullptr) return;
+  const std::string why = playback_.run().why_not(Needs::kSaving);
+  present(why.empty() ? host_->give_home(session_, minutes, state_.page_address)
+                      : Error{Code::kUnavailable, why});
+}
+
+bool Classroom::has_tallies() const {
+  return (host_ != nullptr ? host_->polls() : last_polls_).has_votes();
+}
+
+Status Classroom::save_tallies(const std::string& path) const {
+  RAFT_TRY(files::write_file(path, (host_ != nullptr ? host_->polls() : last_polls_).csv()));
+  hand_over(path);
+  return ok();
+}
+
+}  // namespace ui

@@ -1,0 +1,62 @@
+// The window's room for phones. It connects host::Host to the shown run and the open lesson.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "app/classroom/host/host.h"
+
+namespace ui {
+
+class Guide;
+class Lecture;
+class Playback;
+struct UiState;
+
+class Classroom {
+ public:
+  // The arguments must outlive this object.
+  Classroom(session::Session& session, UiState& state, Playback& playback, Guide& guide,
+            const Lecture& lecture);
+
+  // `where` is HOST:PORT on this computer, or the lecturer's address of a room elsewhere. On an
+  // error nothing changes.
+  Status open(const std::string& where);
+  void close();
+  // Null while no room is open.
+  const host::Host* host() const { return host_.get(); }
+
+  // Call once per frame: play() before the guide looks at the run, and show() after it.
+  void play(double seconds);
+  void show(double seconds);
+
+  // These return why the lecturer cannot do that now, or "".
+  std::string why_closed() const;
+  std::string why_no_game() const;
+  std::string why_no_second_vote() const;
+  // These do nothing while no room is open. An error becomes the notice.
+  void switch_code();
+  void vote_again();
+  void switch_game(room::GameKind kind);
+  void give_home(std::uint64_t minutes);
+  // Returns false if the room had put nothing on the wall.
+  bool put_away() { return host_ != nullptr && host_->put_away(session_); }
+
+  // The tallies can still be saved after the room has closed.
+  bool has_tallies() const;
+  Status save_tallies(const std::string& path) const;
+
+ private:
+  void present(const Status& done);
+
+  session::Session& session_;
+  UiState& state_;
+  Playback& playback_;
+  Guide& guide_;
+  const Lecture& lecture_;
+  std::unique_ptr<host::Host> host_;
+  host::Polls last_polls_;
+  std::string told_;  // the last notice about the connection
+};
+
+}  // namespace ui

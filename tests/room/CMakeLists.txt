@@ -1,0 +1,9 @@
+raftarium_test(room_test
+  games_test.cc
+  rules_test.cc
+  wall_test.cc
+  LIBS explain exporter host room wall)
+
+foreach(name ways_in lecture)
+  add_test(NAME room.${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py $<TARGET_FILE:raftarium>)
+endforeach()

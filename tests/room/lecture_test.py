@@ -1,0 +1,161 @@
+"""A lecture in a room without a window, over real sockets: lecture_test.py PROGRAM."""
+
+import csv
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from rooms import ROOT, Phone, Room, answer_of, until
+
+PROGRAM = sys.argv.pop(1)
+
+
+class Lecture(unittest.TestCase):
+    def setUp(self):
+        self.room = Room(PROGRAM, "lecture")
+        self.addCleanup(lambda: self.assertEqual(self.room.close(), 0))
+
+    def first_question(self, count):
+        phones = [Phone(self.room) for _ in range(count)]
+        for order in ("scene 1", "next"):
+            self.room.order(order)
+        for phone in phones:
+            self.assertEqual(phone.question()["text"], "What happens first?")
+        return phones
+
+    def on_wall(self, words):
+        until(lambda: words in self.room.wall())
+
+    def tallies(self):
+        rows = csv.DictReader(self.room.desk()["tallies"].lstrip("\ufeff").splitlines())
+        return [(row["right"], row["first_vote"], row["second_vote"]) for row in rows]
+
+    def test_two_votes_stand_side_by_side_once_the_run_has_decided(self):
+        ann, bob, eve = phones = self.first_question(3)
+        self.assertEqual((ann.question()["right"], ann.question()["reason"]), ([], ""))
+        for phone, answer in ((ann, 2), (ann, 0), (bob, 0), (eve, 1)):
+            self.assertEqual(phone.vote(answer), 200)
+        self.on_wall("3 of 3 have voted")
+        self.room.order("again")
+        for phone in phones:
+            phone.question(second=True)
+        self.on_wall("0 of 3 have voted")
+        self.assertEqual((ann.vote(1), eve.vote(1)), (200, 200))
+        self.room.order("next")
+        question = ann.question("decided", second=True)
+        self.assertEqual(question["right"], [1])
+        self.assertEqual([ann.state[name] for name in ("first", "second", "class_right", "class_votes")], [0, 1, 2, 2])
+        self.assertEqual(bob.vote(1), 409)
+        self.on_wall("first vote after talking")
+        self.assertIn("Its waiting time is the shortest", self.room.wall())
+        until(lambda: self.tallies() == [("no", "2", "0"), ("yes", "1", "2"), ("no", "0", "0")])
+        for order in ("next", "next"):
+            self.room.order(order)
+        self.on_wall("How many of these answers")
+        self.on_wall("0 of 3 have voted")
+
+    def test_a_vote_outlives_a_lost_connection_and_a_reload(self):
+        [ann] = self.first_question(1)
+        self.assertEqual(ann.vote(2), 200)
+        for _ in range(10):
+            self.room.send(f"/state?seen={ann.state['version']}", ann.token).close()
+        status, state = self.room.ask("/join", ann.token, {"code": self.room.code})
+        self.assertEqual((status, state["token"], state["first"]), (200, ann.token, 2))
+        self.assertEqual(ann.vote(1), 200)
+        until(lambda: self.tallies() == [("no", "0", ""), ("yes", "1", ""), ("no", "0", "")])
+        self.on_wall("1 of 1 have voted")
+
+    def test_300_phones_wait_at_once_and_all_vote(self):
+        phones = self.first_question(300)
+        waiting = [self.room.send(f"/state?seen={phone.state['version']}", phone.token) for phone in phones]
+        for number, phone in enumerate(phones):
+            self.assertEqual(phone.vote(number % 3), 200)
+        self.on_wall("300 of 300 have voted")
+        self.room.order("next")
+        self.assertEqual({answer_of(connection)[0] for connection in waiting}, {200})
+        phones[0].question("decided")
+        self.assertEqual((phones[0].state["class_right"], phones[0].state["class_votes"]), (100, 300))
+
+    def test_gremlins_break_the_real_cluster_and_the_lesson_goes_on_afterwards(self):
+        ann, bob = self.first_question(2)
+        self.room.order("gremlins")
+        until(lambda: "The class is voting" in self.room.desk()["notes"])
+        for order in ("next", "gremlins"):
+            self.room.order(order)
+        for phone in (ann, bob):
+            phone.wait(lambda _: phone.offers())
+        self.assertEqual((ann.act("crash n3"), ann.act("crash n1"), bob.act("cut n1 n2")), (200, 409, 200))
+        self.assertEqual(ann.wait(lambda state: state["did"])["did"], "You crashed n3.")
+        self.on_wall("Nodes crashed: 1 Links cut: 1")
+        until(lambda: re.search("Writes committed: [1-9].* 0 committed writes lost", self.room.wall()))
+        for order in ("next", "next", "next"):
+            self.room.order(order)
+        self.assertIn("How many", ann.question()["text"])
+        self.on_wall("n3 asks for votes.")
+        self.assertNotIn("broken", self.room.desk()["notes"])
+
+    def test_one_phone_steers_until_the_lecturer_takes_it_back(self):
+        ann, bob = Phone(self.room), Phone(self.room)
+        self.room.order("hand-over")
+        for phone in (ann, bob):
+            phone.wait(lambda state: state["slide"]["game"])
+        self.assertEqual((ann.act("take over"), bob.act("take over"), bob.act("crash n1")), (200, 409, 409))
+        self.assertEqual(ann.act("crash n1"), 200)
+        ann.wait(lambda _: "restart n1" in ann.offers())
+        self.assertEqual(ann.act("campaign n2"), 200)
+        self.on_wall("n2 leads term 1. n1 is down.")
+        self.room.order("hand-over")
+        bob.wait(lambda state: not state["slide"]["game"])
+        self.assertEqual(ann.act("restart n1"), 409)
+
+    def test_a_run_is_taken_home_by_a_short_address(self):
+        room = Room(PROGRAM, "lecture", "--page", "https://example.org/raft/")
+        self.addCleanup(room.close)
+        ann = Phone(room)
+        for order in ("scene 1", "next", "next", "home 60"):
+            room.order(order)
+        home = ann.wait(lambda state: state["home"])["home"]
+        self.assertLess(len(home), 12)
+        until(lambda: home in room.wall())
+        link = re.search(r'url=(https://example.org/raft/#r=[^"]*)', room.ask("/" + home)[1])[1].replace("&amp;", "&")
+        replayed = subprocess.run([PROGRAM, "replay", link, "--state"], capture_output=True, text=True, check=True)
+        self.assertIn('"candidate"', replayed.stdout)
+        self.assertEqual(room.ask("/r/aaaaaaaaa")[0], 404)
+
+
+class Commands(unittest.TestCase):
+    def test_errors_say_what_to_do(self):
+        busy = Room(PROGRAM)
+        self.addCleanup(busy.close)
+        for words, code, text in (
+                ([], 1, "--listen 0.0.0.0:7080"), (["--listen", "7080"], 1, "expected HOST:PORT"),
+                (["--listen", f"127.0.0.1:{busy.port}"], 2, "picks a free port"),
+                (["missing", "--listen", "127.0.0.1:0"], 2, "missing.playlist"),
+                (["--listen", "127.0.0.1:0", "--address", "example.org"], 1, "--address")):
+            done = subprocess.run([PROGRAM, "room", *words], capture_output=True, text=True, timeout=60, check=False)
+            self.assertEqual((done.returncode, done.stdout), (code, ""), words)
+            self.assertIn(text, done.stderr)
+
+    def test_a_scenario_is_a_scene_with_its_bookmarks(self):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "a.scenario").write_text("campaign n2\ntick 5\nbookmark \"led\"\ncrash n2\ntick 1\n")
+            Path(folder, "a.playlist").write_text("title: T\n1 a.scenario\n1 <b>The end</b>\n")
+            room = Room(PROGRAM, f"{folder}/a.playlist")
+            self.addCleanup(room.close)
+            until(lambda: "Answer with your phone" in room.wall())
+            for words in ("Nobody leads", "n2 leads term 1", "&lt;b&gt;The end"):
+                room.order("next")
+                until(lambda: words in room.wall())
+            self.assertNotIn("<b>The", room.desk()["notes"])
+
+    def test_the_scripts_and_the_program_list_the_same_texts(self):
+        folder = ROOT / "app/classroom/network"
+        used = {found[2] for path in folder.glob("page/*.js") for found in re.finditer(r"""\btr\((['"])(.*?)\1""", path.read_text())}
+        self.assertEqual(used, set(re.findall(r'tr_later\(\s*"(.*)"\)', (folder / "site.cc").read_text())))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,192 @@
+// The wall of every step of every playlist, and the pictures that only a lecture needs.
+#include "app/classroom/wall/wall.h"
+
+#include <gtest/gtest.h>
+
+#include <cmath>
+
+#include "app/pictures/explain/gone_entries.h"
+#include "app/pictures/explain/story_picture.h"
+#include "app/pictures/export/font_files.h"
+#include "app/pictures/scene/seats.h"
+#include "app/pictures/scene/tape.h"
+#include "app/teaching/lesson/contents.h"
+#include "app/teaching/lesson/cover.h"
+#include "app/teaching/lesson/library.h"
+#include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/playlist.h"
+#include "app/teaching/lesson/walkthrough.h"
+#include "tests/source_tree.h"
+
+namespace wall {
+namespace {
+
+using scene::Box;
+using scene::ShapeKind;
+
+// Calls `look` after each Page Down.
+void play_lesson(const std::string& path,
+                 const std::function<void(const lesson::Walkthrough&, session::Session&)>& look) {
+  lesson::Walkthrough walk(*lesson::load_lesson(path).parsed.lesson);
+  session::Session session = *lesson::boot(walk.lesson());
+  ASSERT_TRUE(walk.begin(session));
+  for (look(walk, session); !walk.finished(); look(walk, session)) ASSERT_TRUE(walk.go_on(session));
+}
+
+std::vector<std::pair<std::string, Box>> texts_of(const scene::DisplayList& list) {
+  std::vector<std::pair<std::string, Box>> texts;
+  for (const scene::Shape& shape : list.shapes()) {
+    if (shape.kind == ShapeKind::kText)
+      texts.emplace_back(list.text_of(shape),
+                         Box{shape.box.x, shape.box.y - 0.7F * shape.style.size, shape.box.w,
+                             0.7F * shape.style.size});
+  }
+  return texts;
+}
+
+void expect_readable(const scene::TextMeasure& fonts, const lesson::Walkthrough& walk,
+                     session::Session& session, float w, float h) {
+  const sim::ClusterView view = lesson::covers_of(walk).seen(session.view());
+  explain::GoneEntries gone;
+  gone.update(session.facts(), view, session.milestones());
+  const Layout layout =
+      layout_of(w, h, wishes_of(view, gone.list(), &walk, nullptr, !session.violations().empty()));
+  const lesson::ClassQuestion question = lesson::class_question(walk);
+  const Words words{
+      .heading = walk.shown_step().title,
+      .prose = lesson::wall_text(walk.lesson(), walk.step(), walk.shown_parts(), question),
+      .question = question,
+      .name_size = name_size(view, layout.stage)};
+  scene::DisplayList list(fonts);
+  const scene::Pen pen{list, scene::projector_theme()};
+  for (const lesson::Block& block : words.prose)
+    EXPECT_FALSE(lesson::plain(block.text).starts_with("Sources"));
+  EXPECT_LE(draw_words(pen, layout.words, words).bottom, layout.words.bottom());
+  draw_foot(pen, layout.foot, view, {}, words.name_size);
+  float largest = 0;
+  for (const scene::Shape& shape : list.shapes()) {
+    if (shape.kind == ShapeKind::kText && shape.count > 3)
+      largest = std::max(largest, shape.style.size);
+  }
+  EXPECT_LT(largest, words.name_size);
+  EXPECT_GE(largest, 13);
+
+  list.clear();
+  const scene::RingLayout ring = scene::layout_bare_ring(view, ring_box(layout.stage));
+  scene::RingInput input;
+  input.stage = layout.stage;
+  input.layout = &ring;
+  input.small = input.story = input.wall = true;
+  std::vector<scene::HitRegion> hits;
+  scene::build_ring(view, input, pen.t, list, hits);
+  for (const scene::HitRegion& hit : hits) {
+    const auto held = [&](const sim::MessageView& message) {
+      return message.id == hit.target.message && !message.due;
+    };
+    if (std::none_of(view.messages.begin(), view.messages.end(), held)) continue;
+    for (const auto& [node, at] : ring.places)
+      EXPECT_GT(std::hypot(hit.a.x - at.x, hit.a.y - at.y), ring.r + 0.9F * ring.message_r)
+          << "a held message on n" << node.value;
+  }
+}
+
+TEST(EveryWall, HasNamesLargerThanItsWordsAndNoHeldMessageOnANode) {
+  const auto fonts = exporter::load_text_measure();
+  ASSERT_TRUE(fonts);
+  for (const std::string name : lesson::kPlaylists) {
+    const lesson::Playlist playlist =
+        *lesson::load_playlist(in_source_tree("lessons/" + name + ".playlist"));
+    for (const lesson::Scene& scene : playlist.scenes) {
+      if (scene.file.empty()) continue;
+      play_lesson(lesson::path_of(playlist, scene),
+                  [&](const lesson::Walkthrough& walk, session::Session& session) {
+                    SCOPED_TRACE(scene.file + ", step " + std::to_string(walk.step() + 1));
+                    expect_readable(**fonts, walk, session, 939, 528);
+                    SCOPED_TRACE("4:3");
+                    expect_readable(**fonts, walk, session, 800, 600);
+                  });
+    }
+  }
+}
+
+TEST(Seats, AJointConfigurationHasTwoRowsWithArrows) {
+  bool seen = false;
+  play_lesson(in_source_tree("lessons/24-two-lists-at-once.md"), [&](const lesson::Walkthrough&,
+                                                                     session::Session& session) {
+    const raft::ConfState& members = *session.view().members();
+    const scene::Seats seats = scene::seats_of(session.view());
+    ASSERT_EQ(seats.rows.size(), members.outgoing.empty() ? 1U : 2U);
+    ASSERT_EQ(seats.rows.back().size(), members.voters.size());
+    if (seats.rows.size() == 1) return;
+    seen = true;
+    const auto has = [](const std::vector<raft::NodeId>& nodes, raft::NodeId node) {
+      return std::count(nodes.begin(), nodes.end(), node) > 0;
+    };
+    for (const scene::Seat& seat : seats.rows.front())
+      EXPECT_EQ(seat.move == scene::Seat::Move::kLeaves, !has(members.voters, seat.node));
+    for (const scene::Seat& seat : seats.rows.back())
+      EXPECT_EQ(seat.move == scene::Seat::Move::kJoins, !has(members.outgoing, seat.node));
+  });
+  EXPECT_TRUE(seen);
+}
+
+TEST(Seats, OnlyVotersThatTheLeaderReachesCountAndAProposedRemovalLeaves) {
+  session::Session session = *session::Session::start({});
+  ASSERT_TRUE(session.act(sim::Campaign{{2}}));
+  session.tick(sim::ticks(5));
+  ASSERT_TRUE(session.act(sim::Partition{{{{1}, {2}, {3}}, {{4}, {5}}}}));
+  ASSERT_TRUE(session.act(sim::Crash{{1}}));
+  raft::ConfChange change;
+  change.changes = {{raft::ConfChangeType::kRemoveNode, {5}}};
+  ASSERT_TRUE(session.act(sim::Change{change}));
+  EXPECT_EQ(scene::seats_of(session.view()).rows.front(),
+            (std::vector<scene::Seat>{
+                {{2}, true}, {{3}, true}, {{1}}, {{4}}, {{5}, false, scene::Seat::Move::kLeaves}}));
+}
+
+TEST(SnapshotOnItsWay, NamesTheEntriesThatItReplaces) {
+  const scene::RoughMeasure measure;
+  bool seen = false;
+  play_lesson(in_source_tree("lessons/16-a-late-snapshot.md"), [&](const lesson::Walkthrough&,
+                                                                   session::Session& session) {
+    const sim::ClusterView& view = session.view();
+    const auto carrier = std::find_if(view.messages.begin(), view.messages.end(),
+                                      [](const auto& one) { return one.snapshot != nullptr; });
+    if (carrier == view.messages.end()) return;
+    seen = true;
+    scene::DisplayList list(measure);
+    scene::RingInput input;
+    input.stage = {0, 0, 600, 460};
+    explain::draw_story_ring(view, input, {list, scene::light_theme()});
+    const std::string label = "1–" + std::to_string(carrier->snapshot->index.value);
+    const auto texts = texts_of(list);
+    EXPECT_TRUE(std::any_of(texts.begin(), texts.end(),
+                            [&](const auto& text) { return text.first == label; }));
+  });
+  EXPECT_TRUE(seen);
+}
+
+TEST(TimeAxis, NoCountCoversATerm) {
+  const scene::RoughMeasure measure;
+  for (std::uint64_t crash = 8000; crash < 16000; crash += 250) {
+    scene::TapeInput input;
+    input.box = {0, 0, 900, 60};
+    input.now = input.tip = input.known = {38000};
+    input.bands = {{{10000}, {38000}, {1}, {2}}};
+    for (const std::uint64_t later : {0U, 300U, 1100U, 1500U})
+      input.events.push_back({{crash + later}, scene::TapeMark::kCrash});
+    scene::DisplayList list(measure);
+    scene::build_tape(input, scene::light_theme(), list);
+    std::vector<Box> before;
+    std::size_t terms = 0;
+    for (const auto& [text, box] : texts_of(list)) {
+      EXPECT_FALSE(scene::overlaps_any(box, before)) << text << " at " << crash;
+      before.push_back(box.inset(-4));
+      terms += text.starts_with("term") ? 1 : 0;
+    }
+    EXPECT_EQ(terms, 1U);
+  }
+}
+
+}  // namespace
+}  // namespace wall

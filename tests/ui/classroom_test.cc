@@ -1,0 +1,176 @@
+// The window with a room: its own on loopback, and one elsewhere that fails.
+#include <gtest/gtest.h>
+
+#include <thread>
+
+#include "app/classroom/network/server.h"
+#include "app/front_ends/window/platform/png.h"
+#include "app/support/files/whole_file.h"
+#include "tests/room/ask_room.h"
+#include "tests/source_tree.h"
+#include "tests/ui/harness.h"
+
+namespace ui {
+namespace {
+
+class RoomInWindow : public testing::Test {
+ protected:
+  RoomInWindow() : h(started(), 1280, 720) { h.state().theme = &scene::projector_theme(); }
+
+  const host::Host& host() { return *h.app().classroom().host(); }
+  // A room elsewhere answers in real time.
+  bool until(const std::function<bool()>& done) {
+    for (int i = 0; i < 3000 && !done(); ++i) {
+      h.app().frame(0.1);
+      std::this_thread::sleep_for(std::chrono::milliseconds(2));
+    }
+    h.frame(2);
+    return done();
+  }
+  void connect(const std::string& where) {
+    h.frame();
+    h.app().perform(Action::kRoom);
+    h.frame(3);
+    h.replace(where);
+    h.key(key::kEnter);
+    ASSERT_NE(h.app().classroom().host(), nullptr) << h.state().dialog.error;
+    ASSERT_TRUE(until([&] { return host().report() != nullptr; })) << host().trouble();
+    address = host().report()->address;
+  }
+  void join(std::size_t count) {
+    for (std::size_t i = 0; i < count; ++i) {
+      phones.push_back(join_room(address, host().report()->code));
+    }
+    ASSERT_TRUE(until([&] { return host().report()->phones == phones.size(); }));
+  }
+  void vote(std::size_t every) {
+    const room::Question asked = host().polls().shown()->question;
+    ASSERT_TRUE(until([&] { return host().report()->question == asked.id; }));
+    for (std::size_t i = 0; i < phones.size(); ++i) {
+      const std::uint64_t answer =
+          i % every == 0 ? i / every % asked.answers.size() : asked.right.front();
+      const std::string body = R"({"question":)" + std::to_string(asked.id) + R"(,"second":)" +
+                               (asked.second ? "true" : "false") + R"(,"answer":)" +
+                               std::to_string(answer) + "}";
+      ASSERT_TRUE(
+          until([&] { return ask_room(address, "/vote", phones[i], body).find(" 200 ") < 20; }));
+    }
+    ASSERT_TRUE(until([&] { return host().polls().shown()->votes_now() == phones.size(); }));
+  }
+  void picture(const std::string& name) {
+    if (const char* folder = std::getenv("RAFTARIUM_PICTURES")) {
+      ASSERT_TRUE(write_png(h.picture(), std::string(folder) + "/room-" + name + ".png"));
+    }
+  }
+  void open_lecture() {
+    ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/lecture.playlist")));
+  }
+
+  Harness h;
+  std::string address;
+  std::vector<std::string> phones;
+};
+
+TEST_F(RoomInWindow, AClassVotesTwiceAndTheTalliesAreSavedAfterTheRoomHasClosed) {
+  open_lecture();
+  connect("127.0.0.1:0");
+  join(9);
+  EXPECT_TRUE(h.draws(host().report()->code));
+  EXPECT_TRUE(h.draws("9 are here"));
+  picture("join");
+  for (int i = 0; i < 3; ++i) h.key(key::kPageDown);
+  vote(1);
+  EXPECT_TRUE(h.draws("9 of 9 have voted"));
+  EXPECT_FALSE(h.draws("3")) << "the wall must not show which answer leads";
+  picture("question");
+  h.key('Q');
+  vote(9);
+  h.state().presenter.wall = h.state().presenter.notes = true;
+  h.state().demo.on = false;
+  h.frame(2);
+  EXPECT_TRUE(h.draws("3 → 8"));
+  picture("notes");
+  h.key(key::kF11);
+  h.key(key::kPageDown);
+  for (const char* text : {"first vote", "after talking", "3", "8"})
+    EXPECT_TRUE(h.draws(text)) << text;
+  picture("result");
+  h.app().perform(Action::kCloseRoom);
+  EXPECT_EQ(ask_room(address, "/", ""), "");
+  h.app().perform(Action::kSaveTallies);
+  h.frame(3);
+  const std::string path = testing::TempDir() + "tallies-" + std::to_string(::getpid()) + ".csv";
+  h.key('A', true);
+  h.type(path);
+  h.key(key::kEnter);
+  const Result<std::string> csv = files::read_file(path, 1000);
+  std::remove(path.c_str());
+  ASSERT_TRUE(csv) << h.state().dialog.error;
+  EXPECT_NE(csv->find(R"(B,"n3 loses patience alone",yes,3,8)"), std::string::npos) << *csv;
+}
+
+TEST_F(RoomInWindow, GremlinsInALessonLeaveItsNextStepsAsTheyWere) {
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
+  connect("127.0.0.1:0");
+  join(1);
+  h.key('Z');
+  ASSERT_TRUE(until([&] { return host().report()->game == 1; }));
+  ask_room(address, "/act", phones[0], R"({"game":1,"line":"crash n3"})");
+  ASSERT_TRUE(until([&] { return h.view().node({3})->state == sim::NodeState::kDown; }));
+  ASSERT_TRUE(until([&] { return host().game()->writes().committed() > 5; }));
+  EXPECT_TRUE(h.draws("0 committed writes lost"));
+  picture("gremlins");
+  for (int i = 0; i < 3; ++i) h.key(key::kPageDown);
+  EXPECT_EQ(h.app().guide().lesson()->error, "");
+  EXPECT_EQ(h.view().node({3})->role, sim::RoleName::kCandidate);
+  EXPECT_TRUE(h.view().requests.empty());
+}
+
+TEST_F(RoomInWindow, TheLectureGoesOnWhileARoomElsewhereIsGoneAndFindsItAgain) {
+  auto server = *network::Server::start({.listen = "127.0.0.1:0"});
+  const network::Server::Options again{
+      .listen = server->address().substr(7, server->address().size() - 8), .key = server->key()};
+  open_lecture();
+  connect(server->address() + "desk#" + server->key());
+  join(2);
+  for (int i = 0; i < 3; ++i) h.key(key::kPageDown);
+  vote(1);
+  server.reset();
+  ASSERT_TRUE(until([&] { return host().report() == nullptr; }));
+  EXPECT_NE(h.state().notice.find("The lecture goes on"), std::string::npos);
+  h.key(key::kPageDown);
+  EXPECT_TRUE(h.draws("n3 loses patience alone"));
+  server = *network::Server::start(again);
+  ASSERT_TRUE(until([&] { return host().report() != nullptr && host().report()->question == 1; }));
+  EXPECT_EQ(host().polls().shown()->votes_now(), 2U);
+  phones.clear();
+  join(1);
+  h.app().classroom().give_home(60);
+  ASSERT_TRUE(until([&] { return host().screen() == host::Screen::kHome; })) << h.state().notice;
+  picture("home");
+  const std::string home = host().report()->souvenir_address.substr(address.size() - 1);
+  h.app().perform(Action::kCloseRoom);
+  EXPECT_LT(ask_room(address, "/state", phones[0]).find(" 401 "), 20U);
+  EXPECT_LT(ask_room(address, home, "").find(" 200 "), 20U);
+}
+
+TEST(RoomKeys, BelongToNoOtherAction) {
+  for (const Action action : {Action::kRoomCode, Action::kVoteAgain, Action::kGremlins,
+                              Action::kHandOver, Action::kShortFilm}) {
+    for (const ActionInfo& row : action_table())
+      EXPECT_TRUE(row.action == action || row.control || row.code != info(action).code) << row.name;
+  }
+}
+
+TEST_F(RoomInWindow, AWrongKeyOrAddressIsExplained) {
+  const auto server = *network::Server::start({.listen = "127.0.0.1:0"});
+  h.frame();
+  EXPECT_NE(h.app().classroom().open(server->address()).error().message.find("desk#KEY"),
+            std::string::npos);
+  ASSERT_TRUE(h.app().classroom().open(server->address() + "#wrong"));
+  ASSERT_TRUE(until([&] { return !host().trouble().empty(); }));
+  EXPECT_NE(h.state().notice.find("the lecturer's key"), std::string::npos);
+}
+
+}  // namespace
+}  // namespace ui

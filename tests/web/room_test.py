@@ -1,0 +1,239 @@
+"""A class in Chromium: room_test.py PROGRAM PAGES PICTURES. Each phone has a host name of its own below localhost, and so its own storage.
+
+At night, 30 phones follow "A first lecture" to its end. Otherwise they follow its first lesson.
+"""
+
+import csv
+import itertools
+import os
+import random
+import re
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from browsers import Chromium, User
+from hosting import PAGES, PICTURES, PROGRAM, SERVER
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "room"))
+from rooms import Phone, Room, until  # noqa: E402
+
+WHOLE = bool(os.environ.get("WEB_TEST_NIGHT"))
+NUMBERS = itertools.count()
+TEXT = "document.body.innerText"
+
+
+class Tab:
+    """A page in a window of its own."""
+
+    def __init__(self, user, address, width, height, touch=True, theme="light"):
+        self.user, self.touch = user, touch
+        self.handle = user.browser.call("new", {"type": "window"})["handle"]
+        self.front()
+        self.cdp("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=1, mobile=touch)
+        self.cdp("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": theme}])
+        self.open(address)
+
+    def cdp(self, command, **parameters):
+        return self.user.browser.call("cdp", {"cmd": command, "params": parameters})
+
+    def front(self):
+        if getattr(self.user, "shown", None) != self.handle:
+            self.user.browser.call("switch", {"handle": self.handle})
+            self.user.shown = self.handle
+        return self.user
+
+    def open(self, address):
+        self.front().browser.call("navigate", {"url": address})
+
+    def get(self, expression):
+        return self.front().get(expression)
+
+    def reads(self, text):
+        self.front().wait(f"{TEXT}.includes(arguments[0])", text, pause=0.02)
+
+    def tap(self, selector):
+        x, y = self.front().wait("""(found => { found?.scrollIntoView({block: 'nearest'}); const box = found?.getBoundingClientRect();
+            return box?.width && [box.x + box.width / 2, box.y + box.height / 2]; })(document.querySelector(arguments[0]))""", selector, pause=0.02)
+        if self.touch:
+            self.cdp("Input.dispatchTouchEvent", type="touchStart", touchPoints=[{"x": x, "y": y}])
+            self.cdp("Input.dispatchTouchEvent", type="touchEnd", touchPoints=[])
+        else:
+            for kind in ("mousePressed", "mouseReleased"):
+                self.cdp("Input.dispatchMouseEvent", type=kind, x=x, y=y, button="left", clickCount=1)
+
+    def vote(self, answer):
+        self.tap(f"fieldset:enabled input[value='{answer}']")
+        self.reads(f"{'ABCDEF'[answer]} is sent")
+
+    def offline(self, off):
+        self.front()
+        self.cdp("Network.enable")
+        self.cdp("Network.emulateNetworkConditions", offline=off, latency=0, downloadThroughput=-1, uploadThroughput=-1)
+
+    def picture(self, name):
+        self.front().picture(PICTURES / "room" / f"{name}.png")
+
+
+class InChromium(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
+        self.addCleanup(folder.cleanup)
+        self.user = User(Chromium(folder.name))
+        self.addCleanup(self.user.browser.quit)
+
+    def room(self, *words, **options):
+        room = Room(PROGRAM, *words, **options)
+        self.addCleanup(room.close)
+        return room
+
+    def phone(self, room, **options):
+        host = f"phone-{next(NUMBERS)}.localhost"  # an origin of its own, and so a storage of its own
+        phone = Tab(self.user, f"http://{host}:{room.port}/#{room.code}", 390, 664, **options)
+        phone.reads(room.code)
+        return phone
+
+    def assert_accessible(self, tab):
+        axe = PAGES / "axe/package/axe.min.js"
+        if axe.exists():
+            tab.get(f"(function () {{ {axe.read_text()} }}).call(window)")
+            found = self.user.run("axe.run().then((all) => done(all.violations.filter((one) => /serious|critical/.test(one.impact))))")
+            self.assertEqual([(one["id"], one["nodes"][0]["html"]) for one in found], [])
+
+    def test_30_phones_follow_a_first_lecture(self):
+        room = self.room("lecture")
+        notes = Tab(self.user, f"{room.address}desk#{room.key}", 1280, 800, touch=False)
+        wall = Tab(self.user, f"{room.address}wall#{room.key}", 1280, 720, touch=False)
+        self.assertNotIn(room.key, wall.get("location.href"))
+        phones = [self.phone(room) for _ in range(30)]
+        watcher, dice, cast, number = Phone(room), random.Random(1), [], 0
+
+        def pictures(name):
+            shown = re.sub(r"<[^>]*>|\s", "", room.desk()["wall"])
+            wall.front().wait("document.querySelector('#wall').innerHTML.replace(/<[^>]*>|\\s/g, '') === arguments[0]",
+                              shown.replace("&#39;", "'").replace("&quot;", '"'))
+            for kind, tab in (("wall", wall), ("notes", notes), ("phone", phones[0])):
+                tab.picture(f"{kind}-{number:02}{name}")
+
+        def vote(answers):
+            counts = [0] * answers
+            for phone in phones:
+                answer = dice.randrange(answers)
+                counts[answer] += 1
+                phone.vote(answer)
+            until(lambda: "30 of 3" in room.wall())
+            return counts
+
+        until(lambda: "31 are here" in room.wall())
+        last = "Any other write may be." if WHOLE else "What you saw"
+        while True:
+            question = watcher.wait(lambda _: True)["slide"]["question"]
+            if question and question["stand"] == "open":
+                first, second = vote(len(question["answers"])), [""] * len(question["answers"])
+                if not cast:
+                    pictures("-first")
+                    notes.tap("[data-order=again]")
+                    phones[0].reads("Talk it over")
+                    watcher.question(second=True)
+                    second = vote(len(question["answers"]))
+                cast += [(str(one), str(two)) for one, two in zip(first, second)]
+            elif question and question["stand"] == "decided":
+                phones[0].reads("of 30 were right")
+            pictures("")
+            before = room.wall()
+            if last in before:
+                break
+            notes.front().press("PageDown")
+            until(lambda: room.wall() != before)
+            until(lambda: (watcher.wait(lambda _: True)["slide"]["question"] or {}).get("stand") == "open" or "have voted" not in room.wall())
+            number += 1
+        rows = csv.DictReader(room.desk()["tallies"].lstrip("\ufeff").splitlines())
+        self.assertEqual([(row["first_vote"], row["second_vote"]) for row in rows], cast)
+        self.assertGreaterEqual(len(cast), 40 if WHOLE else 10)
+
+    def test_a_phone_types_the_code_reloads_and_loses_its_connection(self):
+        room = self.room("lecture")
+        phone = Tab(self.user, room.address, 390, 664, theme="dark")
+        for code, text in (("0000", "not the number"), (room.code, "You are in")):
+            phone.tap("#digits")
+            phone.get("document.querySelector('#digits').select()")
+            self.user.type(code)
+            phone.picture("door")
+            phone.tap("form button")
+            phone.reads(text)
+        for order in ("scene 1", "next"):
+            room.order(order)
+        phone.vote(0)
+        self.assertLessEqual(phone.get("document.documentElement.scrollHeight"), 664)
+        self.assert_accessible(phone)
+        self.user.browser.call("refresh", {})
+        phone.reads("A is sent")
+        phone.offline(True)
+        phone.tap("input[value='2']")
+        phone.reads("No connection. Your answer will be sent later.")
+        phone.picture("offline")
+        phone.offline(False)
+        phone.reads("C is sent")
+        self.user.press("b")
+        phone.reads("B is sent")
+        until(lambda: re.findall(r",(\d),\n", room.desk()["tallies"]) == ["0", "1", "0"])
+        room.close()
+        self.room("lecture", port=room.port)
+        phone.reads("The room is closed.")
+
+    def test_gremlins_steering_and_taking_the_run_home(self):
+        room = self.room("lecture")
+        notes = Tab(self.user, f"{room.address}desk#{room.key}", 1280, 800, touch=False)
+        ann, bob = self.phone(room), self.phone(room)
+        notes.tap("[data-order=gremlins]")
+        for phone, line, text in ((ann, "crash n4", "You crashed n4."), (bob, "cut n1 n4", "You cut the link between n1 and n4.")):
+            phone.tap("[data-node='4']")
+            phone.reads("or cut the link from n4 to")
+            phone.picture("gremlin-" + line[:3])
+            self.assertLessEqual(phone.get("document.documentElement.scrollHeight"), 664)
+            phone.tap(f"[data-line='{line}']")
+            phone.reads(text)
+        until(lambda: re.search("Links cut: 1 Writes committed: [1-9]", room.wall()))
+        notes.picture("gremlins")
+        self.assert_accessible(notes)
+        notes.tap("[data-order=hand-over]")
+        bob.tap("[data-line='take over']")
+        ann.reads("One of you steers")
+        bob.tap("[data-node='2']")
+        bob.picture("steering")
+        self.assert_accessible(bob)
+        bob.tap("[data-line='crash n2']")
+        bob.reads("Restart n2")
+        notes.tap("[data-order='home 60']")
+        ann.reads("Take this run home")
+        notes.picture("home")
+        ann.tap("a.primary")
+        self.user.wait("window.raftarium?.state?.()?.nodes?.[1].state === 'down' || document.body.innerText.includes('n2 is down')")
+        ann.picture("at-home")
+
+    def test_the_window_in_a_browser_uses_the_room_that_served_it_and_no_other(self):
+        room = self.room()
+        lecturer = Tab(self.user, f"{room.address}desk#{room.key}", 1280, 720, touch=False)
+        lecturer.tap("a.primary")
+        self.user.wait("window.raftarium")
+        self.user.ready()
+        self.assertNotIn(room.key, lecturer.get("location.href"))
+        phone = Phone(room)
+        phone.wait(lambda state: state["slide"]["lecture"])
+        self.user.rest()
+        lecturer.picture("in-browser")
+        self.user.press("o")
+        phone.wait(lambda state: state["slide"]["game"])
+        self.assertEqual((phone.act("take over"), phone.act("crash n5")), (200, 200))
+        self.user.wait("raftarium.state().nodes[4].status === 'down'")
+        # A page from another host knows the key here, and still gets nowhere.
+        lecturer.open(SERVER + "/previews/")
+        self.assertEqual(self.user.run(
+            "fetch(arguments[0], {method: 'POST', headers: {Authorization: 'Bearer ' + arguments[1]}, body: arguments[2]})"
+            ".then(() => done('answered'), () => done('refused'))", room.address + "lecture", room.key, '{"raftarium_room":1,"close":true}'), "refused")
+        phone.wait(lambda state: state["code"] == room.code)
+
+
+if __name__ == "__main__":
+    unittest.main()
