@@ -80,7 +80,8 @@ class WaysIn(unittest.TestCase):
         for answer in (2, 257, 2 ** 64 - 1):
             self.assertEqual(self.phone.vote(answer), 409)
         self.assertEqual(self.room.ask("/lecture", self.room.key, b"[" * 1000000)[0], 400)
-        for text in (b"\x16\x03\x01 \x00\r\n\r\n", b"GET / HTTP/9.9\r\n\r\n", b"POST /join HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: -1\r\n\r\n"):
+        for text in (b"\x16\x03\x01 \x00\r\n\r\n", b"GET / HTTP/9.9\r\n\r\n",
+                     b"POST /join HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: -1\r\n\r\n"):
             self.assertNotEqual(self.raw(text), 200, text)
         self.assertEqual(self.room.ask("/../../etc/passwd")[0], 404)
         self.assertEqual(self.room.ask("/vote", self.phone.token)[0], 405)

@@ -231,7 +231,8 @@ class InChromium(unittest.TestCase):
         lecturer.open(SERVER + "/previews/")
         self.assertEqual(self.user.run(
             "fetch(arguments[0], {method: 'POST', headers: {Authorization: 'Bearer ' + arguments[1]}, body: arguments[2]})"
-            ".then(() => done('answered'), () => done('refused'))", room.address + "lecture", room.key, '{"raftarium_room":1,"close":true}'), "refused")
+            ".then(() => done('answered'), () => done('refused'))",
+            room.address + "lecture", room.key, '{"raftarium_room":1,"close":true}'), "refused")
         phone.wait(lambda state: state["code"] == room.code)
 
 

@@ -176,6 +176,8 @@ const fitPicture = () => {
   });
 };
 
+/* eslint-disable require-atomic-updates */ // `drawing` and `sending` let only one of each run, and the newest token counts.
+
 /** The picture is an image, so nothing in it can run. */
 const fetchPicture = async () => {
   const theme = dark.matches ? 'dark' : 'light', wanted = `${state?.picture} ${theme}`;
