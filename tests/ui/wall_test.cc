@@ -47,6 +47,13 @@ class Wall : public testing::Test {
   Harness h;
 };
 
+TEST_F(Wall, AStepThatPointsAtTheTapeShowsItInsteadOfTheSeats) {
+  open("17-the-disruptive-rejoiner.md", 1);
+  EXPECT_TRUE(shows("stopped"));
+  open("01-first-election.md", 1);
+  EXPECT_FALSE(shows("stopped"));
+}
+
 TEST_F(Wall, TheLastStepShowsItsTakeAwaysAndFigure8ItsLostWrite) {
   open("10-figure-8.md", 6);
   EXPECT_FALSE(shows("is broken"));

@@ -22,7 +22,7 @@ float logs_height(const Wishes& wishes) {
 
 // The words stand at the right, and the logs below the ring.
 void lay_wide(float w, float h, const Wishes& wishes, Layout& l) {
-  const float left = std::round(0.633F * w), foot = wishes.logs ? 46 : 66;
+  const float left = std::round(0.633F * w), foot = wishes.logs && !wishes.tape ? 46 : 66;
   const float logs = wishes.logs ? std::min(logs_height(wishes), 0.43F * h) : 0;
   l.words = {left + 6, 18, w - left - 6 - kWallMargin, h - 34};
   l.logs = {0, h - logs, left, logs};
@@ -31,8 +31,8 @@ void lay_wide(float w, float h, const Wishes& wishes, Layout& l) {
 }
 
 // The words stand below the ring. There is no room for logs.
-void lay_high(float w, float h, const Wishes& /*wishes*/, Layout& l) {
-  const float upper = std::round((w > h ? 0.6F : 0.5F) * h), foot = 46;
+void lay_high(float w, float h, const Wishes& wishes, Layout& l) {
+  const float upper = std::round((w > h ? 0.6F : 0.5F) * h), foot = wishes.tape ? 66 : 46;
   l.words = {kWallMargin, upper + 6, w - 2 * kWallMargin, h - upper - 18};
   l.foot = {0, upper - foot, w, foot};
   l.stage = {0, 0, w, l.foot.y};
@@ -45,8 +45,12 @@ Wishes wishes_of(const sim::ClusterView& view, const std::vector<scene::GoneEntr
   // A leader's first, empty entry alone is not worth the room.
   const bool logs = scene::last_index(view) > 1 || (host != nullptr && host->game() != nullptr) ||
                     (walk != nullptr && lesson::is_about_logs(walk->shown_step()));
-  return {logs, alarm, scene::islands_of(view).size() > 1, view.nodes.size(),
-          scene::room_for_replaced(gone)};
+  return {logs,
+          alarm,
+          scene::islands_of(view).size() > 1,
+          view.nodes.size(),
+          scene::room_for_replaced(gone),
+          walk != nullptr && lesson::is_about_tape(walk->shown_step())};
 }
 
 Layout layout_of(float w, float h, const Wishes& wishes) {

@@ -13,6 +13,7 @@ struct Wishes {
   bool islands = false;
   std::size_t nodes = 5;
   float replaced = 0;  // see scene::room_for_replaced()
+  bool tape = false;   // the foot is high enough for the tape
 };
 
 // In units of 1/16 em. A wall of 16:9 has about 940 x 528 of them.

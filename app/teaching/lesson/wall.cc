@@ -17,6 +17,13 @@ bool has_label(const Block& block) {
          rest.starts_with("：");
 }
 
+bool points_at(const Step& step, bool (*wanted)(const FocusItem&)) {
+  return std::any_of(step.parts.begin(), step.parts.end(), [wanted](const Part& part) {
+    const auto* focus = std::get_if<Focus>(&part);
+    return focus != nullptr && std::any_of(focus->items.begin(), focus->items.end(), wanted);
+  });
+}
+
 }  // namespace
 
 ClassQuestion class_question(const Walkthrough& walk) {
@@ -55,13 +62,14 @@ std::vector<Block> wall_text(const Lesson& lesson, std::size_t step, std::size_t
 }
 
 bool is_about_logs(const Step& step) {
-  return std::any_of(step.parts.begin(), step.parts.end(), [](const Part& part) {
-    const auto* focus = std::get_if<Focus>(&part);
-    return focus != nullptr &&
-           std::any_of(focus->items.begin(), focus->items.end(), [](const FocusItem& item) {
-             return item.kind == FocusKind::kLog ||
-                    (item.kind == FocusKind::kPanel && item.panel == "logs");
-           });
+  return points_at(step, [](const FocusItem& item) {
+    return item.kind == FocusKind::kLog || (item.kind == FocusKind::kPanel && item.panel == "logs");
+  });
+}
+
+bool is_about_tape(const Step& step) {
+  return points_at(step, [](const FocusItem& item) {
+    return item.kind == FocusKind::kPanel && item.panel == "tape";
   });
 }
 

@@ -26,5 +26,7 @@ std::vector<Block> wall_text(const Lesson& lesson, std::size_t step, std::size_t
 
 // True if the step points at the logs or at an entry.
 bool is_about_logs(const Step& step);
+// True if the step points at the tape, the run's timeline.
+bool is_about_tape(const Step& step);
 
 }  // namespace lesson

@@ -187,7 +187,10 @@ void draw_demo(PanelContext& c) {
   if (c.layout.has_logs) draw_story_logs(c, c.layout.logs);
   if (c.layout.alarm.h > 0) draw_alarm(c);
   if (c.layout.console.w > 0) draw_typed(c);
-  if (c.layout.wall) return draw_around_cluster(c);
+  if (c.layout.wall) {
+    if (!draw_around_cluster(c)) draw_tape(c);
+    return;
+  }
   draw_head(c);
   draw_caption(c);
   draw_tape(c);

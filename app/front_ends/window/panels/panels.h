@@ -47,7 +47,8 @@ void draw_comparison(PanelContext& c);
 void draw_differences(PanelContext& c, Column& page, const explain::Differences& all);
 void draw_demo(PanelContext& c);
 // These draw the parts of a lecture's wall that app/classroom/wall provides.
-void draw_around_cluster(PanelContext& c);
+// Returns false if it has left the foot free for the tape.
+bool draw_around_cluster(PanelContext& c);
 void draw_invitation(PanelContext& c);
 // The title may lie in a corner of the stage, so it is drawn on the stage's surface.
 void draw_wall_head(PanelContext& c, Surface& s);

@@ -61,13 +61,15 @@ bool draw_wall_notice(PanelContext& c, Surface& s, const scene::Box& box) {
 
 }  // namespace
 
-void draw_around_cluster(PanelContext& c) {
+bool draw_around_cluster(PanelContext& c) {
   const wall::Words words = wall_words(c);
   draw_wall_words(c, words);
+  if (c.lesson != nullptr && lesson::is_about_tape(c.lesson->walk().shown_step())) return false;
   Pane s(c.gui, "###demo_seats", c.layout.time, c.gui.theme->canvas);
   const scene::Box all{0, 0, s.w(), s.h()};
   if (!draw_wall_notice(c, s, all))
     wall::draw_foot(s.pen(), all, c.view, c.state.told, words.name_size);
+  return true;
 }
 
 void draw_invitation(PanelContext& c) {
