@@ -7,9 +7,9 @@ set(folders
   classroom/room classroom/host classroom/wall classroom/network
   front_ends/pages front_ends/window front_ends/desk front_ends/cli)
 if(EMSCRIPTEN)
-  # A browser cannot start other programs, or listen.
-  list(REMOVE_ITEM folders simulation/bench checking/fuzz checking/core_check classroom/network front_ends/desk front_ends/cli)
-  list(APPEND folders front_ends/web)
+  # WebAssembly cannot listen for phones, and its times are not those of the core.
+  list(REMOVE_ITEM folders simulation/bench classroom/network front_ends/desk)
+  list(APPEND folders front_ends/web front_ends/node)
 elseif(NOT TARGET raftarium::imgui)
   # The command line then has no pictures of the window.
   list(REMOVE_ITEM folders front_ends/window)

@@ -43,8 +43,19 @@ type options struct {
 	patience time.Duration // in real time
 }
 
-const usage = `usage: go run lab.go test [OPTIONS]    plays the lab's tests with many seeds, and explains a run that fails
-       go run lab.go core [-o FILE]    builds your Raft as a program for raftarium --core
+// `raftarium lab` sets this to how the user starts Raftarium, such as "npx raftarium".
+const commandVariable = "RAFTARIUM_COMMAND"
+
+// ownCommand returns how the user starts this program.
+func ownCommand() string {
+	if command := os.Getenv(commandVariable); command != "" {
+		return command + " lab"
+	}
+	return "go run lab.go"
+}
+
+var usage = `usage: ` + ownCommand() + ` test [OPTIONS]    plays the lab's tests with many seeds, and explains a run that fails
+       ` + ownCommand() + ` core [-o FILE]    builds your Raft as a program for raftarium --core
 
 Exit code 0: all seeds pass. 1: a seed fails. 2: it could not run.
 Add -h after test or core to see their options.

@@ -27,7 +27,8 @@ func pageFolders() []string {
 	_, source, _, _ := runtime.Caller(0)
 	program, _ := os.Executable()
 	beside := filepath.Dir(source)
-	return []string{".", beside, filepath.Dir(program), filepath.Join(beside, "../../build/web"), "/usr/local/share/raftarium", "/usr/share/raftarium"}
+	return []string{".", beside, filepath.Dir(program), filepath.Join(beside, "../../build/web"), filepath.Join(beside, "../.."),
+		"/usr/local/share/raftarium", "/usr/share/raftarium"}
 }
 
 func findPage() (string, error) {

@@ -116,6 +116,9 @@ func (p *player) howToSee(file string) string {
 	if p.page != "" {
 		return "open " + shellWord(pageFile(file)) + " in a browser"
 	}
+	if command := os.Getenv(commandVariable); command != "" {
+		return command + " view " + shellWord(file)
+	}
 	if _, err := exec.LookPath("raftarium"); err != nil {
 		return "add -page to get it as a web page, or install Raftarium and run: raftarium view " + shellWord(file)
 	}
@@ -175,7 +178,7 @@ func (p *player) reportFailure(ctx context.Context, r result, counts string, out
 		printDetail(out, "see the run", written.Error())
 	}
 	if p.seed == 0 && !p.real {
-		printDetail(out, "with your prints", fmt.Sprintf("go run lab.go test -run '^%s$' -seed %d", p.test, r.seed))
+		printDetail(out, "with your prints", fmt.Sprintf("%s test -run '^%s$' -seed %d", ownCommand(), p.test, r.seed))
 	}
 }
 

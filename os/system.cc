@@ -11,6 +11,16 @@
 
 namespace os {
 
+#ifdef __EMSCRIPTEN__
+
+// The npm package sets this. A browser has no such file.
+std::string program_path() {
+  const char* const path = std::getenv("RAFTARIUM_PROGRAM");
+  return path == nullptr ? "" : path;
+}
+
+#else
+
 std::string program_path() {
 #ifdef __APPLE__
   char link[PATH_MAX];
@@ -22,6 +32,8 @@ std::string program_path() {
   char path[PATH_MAX];
   return ::realpath(link, path) == nullptr ? "" : path;
 }
+
+#endif
 
 std::uint64_t peak_resident_bytes() {
   rusage usage{};

@@ -73,7 +73,9 @@ PARTS = [
     Part("kill runs", 60, ["scripts/kill-runs", "20"], ["build dev"]),
     Part("kill window", 60, ["scripts/kill-window", "5"], ["build dev"]),
     Part("build release", 210, ["scripts/build"]),
-    Part("browser", 840, where_possible("scripts/web-test", "the sources for the browser"), ["build dev"]),
+    # It comes first, because it links its two programs side by side.
+    Part("npm", 600, where_possible("scripts/npm-test", "the sources for the browser"), ["build dev"]),
+    Part("browser", 540, where_possible("scripts/web-test", "the sources for the browser"), ["build dev"]),
     Part("newest", 360, where_possible("scripts/newest", "the packages of conda-forge")),
     # The tests under clang++ and the sanitizers in one build.
     Part("build asan", 540, build("asan", "all", "fuzzers")),

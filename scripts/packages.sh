@@ -175,6 +175,22 @@ ensure_download() {
   rm -rf "$folder.new"
 }
 
+# Unpacks what the npm package and its type check need to build/node_modules. npm checks each archive against the registry's hash.
+# Ends with 2 if they cannot be had.
+ensure_npm_packages() {
+  local wanted folder archive
+  command -v npm >/dev/null || install_packages npm
+  for wanted in ws@8.23.4 @types/node@18.11.9 @types/ws@8.5.3; do
+    folder=$root/build/node_modules/${wanted%@*}
+    [[ -f $folder/.version && $(<"$folder/.version") == "$wanted" ]] && continue
+    rm -rf "$folder"
+    mkdir -p "$folder"
+    archive=$(cd "$folder" && npm pack --silent "$wanted") || die 2 "npm could not fetch $wanted; is there a network?"
+    tar -xzf "$folder/$archive" -C "$folder" --strip-components 1
+    echo "$wanted" >"$folder/.version"
+  done
+}
+
 # apt-get, but it waits while another program holds one of apt's locks, as a fresh Debian's own updates do in its
 # first minutes. Ends with 2 if that takes too long. Uses as_root of become_root.
 apt_get() {

@@ -1,4 +1,4 @@
-# For a tag such as v0.2.0: publishes the browser edition and the Debian package as a release, and the page as a site.
+# For a tag such as v0.2.0: publishes the browser edition, the npm package and the Debian package as a release, and the page as a site.
 # The jobs that may write run none of the project's code. docs/testing.md names the settings that the site needs.
 name: Release
 
@@ -32,13 +32,13 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      # The page comes first, because the package includes it.
-      - name: Build the page and the package
+      # scripts/npm also builds the page. It comes first, because the Debian package includes the page.
+      - name: Build the page and the packages
         run: |
-          scripts/web --address "https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/"
+          scripts/npm --address "https://$GITHUB_REPOSITORY_OWNER.github.io/${GITHUB_REPOSITORY#*/}/"
           scripts/package
           mkdir build/downloads
-          cp build/web/raftarium.html build/web/lab.go build/package/*.deb build/downloads/
+          cp build/web/raftarium.html build/web/lab.go build/web/site/raftarium.tgz build/package/*.deb build/downloads/
       - uses: actions/upload-artifact@v7
         with:
           name: downloads
@@ -71,7 +71,7 @@ jobs:
             gh release upload "$GITHUB_REF_NAME" downloads/* --clobber
           else
             gh release create "$GITHUB_REF_NAME" downloads/* --verify-tag --title "Raftarium $GITHUB_REF_NAME" \
-              --notes "Open raftarium.html in a browser, or install the package on Debian 12. CHANGELOG.md lists the changes."
+              --notes "Open raftarium.html in a browser, give raftarium.tgz to npm, or install the .deb on Debian 12. CHANGELOG.md lists the changes."
           fi
 
   site:

@@ -69,8 +69,19 @@ type options struct {
 	patience time.Duration // in real time
 }
 
-const usage = `usage: go run lab.go test [OPTIONS]    plays the lab's tests with many seeds, and explains a run that fails
-       go run lab.go core [-o FILE]    builds your Raft as a program for raftarium --core
+// `raftarium lab` sets this to how the user starts Raftarium, such as "npx raftarium".
+const commandVariable = "RAFTARIUM_COMMAND"
+
+// ownCommand returns how the user starts this program.
+func ownCommand() string {
+	if command := os.Getenv(commandVariable); command != "" {
+		return command + " lab"
+	}
+	return "go run lab.go"
+}
+
+var usage = `usage: ` + ownCommand() + ` test [OPTIONS]    plays the lab's tests with many seeds, and explains a run that fails
+       ` + ownCommand() + ` core [-o FILE]    builds your Raft as a program for raftarium --core
 
 Exit code 0: all seeds pass. 1: a seed fails. 2: it could not run.
 Add -h after test or core to see their options.
@@ -1726,7 +1737,8 @@ func pageFolders() []string {
 	_, source, _, _ := runtime.Caller(0)
 	program, _ := os.Executable()
 	beside := filepath.Dir(source)
-	return []string{".", beside, filepath.Dir(program), filepath.Join(beside, "../../build/web"), "/usr/local/share/raftarium", "/usr/share/raftarium"}
+	return []string{".", beside, filepath.Dir(program), filepath.Join(beside, "../../build/web"), filepath.Join(beside, "../.."),
+		"/usr/local/share/raftarium", "/usr/share/raftarium"}
 }
 
 func findPage() (string, error) {
@@ -2169,6 +2181,9 @@ func (p *player) howToSee(file string) string {
 	if p.page != "" {
 		return "open " + shellWord(pageFile(file)) + " in a browser"
 	}
+	if command := os.Getenv(commandVariable); command != "" {
+		return command + " view " + shellWord(file)
+	}
 	if _, err := exec.LookPath("raftarium"); err != nil {
 		return "add -page to get it as a web page, or install Raftarium and run: raftarium view " + shellWord(file)
 	}
@@ -2228,7 +2243,7 @@ func (p *player) reportFailure(ctx context.Context, r result, counts string, out
 		printDetail(out, "see the run", written.Error())
 	}
 	if p.seed == 0 && !p.real {
-		printDetail(out, "with your prints", fmt.Sprintf("go run lab.go test -run '^%s$' -seed %d", p.test, r.seed))
+		printDetail(out, "with your prints", fmt.Sprintf("%s test -run '^%s$' -seed %d", ownCommand(), p.test, r.seed))
 	}
 }
 

@@ -19,6 +19,7 @@ SOURCES_AT_ONCE = 40
 COMPILER_ERROR = "[clang-diagnostic-error]"
 # What app/front_ends/web includes, last of all: the headers of libraries are this machine's.
 EMSCRIPTEN = Path("/usr/share/emscripten/cache/sysroot/include")
+NEED_EMSCRIPTEN = ("app/front_ends/web/", "app/front_ends/node/", "app/simulation/own_core/process_js.cc")
 
 
 def _includes_and_definitions(compile_commands: Path) -> list[str]:
@@ -70,7 +71,7 @@ def lint(root: Path, files: Sequence[str], compile_commands: Path) -> list[Findi
     """Lints sources and headers. They may bring findings about other files that they include."""
     options = [*_includes_and_definitions(compile_commands), "-idirafter", str(EMSCRIPTEN)]
     found: set[Finding] = set()
-    waiting = sorted(file for file in files if EMSCRIPTEN.exists() or not file.startswith("app/front_ends/web/"))
+    waiting = sorted(file for file in files if EMSCRIPTEN.exists() or not file.startswith(NEED_EMSCRIPTEN))
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         while waiting:
             groups = [waiting[at:at + SOURCES_AT_ONCE] for at in range(0, len(waiting), SOURCES_AT_ONCE)]

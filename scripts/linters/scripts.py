@@ -6,6 +6,7 @@ from typing import Sequence
 from finding import CannotLint, Finding, run_linter
 
 HERE = Path(__file__).resolve().parent
+NODE = "app/front_ends/node/"  # modules for Node.js
 
 
 def _read_whole(found: list[Finding], syntax_error: str) -> list[Finding]:
@@ -32,8 +33,12 @@ def lint_javascript(root: Path, files: Sequence[str]) -> list[Finding]:
               "--format=unix"]
     folders = {Path(file).parent for file in files if (root / file).parent.joinpath("types.d.ts").exists()}
     typed = [file for file in files if Path(file).parent in folders]
-    alone = [file for file in files if file not in typed]
+    modules = [file for file in files if file.startswith(NODE)]
+    alone = [file for file in files if file not in typed + modules]
     found = run_linter([*eslint, *alone], root) if alone else []
+    if modules:
+        found += run_linter([*eslint, "--env=node", *modules], root)
+        found += run_linter(["tsc", "--project", NODE + "lib"], root)
     if typed:
         # These see each other's names, which the type checker follows.
         found += run_linter([*eslint, "--rule=no-undef: 0", "--rule=no-unused-vars: [2, {vars: local}]", *typed], root)

@@ -12,7 +12,7 @@ GROUPS = {
     "teaching": ("lesson", "progress", "puzzle"),
     "pictures": ("scene", "explain", "export"),
     "classroom": ("room", "host", "wall", "network"),
-    "front_ends": ("window", "pages", "desk", "cli", "web"),
+    "front_ends": ("window", "pages", "desk", "cli", "web", "node"),
 }
 CORE = ("raft", "kv", "storage", "os")
 PATH = {name: name for name in CORE} | {name: f"app/{group}/{name}" for group, names in GROUPS.items() for name in names}
@@ -56,6 +56,7 @@ SEES = {
     "pages": (*SESSION, "explore", "lesson", "progress", "puzzle", "scene", "explain", "export"),
     "web": (*WINDOW, "pages"),
     "cli": (*WINDOW, "pages", "desk", "bench", "interact", "core_check", "fuzz"),
+    "node": (*SESSION, "lesson", "progress", "window", "cli"),
 }
 MAY_SEE = {PATH[name]: {PATH[other] for other in others} for name, others in SEES.items()}
 
@@ -65,7 +66,7 @@ SIM_VALUES = {f"{PATH['cluster']}/{name}" for name in (
     "chunked.h", "command.h", "config.h", "digest.h", "fact.h", "fact_names.h", "names.h", "time.h", "view.h")}
 
 # The command line only asks the window to open, or for a picture.
-DOORS = {(PATH["cli"], PATH["window"]): {PATH["window"] + "/window.h"}}
+DOORS = {(PATH[name], PATH["window"]): {PATH["window"] + "/window.h"} for name in ("cli", "node")}
 
 # Libraries that one part of the tree has to itself.
 LIBRARIES = [

@@ -18,6 +18,8 @@ def check(root):
     for path in files(root, ".h", ".cc", below=("raft", "kv", "storage", "app")):
         text = read(root, path)
         for number, (code, line) in enumerate(zip(code_only(text).split("\n"), text.split("\n")), 1):
+            if code.startswith('extern '):  # defines the call for WebAssembly
+                continue
             if match := CALLS.search(code) or NAMES.search(line):
                 problems.append(Problem(path, number, f"{match.group()} is not portable: use os/"))
     for path in set(SCRIPTS) & set(files(root)):

@@ -1,9 +1,14 @@
+set(pool pool.cc)
+if(EMSCRIPTEN)
+  set(pool pool_within.cc)
+endif()
+
 raftarium_library(fuzz COLD
   campaign.cc
   healing.cc
   nemesis.cc
   plan.cc
-  pool.cc
+  ${pool}
   report.cc
   shrink.cc
   shrink_run.cc

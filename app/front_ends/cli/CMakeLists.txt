@@ -1,13 +1,19 @@
+# Under Node.js, app/front_ends/node has other files in their place.
+set(on_desktops cmd_bench.cc cmd_room.cc system.cc)
+if(EMSCRIPTEN)
+  set(on_desktops)
+endif()
+
 raftarium_library(raftarium_cli COLD
   PRECOMPILED app/simulation/session/session.h
   arguments.cc
   cli.cc
-  cmd_bench.cc
   cmd_branches.cc
   cmd_check.cc
   cmd_class.cc
   cmd_core.cc
   cmd_disk.cc
+  cmd_examples.cc
   cmd_explore.cc
   cmd_export.cc
   cmd_fuzz.cc
@@ -17,7 +23,6 @@ raftarium_library(raftarium_cli COLD
   cmd_picture.cc
   cmd_recover.cc
   cmd_replay.cc
-  cmd_room.cc
   cmd_run.cc
   cmd_view.cc
   generate.cc
@@ -26,11 +31,17 @@ raftarium_library(raftarium_cli COLD
   output.cc
   printed_files.cc
   run_report.cc
-  trace_report.cc)
+  trace_report.cc
+  ${on_desktops})
 target_link_libraries(raftarium_cli
   PUBLIC session
-  PRIVATE core_check bench desk fuzz explore exporter interact lesson network pages progress puzzle)
+  PRIVATE core_check fuzz explore exporter interact lesson pages progress puzzle)
 target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
+if(EMSCRIPTEN)
+  target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_HAS_WINDOW)
+  return()
+endif()
+target_link_libraries(raftarium_cli PRIVATE bench desk network)
 # The window and its pictures, where this build has them.
 if(TARGET ui)
   target_link_libraries(raftarium_cli PRIVATE ui)

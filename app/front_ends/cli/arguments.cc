@@ -1,7 +1,5 @@
 #include "app/front_ends/cli/arguments.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 
 #include "app/front_ends/cli/output.h"
@@ -49,6 +47,7 @@ Result<Arguments> Arguments::parse(const CommandSpec& command,
       const std::string dash = options_end || word.empty() ? "" : other_dash(command, word);
       if (!dash.empty()) return usage_error(dash);
       out.rest_.push_back(word);
+      options_end |= command.passes_on;
       continue;
     }
     if (word == "--") {
@@ -160,10 +159,6 @@ std::optional<std::pair<std::uint64_t, std::uint64_t>> number_pair(std::string_v
   const auto right = scenario::to_number(text.substr(middle + between.size()));
   if (!left || !right) return std::nullopt;
   return std::pair(*left, *right);
-}
-
-std::uint64_t core_count() {
-  return static_cast<std::uint64_t>(std::max(::sysconf(_SC_NPROCESSORS_ONLN), 1L));
 }
 
 Error bad_value(std::string_view option, std::string_view expects, const std::string& value) {

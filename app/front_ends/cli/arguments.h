@@ -55,8 +55,6 @@ class Arguments {
 // Parses two numbers with `between` in the middle, such as "3..7".
 std::optional<std::pair<std::uint64_t, std::uint64_t>> number_pair(std::string_view text,
                                                                    std::string_view between);
-// The number of CPU cores, which is the default for --jobs.
-std::uint64_t core_count();
 
 // If a handler returns usage_error(), the exit code is Exit::kUsage. For file_error() it is
 // Exit::kFile.

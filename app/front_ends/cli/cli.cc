@@ -88,22 +88,12 @@ Exit run_words(const std::vector<std::string>& words) {
   return run_spec(commands().front(), words);
 }
 
-// Reports that memory ran out, without allocating any. This can happen even if the input files are
-// within their size limits.
-Exit tell_no_memory() {
-  std::fputs(
-      "raftarium: there is not enough memory for that; let it have more, or try something "
-      "smaller\n",
-      stderr);
-  return Exit::kFile;
-}
-
 // Handles std::bad_alloc in noexcept functions and in other threads.
 [[noreturn]] void terminate() {
   try {
     if (std::current_exception()) std::rethrow_exception(std::current_exception());
   } catch (const std::bad_alloc&) {
-    std::_Exit(static_cast<int>(tell_no_memory()));
+    std::_Exit(tell_no_memory());
   } catch (...) {
     std::abort();
   }
@@ -115,11 +105,19 @@ Exit run_within_memory(const std::vector<std::string>& words) {
   try {
     return run_words(words);
   } catch (const std::bad_alloc&) {
-    return tell_no_memory();
+    return static_cast<Exit>(tell_no_memory());
   }
 }
 
 }  // namespace
+
+int tell_no_memory() {
+  std::fputs(
+      "raftarium: there is not enough memory for that; let it have more, or try something "
+      "smaller\n",
+      stderr);
+  return static_cast<int>(Exit::kFile);
+}
 
 int run(const std::vector<std::string>& arguments) {
   const Exit exit = run_within_memory(arguments);

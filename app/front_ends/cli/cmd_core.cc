@@ -3,9 +3,9 @@
 
 #include "app/checking/core_check/play.h"
 #include "app/front_ends/cli/arguments.h"
-#include "app/front_ends/cli/interrupt.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/system.h"
 #include "app/simulation/session/state_json.h"
 
 namespace cli {

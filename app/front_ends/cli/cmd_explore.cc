@@ -7,9 +7,9 @@
 #include "app/checking/explore/schedule.h"
 #include "app/checking/explore/search.h"
 #include "app/front_ends/cli/arguments.h"
-#include "app/front_ends/cli/interrupt.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/system.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/state_json.h"
@@ -90,7 +90,9 @@ Result<Asked> read(const Arguments& arguments) {
     out.limits.bytes = *bytes;
   }
   RAFT_TRY_ASSIGN(const auto jobs, arguments.number("--jobs", 1, 256, " threads"));
-  out.limits.threads = jobs.value_or(core_count());
+  out.limits.threads = std::min(jobs.value_or(core_count()), most_threads());
+  // With addresses of 32 bits, the search must leave room for its growing tables.
+  out.limits.bytes = std::min<std::uint64_t>(out.limits.bytes, SIZE_MAX / 2);
   RAFT_TRY_ASSIGN(out.out, arguments.path("--out", "file"));
   out.json = arguments.has("--json");
   return out;

@@ -1,9 +1,9 @@
 // raftarium export: writes a run as a web page, a picture, a film or data.
-#include <csignal>
 
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/system.h"
 #include "app/front_ends/pages/page.h"
 #include "app/pictures/export/export.h"
 #include "app/simulation/scenario/cursor.h"
@@ -73,32 +73,6 @@ Result<exporter::Options> options_of(const Arguments& arguments, std::string& ou
   return options;
 }
 
-volatile std::sig_atomic_t stopped_by = 0;
-
-// While this object exists, Ctrl+C does not kill the program at once. It stops the export, which
-// can then remove its unfinished file.
-class Interruptible {
- public:
-  Interruptible() {
-    struct sigaction remember {};
-    remember.sa_handler = [](int signal) { stopped_by = signal; };
-    for (std::size_t i = 0; i < std::size(kSignals); ++i)
-      ::sigaction(kSignals[i], &remember, &before_[i]);
-  }
-  ~Interruptible() {
-    for (std::size_t i = 0; i < std::size(kSignals); ++i)
-      ::sigaction(kSignals[i], &before_[i], nullptr);
-    // Raise the signal again, so that its sender sees the usual exit status.
-    if (stopped_by != 0) ::raise(stopped_by);
-  }
-  Interruptible(const Interruptible&) = delete;
-  Interruptible& operator=(const Interruptible&) = delete;
-
- private:
-  static constexpr int kSignals[] = {SIGINT, SIGTERM, SIGHUP};
-  struct sigaction before_[std::size(kSignals)]{};
-};
-
 Result<Exit> export_article(const Arguments& arguments) {
   for (const exporter::Format format : exporter::kFormats) {
     const std::string option = "--" + std::string(exporter::format_name(format));
@@ -141,12 +115,13 @@ Result<Exit> export_command(const Arguments& arguments) {
         or_usage_error(opened.session->seek(options.to.value_or(session::AtEnd{})), file + ": "));
     options = exporter::short_film(*opened.session, options);
   }
-  const Interruptible interruptible;
+  // Ctrl+C stops the export, which can then remove its unfinished file.
+  const Interrupt interrupt(/*hang_up=*/true);
   StatusLine progress;
   const session::Progress show = progress.percent("exporting");
   const Status written = exporter::write_export(
       *opened.session, options, out,
-      [&](std::uint64_t permille) { return show(permille) && stopped_by == 0; });
+      [&](std::uint64_t permille) { return show(permille) && !interrupt.came(); });
   if (written) return Exit::kOk;
   const Exit exit =
       written.error().code == Code::kUnavailable ? Exit::kFile : replay_exit(written.error());

@@ -141,25 +141,15 @@ void look_for_needs(const std::string& path, Verdict& verdict) {
 
 // Checks that the lesson's pictures are in its folder and can be drawn.
 void look_for_pictures(const std::string& path, Verdict& verdict) {
-  const auto look = [&](const std::vector<lesson::Block>& blocks) {
-    for (const lesson::Block& block : blocks) {
-      if (block.kind != lesson::BlockKind::kPicture) continue;
-      const auto file = lesson::picture_path(path, block.code);
-      Status fine = file ? ok() : Status(file.error());
+  for (const lesson::Block* block : lesson::pictures_of(*verdict.read)) {
+    const auto file = lesson::picture_path(path, block->code);
+    Status fine = file ? ok() : Status(file.error());
 #ifdef RAFTARIUM_HAS_PICTURES
-      if (file) fine = ui::check_picture(*file);
+    if (file) fine = ui::check_picture(*file);
 #endif
-      if (!fine) {
-        verdict.errors.push_back(path + ":" + std::to_string(block.line) + ": " +
-                                 fine.error().message);
-      }
-    }
-  };
-  for (const lesson::Step& step : verdict.read->steps) {
-    for (const lesson::Part& part : step.parts) {
-      if (const auto* prose = std::get_if<lesson::Prose>(&part)) look(prose->blocks);
-      if (const auto* hint = std::get_if<lesson::Hint>(&part)) look(hint->blocks);
-    }
+    if (!fine)
+      verdict.errors.push_back(path + ":" + std::to_string(block->line) + ": " +
+                               fine.error().message);
   }
 }
 

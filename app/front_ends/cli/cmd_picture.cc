@@ -8,16 +8,19 @@
 #include "app/teaching/lesson/library.h"
 
 namespace cli {
-
-#ifdef RAFTARIUM_HAS_PICTURES
-
 namespace {
 
-bool is_trace(const std::string& path) {
+[[maybe_unused]] bool is_trace(const std::string& path) {
   // An interaction file (.txt) is shown as a trace, too.
   const std::string ending = files::ending_of(path);
   return ending == ".jsonl" || ending == ".txt";
 }
+
+}  // namespace
+
+#ifdef RAFTARIUM_HAS_PICTURES
+
+namespace {
 
 // If drawing failed, prints the error and returns its exit code. Otherwise returns `exit`.
 Exit exit_of(const Status& drawn, Exit exit = Exit::kOk) {
@@ -80,7 +83,8 @@ Result<Exit> shot_command(const Arguments& arguments) {
 #else
 
 Result<Exit> shot_command(const Arguments&) {
-  return fail(Exit::kFile, "this build has no pictures; configure it with the target ui");
+  return fail(Exit::kFile,
+              "this build cannot draw the window into a file; the desktop program can");
 }
 
 #endif

@@ -33,6 +33,7 @@ struct CommandSpec {
   std::size_t fewest = 0;  // limits on the number of arguments besides the options
   std::size_t most = 0;
   Handler handler = nullptr;  // never null
+  bool passes_on = false;     // all words after the first are for another program
 };
 
 // Returns the entry for the window, and then the commands in the order of the help.
@@ -75,6 +76,8 @@ Result<Exit> fuzz_command(const Arguments& arguments);
 Result<Exit> explore_command(const Arguments& arguments);
 Result<Exit> shrink_command(const Arguments& arguments);
 Result<Exit> core_check_command(const Arguments& arguments);
+Result<Exit> lab_command(const Arguments& arguments);
+Result<Exit> example_command(const Arguments& arguments);
 Result<Exit> bench_command(const Arguments& arguments);
 Result<Exit> window_command(const Arguments& arguments);
 // Opens the window on a lesson. Without `language`, the window uses the one in its settings.

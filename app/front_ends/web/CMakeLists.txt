@@ -4,7 +4,7 @@ target_link_options(raftarium_web PRIVATE
   -sMODULARIZE=1 -sEXPORT_NAME=makeProgram -sENVIRONMENT=web
   -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
   -sALLOW_MEMORY_GROWTH=1 -sINITIAL_MEMORY=64MB
-  -sFORCE_FILESYSTEM=1 -sEXPORTED_RUNTIME_METHODS=ccall,FS,allocateUTF8 -sEXPORTED_FUNCTIONS=_malloc,_free
+  -sFORCE_FILESYSTEM=1 -sEXPORTED_RUNTIME_METHODS=ccall,FS,allocateUTF8,UTF8ToString -sEXPORTED_FUNCTIONS=_malloc,_free
   -sEXIT_RUNTIME=0 -sDYNAMIC_EXECUTION=0 --no-entry)
 
 # What tests/bench/web_start.py compares with: an empty window of ImGui.

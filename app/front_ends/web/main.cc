@@ -50,6 +50,10 @@ struct Window {
   bool typing = false;
   bool copying = false;   // the last frame has asked the browser to copy a text
   std::string if_copied;  // the notice that waits for the browser's result
+  ImVec2 size;
+  // While the waiting screen is shown, all keys are ignored except Esc, which gives up.
+  bool waiting = false;
+  bool gave_up = false;
 };
 std::unique_ptr<Window> window;
 
@@ -106,6 +110,14 @@ void follow_caret() {
   place_caret(true, now->x, now->y, kLine * window->app.gui().k);
 }
 
+// The browser shows this picture when the program is next suspended; see page/terminal.js.
+bool show_waiting(const ui::Waiting& waiting) {
+  window->waiting = true;
+  window->frame.draw_waiting(window->size, waiting);
+  window->frame.heard();
+  return !std::exchange(window->gave_up, false);
+}
+
 Status begin_window() {
   RAFT_TRY_ASSIGN(session::Session session, session::Session::start({}));
   ImGui::CreateContext();
@@ -120,6 +132,7 @@ Status begin_window() {
   std::vector<std::string> remarks;
   window->kept = ui::parse_settings(kept(kSettings), {}, remarks);
   window->app.look().adopt(window->kept);
+  if (own::starts_programs()) window->app.set_display(show_waiting);
   window->app.learning().memory().keep_in(std::make_unique<LearningStore>());
   return ok();
 }
@@ -150,6 +163,17 @@ Status open_puzzle(std::string_view kept) {
   for (const scenario::Statement& move : moves.statements)
     RAFT_TRY(window->app.playback().run().execute(move));
   return ok();
+}
+
+Status open_from_terminal(const std::string& path, const std::string& position, bool trace,
+                          const std::string& core) {
+  ui::App& app = window->app;
+  RAFT_TRY_ASSIGN(const session::Target at, session::parse_target(position));
+  RAFT_TRY(app.prepare(window->size.x, window->size.y));  // the waiting screen needs the fonts
+  if (trace) return app.files().open_trace(path, at);
+  if (!path.empty()) return app.open_file(path, at, core);
+  const sim::ClusterConfig usual;
+  return app.cores().start(core, usual.seed, usual.nodes);
 }
 
 // The page has already checked that the browser supports WebGL 2.
@@ -195,9 +219,10 @@ EMSCRIPTEN_KEEPALIVE void web_first_start() { window->app.begin_first_start(); }
 // is due, or -1 to wait for the next input.
 EMSCRIPTEN_KEEPALIVE int web_frame(double seconds, int width, int height, double ratio) {
   web::follow_ratio(ratio);
-  const ImVec2 size{static_cast<float>(width), static_cast<float>(height)};
-  const Status drawn =
-      window->frame.draw(window->keyboard, window->pointer, size, std::clamp(seconds, 0.0, 0.25));
+  window->size = {static_cast<float>(width), static_cast<float>(height)};
+  const Status drawn = window->frame.draw(window->keyboard, window->pointer, window->size,
+                                          std::clamp(seconds, 0.0, 0.25));
+  window->waiting = window->gave_up = false;
   if (!drawn) {
     window->app.state().notice = drawn.error().message;
     return -1;
@@ -218,6 +243,10 @@ EMSCRIPTEN_KEEPALIVE int web_frame(double seconds, int width, int height, double
 // Returns true if the window takes the key. The browser must then ignore it.
 EMSCRIPTEN_KEEPALIVE bool web_key(const char* prints, const char* place, bool down, int mods) {
   const ui::Keyboard::Event event = web::key_event(prints, place, down, mods);
+  if (down && window->waiting) {
+    window->gave_up |= std::string_view(prints) == "Escape";
+    return web::is_ours(event, false);
+  }
   if (down && !web::is_ours(event, window->typing)) return false;
   window->keyboard.add(event);
   window->frame.heard();
@@ -225,6 +254,7 @@ EMSCRIPTEN_KEEPALIVE bool web_key(const char* prints, const char* place, bool do
 }
 
 EMSCRIPTEN_KEEPALIVE void web_character(unsigned int value) {
+  if (window->waiting) return;
   window->keyboard.add({.character = true, .value = value});
   window->frame.heard();
 }
@@ -277,6 +307,24 @@ EMSCRIPTEN_KEEPALIVE const char* web_open(const char* path_or_link) {
   }
   window->frame.heard();
   return web::answer(window->app.open_file(what, at));
+}
+
+// Opens what `npx raftarium FILE --at POS --core CMD` asks for. `path` or `core` may be empty.
+EMSCRIPTEN_KEEPALIVE const char* web_open_from_terminal(const char* path, const char* position,
+                                                        bool trace, const char* core, int width,
+                                                        int height) {
+  window->size = {static_cast<float>(width), static_cast<float>(height)};
+  const Status opened = web::open_from_terminal(path, position, trace, core);
+  window->waiting = window->gave_up = false;
+  window->frame.heard();
+  return web::answer(opened);
+}
+
+// Returns where a function is in the program's table. Only a call from there can be suspended.
+EMSCRIPTEN_KEEPALIVE std::uintptr_t web_place_of(const char* name) {
+  return std::string_view(name) == "frame"
+             ? reinterpret_cast<std::uintptr_t>(&web_frame)
+             : reinterpret_cast<std::uintptr_t>(&web_open_from_terminal);
 }
 
 // Opens a lesson by its number or name, or by the PATH:STEP that web_kept() returned.

@@ -36,7 +36,8 @@ CHINESE = "truetype/wqy/wqy-microhei.ttc"
 INSIDE = ["emscripten", "libimgui-dev", "libmd4c-dev", "libprotobuf-dev", "libre2-dev", "libsqlite3-dev", "libstb-dev",
           "libxxhash-dev", "nlohmann-json3-dev", "unicode-data", "zlib1g-dev", "fonts-inter", "fonts-jetbrains-mono",
           "fonts-wqy-microhei"]
-SCRIPTS = ["program", "frames", "keeping", "page", "room", "input", "embedding", "loading", "patching", "live", "reading", "list", "start"]
+SCRIPTS = ["program", "terminal", "frames", "keeping", "page", "room", "input", "embedding", "loading",
+           "patching", "live", "reading", "list", "start"]
 STYLES = ["page", "article", "start", "list"]
 NO_SCRIPT = {"en": "The live cluster needs JavaScript. On a phone, open this page from a website, not from a mail.",
              "zh": "实时集群需要 JavaScript。在手机上，请从网站打开本页，而不是从邮件打开。"}

@@ -1,5 +1,5 @@
 if(EMSCRIPTEN)
-  set(process process_none.cc)
+  set(process process_js.cc)
 else()
   set(process process.cc)
 endif()

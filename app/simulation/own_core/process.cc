@@ -17,7 +17,6 @@
 namespace own {
 namespace {
 
-constexpr std::chrono::seconds kAnswerWithin{10};
 // The interval at which ask() calls `patience` while it waits.
 constexpr int kAskEveryMillis = 50;
 constexpr std::size_t kLineBytesMax = 64 << 20;
@@ -45,6 +44,9 @@ std::string ending_of(int status) {
 }
 
 }  // namespace
+
+bool starts_programs() { return true; }
+bool backslash_escapes() { return true; }
 
 Process::Process(Process&& other) noexcept
     : process_(std::exchange(other.process_, -1)),
@@ -155,11 +157,9 @@ Process::Reply Process::ask(const std::string& line, const Patience& patience) {
     if (ready < 0 && errno != EINTR) return fail(std::strerror(errno));
     // Check the time on every pass: with endless output, poll() never times out.
     const auto now = std::chrono::steady_clock::now();
-    if (now > until) {
-      return fail("it did not answer within " + std::to_string(kAnswerWithin.count()) + " seconds");
-    }
+    if (now > until) return fail(too_late_text());
     if (now >= asks_next) {
-      if (patience && !patience()) return fail("nobody waited any longer for its answer");
+      if (patience && !patience()) return fail(kGivenUp);
       asks_next = now + std::chrono::milliseconds(kAskEveryMillis);
     }
     if (ready <= 0) continue;

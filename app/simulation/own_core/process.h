@@ -1,6 +1,7 @@
 // A running process of the user's program. It reads one line per call and answers with one line.
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <string>
 #include <vector>
@@ -12,6 +13,11 @@ namespace own {
 // Splits a command into words with a shell's rules for quotes and backslashes, but runs no shell.
 // Errors: kInvalidArgument for an unclosed quote or an empty command.
 Result<std::vector<std::string>> split_command(std::string_view command);
+
+// False in a browser, unless the npm package serves the page.
+bool starts_programs();
+// False if the programs run on Windows, where a backslash separates folders.
+bool backslash_escapes();
 
 // ask() calls this regularly while it waits for an answer. If it returns false, ask() stops
 // waiting.
@@ -36,17 +42,23 @@ class Process {
   Reply ask(const std::string& line, const Patience& patience);
 
  private:
+  static constexpr std::chrono::seconds kAnswerWithin{10};
+  static constexpr const char* kGivenUp = "nobody waited any longer for its answer";
+  static std::string too_late_text() {
+    return "it did not answer within " + std::to_string(kAnswerWithin.count()) + " seconds";
+  }
+
   Process() = default;
   void read_printed(std::vector<std::string>& printed);
   void end();
 
-  // The process id and our ends of its three pipes. The browser build does not use them.
-  [[maybe_unused]] int process_ = -1;
+  // The process id and our ends of its three pipes. process_js.cc needs no pipes.
+  int process_ = -1;
   [[maybe_unused]] int in_ = -1;
   [[maybe_unused]] int out_ = -1;
   [[maybe_unused]] int errors_ = -1;
-  std::string printing_;           // the last line of standard error, until its newline arrives
-  std::size_t printed_bytes_ = 0;  // bytes of standard error in the current ask()
+  std::string printing_;  // the last line of standard error, until its newline arrives
+  [[maybe_unused]] std::size_t printed_bytes_ = 0;  // bytes of standard error in the current ask()
 };
 
 }  // namespace own

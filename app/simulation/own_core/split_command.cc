@@ -36,7 +36,8 @@ Result<std::vector<std::string>> split_command(std::string_view command) {
     if (quote == 0) RAFT_TRY(check_plain(command.substr(i), !in_word));
     if (!in_word) words.emplace_back();
     in_word = true;
-    const bool escapes = c == '\\' && quote != '\'' && i + 1 < command.size();
+    const bool escapes =
+        c == '\\' && quote != '\'' && i + 1 < command.size() && backslash_escapes();
     if (escapes) {
       const char next = command[i + 1];
       // As in a shell, a backslash in double quotes escapes only a quote or a backslash.

@@ -79,6 +79,24 @@ bool is_translation(const std::string& path) {
   return fs::path(path).parent_path().filename() == kTranslations;
 }
 
+std::vector<const Block*> pictures_of(const Lesson& lesson) {
+  std::vector<const Block*> pictures;
+  const auto look = [&](const std::vector<Block>& blocks) {
+    for (const Block& block : blocks) {
+      if (block.kind == BlockKind::kPicture) pictures.push_back(&block);
+    }
+  };
+  for (const Step& step : lesson.steps) {
+    for (const Part& part : step.parts) {
+      if (const auto* prose = std::get_if<Prose>(&part)) look(prose->blocks);
+      if (const auto* hint = std::get_if<Hint>(&part)) look(hint->blocks);
+    }
+    look(step.notes);
+    look(step.wall);
+  }
+  return pictures;
+}
+
 Result<std::string> picture_path(const std::string& lesson, const std::string& picture) {
   const fs::path file = fs::path(picture).lexically_normal();
   if (picture.empty() || file.is_absolute() || *file.begin() == "..") {

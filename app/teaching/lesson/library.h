@@ -34,6 +34,8 @@ bool is_translation(const std::string& path);
 // Finds a picture beside the lesson, or else beside its original. Fails if the picture is missing,
 // or if its path leaves the lesson's folder.
 Result<std::string> picture_path(const std::string& lesson, const std::string& picture);
+// Returns all blocks of the lesson that show a picture.
+std::vector<const Block*> pictures_of(const Lesson& lesson);
 
 // Returns the path of a lesson. `name` is a path, or the number or name of a lesson in `folder`.
 // Errors: kNotFound, or kIo for a path that does not exist.

@@ -1,19 +1,33 @@
 // Draws when something may have changed, and tells those who do not see it.
 
 let due = 0, waiting = 0, before = performance.now(), contextLost = false;
+/** Whether a frame was due while the program was suspended. */
+let missed = false;
+
+const fitCanvas = () => {
+  const wide = Math.round(canvas.clientWidth * ratio()), high = Math.round(canvas.clientHeight * ratio());
+  if (canvas.width !== wide || canvas.height !== high) { canvas.width = wide; canvas.height = high; }
+};
+
+/** @param {number} rest */
+const afterFrame = (rest) => {
+  wake(missed ? 0 : rest);
+  missed = false;
+  followRun();
+  tell();
+};
 
 const draw = () => {
   cancelAnimationFrame(due);
   due = 0;
-  if (contextLost) return;
+  missed = suspended;
+  if (contextLost || suspended) return;
   const now = performance.now();
-  const wide = Math.round(canvas.clientWidth * ratio()), high = Math.round(canvas.clientHeight * ratio());
-  if (canvas.width !== wide || canvas.height !== high) { canvas.width = wide; canvas.height = high; }
+  fitCanvas();
   const seconds = (now - before) / 1000;
   before = now;
-  if (wide > 0 && high > 0) wake(call('frame', seconds, wide, high, ratio()));
-  followRun();
-  tell();
+  if (canvas.width > 0 && canvas.height > 0) callPatiently('frame', [seconds, canvas.width, canvas.height, ratio()], afterFrame);
+  else afterFrame(-1);
 };
 
 /**
@@ -46,7 +60,7 @@ const list = (id, lines) => {
 const tell = () => {
   clearTimeout(telling);
   const wait = told + 1000 - performance.now();
-  if (wait > 0) { telling = setTimeout(tell, wait); return; }
+  if (wait > 0) { telling = setTimeout(() => whenIdle(tell), wait); return; }
   told = performance.now();
   const story = JSON.parse(ask('story'));
   if (element('now').textContent === story.now) return;
@@ -61,9 +75,9 @@ const watchContext = () => {
     event.preventDefault();  // asks for a new one
     contextLost = true;
   });
-  canvas.addEventListener('webglcontextrestored', () => {
+  canvas.addEventListener('webglcontextrestored', () => whenIdle(() => {
     contextLost = false;
     call('context_restored');
     heard();
-  });
+  }));
 };

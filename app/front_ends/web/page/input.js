@@ -145,7 +145,7 @@ let files = 0;
 const openFile = async (file) => {
   if (!file) return;
   if (await loadProgress(file)) {
-    call('progress_loaded');
+    whenIdle(() => call('progress_loaded'));
     heard();
     return;
   }
@@ -153,7 +153,7 @@ const openFile = async (file) => {
   program.FS.mkdirTree(folder);
   const path = folder + '/' + file.name.replaceAll('/', '_');
   program.FS.writeFile(path, new Uint8Array(await file.arrayBuffer()));
-  call('open_by_hand', path);
+  whenIdle(() => call('open_by_hand', path));
   heard();
 };
 

@@ -22,7 +22,7 @@ const storage = (name) => {
     remove(key) { store?.removeItem('raftarium.' + key); },
   };
 };
-const settings = storage('localStorage');
+const settings = terminal ? storageOfTerminal(terminal.kept) : storage('localStorage');
 // Tabs have one each, but pages that are embedded in the same one share it: every run has a name of its own.
 const tab = storage('sessionStorage');
 const newName = () => Math.random().toString(36).slice(2);
@@ -119,13 +119,13 @@ const openOwn = () => {
   const name = history.state?.place;
   standAt(name ?? newName());
   history.replaceState({ place }, '');
-  const run = name ? tab.get('run.' + name) : '';
+  const run = name && !terminal?.reopens ? tab.get('run.' + name) : '';
   return run !== '' && openKept(run) === '';
 };
 
 const watchRuns = () => {
   call('watch');
-  addEventListener('popstate', goTo);
-  addEventListener('pagehide', () => keep(nowKept()));
-  setInterval(() => { if (call('work') !== work) keep(nowKept()); }, 3000);
+  addEventListener('popstate', () => whenIdle(goTo));
+  addEventListener('pagehide', () => whenIdle(() => keep(nowKept())));
+  setInterval(() => whenIdle(() => { if (call('work') !== work) keep(nowKept()); }), 3000);
 };

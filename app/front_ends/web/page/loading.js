@@ -111,8 +111,13 @@ const loadProgram = async () => {
       canvas,
       page,
       room: roomLine,
+      programs: terminal && programs,
       instantiateWasm(imports, instantiated) {
-        instantiate(response, imports).then((made) => instantiated(made.instance)).catch(failed);
+        allowSuspending(imports);
+        instantiate(response, imports).then((made) => {
+          findFunctionTable(made.instance);
+          instantiated(made.instance);
+        }).catch(failed);
         return {};
       },
     }).then(done, failed);

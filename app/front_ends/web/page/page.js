@@ -67,13 +67,13 @@ const page = {
   keep(name, text) {
     if (settings.set(name, text) || name !== 'learning' || warnedOfProgress) return;
     warnedOfProgress = true;
-    needProgram().then(() => remark(ask('cannot_keep_progress')));
+    needProgram().then(() => whenIdle(() => remark(ask('cannot_keep_progress'))));
   },
   /** @param {string} name */
   kept(name) { return settings.get(name); },
   address() { return location.href.split('#')[0]; },
   /** The address that other people can open, or ''. */
-  sharedAddress() { return location.protocol.startsWith('http') ? page.address() : ''; },
+  sharedAddress() { return location.protocol.startsWith('http') && !terminal ? page.address() : ''; },
   host() { return document.documentElement.dataset.host ?? ''; },
   /** @param {string} run */
   canKeep(run) { return tryToKeep(run); },

@@ -7,13 +7,23 @@
  *   FS: {writeFile(path: string, bytes: Uint8Array | string): void, readFile(path: string): Uint8Array,
  *        mkdirTree(path: string): void},
  *   allocateUTF8(text: string): number,
+ *   UTF8ToString(address: number): string,
  *   _free(address: number): void,
  *   ccall(name: string, returns: string | null, types: string[], values: (string | number | boolean)[]): any
  * }} Program
  */
 
+/**
+ * What the npm package's server has put into the page; see app/front_ends/node/lib/page.js.
+ * @type {{file: string, files: string[], at: string, trace: boolean, language: string, core: string, windows: boolean,
+ *         reopens: boolean, kept: Record<string, string>} | null}
+ */
+const terminal = JSON.parse(document.getElementById('terminal')?.textContent ?? 'null');
+document.getElementById('terminal')?.remove();
+
 // The page before any script changes it. Exports put another run into it.
-const came = '<!doctype html>\n' + document.documentElement.outerHTML.replace(/( id="trace")[^<]*/, '$1>');
+const came = '<!doctype html>\n' + document.documentElement.outerHTML.replace(/( id="trace")[^<]*/, '$1>')
+  .replace(/connect-src [^;]*/, (rule) => (terminal ? "connect-src 'none'" : rule));
 
 /** @type {Program} */
 let program;
@@ -25,6 +35,7 @@ let program;
  * @param {(string | number | boolean)[]} values
  */
 const callWith = (name, answer, values) => {
+  checkIdle(name);
   /** @type {number[]} */
   const texts = [];
   const passed = values.map((value) => {
@@ -66,7 +77,7 @@ const canvas = /** @type {HTMLCanvasElement} */ (element('window'));
 const typed = /** @type {HTMLTextAreaElement} */ (element('typed'));
 
 const wishes = new URLSearchParams(location.search);
-const chinese = (wishes.get('lang') ?? navigator.language).startsWith('zh');
+const chinese = (wishes.get('lang') ?? (terminal?.language || navigator.language)).startsWith('zh');
 
 /** Pixels of the screen to one of the page. */
 const ratio = () => window.devicePixelRatio || 1;

@@ -18,14 +18,20 @@ const unpackTrace = async () => {
 /**
  * This tab's own run, that of the address, one that the page brings, a lesson, or the first start.
  * @param {string} trace
- * @returns {string} what did not work
+ * @returns {Promise<string>} what did not work
  */
-const openFirst = (trace) => {
+const openFirst = async (trace) => {
   if (openOwn()) return '';
   const run = broughtRun() || trace;
   const lesson = wishes.get('lesson');
-  const problem = run ? ask('open', run) : lesson ? ask('open_lesson', lesson) : '';
-  if (problem || !(run || lesson)) call('first_start');
+  const named = !run && !lesson && Boolean(terminal?.file || terminal?.core);
+  const problem = run ? ask('open', run) : lesson ? ask('open_lesson', lesson) : named ? await openFromTerminal() : '';
+  // The built-in core in place of the user's own would mislead.
+  if (named && problem) {
+    document.documentElement.classList.remove('window');
+    throw new Error(chinese ? `无法开始运行：\n${problem}\n改正之后，请重新加载本页。` : `The run cannot begin:\n${problem}\nMend that, then reload this page.`);
+  }
+  if (problem || !(run || lesson || named)) call('first_start');
   return problem;
 };
 
@@ -52,17 +58,20 @@ const startWindow = async () => {
   }
   rememberState(drawing);
   // The start page stays while the window loads, unless it would show another run.
-  if (broughtRun() || wishes.has('lesson') || isEmbedded() || element('trace').textContent) element('page').hidden = true;
+  if (broughtRun() || wishes.has('lesson') || isEmbedded() || element('trace').textContent || terminal) element('page').hidden = true;
   await needFiles();
-  const language = wishes.get('lang') ?? (chinese && !settings.get('settings') ? 'zh' : '');
+  await fetchFiles(terminal?.files ?? []);
+  const language = wishes.get('lang') ?? (terminal?.language || (chinese && !settings.get('settings') ? 'zh' : ''));
   const problem = ask('begin', ratio(), language, wishes.get('theme') ?? '', prefers('reduced-motion: reduce'),
     prefers('color-scheme: light'), /Mac|iPad|iPhone/.test(navigator.platform));
   if (problem) throw new Error(problem);
-  const remarks = [openFirst(await unpackTrace()), wishes.get('panels') ? ask('show_panels', wishes.get('panels') ?? '') : ''];
-  if (wantedRoom()) remarks.push(ask('open_room', wantedRoom()));
+  const trace = await unpackTrace();
+  // A program may be slow to give its first answer. The waiting screen and Esc must work by then.
   document.documentElement.classList.add('window');
-  for (const text of remarks.filter((one) => one !== '').slice(0, 1)) remark(text);
   listen();
+  const remarks = [await openFirst(trace), wishes.get('panels') ? ask('show_panels', wishes.get('panels') ?? '') : ''];
+  if (wantedRoom()) remarks.push(ask('open_room', wantedRoom()));
+  for (const text of remarks.filter((one) => one !== '').slice(0, 1)) remark(text);
   watchRuns();
   watchContext();
   draw();
@@ -76,7 +85,8 @@ const isEmbedded = () => {
 
 const wantsWindow = () => {
   const phone = innerWidth < 900 || (innerHeight < 480 && matchMedia('(pointer: coarse)').matches);
-  return wantedRoom() !== '' || !phone || wishes.has('window') || wishes.has('panels') || isEmbedded() || element('trace').textContent !== '';
+  return terminal !== null || wantedRoom() !== '' || !phone ||
+    wishes.has('window') || wishes.has('panels') || isEmbedded() || element('trace').textContent !== '';
 };
 
 /**
@@ -101,6 +111,7 @@ const start = async () => {
     throw new Error(chinese ? '浏览器版本太旧：Raftarium 需要 Chrome 97、Firefox 113 或 Safari 16.4 以上。'
       : 'This browser is too old for Raftarium: it needs Chrome 97, Firefox 113 or Safari 16.4.');
   }
+  if (terminal) await connectToTerminal();
   const inChinese = /** @type {HTMLTemplateElement | null} */ (document.getElementById('chinese'));
   if (chinese && inChinese) element('page').replaceWith(inChinese.content);
   // A lesson's page that was exported with a run in it shows that run.

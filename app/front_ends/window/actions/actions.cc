@@ -317,8 +317,10 @@ std::string why_no_search(App& app) {
 
 std::string why_not_in_browser(App& /*app*/) { return why_not_here(); }
 
+std::string why_no_own_core(App& /*app*/) { return own::starts_programs() ? "" : why_not_here(); }
+
 std::string why_not_again(App& app) {
-  if (std::string why = why_not_here(); !why.empty()) return why;
+  if (!own::starts_programs()) return why_not_here();
   return app.cores().there() ? "" : tr("The nodes run the built-in core");
 }
 
@@ -441,7 +443,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kSearch, Menu::kSession, "session.search", "Search…", "", 0, false, "Try everything that can happen to a small cluster", "The result opens as a run.",
      OnWindow{.act = ask_what_to_search, .why_off = why_no_search, .needs = Needs::kActing}},
     {Action::kOwnCore, Menu::kSession, "session.own_core", "Own core…", "", 0, false, "Let the nodes run your own program as their Raft", "It starts only when you say so.",
-     OnWindow{.act = ask_for_core, .why_off = why_not_in_browser}, kAfterLine},
+     OnWindow{.act = ask_for_core, .why_off = why_no_own_core}, kAfterLine},
     {Action::kBuildAgain, Menu::kSession, "session.build_again", "Play it into your program again", "", 0, false, "Replay this run with the current version of your program", "Up to the first difference, or up to here.",
      OnWindow{.act = build_again, .why_off = why_not_again}},
     {Action::kCompare, Menu::kSession, "session.compare", "Compare with another branch", "V", 'V', false, "This branch and another side by side, at the same tick", "Again: the next branch; Esc ends it.",

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <filesystem>
 
+#include "app/front_ends/window/platform/outside.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/explain/moments.h"
@@ -24,7 +25,8 @@ Status try_to_start(const std::string& command) {
   RAFT_TRY_ASSIGN(const std::vector<std::string> words, own::split_command(command));
   const auto process = own::Process::start(words);
   if (process) return ok();
-  if (process.error().code != Code::kNotFound) return process.error();
+  // A page does not know the folder of the terminal.
+  if (process.error().code != Code::kNotFound || kInBrowser) return process.error();
   std::error_code ignored;
   return Error{Code::kNotFound,
                tr("There is no program {1}. Name it as seen from {2}, or with its whole path.",

@@ -1,0 +1,79 @@
+// raftarium example and raftarium lab: the files that come with the program, wherever it is
+// installed.
+#include <algorithm>
+#include <array>
+#include <filesystem>
+
+#include "app/front_ends/cli/arguments.h"
+#include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/system.h"
+#include "app/support/files/program_files.h"
+#include "app/support/files/whole_file.h"
+
+namespace cli {
+namespace {
+
+struct Example {
+  std::string_view folder, name, about;
+};
+constexpr Example kLab{"lab/", "lab.go", "plays the tests of MIT's 6.5840 in fake time"};
+constexpr std::array kExamples = {
+    Example{"", "demo.scenario", "a scenario with a crash and a partition"},
+    Example{"", "own-raft.jsonl", "a trace, as your own Raft could print it"},
+    Example{"cores/", "skeleton.py", "the start of a core of your own"},
+    Example{"cores/", "raft.py", "a complete core in Python"},
+    Example{"cores/", "tinykv.go", "makes a core of a solution of TinyKV's lab"},
+    Example{"cores/", "etcd.go", "makes a core of etcd's Raft"},
+    Example{"cores/", "trace.go", "writes a trace from a Raft in Go"},
+    kLab,
+};
+
+Result<std::string> example_path(const Example& example) {
+  const std::string name = std::string(example.folder) + std::string(example.name);
+  std::string path = files::program_file("assets/" + name, "examples/" + name);
+  if (path.empty()) return file_error("examples/" + name + " is missing; install Raftarium again");
+  return path;
+}
+
+}  // namespace
+
+Result<Exit> example_command(const Arguments& arguments) {
+  std::vector<std::string_view> names;
+  for (const Example& example : kExamples) names.push_back(example.name);
+  if (arguments.rest().empty()) {
+    constexpr std::size_t kColumn = 16;
+    for (const Example& example : kExamples) {
+      print_line(std::string(example.name) + std::string(kColumn - example.name.size(), ' ') +
+                 std::string(example.about));
+    }
+    return Exit::kOk;
+  }
+  const std::string& name = arguments.rest().front();
+  const auto place = std::find(names.begin(), names.end(), name) - names.begin();
+  if (place == std::ssize(names)) {
+    return usage_error("there is no example '" + name + "'" + did_you_mean(name, names) +
+                       " (raftarium example lists them)");
+  }
+  const std::string& out = arguments.rest().back();
+  std::error_code ignored;
+  if (std::filesystem::exists(out, ignored))
+    return file_error(out + ": exists already; add another name for the copy");
+  RAFT_TRY_ASSIGN(const std::string path, example_path(kExamples[static_cast<std::size_t>(place)]));
+  constexpr std::uint64_t kMostBytes = 16 << 20;
+  RAFT_TRY_ASSIGN(const std::string bytes, or_file_error(files::read_file(path, kMostBytes)));
+  RAFT_TRY(or_file_error(files::write_file(out, bytes)));
+  print_line("wrote " + out);
+  return Exit::kOk;
+}
+
+Result<Exit> lab_command(const Arguments& arguments) {
+  RAFT_TRY_ASSIGN(const std::string path, example_path(kLab));
+  std::vector<std::string> words = {"go", "run", path};
+  words.insert(words.end(), arguments.rest().begin(), arguments.rest().end());
+  const Error failed = become(words, "RAFTARIUM_COMMAND", own_command());
+  if (failed.code == Code::kNotFound)
+    return file_error("the labs need Go, but there is no program 'go' on the PATH");
+  return file_error("'go' cannot be started: " + failed.message);
+}
+
+}  // namespace cli

@@ -1,0 +1,14 @@
+// The commands that the npm package lacks.
+#include "app/front_ends/cli/arguments.h"
+
+namespace cli {
+
+Result<Exit> room_command(const Arguments& /*arguments*/) {
+  return file_error("the npm package cannot open a room; the desktop program can");
+}
+
+Result<Exit> bench_command(const Arguments& /*arguments*/) {
+  return file_error("the npm package has no benchmarks; the desktop program has");
+}
+
+}  // namespace cli
