@@ -113,6 +113,12 @@ class WaysIn(Case):
         self.assertFalse((t.folder / "started").exists())
         self.assertEqual((t.ask(t.secret, Origin=None)[0], t.start(t.core)), (200, (200, b"+1\n")))
 
+    def test_a_trace_from_a_pipe_reaches_the_page(self):
+        t = self.terminal("view", "/dev/stdin", before=("sh", "-c", f'cat {ROOT}/assets/own-raft.jsonl | "$@"', "sh"))
+        status, text = t.ask(t.secret + "file/0")
+        self.assertEqual(status, 200)
+        self.assertIn(b'"leader"', text)
+
     def test_it_listens_on_loopback_alone(self):
         t = self.terminal()
         with open("/proc/net/tcp", encoding="ascii") as sockets:

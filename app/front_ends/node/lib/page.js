@@ -8,7 +8,7 @@ const { posixPath, realPath } = require('./files.js');
 /**
  * What window.cc has made of the command line. Its paths are the program's: absolute, with slashes.
  * @typedef {{file: string, link: string, files: string[], at: string, trace: boolean, language: string, core: string, words: string[],
- *            progress: string}} Wish
+ *            progress: string, bytes?: Uint8Array}} Wish
  */
 
 const SHARE = path.join(__dirname, '../share/raftarium');
@@ -57,11 +57,11 @@ class Page {
 
   /**
    * @param {string} route
-   * @returns {string | undefined} the file of the command line that the page knows by this route
+   * @returns {Uint8Array | undefined} the file of the command line that the page knows by this route
    */
   fileAt(route) {
     const file = this.files.find((_, number) => route === 'file/' + number);
-    return file && realPath(file);
+    return file === undefined ? undefined : this.wish.bytes ?? fs.readFileSync(realPath(file));
   }
 
   /**

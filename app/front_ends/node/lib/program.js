@@ -7,7 +7,7 @@ const path = require('path');
 const tty = require('tty');
 const vm = require('vm');
 const { receiveMessageOnPort, workerData } = require('worker_threads');
-const { files, mendStreams, posixPath } = require('./files.js');
+const { files, mendStreams, posixPath, realPath } = require('./files.js');
 const { BELL, HOLDING, SIGNAL } = require('./slots.js');
 
 /** @type {{words: string[], shared: Int32Array, port: import('worker_threads').MessagePort}} */
@@ -50,7 +50,12 @@ const system = {
   signalCame: () => Atomics.load(shared, SIGNAL) !== 0,
   forgetSignal: () => Atomics.store(shared, SIGNAL, 0),
   become: (/** @type {string} */ json) => askMain({ become: JSON.parse(json) }),
-  openWindow: (/** @type {string} */ json) => { shown = JSON.parse(json); },
+  /** @param {string} json */
+  openWindow(json) {
+    const wish = JSON.parse(json);
+    // `view` puts several traces into a temporary file, which is gone when the page asks for it.
+    shown = { ...wish, bytes: wish.trace ? fs.readFileSync(realPath(wish.file)) : undefined };
+  },
   /** @param {number} file */
   sync(file) {
     const { nfd } = program.FS.streams[file];

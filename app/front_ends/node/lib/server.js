@@ -44,7 +44,7 @@ const endWithParent = () => {
 /**
  * @param {http.ServerResponse} response
  * @param {number} status
- * @param {string | Buffer} body
+ * @param {string | Uint8Array} body
  */
 const send = (response, status, body, type = 'text/plain; charset=utf-8') => {
   response.writeHead(status, { ...HEADERS, 'Content-Type': type, ...(status === 200 ? {} : { Connection: 'close' }) }).end(body);
@@ -94,9 +94,9 @@ class Server {
    */
   async answer(request, response) {
     const { route, page = '' } = this.admit(request, request.method !== 'GET') ?? {};
-    const file = route && this.page.fileAt(route), children = this.pages.get(page);
+    const file = route ? this.page.fileAt(route) : undefined, children = this.pages.get(page);
     if (request.method === 'GET' && route === '') return send(response, 200, this.page.html(), 'text/html; charset=utf-8');
-    if (request.method === 'GET' && file) return send(response, 200, await fs.promises.readFile(file), 'application/octet-stream');
+    if (request.method === 'GET' && file) return send(response, 200, file, 'application/octet-stream');
     if (request.method !== 'POST' || !children || (route !== 'programs' && route !== 'keep')) {
       return send(response, 403, 'This is not allowed. Open the address that raftarium has printed in the terminal.');
     }
