@@ -20,6 +20,7 @@ std::vector<EntryPtr> EntryList::range(Index first, Index end, std::uint64_t max
 void EntryList::copy_range(Index first, Index end, std::uint64_t max_bytes,
                            std::vector<EntryPtr>& out) const {
   RAFT_ASSERT(first >= first_ && first <= end && end <= end_);
+  if (next_index(first) == end) return out.push_back(at(first));
   if (max_bytes != UINT64_MAX) end = cut(first, end, max_bytes);
   out.reserve(out.size() + static_cast<std::size_t>(end.value - first.value));
   while (first < end) {

@@ -3,13 +3,6 @@
 #include <utility>
 
 namespace raft {
-namespace {
-
-// post() copies this empty message, which is faster than zeroing a new one. The instruction that
-// g++ uses for zeroing would take a tenth of an idle tick.
-const Message kBlank{};
-
-}  // namespace
 
 Raft::Raft(const Config& config, RaftLog log, ConfState members, const HardState& hard_state,
            Observer* observer)
@@ -72,7 +65,7 @@ void Raft::send(Message message) {
 }
 
 Message& Raft::post(MessageType type, NodeId to) {
-  Message& message = outbox_of(type, to).emplace_back(kBlank);
+  Message& message = outbox_of(type, to).emplace_back();
   message.type = type;
   message.to = to;
   message.from = config_.id;
@@ -126,7 +119,7 @@ std::vector<Message>& Raft::outbox_of(MessageType type, NodeId to) {
   if (to == config_.id && !config_.hand_out_own_messages) return to_self_;
   if (waits_for_sync(type)) return messages_after_sync_;
   // Reserve room for one message to each member, which is what a Ready usually holds.
-  if (messages_.empty()) messages_.reserve(progress_.size());
+  if (messages_.capacity() == 0) messages_.reserve(progress_.size());
   return messages_;
 }
 
@@ -186,28 +179,41 @@ Status Raft::campaign() {
   return hup(Reason::kAskedToCampaign, usual_campaign());
 }
 
-Status Raft::step(const Message& message) {
+// Says why step() refuses the message. Its texts would slow step() down, so they stand apart.
+[[gnu::cold, gnu::noinline]] Status Raft::refusal_of(const Message& message) const {
   if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
   if (is_local(message.type)) {
     return Error{Code::kInvalidArgument, std::string(core_name(message.type)) +
                                              " is what a node tells itself, it cannot come from "
                                              "another"};
   }
-  if (is_reply(message.type) && find_progress(progress_, message.from) == nullptr) {
+  if (is_strangers_reply(message)) {
     return Error{Code::kNotFound, std::string(core_name(message.type)) + " came from node " +
                                       std::to_string(message.from.value) +
                                       ", which is not a member"};
   }
-  if (const char* fault = fault_of(message); fault != nullptr) {
-    return Error{Code::kInvalidArgument, std::string(core_name(message.type)) + " from node " +
-                                             std::to_string(message.from.value) + " " + fault};
+  return Error{Code::kInvalidArgument, std::string(core_name(message.type)) + " from node " +
+                                           std::to_string(message.from.value) + " " +
+                                           fault_of(message)};
+}
+
+bool Raft::is_strangers_reply(const Message& message) const {
+  return is_reply(message.type) && find_progress(progress_, message.from) == nullptr;
+}
+
+Status Raft::step(const Message& message) {
+  if (halted_ != nullptr || is_local(message.type) || is_strangers_reply(message) ||
+      fault_of(message) != nullptr) {
+    return refusal_of(message);
   }
   log_.follow_compaction();
   // Mistake: reset the timer on any message. Only the leader's messages and granted votes should.
   if (wrong(Mistake::kAnyMessageResetsTimer)) timer_.elapsed = 0;
-  if (check_term(message)) RAFT_TRY(step_in_role(message));
-  if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
-  return ok();
+  if (message.term != term_ && !check_term(message))
+    return halted_ == nullptr ? ok() : refusal_of(message);
+  Status done = step_in_role(message);
+  if (done && halted_ != nullptr) done = refusal_of(message);
+  return done;
 }
 
 // With check-quorum, a member ignores vote requests for an election timeout after it hears from its

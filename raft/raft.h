@@ -85,6 +85,7 @@ class Raft {
   NodeId transferee() const { return transferee_; }
   const char* halted() const { return halted_; }
   NodeStatus status() const;
+  void status(NodeStatus& out) const;
 
  private:
   friend class ConductWriter;  // conduct.cc
@@ -125,6 +126,8 @@ class Raft {
 
   // --- raft_check.cc
   const char* fault_of(const Message& message) const;
+  bool is_strangers_reply(const Message& message) const;
+  Status refusal_of(const Message& message) const;
 
   // --- raft_election.cc
   void reset(Term term, bool restart_timer = true);

@@ -92,6 +92,10 @@ bool RaftLog::has_unapplied_config_change() const {
 
 void RaftLog::push_back(EntryPtr entry) {
   if (lost_end_ && LogEnd{entry->index, entry->term} >= *lost_end_) lost_end_.reset();
+  if (entry->index < tail_first_ || entry->term != tail_term_) {
+    tail_first_ = entry->index;
+    tail_term_ = entry->term;
+  }
   entries_.push_back(std::move(entry));
 }
 
@@ -155,12 +159,6 @@ void RaftLog::snapshot_stable(Index index) {
   }
 }
 
-bool RaftLog::has_next_committed(std::uint64_t max_bytes) const {
-  if (pending_snapshot_ != nullptr || applying_paused_) return false;
-  if (next_index(applying_) >= end_of_applicable()) return false;
-  return max_bytes == UINT64_MAX || applying_bytes_ == 0 || applying_bytes_ < max_bytes;
-}
-
 void RaftLog::take_next_committed(std::uint64_t max_bytes, std::vector<EntryPtr>& out) {
   if (!has_next_committed(max_bytes)) return;
   const Index first = std::max(next_index(applying_), entries_.first_index());
@@ -192,7 +190,7 @@ void RaftLog::applied_to(Index index) {
   applying_paused_ = false;
 }
 
-void RaftLog::follow_compaction() {
+void RaftLog::drop_compacted() {
   const Index first = storage_->first_index();
   // Keep the entries that are not applied yet, since the core still has to hand them out.
   const Index through = std::min(previous_index(first), applied_);

@@ -53,7 +53,8 @@ class RaftLog {
   }
   // Returns the entry's term, or 0 if the log does not know it.
   Term term_or_zero(Index index) const {
-    if (entries_.contains(index)) return entries_.at(index)->term;
+    if (entries_.contains(index))
+      return index >= tail_first_ ? tail_term_ : entries_.at(index)->term;
     return next_index(index) == entries_.first_index() ? truncated_term_ : Term{0};
   }
   bool matches(Index index, Term term) const {
@@ -106,7 +107,11 @@ class RaftLog {
   // The next entries to apply are those that are committed, durable and not yet in a Ready. There
   // are none while a snapshot is being written. `max_bytes` limits the entries that the caller has
   // received but not yet applied.
-  bool has_next_committed(std::uint64_t max_bytes) const;
+  bool has_next_committed(std::uint64_t max_bytes) const {
+    if (next_index(applying_) >= end_of_applicable()) return false;
+    if (pending_snapshot_ != nullptr || applying_paused_) return false;
+    return max_bytes == UINT64_MAX || applying_bytes_ == 0 || applying_bytes_ < max_bytes;
+  }
   void take_next_committed(std::uint64_t max_bytes, std::vector<EntryPtr>& out);
   // Skips the committed entries that no Ready has carried yet. Only a mistake calls this.
   void skip_committed();
@@ -118,10 +123,13 @@ class RaftLog {
   // caller writes each Ready before it applies it (Config::apply_unstable).
   void set_apply_unstable(bool apply_unstable) { apply_unstable_ = apply_unstable; }
   // Drops the entries that storage has compacted.
-  void follow_compaction();
+  void follow_compaction() {
+    if (storage_->first_index() > entries_.first_index()) drop_compacted();
+  }
 
  private:
   explicit RaftLog(const Storage& storage) : storage_(&storage) {}
+  void drop_compacted();
   Index end_of_applicable() const {
     return next_index(apply_unstable_ ? committed_ : std::min(committed_, durable_));
   }
@@ -129,6 +137,9 @@ class RaftLog {
   const Storage* storage_;
   EntryList entries_;
   Term truncated_term_;  // the term of the entry just before entries_
+  // All entries from tail_first_ on have this term. That saves most lookups in entries_.
+  Index tail_first_{UINT64_MAX};
+  Term tail_term_;
   Index durable_;
   Index handed_out_;
   Index committed_;

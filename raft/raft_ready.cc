@@ -33,12 +33,12 @@ void Raft::ready(Ready& out) {
   out.hard_state.reset();
   out.read_states.clear();
   out.entries.clear();
-  out.snapshot = nullptr;
+  out.snapshot.reset();
   out.committed_entries.clear();
   out.messages.clear();
   out.messages_after_sync.clear();
   out.must_sync = false;
-  if (halted_ == nullptr) flush_appends();
+  if (halted_ == nullptr && role_ == Role::kLeader) flush_appends();
   if (halted_ != nullptr) return;
   if (const SoftState soft{leader_, role_}; soft != told_soft_state_) {
     out.soft_state = soft;
@@ -51,28 +51,36 @@ void Raft::ready(Ready& out) {
     stores_vote = out.must_sync && hard.vote != kNoNode;
     told_hard_state_ = hard;
   }
-  out.read_states.swap(read_states_);
-  out.snapshot = log_.take_next_snapshot();
-  log_.take_next_entries(out.entries);
-  out.must_sync = out.must_sync || !out.entries.empty();
-  log_.take_next_committed(config_.max_committed_size_per_ready, out.committed_entries);
-  // Mistake: mark the committed entries that did not fit as handed out, too.
-  if (wrong(Mistake::kPageLimitSkips) && !out.committed_entries.empty()) log_.skip_committed();
+  // Most Readies hold only messages, so each other part is asked for first.
+  if (!read_states_.empty()) out.read_states.swap(read_states_);
+  if (log_.has_next_write()) {
+    out.snapshot = log_.take_next_snapshot();
+    log_.take_next_entries(out.entries);
+    out.must_sync = out.must_sync || !out.entries.empty();
+  }
+  if (log_.has_next_committed(config_.max_committed_size_per_ready)) {
+    log_.take_next_committed(config_.max_committed_size_per_ready, out.committed_entries);
+    // Mistake: mark the committed entries that did not fit as handed out, too.
+    if (wrong(Mistake::kPageLimitSkips)) log_.skip_committed();
+  }
   out.messages.swap(messages_);
-  out.messages_after_sync.swap(messages_after_sync_);
-  out.id.number = next_ready_++;
-  out.id.term = term_;
-  if (log_.has_unstable()) {
-    // Set these even if this Ready writes nothing. The core ignores reports from an older term, so
-    // this Ready may have to cover the entries of an earlier one.
-    out.id.last_index = log_.last_index();
-    out.id.last_term = log_.last_term();
-  }
-  if (out.snapshot != nullptr) out.id.snapshot_index = out.snapshot->index;
-  if (!config_.hand_out_own_messages) {
-    outstanding_.push_back({out.id, to_self_.size() - to_self_taken_, stores_vote});
-    to_self_taken_ = to_self_.size();
-  }
+  if (!messages_after_sync_.empty()) out.messages_after_sync.swap(messages_after_sync_);
+  // Set the log's end even if this Ready writes nothing. The core ignores reports from an older
+  // term, so this Ready may have to cover the entries of an earlier one.
+  const bool unstable = log_.has_unstable();
+  const ReadyId id{.number = next_ready_++,
+                   .term = term_,
+                   .last_index = unstable ? log_.last_index() : Index{},
+                   .last_term = unstable ? log_.last_term() : Term{},
+                   .snapshot_index = out.snapshot != nullptr ? out.snapshot->index : Index{}};
+  out.id = id;
+  if (config_.hand_out_own_messages) return;
+  // Filled in place: copying what was just written field by field stalls the processor.
+  Outstanding& write = outstanding_.emplace_back();
+  write.id = id;
+  write.to_self = to_self_.size() - to_self_taken_;
+  write.stores_vote = stores_vote;
+  to_self_taken_ = to_self_.size();
 }
 
 // Marks a finished write as durable. Entries written in an older term do not count. Another leader
@@ -152,22 +160,32 @@ void Raft::applied(Index index) {
 }
 
 NodeStatus Raft::status() const {
-  NodeStatus status;
-  status.id = config_.id;
-  status.hard_state = {term_, vote_, log_.committed()};
-  status.soft_state = {leader_, role_};
-  status.applied = log_.applied();
-  status.durable = log_.durable();
-  status.timer = timer_;
+  NodeStatus out;
+  status(out);
+  return out;
+}
+
+void Raft::status(NodeStatus& out) const {
+  out.id = config_.id;
+  out.hard_state = {term_, vote_, log_.committed()};
+  out.soft_state = {leader_, role_};
+  out.applied = log_.applied();
+  out.durable = log_.durable();
+  out.timer = timer_;
+  out.votes.granted.clear();
+  out.votes.rejected.clear();
   for (const auto& [voter, granted] : votes_) {
-    (granted ? status.votes.granted : status.votes.rejected).push_back(voter);
+    (granted ? out.votes.granted : out.votes.rejected).push_back(voter);
   }
-  status.config = members_;
-  status.transferee = transferee_;
-  if (role_ == Role::kLeader) status.progress = progress_;
-  status.is_learner = is_learner(members_, config_.id);
-  status.halted = halted_;
-  return status;
+  if (out.config != members_) out.config = members_;
+  out.transferee = transferee_;
+  if (role_ == Role::kLeader) {
+    out.progress = progress_;
+  } else {
+    out.progress.clear();
+  }
+  out.is_learner = is_learner(members_, config_.id);
+  out.halted = halted_;
 }
 
 }  // namespace raft

@@ -29,8 +29,8 @@ void Raft::send_all(NodeId to, Progress& peer) {
   }
 }
 
+// REQUIRES: this node leads.
 void Raft::flush_appends() {
-  if (role_ != Role::kLeader) return;
   for (auto& [id, peer] : progress_) {
     if (!peer.owed) continue;
     peer.owed = false;

@@ -69,7 +69,7 @@ void RawNode::report_snapshot(NodeId peer, bool delivered) {
   raft_->report_snapshot(peer, delivered);
 }
 Status RawNode::step(const Message& message) { return raft_->step(message); }
-bool RawNode::has_ready() const { return raft_->has_ready(); }
+[[gnu::flatten]] bool RawNode::has_ready() const { return raft_->has_ready(); }
 void RawNode::ready(Ready& out) { raft_->ready(out); }
 Ready RawNode::ready() { return raft_->ready(); }
 void RawNode::persisted(const ReadyId& id) { raft_->persisted(id); }
@@ -101,6 +101,7 @@ const MistakeSet& RawNode::mistakes() const { return raft_->config().mistakes; }
 std::uint64_t RawNode::rules() const { return raft_->config().rules; }
 const char* RawNode::halted() const { return raft_->halted(); }
 NodeStatus RawNode::status() const { return raft_->status(); }
+void RawNode::status(NodeStatus& out) const { raft_->status(out); }
 void RawNode::append_conduct(const NodeNames& names, std::string& out) const {
   raft::append_conduct(*raft_, names, out);
 }

@@ -180,6 +180,8 @@ class RawNode {
   EntryPtr entry(Index index) const;
   Result<Term> term_at(Index index) const;
   NodeStatus status() const;
+  // The same, but reuses the memory of the lists in `out`.
+  void status(NodeStatus& out) const;
   const char* halted() const;          // why the core has halted; null if it runs
   const MistakeSet& mistakes() const;  // the deliberate mistakes that are switched on
   std::uint64_t rules() const;
