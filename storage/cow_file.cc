@@ -20,7 +20,8 @@ std::uint64_t hash_word(std::uint64_t hash, std::uint64_t word) {
 const Chunk* CowFile::find(std::uint64_t number) const {
   const std::uint64_t group = number / kGroupChunks;
   if (group >= groups_.size() || groups_[group] == nullptr) return nullptr;
-  return (*groups_[group])[number % kGroupChunks].get();
+  const Group& chunks = *groups_[group];
+  return number % kGroupChunks < chunks.size() ? chunks[number % kGroupChunks].get() : nullptr;
 }
 
 // With `all` the caller overwrites every byte, so that none is copied.
@@ -33,6 +34,7 @@ Chunk& CowFile::writable(std::uint64_t number, bool all) {
   } else if (group.use_count() > 1) {
     group = std::make_shared<Group>(*group);
   }
+  if (number % kGroupChunks >= group->size()) group->resize(number % kGroupChunks + 1);
   std::shared_ptr<Chunk>& chunk = (*group)[number % kGroupChunks];
   const bool shared = chunk != nullptr && chunk.use_count() > 1;
   if (all && (chunk == nullptr || shared)) {
@@ -125,11 +127,10 @@ std::uint64_t CowFile::bytes_beyond(const CowFile& other) const {
     const Group* mine = groups_[group].get();
     const Group* theirs = group < other.groups_.size() ? other.groups_[group].get() : nullptr;
     if (mine == theirs || mine == nullptr) continue;
-    bytes += sizeof(Group);
-    for (std::size_t chunk = 0; chunk < kGroupChunks; ++chunk) {
-      const bool own =
-          (*mine)[chunk] != nullptr && (theirs == nullptr || (*mine)[chunk] != (*theirs)[chunk]);
-      bytes += own ? sizeof(Chunk) : 0;
+    bytes += mine->capacity() * sizeof(Group::value_type);
+    for (std::size_t chunk = 0; chunk < mine->size(); ++chunk) {
+      const Chunk* own = (*mine)[chunk].get();
+      if (own != nullptr && own != other.find(group * kGroupChunks + chunk)) bytes += sizeof(Chunk);
     }
   }
   return bytes;

@@ -48,9 +48,9 @@ class CowFile {
 
  private:
   // Chunks are kept in groups, so a copy of a file costs one pointer per 256 KiB. A null chunk or
-  // group stands for zeros.
+  // group stands for zeros, and so does a chunk beyond the end of its group.
   static constexpr std::uint64_t kGroupChunks = 64;
-  using Group = std::array<std::shared_ptr<Chunk>, kGroupChunks>;
+  using Group = std::vector<std::shared_ptr<Chunk>>;
 
   const Chunk* find(std::uint64_t number) const;  // null: zeros
   Chunk& writable(std::uint64_t number, bool all = false);

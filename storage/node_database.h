@@ -49,6 +49,7 @@ struct NodeStore::Database {
   Statement kv_checksum, put_kv, delete_kv;
   Statement session_checksum, put_session, delete_session;
   Statement first_row, delete_rows;
+  Statement get_hard_state, get_meta, get_chunk_numbers;
   Statement put_chunk, get_chunk, delete_chunk, delete_other_chunks;
   // Inserts kRowsAtOnce log rows at once, since starting and ending a statement is half the cost of
   // a row. It is prepared on first use, because few runs write that many entries together.
@@ -66,7 +67,8 @@ struct NodeStore::Database {
     return &*insert_log_rows;
   }
 
-  Status prepare() {
+  // Most connections use few of them: a node that crashes soon, or a look at its disk.
+  void name_statements() {
     const std::pair<Statement*, const char*> all[] = {
         {&begin, "BEGIN IMMEDIATE"},
         {&commit, "COMMIT"},
@@ -85,6 +87,10 @@ struct NodeStore::Database {
          "REPLACE INTO sessions(client, sequence, idx, checksum, result) VALUES(?1, ?2, ?3, ?4, "
          "?5)"},
         {&delete_session, "DELETE FROM sessions WHERE client = ?1"},
+        {&get_hard_state, "SELECT * FROM hard_state WHERE copy IN (1, 2)"},
+        {&get_meta, "SELECT * FROM meta WHERE copy IN (1, 2)"},
+        {&get_chunk_numbers,
+         "SELECT number, idx, term, chunks FROM snapshot_chunks ORDER BY number"},
         {&first_row, "SELECT idx FROM log ORDER BY idx LIMIT 1"},
         {&delete_rows, "DELETE FROM log WHERE idx < ?1"},
         {&put_chunk,
@@ -96,10 +102,7 @@ struct NodeStore::Database {
         {&delete_other_chunks,
          "DELETE FROM snapshot_chunks WHERE idx <> ?1 OR term <> ?2 OR chunks <> ?3"},
     };
-    for (const auto& [statement, sql] : all) {
-      RAFT_TRY_ASSIGN(*statement, connection.prepare(sql));
-    }
-    return ok();
+    for (const auto& [statement, sql] : all) *statement = connection.prepare_later(sql);
   }
 };
 

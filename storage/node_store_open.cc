@@ -140,6 +140,7 @@ Status NodeStore::connect(bool create) const {
   // fit in memory.
   if (simulated) RAFT_TRY(database->connection.execute("PRAGMA cache_spill=OFF"));
   RAFT_TRY(database->connection.execute(journal_pragma(options_.journal_mode)));
+  database->name_statements();
   database_ = std::move(database);
   return ok();
 }
@@ -153,10 +154,6 @@ Result<NodeStore::Database*> NodeStore::database() const {
     if (disk_ != nullptr && !disk_->exists(kFileName))
       return Error{Code::kIo, "node database: the file is gone"};
     RAFT_TRY(connect(false));
-    if (Status prepared = database_->prepare(); !prepared) {
-      database_.reset();
-      return with_context("preparing", prepared.error());
-    }
   }
   return database_.get();
 }
@@ -205,7 +202,6 @@ Result<std::unique_ptr<NodeStore>> NodeStore::created(std::unique_ptr<NodeStore>
     // journal could come back and undo the formatting.
     RAFT_TRY(connection.execute("PRAGMA synchronous=EXTRA"));
     RAFT_TRY(connection.execute(sql.c_str()));
-    RAFT_TRY(store->database_->prepare());
     RAFT_TRY(store->write_hard_state(*store->database_, {}));
     StoredMeta meta;
     meta.config = config;
@@ -248,9 +244,6 @@ Result<std::unique_ptr<NodeStore>> NodeStore::opened(std::unique_ptr<NodeStore> 
     return with_context("opening", connected.error());
   }
   RAFT_TRY(store->check_identity(*store->database_));
-  if (Status prepared = store->database_->prepare(); !prepared) {
-    return with_context("preparing", prepared.error());
-  }
   RAFT_TRY(store->read_state(*store->database_, ReadLog::kAlways));
   if (store->damage_ && store->options_.rot_truncates) RAFT_TRY(store->cut_at_damage());
   return store;
@@ -315,8 +308,7 @@ Status NodeStore::check_identity(Database& database) const {
 Status NodeStore::read_state(Database& database, ReadLog read_log_rows) {
   const auto read_hard_state = [&]() -> Result<std::vector<Copy<StoredHardState>>> {
     std::vector<Copy<StoredHardState>> copies;
-    RAFT_TRY_ASSIGN(Statement rows,
-                    database.connection.prepare("SELECT * FROM hard_state WHERE copy IN (1, 2)"));
+    Statement& rows = database.get_hard_state;
     for (;;) {
       RAFT_TRY_ASSIGN(const bool row, rows.step());
       if (!row) return copies;
@@ -333,8 +325,7 @@ Status NodeStore::read_state(Database& database, ReadLog read_log_rows) {
   };
   const auto read_meta = [&]() -> Result<std::vector<Copy<StoredMeta>>> {
     std::vector<Copy<StoredMeta>> copies;
-    RAFT_TRY_ASSIGN(Statement rows,
-                    database.connection.prepare("SELECT * FROM meta WHERE copy IN (1, 2)"));
+    Statement& rows = database.get_meta;
     for (;;) {
       RAFT_TRY_ASSIGN(const bool row, rows.step());
       if (!row) return copies;
@@ -379,9 +370,7 @@ Status NodeStore::read_state(Database& database, ReadLog read_log_rows) {
 
 Status NodeStore::read_staged_numbers(Database& database) {
   staged_.reset();
-  RAFT_TRY_ASSIGN(Statement rows,
-                  database.connection.prepare(
-                      "SELECT number, idx, term, chunks FROM snapshot_chunks ORDER BY number"));
+  Statement& rows = database.get_chunk_numbers;
   for (;;) {
     RAFT_TRY_ASSIGN(const bool row, rows.step());
     if (!row) return ok();
@@ -394,6 +383,7 @@ Status NodeStore::read_staged_numbers(Database& database) {
                        " does not belong to the others; what was "
                        "received of the snapshot is not used");
       staged_.reset();
+      rows.reset();
       return ok();
     }
     staged_->numbers.push_back(rows.number(0));

@@ -36,6 +36,10 @@ class DatabaseLook {
   int file_;  // -1: no lock
 };
 
+// Tells SQLite that no second thread will ever use it, which saves its locks. It has no effect once
+// a database has been opened.
+void promise_one_thread();
+
 // Returns the database with the journal's transaction rolled back. Errors: kCorruption.
 Result<std::string> rolled_back(std::string_view database, std::string_view journal);
 

@@ -51,9 +51,27 @@ int wait_a_moment(void* file, int times) {
 
 void tell_waiting(TellWaiting told) { waiting_told = told; }
 
+void promise_one_thread() { (void)sqlite3_config(SQLITE_CONFIG_SINGLETHREAD); }
+
 void Statement::Finalize::operator()(sqlite3_stmt* statement) const { sqlite3_finalize(statement); }
 
+bool Statement::usable() {
+  if (sql_ == nullptr) return true;
+  if (unprepared_) return false;
+  sqlite3_stmt* raw = nullptr;
+  const int code =
+      sqlite3_prepare_v3(connection_, sql_, -1, SQLITE_PREPARE_PERSISTENT, &raw, nullptr);
+  statement_.reset(raw);
+  if (code == SQLITE_OK) {
+    sql_ = nullptr;
+  } else {
+    unprepared_ = failure(connection_, code);
+  }
+  return code == SQLITE_OK;
+}
+
 Statement& Statement::bind(int parameter, std::uint64_t value) {
+  if (!usable()) return *this;
   const int code =
       sqlite3_bind_int64(statement_.get(), parameter, static_cast<sqlite3_int64>(value));
   RAFT_ASSERT(code == SQLITE_OK);
@@ -61,6 +79,7 @@ Statement& Statement::bind(int parameter, std::uint64_t value) {
 }
 
 Statement& Statement::bind_blob(int parameter, std::string_view value) {
+  if (!usable()) return *this;
   // A null pointer would bind NULL, and an empty view may have one.
   const char* data = value.empty() ? "" : value.data();
   const int code = sqlite3_bind_blob(statement_.get(), parameter, data,
@@ -70,6 +89,7 @@ Statement& Statement::bind_blob(int parameter, std::string_view value) {
 }
 
 Statement& Statement::bind_text(int parameter, std::string_view value) {
+  if (!usable()) return *this;
   const char* data = value.empty() ? "" : value.data();
   const int code = sqlite3_bind_text(statement_.get(), parameter, data,
                                      static_cast<int>(value.size()), SQLITE_STATIC);
@@ -78,6 +98,7 @@ Statement& Statement::bind_text(int parameter, std::string_view value) {
 }
 
 Result<bool> Statement::step() {
+  if (!usable()) return *std::exchange(unprepared_, std::nullopt);
   const int code = sqlite3_step(statement_.get());
   if (code == SQLITE_ROW) return true;
   // The message belongs to the last call, so it is fetched before the reset.
@@ -186,12 +207,15 @@ Status Connection::execute(const char* sql) {
 }
 
 Result<Statement> Connection::prepare(const char* sql) {
+  Statement result = prepare_later(sql);
+  if (!result.usable()) return *std::move(result.unprepared_);
+  return result;
+}
+
+Statement Connection::prepare_later(const char* sql) {
   Statement result;
-  sqlite3_stmt* raw = nullptr;
-  const int code =
-      sqlite3_prepare_v3(connection_.get(), sql, -1, SQLITE_PREPARE_PERSISTENT, &raw, nullptr);
-  result.statement_.reset(raw);
-  if (code != SQLITE_OK) return failure(connection_.get(), code);
+  result.connection_ = connection_.get();
+  result.sql_ = sql;
   return result;
 }
 

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -39,7 +40,15 @@ class Statement {
   struct Finalize {
     void operator()(sqlite3_stmt* statement) const;
   };
+  // Prepares the statement if that was put off. Returns false if it cannot be used.
+  bool usable();
+
   std::unique_ptr<sqlite3_stmt, Finalize> statement_;
+  // Set until a statement of Connection::prepare_later() has been prepared.
+  sqlite3* connection_ = nullptr;
+  const char* sql_ = nullptr;
+  // Why the last attempt to prepare it failed. The next step() reports that.
+  std::optional<Error> unprepared_;
 };
 
 class Connection {
@@ -58,6 +67,8 @@ class Connection {
 
   Status execute(const char* sql);
   Result<Statement> prepare(const char* sql);
+  // The same, but SQLite parses it at its first use. `sql` and the connection must outlive it.
+  Statement prepare_later(const char* sql);
   // The first column of the first row, 0 if there is none.
   Result<std::uint64_t> query_number(const char* sql);
   bool in_transaction() const;

@@ -47,6 +47,20 @@ TEST(NodeStoreCoreDisk, ACrashLeavesItAndTheTermOfTheSameWrite) {
   EXPECT_EQ(terms, (std::set<std::uint64_t>{0, 1, 2}));
 }
 
+TEST(NodeStoreCoreDisk, AStatementThatIsPreparedLaterWorksOnceItsTableExists) {
+  SimDisk disk;
+  (void)formatted_store(disk);
+  const DiskGuard guard(&disk);
+  Connection connection = *Connection::open(NodeStore::kFileName, kSimVfsName, false);
+  Statement insert = connection.prepare_later("INSERT INTO later VALUES(?1)");
+  const Status early = insert.bind(1, 6).run();
+  ASSERT_FALSE(early);
+  EXPECT_EQ(early.error().message, "sqlite: no such table: later");
+  ASSERT_TRUE(connection.execute("CREATE TABLE later(number)"));
+  ASSERT_TRUE(insert.bind(1, 7).run());
+  EXPECT_EQ(*connection.query_number("SELECT sum(number) FROM later"), 7U);
+}
+
 TEST(NodeStoreCoreDisk, DamageIsFound) {
   for (const char* damage : {"UPDATE core_disk SET data = x'00'", "DELETE FROM core_disk"}) {
     SimDisk disk;
