@@ -22,6 +22,32 @@ std::vector<std::string> digests_of(const Recording& recording) {
   return out;
 }
 
+TEST(Time, StepsBackReplayFewEventsHoweverManyFollow) {
+  Session session = *Session::start({});
+  session.tick(sim::ticks(3000));
+  const std::uint64_t spacing = Timeline().spacing();
+  ASSERT_TRUE(session.seek(AtEvent{3 * spacing - 100}).has_value());
+  for (int step = 0; step < 2500; ++step) {
+    ASSERT_TRUE(session.begin_seek(AtEvent{session.position().events - 1}).has_value());
+    std::uint64_t replayed = 0;  // a seek asks after each 32 events
+    ASSERT_TRUE(*session.continue_seek([&] { return (replayed += 32) > 0; }));
+    ASSERT_LT(replayed, spacing / 4) << "step " << step;
+  }
+}
+
+TEST(Time, ASessionThatKeepsNoFactsPlaysTheSameRun) {
+  Session with = *Session::start({}), without = *Session::start({});
+  without.keep_no_facts();
+  for (Session* session : {&with, &without}) {
+    session->tick(sim::ticks(40));
+    ASSERT_TRUE(session->back().has_value());
+  }
+  EXPECT_FALSE(with.facts().empty());
+  EXPECT_TRUE(without.facts().empty());
+  EXPECT_EQ(without.milestones().size(), with.milestones().size());
+  EXPECT_EQ(without.cluster().digest(), with.cluster().digest());
+}
+
 TEST(Time, EveryEventIsReachedFromBehind) {
   Session session = finished_run();
   ASSERT_TRUE(session.seek(AtTick{{120000}}).has_value());

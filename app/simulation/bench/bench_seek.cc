@@ -17,7 +17,7 @@ namespace {
 constexpr std::uint64_t kWriteEvery = 10;
 constexpr std::uint64_t kKeys = 64;
 constexpr std::uint64_t kSeeks = 40;
-constexpr std::uint64_t kSteps = 200;
+constexpr std::uint64_t kSteps = 10000;
 
 // The times are milliseconds of CPU time. A seek waits for nothing, so wall time would only add
 // the load of other programs.
@@ -58,10 +58,8 @@ Status measure(const Emit& emit, std::uint64_t ticks, const std::string& name) {
   }
   emit_times(emit, name + "/seek", std::move(seeks));
 
-  // The first step back replays events, and leaves checkpoints that make the next steps fast.
   std::vector<double> steps;
   RAFT_TRY(session.seek(session::AtEvent{events / 2}));
-  RAFT_TRY(session.back());
   for (std::uint64_t i = 0; i < kSteps; ++i) {
     const Stopwatch watch;
     RAFT_TRY(session.back());

@@ -35,7 +35,7 @@ Session::State::State(DiskImages images, sim::Cluster booted) {
 }
 
 void Session::State::on_fact(const sim::Fact& fact) {
-  facts.add(fact);
+  if (keeps_facts) facts.add(fact);
   finder().see(fact);
   if (listener) listener->on_fact(fact);
 }
@@ -283,6 +283,11 @@ const sim::ClusterView& Session::view() {
   // Time may have moved without an event.
   state_->view->position = position();
   return *state_->view;
+}
+
+void Session::keep_no_facts() {
+  state_->keeps_facts = false;
+  state_->facts.clear();
 }
 
 const std::deque<sim::Fact>& Session::facts() const { return state_->facts.list(); }

@@ -249,6 +249,8 @@ class Session {
   // The view is built once per event, and is valid until the next non-const call.
   const sim::ClusterView& view();
   const std::deque<sim::Fact>& facts() const;  // the latest facts, oldest first
+  // From now on facts() stays empty. The checks, the milestones and a listener still get each fact.
+  void keep_no_facts();
   // The milestones of the active branch, including those after the current position.
   const std::vector<Milestone>& milestones() const;
   // What the user's program printed on the active branch, including lines after the current

@@ -11,6 +11,16 @@ namespace {
 // A seek starts at least this many events before its goal, so that their facts can be shown.
 constexpr std::uint64_t kFactsBefore = 400;
 
+// Whether a seek leaves a checkpoint so many events before its goal. They lie at each event close
+// to the goal, and further apart with the distance. So steps back replay few events, however many
+// follow. A seek that goes forward leaves out the closest ones.
+bool is_rung(std::uint64_t left, bool back) {
+  constexpr std::uint64_t kWidest = 4096;
+  std::uint64_t apart = back ? 1 : 64;
+  while (apart < kWidest && left > 8 * apart) apart *= 8;
+  return left % apart == 0 && left <= 16 * kWidest;
+}
+
 Error past_end(const std::string& what, const sim::Position& end) {
   return {Code::kNotFound, what + " lies past the end, " + position_text(end)};
 }
@@ -210,7 +220,7 @@ void Session::State::finish_seek() {
   walk->world().set_observer(this);
   if (!done->facts_join) facts.clear();
   facts.cut_after(done->begun);
-  facts.add_all(std::move(done->facts));
+  if (keeps_facts) facts.add_all(std::move(done->facts));
   violations_reported = walk->world().checkers().violations().size();
   log.edit().active = walk->line().branch();
   asked_for_checkpoint = 0;
@@ -259,12 +269,9 @@ Result<bool> Session::continue_seek(const std::function<bool()>& more) {
       return Error{Code::kCorruption, how.empty() ? "the recorded run goes on longer" : how};
     }
     const sim::Position at = seek.walk.position();
-    if (seek.back && at.events <= seek.goal.at.events) {
-      // Take a checkpoint at every event close to the goal, and less often further from it.
-      const std::uint64_t left = seek.goal.at.events - at.events;
-      const bool dense =
-          left <= 8 || (left <= 64 && left % 8 == 0) || (left <= 1024 && left % 128 == 0);
-      if (dense && left > 0) leave(true);
+    if (seek.goal.kind != Goal::Kind::kTick && at.events < seek.goal.at.events &&
+        is_rung(seek.goal.at.events - at.events, seek.back)) {
+      leave(true);
     }
     if (++steps % 32 != 0) continue;
     if (steps % 64 == 0 && timeline.is_due(seek.walk.line(), at)) leave(false);

@@ -88,6 +88,7 @@ struct Session::State : sim::FactSink {
   std::size_t violations_reported = 0;
   std::optional<sim::ClusterView> view;  // the cached view of the current state
   FactWindow facts;
+  bool keeps_facts = true;
   Listener* listener = nullptr;
   std::vector<scenario::Predicate> breakpoints;
   struct Place {

@@ -6,7 +6,7 @@
 namespace session {
 namespace {
 
-constexpr std::size_t kMaxDense = 64;
+constexpr std::size_t kMaxDense = 96;
 constexpr std::uint64_t kMaxSpacing = 1ull << 40;
 
 }  // namespace
@@ -43,7 +43,7 @@ void Timeline::add(const Line& line, std::unique_ptr<World> world, bool dense) {
   place->second.dense = dense ? next_dense_++ : 0;
   weigh(of, place);
   if (std::next(place) != of.end()) weigh(of, std::next(place));
-  if (dense) limit_dense();
+  if (dense) limit_dense(at.events);
   if (bytes_ > budget_) thin_out();
 }
 
@@ -62,19 +62,28 @@ void Timeline::erase(Checkpoints& of, Checkpoints::iterator which) {
   if (next != of.end()) weigh(of, next);
 }
 
-void Timeline::limit_dense() {
-  std::size_t count = 0;
-  for (const auto& [branch, of] : branches_) {
-    for (const auto& [key, checkpoint] : of) count += checkpoint.dense != 0 ? 1 : 0;
-  }
-  if (count <= kMaxDense) return;
-  const std::uint64_t oldest = next_dense_ - kMaxDense / 2;
-  for (auto& [branch, of] : branches_) {
-    for (auto place = of.begin(); place != of.end();) {
-      const auto here = place++;
-      if (here->second.dense != 0 && here->second.dense < oldest) erase(of, here);
+void Timeline::limit_dense(std::uint64_t newest) {
+  // Returns how many dense checkpoints are left.
+  const auto drop = [this](const auto& is_spent) {
+    std::size_t left = 0;
+    for (auto& [branch, of] : branches_) {
+      for (auto place = of.begin(); place != of.end();) {
+        const auto here = place++;
+        if (here->second.dense == 0) continue;
+        if (is_spent(here->first.first, here->second.dense)) {
+          erase(of, here);
+        } else {
+          ++left;
+        }
+      }
     }
-  }
+    return left;
+  };
+  if (drop([](std::uint64_t, std::uint64_t) { return false; }) <= kMaxDense) return;
+  // A user who steps back has passed the later ones, and will soon need the oldest ones.
+  if (drop([&](std::uint64_t event, std::uint64_t) { return event > newest; }) <= kMaxDense * 3 / 4)
+    return;
+  drop([&](std::uint64_t, std::uint64_t number) { return number < next_dense_ - kMaxDense / 2; });
 }
 
 void Timeline::thin_out() {

@@ -51,11 +51,12 @@ class Timeline {
   void weigh(Checkpoints& of, Checkpoints::iterator which);
   void erase(Checkpoints& of, Checkpoints::iterator which);
   void thin_out();
-  void limit_dense();
+  // `newest` is the event of the checkpoint that was just added.
+  void limit_dense(std::uint64_t newest);
 
-  std::uint64_t budget_ = 96ull << 20;  // bytes for the sparse checkpoints
-  std::uint64_t bytes_ = 0;             // the memory of all sparse checkpoints
-  std::uint64_t dense_bytes_ = 0;       // the memory of all dense checkpoints
+  std::uint64_t budget_ = 192ull << 20;  // bytes for the sparse checkpoints
+  std::uint64_t bytes_ = 0;              // the memory of all sparse checkpoints
+  std::uint64_t dense_bytes_ = 0;        // the memory of all dense checkpoints
   // Replaying this many events takes tens of milliseconds. Closer checkpoints would slow down every
   // run, because each takes memory and forces the run to copy shared data before changing it.
   std::uint64_t spacing_ = 12000;
