@@ -63,6 +63,10 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
       return false;
     }
     stack_.push_back({kind, {}, {}, {}});
+    if (stack_.size() > 1) return true;
+    constexpr std::size_t kUsualMembers = 24;
+    stack_.back().items.reserve(kUsualMembers);
+    stack_.back().names.reserve(kUsualMembers);
     return true;
   }
 
@@ -72,7 +76,7 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
     return put(std::move(done));
   }
 
-  bool put(JsonValue value) {
+  bool put(JsonValue&& value) {
     if (++values_ > kMaxValues) {
       problem = "has more than " + std::to_string(kMaxValues) + " values";
       return false;
@@ -204,7 +208,10 @@ std::string shown_value(const JsonValue& value) {
 const JsonValue& JsonValue::operator[](std::string_view name) const {
   static const JsonValue kNone;
   for (std::uint64_t i = names.size(); i > 0; --i) {
-    if (names[i - 1] == name) return items[i - 1];
+    const std::string& own = names[i - 1];
+    // Most names differ in their size or their first byte, and that needs no call.
+    if (own.size() == name.size() && (own.empty() || own[0] == name[0]) && own == name)
+      return items[i - 1];
   }
   return kNone;
 }
@@ -219,6 +226,9 @@ Result<std::uint64_t> JsonValue::number(std::string_view what) const {
 
 std::optional<std::uint64_t> scaled_number(std::string_view text, int power, bool whole_only) {
   constexpr std::uint64_t kMost = std::numeric_limits<std::uint64_t>::max() / 2;
+  if (power == 0) {
+    if (const auto plain = whole(text, kMost)) return plain;
+  }
   const auto exponent_at = text.find_first_of("eE");
   if (exponent_at != std::string_view::npos) {
     std::string_view exponent = text.substr(exponent_at + 1);
@@ -255,6 +265,7 @@ Result<sim::Instant> JsonValue::instant(std::string_view what, int power) const 
 
 Result<std::string> JsonValue::bytes(std::string_view what) const {
   if (kind != Kind::kText) return wrong(what, "a text");
+  if (text.find('\\') == std::string::npos) return text;
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {
     if (text[i] != '\\') {
@@ -350,13 +361,13 @@ Status for_each_line(std::string_view file,
     file.remove_prefix(end == std::string_view::npos ? file.size() : end + 1);
     if (!line.empty() && line.back() == '\r') line.remove_suffix(1);
     ++number;
-    const std::string where = "line " + std::to_string(number) + ": ";
+    const auto where = [number] { return "line " + std::to_string(number) + ": "; };
     if (number > kMaxLines) {
       return Error{Code::kInvalidArgument,
-                   where + "a file has at most " + std::to_string(kMaxLines) + " lines"};
+                   where() + "a file has at most " + std::to_string(kMaxLines) + " lines"};
     }
     if (line.size() > kMaxLineBytes) {
-      return Error{Code::kInvalidArgument, where + "has " + std::to_string(line.size()) +
+      return Error{Code::kInvalidArgument, where() + "has " + std::to_string(line.size()) +
                                                " bytes, at most " + std::to_string(kMaxLineBytes) +
                                                " are read"};
     }
@@ -365,7 +376,7 @@ Status for_each_line(std::string_view file,
       continue;
     }
     const Status done = each(number, line);
-    if (!done) return Error{done.error().code, where + done.error().message};
+    if (!done) return Error{done.error().code, where() + done.error().message};
   }
   return ok();
 }

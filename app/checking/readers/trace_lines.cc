@@ -21,6 +21,7 @@ constexpr std::array<std::string_view, 7> kTypes = {
 // text unchanged.
 template <std::size_t kCount>
 std::string one_of(const std::array<std::string_view, kCount>& words, std::string text) {
+  if (text.empty() || std::find(words.begin(), words.end(), text) != words.end()) return text;
   const std::string meant = meant_word(text);
   const bool known = std::find(words.begin(), words.end(), meant) != words.end();
   return known ? meant : text;
