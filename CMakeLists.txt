@@ -33,6 +33,12 @@ if(LLD_PROGRAM AND NOT APPLE)
   add_link_options(-fuse-ld=lld)
 endif()
 
+# g++ would copy and zero small structs with `rep movs` and `rep stos`, which are slow to start. It would also read two fields as
+# one vector right after it has written them singly, which stalls the processor.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  add_compile_options(-mstringop-strategy=libcall -fno-tree-slp-vectorize -fno-plt)
+endif()
+
 if(RAFTARIUM_SANITIZE)
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
   add_link_options(-fsanitize=address,undefined)

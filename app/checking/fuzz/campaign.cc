@@ -41,6 +41,7 @@ Played play(const RunSpec& spec) {
   RAFT_ASSERT(booted.has_value());
   session::Session session = *std::move(booted);
   session.set_checkpoint_budget(0);  // a fuzzing run never seeks back
+  session.keep_no_facts();
   session.set_about(spec.core.empty() ? command_of(spec) : "Seed " + std::to_string(spec.seed), "");
   const auto must = [&](const sim::Command& command) {
     const Status done = session.act(command);

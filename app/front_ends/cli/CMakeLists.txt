@@ -53,4 +53,4 @@ if(TARGET ui_window)
 endif()
 
 add_executable(raftarium main.cc)
-target_link_libraries(raftarium PRIVATE raftarium_cli raftarium_warnings)
+target_link_libraries(raftarium PRIVATE raftarium_cli raftarium_warnings $<$<BOOL:${MIMALLOC_LIBRARY}>:${MIMALLOC_LIBRARY}>)

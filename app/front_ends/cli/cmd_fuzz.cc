@@ -14,6 +14,7 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/files/whole_file.h"
+#include "storage/plain_database.h"
 
 namespace cli {
 namespace {
@@ -203,6 +204,7 @@ class Findings {
 }  // namespace
 
 Result<Exit> fuzz_command(const Arguments& arguments) {
+  storage::promise_one_thread();
   RAFT_TRY_ASSIGN(const Campaign campaign, read_campaign(arguments));
   if (!campaign.folder.empty()) RAFT_TRY(make_folder(campaign.folder));
   if (const std::string why = why_no_core(campaign.spec.core); !why.empty()) {

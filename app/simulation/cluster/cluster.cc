@@ -97,8 +97,8 @@ Status Cluster::arrive(std::uint64_t message) {
 
 void Cluster::step() {
   RAFT_ASSERT(has_next());
-  const QueueItem item = *state_->queue.begin();
-  state_->queue.erase(state_->queue.begin());
+  const QueueItem item = state_->queue.first();
+  state_->queue.drop_first();
   state_->now = item.at;
   state_->begin_event();
   state_->handle(item);
@@ -107,7 +107,7 @@ void Cluster::step() {
 
 bool Cluster::has_next() const { return !state_->queue.empty(); }
 
-Instant Cluster::next_instant() const { return state_->queue.begin()->at; }
+Instant Cluster::next_instant() const { return state_->queue.first().at; }
 
 void Cluster::advance_clock(Instant at) {
   RAFT_ASSERT(!has_next() || next_instant() >= at);
@@ -152,7 +152,7 @@ void Cluster::State::end_event() {
 
 void Cluster::State::push(Instant at, Phase phase, std::uint64_t subject, std::uint64_t stamp) {
   const std::uint64_t order = phase == Phase::kTick ? subject : next_order++;
-  queue.insert({at, phase, order, subject, stamp});
+  queue.add({at, phase, order, subject, stamp});
 }
 
 bool Cluster::State::is_void(const QueueItem& item) const {
@@ -176,7 +176,7 @@ bool Cluster::State::is_void(const QueueItem& item) const {
 
 // Drops cancelled items from the head of the queue.
 void Cluster::State::drop_void_items() {
-  while (!queue.empty() && is_void(*queue.begin())) queue.erase(queue.begin());
+  while (!queue.empty() && is_void(queue.first())) queue.drop_first();
 }
 
 void Cluster::State::handle(const QueueItem& item) {

@@ -31,7 +31,7 @@ Link Cluster::State::link_or_default(Endpoint from, Endpoint to) const {
 }
 
 // Puts a message on its link. The message gets an id even if it is lost.
-void Cluster::State::send(InFlight message) {
+void Cluster::State::send(InFlight&& message) {
   const Link& on = link(message.from, message.to);
   if (message.id == 0) message.id = ++sent_messages;
   message.sent = now;
@@ -45,7 +45,7 @@ void Cluster::State::send(InFlight message) {
   const bool lost = network_rng.chance(quality.loss.numerator, quality.loss.denominator);
   const bool doubled =
       network_rng.chance(quality.duplicate.numerator, quality.duplicate.denominator);
-  auto put = [&](InFlight copy, Duration delay) {
+  auto put = [&](InFlight&& copy, Duration delay) {
     copy.held = held;
     copy.remaining = delay;
     copy.due = now + delay;
@@ -93,13 +93,14 @@ void Cluster::State::put_on_wire(InFlight& message) const {
 
 // Adds a candidate's unsent vote requests to `messages`, so that the user can select them. They are
 // sent only when the candidate's own vote is durable. Requests on a cut link are left out.
-void Cluster::State::show_asks(const NodeSlot& from, std::uint64_t round) {
+void Cluster::State::show_asks(NodeSlot& from, std::uint64_t round) {
   for (raft::Message& ask : from.server->asks_behind(round)) {
     if (!has_node(ask.to) || link_or_default({from.id, 0}, {ask.to, 0}).cut) continue;
     InFlight flight = flight_of(from.id, std::move(ask), cause_at(from));
     flight.id = ++sent_messages;
     flight.sent = now;
     flight.unwritten_round = round;
+    from.last_asks_round = std::max(from.last_asks_round, round);
     const std::uint64_t id = flight.id;
     messages.emplace(id, std::move(flight));
   }
@@ -136,7 +137,8 @@ void Cluster::State::send_synced(NodeSlot& slot) {
                             slot.server->raft().last_call());
     }
     InFlight flight = flight_of(slot.id, std::move(synced.message), write->second);
-    const auto shown = std::find_if(messages.begin(), messages.end(), [&](const auto& entry) {
+    const auto from = synced.round <= slot.last_asks_round ? messages.begin() : messages.end();
+    const auto shown = std::find_if(from, messages.end(), [&](const auto& entry) {
       return entry.second.unwritten_round == synced.round && entry.second.from == flight.from &&
              entry.second.to == flight.to;
     });

@@ -386,7 +386,7 @@ void Cluster::State::schedule_syncs(NodeSlot& slot, std::uint64_t epochs_before,
 
 void Cluster::State::sync_done(NodeSlot& slot) {
   RAFT_ASSERT(!slot.syncs.empty());
-  const PendingSync done = slot.syncs.front();
+  const PendingSync done = std::move(slot.syncs.front());
   slot.syncs.pop_front();
   const std::uint64_t number = slot.syncs_done++;
   auto& lowest = slot.kept_by_syncs;
@@ -409,12 +409,10 @@ bool Cluster::State::end_oldest_write(NodeSlot& slot) {
   if (waits == slot.syncs.end()) return false;
   for (auto left = std::distance(slot.syncs.begin(), waits) + 1; left > 0 && runs(slot); --left) {
     // The queue has one item for each pending sync, in the same order.
-    const auto due = std::find_if(queue.begin(), queue.end(), [&slot](const QueueItem& item) {
+    queue.drop_earliest([&slot](const QueueItem& item) {
       return item.phase == Phase::kSync && item.subject == slot.id.value &&
              item.stamp == slot.sync_stamp;
     });
-    RAFT_ASSERT(due != queue.end());
-    queue.erase(due);
     sync_done(slot);
   }
   return true;

@@ -16,6 +16,7 @@
 
 #include "app/simulation/cluster/chunked.h"
 #include "app/simulation/cluster/cluster.h"
+#include "app/simulation/cluster/event_queue.h"
 #include "app/simulation/own_core/program.h"
 #include "kv/server.h"
 #include "raft/rng.h"
@@ -31,18 +32,6 @@ std::string_view error_name(kv::ErrorKind kind);
 // Each part of the simulation has its own random generator, so that drawing an extra number in one
 // part does not affect the others.
 enum class Stream : std::uint64_t { kNetwork = 1, kCore, kTickPhase, kCrash, kWorkload };
-
-// The order of items that are due at the same instant. Ticks are ordered by node id.
-enum class Phase : std::uint8_t { kSync, kDelivery, kClient, kTick };
-
-struct QueueItem {
-  Instant at;
-  Phase phase = Phase::kSync;
-  std::uint64_t order = 0;    // a running number, or the node's id for a tick
-  std::uint64_t subject = 0;  // the id of a node, message or client
-  std::uint64_t stamp = 0;    // the item is cancelled when its subject's stamp changes
-  auto operator<=>(const QueueItem&) const = default;
-};
 
 // A client's request, or a server's reply.
 struct ClientTraffic {
@@ -203,6 +192,7 @@ struct NodeData {
   std::optional<kv::Note> difference_at_boot;
   // For each Ready round whose messages wait for the disk, the fact that caused the round.
   std::map<std::uint64_t, std::uint64_t> round_causes;
+  std::uint64_t last_asks_round = 0;  // no later round has had unsent vote requests
   std::optional<ArmedTrap> trap;
   raft::MistakeSet mistakes;
   std::uint16_t hears = 0;  // see NodeView::hears
@@ -215,6 +205,7 @@ struct NodeSlot : NodeData, LogView {
   // The events that the user's program reported while it started. They become facts once the node
   // has a server, because each fact carries the node's state.
   std::vector<raft::Event> events_of_start;
+  mutable raft::NodeStatus viewed;  // kept between views only for the memory of its lists
 
   raft::EntryPtr entry(raft::Index index) const override;
 };
@@ -261,7 +252,7 @@ struct ClusterData {
   Instant now;
   std::uint64_t events = 0;
   std::uint64_t next_order = 1;
-  std::set<QueueItem> queue;
+  EventQueue queue;
   std::map<std::pair<Endpoint, Endpoint>, Link> links;
   LinkQuality base_quality;  // the default for links that no command has changed
   std::string preset = "lan";
@@ -314,7 +305,7 @@ struct Cluster::State : ClusterData {
 
   // --- Facts
   // Gives the fact an id, passes it to the sink if there is one, and returns the id.
-  std::uint64_t tell(Fact fact);
+  std::uint64_t tell(Fact&& fact);
   // Reports a fact about the node, and makes it the cause of what follows.
   void tell_node(FactKind kind, const NodeSlot& node, std::string text = {}, Detail detail = {});
   void tell_note(const NodeSlot& node, kv::Note note, std::uint64_t caused_by);
@@ -394,9 +385,9 @@ struct Cluster::State : ClusterData {
   // --- Network
   Link& link(Endpoint from, Endpoint to);
   Link link_or_default(Endpoint from, Endpoint to) const;
-  void send(InFlight message);
+  void send(InFlight&& message);
   void send_synced(NodeSlot& from);
-  void show_asks(const NodeSlot& from, std::uint64_t round);
+  void show_asks(NodeSlot& from, std::uint64_t round);
   void forget_asks(NodeId from);
   // Sends a vote request that waits for its sender's disk, by finishing the pending writes at once.
   // Returns false if the sender crashed or halted instead.

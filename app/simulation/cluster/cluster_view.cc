@@ -30,7 +30,12 @@ RoleName role_of(const raft::NodeStatus& status) {
 void view_running(const NodeSlot& slot, NodeView& view) {
   const kv::Server& server = *slot.server;
   const kv::Core& core = server.raft();
-  raft::NodeStatus status = core.status();
+  raft::NodeStatus& status = slot.viewed;
+  if (const raft::RawNode* built_in = core.built_in()) {
+    built_in->status(status);
+  } else {
+    status = core.status();
+  }
   view.role = role_of(status);
   view.term = status.hard_state.term;
   view.vote = status.hard_state.vote;
@@ -48,7 +53,7 @@ void view_running(const NodeSlot& slot, NodeView& view) {
   view.unknown.role = untold.role;
   view.unknown.leader = untold.leader;
   if (view.role == RoleName::kCandidate || view.role == RoleName::kPreCandidate) {
-    view.votes = std::move(status.votes);
+    view.votes = status.votes;
   } else {
     view.votes.granted.clear();
     view.votes.rejected.clear();
@@ -62,7 +67,7 @@ void view_running(const NodeSlot& slot, NodeView& view) {
   view.transferee = status.transferee;
   view.rows = &server.rows();
   view.sessions = server.sessions().size();
-  view.config = std::move(status.config);
+  if (view.config != status.config) view.config = status.config;
   view.transfers = server.snapshots().transfers();
   view.making_snapshot = server.snapshots().making();
   const auto& staged = server.store().staged();
@@ -74,11 +79,11 @@ void view_running(const NodeSlot& slot, NodeView& view) {
   if (untold.progress) return view.progress.clear();
   view.progress.resize(status.progress.size() - (has_itself ? 1 : 0));
   auto peer = view.progress.begin();
-  for (auto& [id, progress] : status.progress) {
+  for (const auto& [id, progress] : status.progress) {
     if (id == slot.id) continue;
     const auto answered = slot.last_answers.find(id);
     peer->node = id;
-    peer->progress = std::move(progress);
+    peer->progress = progress;
     peer->last_answer.reset();
     if (answered != slot.last_answers.end()) peer->last_answer = answered->second;
     ++peer;
@@ -130,15 +135,15 @@ void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node)
   if (!slot.server) node = NodeView{};
   node.id = slot.id;
   node.state = state_of(slot);
-  node.reason = slot.halted;
+  if (node.reason != slot.halted) node.reason = slot.halted;
   node.damage.reset();
   if (node.state == NodeState::kDown && slot.content) node.reason = slot.content->problem;
   node.clock = slot.clock;
   node.durable = stored_through(slot);
   node.log = &slot;
   node.role_since = slot.role_since;
-  node.disk_bytes =
-      slot.file.empty() ? slot.disk.bytes_used() : storage::NodeStore::file_size(slot.file);
+  const std::uint64_t used = slot.disk.bytes_used();
+  node.disk_bytes = slot.file.empty() ? used : storage::NodeStore::file_size(slot.file);
   node.pending_epochs = slot.disk.pending_epochs();
   node.disk_busy_until = slot.syncs.empty() ? Instant{} : slot.last_sync_due;
   node.transactions = slot.disk.transactions();
@@ -146,14 +151,14 @@ void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node)
   node.crashed = {crashed.stored, crashed.lost, crashed.torn};
   const std::vector<DiskFault> faults = disk_faults(slot.disk);
   node.disk_fault = faults.empty() ? DiskFaultKind::kOk : faults.front().kind;
-  node.disk_full = slot.disk.bytes_used() >= slot.disk.faults().capacity_bytes;
+  node.disk_full = used >= slot.disk.faults().capacity_bytes;
   node.disk_faults.clear();
   for (const DiskFault& fault : faults) node.disk_faults.push_back(fault_text(fault));
   node.mistakes = slot.mistakes;
   node.hears = slot.hears;
   node.trap = slot.trap.has_value();
   node.options = options;
-  node.printed = slot.printed;
+  if (node.printed != slot.printed) node.printed = slot.printed;
   node.printed_event = slot.printed_event;
   if (slot.server) {
     if (node.reason.empty()) view_ailment(slot, node);

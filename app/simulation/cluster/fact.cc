@@ -57,14 +57,15 @@ Fact core_fact(NodeId node, const raft::Event& event) {
   return fact;
 }
 
-std::uint64_t Cluster::State::tell(Fact fact) {
+std::uint64_t Cluster::State::tell(Fact&& fact) {
   const std::uint64_t id = next_fact++;
   if (sink == nullptr) return id;
   fact.id = id;
   fact.event = events;
   fact.at = now;
-  if (fact.node != raft::kNoNode && node(fact.node).server) {
-    const kv::Server& server = *node(fact.node).server;
+  const NodeSlot* const slot = fact.node == raft::kNoNode ? nullptr : &node(fact.node);
+  if (slot != nullptr && slot->server) {
+    const kv::Server& server = *slot->server;
     const kv::Core& core = server.raft();
     fact.term = core.term();
     fact.role = core.role();
@@ -72,7 +73,7 @@ std::uint64_t Cluster::State::tell(Fact fact) {
     fact.commit = core.commit();
     fact.applied = server.applied();
     fact.last = core.last_index();
-    fact.disk_lied = node(fact.node).disk.has_lied();
+    fact.disk_lied = slot->disk.has_lied();
   }
   sink->on_fact(fact);
   return id;
