@@ -8,6 +8,7 @@ import sqlite3
 import subprocess
 import sys
 import unittest
+from unittest import mock
 
 from cli_case import LEADER_CRASH, PROGRAM, SCENARIOS, CliCase
 
@@ -84,7 +85,18 @@ class CliTest(CliCase):
         self.assertIn("the link is cut or damaged", cut.err)
 
     # Which take long, or make what others must have made. tests/room plays the room's example on loopback.
-    LEFT_OUT = ("bench", "recover", "interact", "fuzz", "explore", "shrink", "room")
+    # The example of `lab` needs a lab and a new Go; the next test plays it with a stand-in.
+    LEFT_OUT = ("bench", "recover", "interact", "fuzz", "explore", "shrink", "room", "lab")
+
+    def test_lab_hands_its_words_to_go_and_ends_as_that_does(self) -> None:
+        with mock.patch.dict(os.environ, PATH=os.path.dirname(self.path("go"))):
+            self.check(2, "the labs need Go", "lab", "test")
+            with open(self.path("go"), "w", encoding="utf-8") as go:
+                go.write('#!/bin/sh\necho "$RAFTARIUM_COMMAND:" "$@"\nexit 5\n')
+            os.chmod(self.path("go"), 0o755)
+            done = self.run_cli("lab", "test", "-run", "3C", "-seeds", "100")
+        self.assertRegex(done.out, "^raftarium: run /.*/lab.go test -run 3C -seeds 100\n$")
+        self.assertEqual(done.exit, 5)
 
     def check_cwd(self, *arguments):
         result = self.run_cli(*arguments, cwd=self.folder.name)

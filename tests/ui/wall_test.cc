@@ -48,7 +48,7 @@ class Wall : public testing::Test {
 };
 
 TEST_F(Wall, AStepThatPointsAtTheTapeShowsItInsteadOfTheSeats) {
-  open("17-the-disruptive-rejoiner.md", 1);
+  open("17-the-disruptive-rejoiner.md", 5);
   EXPECT_TRUE(shows("stopped"));
   open("01-first-election.md", 1);
   EXPECT_FALSE(shows("stopped"));

@@ -102,8 +102,6 @@ Exit run_words(const std::vector<std::string>& words) {
 
 Exit run_within_memory(const std::vector<std::string>& words) {
   std::set_terminate(terminate);
-  // Without a handler, mimalloc would end the program by itself.
-  if (std::get_new_handler() == nullptr) std::set_new_handler([] { throw std::bad_alloc(); });
   try {
     return run_words(words);
   } catch (const std::bad_alloc&) {

@@ -271,7 +271,7 @@ constexpr std::array kCommands = {
     CommandSpec{"example",
                 "[NAME [COPY]]",
                 "list the example files, or copy one into this folder",
-                "raftarium example skeleton.py my_raft.py",
+                "raftarium example skeleton.py",
                 {},
                 0,
                 2,
