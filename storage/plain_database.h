@@ -39,6 +39,8 @@ class DatabaseLook {
 // Tells SQLite that no second thread will ever use it, which saves its locks. It has no effect once
 // a database has been opened.
 void promise_one_thread();
+// The same for SQLite's count of its memory. The limit for strangers' files then no longer holds.
+void stop_counting_memory();
 
 // Returns the database with the journal's transaction rolled back. Errors: kCorruption.
 Result<std::string> rolled_back(std::string_view database, std::string_view journal);

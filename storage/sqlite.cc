@@ -3,6 +3,7 @@
 #include <sqlite3.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "raft/assert.h"
@@ -53,7 +54,11 @@ void tell_waiting(TellWaiting told) { waiting_told = told; }
 
 void promise_one_thread() { (void)sqlite3_config(SQLITE_CONFIG_SINGLETHREAD); }
 
-void Statement::Finalize::operator()(sqlite3_stmt* statement) const { sqlite3_finalize(statement); }
+void stop_counting_memory() { (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); }
+
+void Statement::Finalize::operator()(sqlite3_stmt* statement) const {
+  (void)(lent ? sqlite3_reset(statement) : sqlite3_finalize(statement));
+}
 
 bool Statement::usable() {
   if (sql_ == nullptr) return true;
@@ -219,12 +224,36 @@ Statement Connection::prepare_later(const char* sql) {
   return result;
 }
 
+Result<Statement> Connection::prepare_kept(const char* sql) {
+  auto known =
+      std::find_if(kept_.begin(), kept_.end(), [sql](const auto& one) { return one.first == sql; });
+  if (known == kept_.end()) {
+    RAFT_TRY_ASSIGN(Statement statement, prepare(sql));
+    known = kept_.emplace(kept_.end(), sql, std::move(statement));
+  }
+  Statement lent;
+  lent.statement_ = {known->second.statement_.get(), Statement::Finalize{true}};
+  return lent;
+}
+
 Result<std::uint64_t> Connection::query_number(const char* sql) {
-  RAFT_TRY_ASSIGN(Statement statement, prepare(sql));
+  RAFT_TRY_ASSIGN(Statement statement, prepare_kept(sql));
   RAFT_TRY_ASSIGN(const bool row, statement.step());
   return row ? statement.number(0) : 0;
 }
 
 bool Connection::in_transaction() const { return sqlite3_get_autocommit(connection_.get()) == 0; }
+
+bool Connection::is_idle() const {
+  return !in_transaction() && sqlite3_txn_state(connection_.get(), nullptr) == SQLITE_TXN_NONE;
+}
+
+sqlite3_file* Connection::forget_pages() {
+  sqlite3_db_release_memory(connection_.get());
+  sqlite3_file* file = nullptr;
+  sqlite3_file_control(connection_.get(), "main", SQLITE_FCNTL_FILE_POINTER,
+                       static_cast<void*>(&file));
+  return file;
+}
 
 }  // namespace storage

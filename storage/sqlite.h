@@ -6,10 +6,13 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "raft/result.h"
 
 struct sqlite3;
+struct sqlite3_file;
 struct sqlite3_stmt;
 
 namespace storage {
@@ -38,6 +41,7 @@ class Statement {
  private:
   friend class Connection;
   struct Finalize {
+    bool lent;  // the connection owns it, so it is only reset
     void operator()(sqlite3_stmt* statement) const;
   };
   // Prepares the statement if that was put off. Returns false if it cannot be used.
@@ -69,9 +73,16 @@ class Connection {
   Result<Statement> prepare(const char* sql);
   // The same, but SQLite parses it at its first use. `sql` and the connection must outlive it.
   Statement prepare_later(const char* sql);
-  // The first column of the first row, 0 if there is none.
+  // The same, but the connection keeps it for the next call. REQUIRES: `sql` is a literal, and the
+  // result of the last call with it is gone.
+  Result<Statement> prepare_kept(const char* sql);
+  // The first column of the first row, 0 if there is none. REQUIRES: `sql` is a literal.
   Result<std::uint64_t> query_number(const char* sql);
   bool in_transaction() const;
+  // True if no statement is under way, so that SQLite holds no lock and no page.
+  bool is_idle() const;
+  // Forgets the cached pages, and returns SQLite's handle of the file. REQUIRES: is_idle().
+  sqlite3_file* forget_pages();
 
  private:
   struct Close {
@@ -84,6 +95,7 @@ class Connection {
   std::unique_ptr<std::uint64_t> calls_left_;
   std::unique_ptr<std::string> waits_for_;
   std::unique_ptr<sqlite3, Close> connection_;
+  std::vector<std::pair<const char*, Statement>> kept_;
 };
 
 }  // namespace storage

@@ -23,6 +23,17 @@ class ExploreTest(CliCase):
         self.assertEqual(told["end"], "whole")
         self.assertIn(f"{told['states']} states, depth {told['depth']}", result.out)
 
+    def test_shards_share_a_search(self) -> None:
+        wrong = ("explore", "--mistake", "vote-without-log-check", "--crashes", "0")
+        self.assertIn(4, [self.run_cli(*wrong, "--shard", f"{part}/3").exit for part in (1, 2, 3)])
+        result = self.run_cli("explore", *SMALL, "--pre-vote", "--shard", "2/3")
+        self.assertEqual(result.exit, 0)
+        self.assertRegex(result.out, r"pre-vote, shard 2 of 3: no violation in \d+ states; that is all of this shard")
+        for bad in ("0/3", "4/3", "2", "a/b"):
+            refused = self.run_cli("explore", "--shard", bad)
+            self.assertEqual(refused.exit, 1)
+            self.assertIn("such as 1/4", refused.err)
+
     def test_what_it_finds_is_a_scenario_that_plays_and_opens(self) -> None:
         out = self.path("found.scenario")
         result = self.run_cli("explore", "--mistake", "vote-without-log-check", "--crashes", "0", "--out", out)

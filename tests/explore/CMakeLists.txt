@@ -1,4 +1,5 @@
 raftarium_test(explore_tests
+  cover_test.cc
   interaction_test.cc
   interaction_trace_test.cc
   mistakes_test.cc

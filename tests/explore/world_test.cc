@@ -98,5 +98,36 @@ TEST_P(SpentMessages, DoNothing) {
 
 INSTANTIATE_TEST_SUITE_P(PreVote, SpentMessages, testing::Bool());
 
+std::set<std::uint64_t> all_worlds(const Bounds& bounds) {
+  Atlas atlas(bounds, {}, false);
+  Rules rules(bounds, {}, atlas);
+  std::vector<World> open{rules.begin()};
+  std::set<std::uint64_t> seen{rules.fingerprint(open.back())};
+  while (!open.empty()) {
+    const World world = open.back();
+    open.pop_back();
+    rules.moves(world, [&](const Move& move) {
+      Next next;
+      if (!rules.make(world, move, next) || next.outside) return;
+      if (seen.insert(rules.fingerprint(next.world)).second) open.push_back(next.world);
+    });
+  }
+  return seen;
+}
+
+TEST(Shards, TogetherTheyHaveEveryWorldAndEachHasLess) {
+  Bounds bounds;
+  bounds.entries = 1;
+  const std::set<std::uint64_t> whole = all_worlds(bounds);
+  std::set<std::uint64_t> together;
+  for (std::uint64_t index = 0; index < 3; ++index) {
+    bounds.shard = {index, 3};
+    const std::set<std::uint64_t> part = all_worlds(bounds);
+    EXPECT_LT(part.size(), whole.size());
+    together.insert(part.begin(), part.end());
+  }
+  EXPECT_TRUE(together == whole);
+}
+
 }  // namespace
 }  // namespace explore

@@ -1,12 +1,14 @@
 raftarium_library(explore
   atlas.cc
   base.cc
+  cover.cc
   defence.cc
   goal.cc
   hand.cc
   interaction.cc
   interaction_trace.cc
   job.cc
+  largest_sets.cc
   member.cc
   member_snapshot.cc
   question.cc

@@ -38,6 +38,13 @@ inline constexpr std::uint64_t kMostEntries = 12;
 inline constexpr std::uint64_t kMostOfAKind = 9;  // the highest allowed limit on each kind of move
 inline constexpr std::uint64_t kMostReads = 4;
 
+// One of `count` parts of a search. Every schedule belongs to a part, but parts share states.
+struct Shard {
+  std::uint64_t index = 0;  // below `count`
+  std::uint64_t count = 1;
+  bool operator==(const Shard&) const = default;
+};
+
 struct Bounds {
   std::uint64_t nodes = 3;
   std::uint64_t terms = 2;              // the highest term that an election may start
@@ -58,6 +65,7 @@ struct Bounds {
   Properties ends = kEveryProperty;  // only a violation of these properties ends the search
   std::optional<Defence> refused;    // if set, the goal is to make a core apply this safety rule
   raft::MistakeSet mistakes;
+  Shard shard;
   bool operator==(const Bounds&) const = default;
 };
 

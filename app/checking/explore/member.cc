@@ -425,6 +425,8 @@ void Member::append_conduct(const raft::NodeNames& names, bool settled, std::str
       append_number(entry->index.value, out);
       raft::append_bytes(*entry, names, out);
     }
+    // Pre-votes add Readies that write nothing. This tells which write each of them waits for.
+    if (bounds_->pre_vote) append_number(driver_.pending().back().id.number - id.number, out);
     append_number(waiting.size(), out);
     for (const Message& message : waiting) raft::append_bytes(message, names, out);
   }

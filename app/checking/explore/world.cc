@@ -16,6 +16,18 @@ std::uint64_t nibble(std::uint64_t packed, std::uint64_t place) {
   return packed >> (4 * place) & 0xF;
 }
 
+// Adds to a hash all parts of the world that name no node.
+std::uint64_t with_history(std::uint64_t sum, const World& world, std::uint64_t crashes) {
+  const std::uint64_t counts =
+      std::uint64_t{world.campaigns} << 12 | std::uint64_t{world.compactions} << 4 | crashes << 8 |
+      world.duplicates | std::uint64_t{world.changes} << 16 | std::uint64_t{world.writes} << 20 |
+      std::uint64_t{world.transfers} << 24 | std::uint64_t{world.reads} << 32 |
+      std::uint64_t{world.answered} << 40 | std::uint64_t{world.answered_before} << 48;
+  return mixed(sum + mixed(world.applied + 1) + mixed(world.commits + 2) * 3 +
+               mixed(counts + 3) * 5) |
+         1;
+}
+
 }  // namespace
 
 Rules::Rules(const Bounds& bounds, const Base& base, Atlas& atlas)
@@ -121,6 +133,11 @@ bool Rules::make(const World& world, const Move& move, Next& out) {
     }
   }
   drop_spent(next);
+  const Shard& shard = bounds_.shard;
+  if (shard.count > 1 && shard_of(world) == shard.count) {
+    const std::uint64_t owner = shard_of(next);
+    out.outside = out.outside || (owner != shard.count && owner != shard.index);
+  }
   return true;
 }
 
@@ -246,14 +263,23 @@ bool Rules::leads_newest(const World& world, std::uint8_t node) const {
   return true;
 }
 
-std::uint64_t Rules::fingerprint(const World& world) const {
-  // Three nodes can be renamed in only six ways. That case is faster with a loop whose length, 8,
-  // is known at compile time.
-  return atlas_.namings() <= 8 ? fingerprint_of<8>(world) : fingerprint_of<128>(world);
+// The first node to store the highest term decides the shard, by the length of its log and whether
+// it knows of a commit. A stored term never falls, so this happens once in a schedule. Returns
+// Shard::count while no node has stored that term.
+std::uint64_t Rules::shard_of(const World& world) const {
+  std::optional<std::uint64_t> kind;
+  for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
+    const MemberFacts& facts = atlas_.facts(world.members[node]);
+    if (facts.durable_term < most_terms_) continue;
+    const std::uint64_t own = facts.last + (facts.commit > 0 ? most_entries_ : 0);
+    kind = std::max(kind.value_or(0), own);
+  }
+  return kind ? *kind % bounds_.shard.count : bounds_.shard.count;
 }
 
 template <std::size_t kNamings>
-std::uint64_t Rules::fingerprint_of(const World& world) const {
+std::array<std::uint64_t, kNamings> Rules::sums_of(const World& world,
+                                                   std::uint16_t messages) const {
   const std::size_t namings = atlas_.namings();
   std::array<std::uint64_t, kNamings> sums{};
   const std::size_t turns = kNamings == 8 ? kNamings : namings;
@@ -263,7 +289,7 @@ std::uint64_t Rules::fingerprint_of(const World& world) const {
   for (std::uint8_t node = 0; node < bounds_.nodes; ++node) {
     add(atlas_.member_sums(world.members[node]));
   }
-  for (std::uint16_t i = 0; i < world.messages; ++i) add(atlas_.message_sums(world.in_flight[i]));
+  for (std::uint16_t i = 0; i < messages; ++i) add(atlas_.message_sums(world.in_flight[i]));
   for (std::uint64_t term = 1; term <= most_terms_; ++term) {
     const std::uint64_t leader = nibble(world.leaders, term);
     if (leader == 0) continue;
@@ -271,17 +297,33 @@ std::uint64_t Rules::fingerprint_of(const World& world) const {
       sums[i] += mixed(term << 8 | atlas_.names()[i][leader]);
     }
   }
-  std::uint64_t least = sums[0];
-  for (std::size_t i = 1; i < namings; ++i) least = std::min(least, sums[i]);
-  const std::uint64_t counts =
-      std::uint64_t{world.campaigns} << 12 | std::uint64_t{world.compactions} << 4 |
-      std::uint64_t{world.crashes} << 8 | world.duplicates | std::uint64_t{world.changes} << 16 |
-      std::uint64_t{world.writes} << 20 | std::uint64_t{world.transfers} << 24 |
-      std::uint64_t{world.reads} << 32 | std::uint64_t{world.answered} << 40 |
-      std::uint64_t{world.answered_before} << 48;
-  return mixed(least + mixed(world.applied + 1) + mixed(world.commits + 2) * 3 +
-               mixed(counts + 3) * 5) |
-         1;
+  return sums;
+}
+
+std::uint64_t Rules::fingerprint(const World& world) const {
+  const auto least = [&](const auto& sums) {
+    return *std::min_element(sums.data(), sums.data() + atlas_.namings());
+  };
+  // Three nodes can be renamed in only six ways. That case is faster with a loop whose length, 8,
+  // is known at compile time.
+  const std::uint64_t sum = atlas_.namings() <= 8 ? least(sums_of<8>(world, world.messages))
+                                                  : least(sums_of<128>(world, world.messages));
+  return with_history(sum, world, world.crashes);
+}
+
+std::uint64_t Rules::fingerprint_of_members(const World& world,
+                                            std::vector<std::size_t>& namings) const {
+  const auto least = [&](const auto& sums) {
+    const std::uint64_t sum = *std::min_element(sums.data(), sums.data() + atlas_.namings());
+    namings.clear();
+    for (std::size_t i = 0; i < atlas_.namings(); ++i) {
+      if (sums[i] == sum) namings.push_back(i);
+    }
+    return sum;
+  };
+  const std::uint64_t sum =
+      atlas_.namings() <= 8 ? least(sums_of<8>(world, 0)) : least(sums_of<128>(world, 0));
+  return with_history(sum, world, 0);
 }
 
 }  // namespace explore

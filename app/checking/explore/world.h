@@ -6,6 +6,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "app/checking/checks/violation.h"
 #include "app/checking/explore/atlas.h"
@@ -54,7 +55,7 @@ struct Next {
   World world;
   std::optional<check::Property> broken;
   bool defended = false;  // a core applied the safety rule that Bounds::refused names
-  bool outside = false;   // a log is longer than the bounds allow
+  bool outside = false;   // a log is longer than the bounds allow, or another shard goes on
   bool crowded = false;   // more than kMostMessages are in flight
 };
 
@@ -85,8 +86,15 @@ class Rules {
   bool make(const World& world, const Move& move, Next& out);
   // Worlds that differ only in node ids have the same fingerprint.
   std::uint64_t fingerprint(const World& world) const;
+  // The same, but without the messages and the number of crashes. `namings` gets the renamings of
+  // the nodes (see Atlas::names) that lead to this fingerprint.
+  std::uint64_t fingerprint_of_members(const World& world, std::vector<std::size_t>& namings) const;
   // True if the message can never again have an effect on its receiver `to`.
   bool is_spent(const MessageFacts& message, const MemberFacts& to) const;
+  // True if the message is spent, and the bounds allow to rely on that.
+  bool drops(const MessageFacts& message, const MemberFacts& to) const {
+    return !heeds_old_news_ && is_spent(message, to);
+  }
 
  private:
   template <class Take>
@@ -141,8 +149,10 @@ class Rules {
   // True if no node is leader in a higher term. The search asks only the newest leader for
   // membership changes and leadership transfers.
   bool leads_newest(const World& world, std::uint8_t node) const;
+  // Returns a hash of the members, the leaders and the first `messages` messages, for each naming.
   template <std::size_t kNamings>
-  std::uint64_t fingerprint_of(const World& world) const;
+  std::array<std::uint64_t, kNamings> sums_of(const World& world, std::uint16_t messages) const;
+  std::uint64_t shard_of(const World& world) const;
   void found(Next& out, check::Property property) const {
     if (!out.broken && (bounds_.ends & only(property)) != 0) out.broken = property;
   }

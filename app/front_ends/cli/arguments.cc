@@ -141,6 +141,13 @@ Result<std::optional<raft::Mistake>> Arguments::mistake() const {
   return usage_error("there is no mistake '" + *name + "'" + did_you_mean(*name, names));
 }
 
+Result<std::pair<std::uint64_t, std::uint64_t>> Arguments::shard() const {
+  const std::string text = value("--shard").value_or("1/1");
+  const auto part = number_pair(text, "/");
+  if (part && part->first > 0 && part->first <= part->second) return *part;
+  return bad_value("--shard", "I/N, the I-th of N parts, such as 1/4", text);
+}
+
 Result<session::Target> Arguments::target() const {
   const auto text = value("--at");
   if (!text && !rest_.empty() && session::is_link(rest_.front())) {

@@ -59,6 +59,8 @@ Status read_bounds(const Arguments& arguments, explore::Bounds& out) {
   out.single_entries = arguments.has("--single-entries");
   RAFT_TRY_ASSIGN(const auto mistake, arguments.mistake());
   if (mistake) out.mistakes.set(*mistake, true);
+  RAFT_TRY_ASSIGN(const auto shard, arguments.shard());
+  out.shard = {shard.first - 1, shard.second};
   return ok();
 }
 
@@ -109,11 +111,19 @@ std::string bounds_text(const explore::Bounds& bounds) {
   if (bounds.compactions > 0) out += ", " + counted(bounds.compactions, "compaction");
   if (bounds.reads > 0) out += ", " + counted(bounds.reads, "read");
   if (bounds.single_entries) out += ", one entry a message";
-  return bounds.pre_vote ? out + ", pre-vote" : out;
+  if (bounds.pre_vote) out += ", pre-vote";
+  const explore::Shard& shard = bounds.shard;
+  if (shard.count == 1) return out;
+  return out + ", shard " + std::to_string(shard.index + 1) + " of " + std::to_string(shard.count);
 }
 
 std::string survey_text(const explore::Survey& survey) {
   return counted(survey.states, "state") + ", depth " + std::to_string(survey.depth);
+}
+
+// A search with pre-vote may have no depth (see explore::Cover).
+std::string progress_text(const explore::Survey& survey) {
+  return survey.depth > 0 ? survey_text(survey) : counted(survey.states, "state");
 }
 
 std::string json_of(const explore::Outcome& outcome, const explore::Played* played,
@@ -193,12 +203,16 @@ Exit tell_schedule(const Asked& asked, const explore::Outcome& outcome) {
 Exit tell_nothing(const Asked& asked, const explore::Outcome& outcome) {
   const bool whole = outcome.end == explore::End::kWhole;
   const std::string what = asked.question.until ? "never holds" : "no violation";
+  const char* all = asked.question.bounds.shard.count > 1
+                        ? "; that is all of this shard, and the others must agree"
+                        : "; that is all that can happen";
+  const char* rest = outcome.survey.depth > 0 ? "; longer schedules were not searched"
+                                              : "; the rest was not searched";
   if (asked.json) {
     print_line(json_of(outcome, nullptr, {}));
   } else {
     print_line(bounds_text(asked.question.bounds) + ": " + what + " in " +
-               survey_text(outcome.survey) +
-               (whole ? "; that is all that can happen" : "; longer schedules were not searched"));
+               progress_text(outcome.survey) + (whole ? all : rest));
   }
   if (whole) return asked.question.until ? Exit::kFailed : Exit::kOk;
   const bool memory = outcome.end == explore::End::kMemory;
@@ -220,7 +234,7 @@ Result<explore::Outcome> search_with_status(Asked asked, const Interrupt& interr
       shown = now;
       const auto passed = std::chrono::duration_cast<std::chrono::milliseconds>(now - begin);
       const auto rate = survey.states * 1000 / static_cast<std::uint64_t>(passed.count());
-      status.show("searching: " + survey_text(survey) + ", " + std::to_string(survey.waiting) +
+      status.show("searching: " + progress_text(survey) + ", " + std::to_string(survey.waiting) +
                   " to go on from, " + std::to_string(rate) + " states a second, " +
                   std::to_string(survey.bytes >> 20) + " MiB");
     }

@@ -54,13 +54,8 @@ Status read_seeds(const Arguments& arguments, Campaign& out) {
   }
   out.first = seeds->first;
   out.count = seeds->second - seeds->first + 1;
-  const auto shard = arguments.value("--shard");
-  if (!shard) return ok();
-  const auto part = number_pair(*shard, "/");
-  if (!part || part->first == 0 || part->first > part->second) {
-    return bad_value("--shard", "I/N, the I-th of N parts, such as 1/4", *shard);
-  }
-  const auto [i, n] = *part;
+  RAFT_TRY_ASSIGN(const auto shard, arguments.shard());
+  const auto [i, n] = shard;
   out.first += i - 1;
   out.step = n;
   out.count = out.count < i ? 0 : (out.count - i) / n + 1;
@@ -205,6 +200,7 @@ class Findings {
 
 Result<Exit> fuzz_command(const Arguments& arguments) {
   storage::promise_one_thread();
+  storage::stop_counting_memory();  // a campaign opens only databases of its own
   RAFT_TRY_ASSIGN(const Campaign campaign, read_campaign(arguments));
   if (!campaign.folder.empty()) RAFT_TRY(make_folder(campaign.folder));
   if (const std::string why = why_no_core(campaign.spec.core); !why.empty()) {

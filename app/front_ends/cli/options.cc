@@ -166,6 +166,7 @@ constexpr std::array kExploreOptions = {
     OptionSpec{"--at", "POS", "with --from: at that moment: tick:T, event:N, bookmark:TEXT or end"},
     OptionSpec{"--memory", "SIZE", "what the search may use, such as 500M (default 4G)"},
     OptionSpec{"--jobs", "J", "threads (default: one a core)"},
+    OptionSpec{"--shard", "I/N", "search only part I of N, so that machines can share the work"},
     OptionSpec{"--out", "OUT.scenario", "where to put the schedule that it finds"},
     OptionSpec{"--json", "", "print one line of JSON instead of text"},
 };
