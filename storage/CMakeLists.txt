@@ -13,5 +13,6 @@ raftarium_library(storage
   schema.cc
   sim_disk.cc
   sim_vfs.cc
+  spares.cc
   sqlite.cc)
 target_link_libraries(storage PUBLIC kv raft PRIVATE SQLite3::SQLite3)

@@ -31,6 +31,7 @@ Chunk& CowFile::writable(std::uint64_t number, bool all) {
   std::shared_ptr<Group>& group = groups_[group_number];
   if (group == nullptr) {
     group = std::make_shared<Group>();
+    group->reserve(8);  // enough for most journals
   } else if (group.use_count() > 1) {
     group = std::make_shared<Group>(*group);
   }
@@ -44,7 +45,7 @@ Chunk& CowFile::writable(std::uint64_t number, bool all) {
     chunk = std::shared_ptr<Chunk>(new Chunk);
 #endif
   } else if (chunk == nullptr) {
-    chunk = std::make_shared<Chunk>(kZeros);
+    chunk = std::make_shared<Chunk>();
   } else if (shared) {
     chunk = std::make_shared<Chunk>(*chunk);
   }

@@ -7,6 +7,7 @@
 
 #include "kv/snapshot.h"
 #include "storage/node_database.h"
+#include "storage/spares.h"
 
 namespace storage {
 
@@ -50,7 +51,7 @@ FrozenFile::~FrozenFile() {
 
 // The connection is declared first, because the statements must be destroyed before it.
 struct FrozenState::Database {
-  Connection connection;
+  std::unique_ptr<NodeStore::Database> held;  // only its connection is used
   Statement first_row, next_row, first_session, next_session;
 };
 
@@ -63,8 +64,11 @@ FrozenState::FrozenState(std::shared_ptr<const FrozenFile> file, StoredMeta meta
     : file_(std::move(file)), meta_(std::move(meta)), checked_(checked) {}
 
 FrozenState::~FrozenState() {
+  if (database_ == nullptr) return;
   DiskGuard guard(disk());
+  std::unique_ptr<NodeStore::Database> held = std::move(database_->held);
   database_.reset();
+  NodeStore::Spares::keep(held, disk_);
 }
 
 std::unique_ptr<kv::StateView> FrozenState::clone() const {
@@ -77,13 +81,20 @@ std::unique_ptr<kv::StateView> FrozenState::clone() const {
 Result<FrozenState::Database*> FrozenState::database() {
   if (database_) return database_.get();
   auto database = std::make_unique<Database>();
-  RAFT_TRY_ASSIGN(database->connection,
-                  file_ == nullptr ? Connection::open(NodeStore::kFileName, kSimVfsName, false)
-                                   : Connection::open(file_->path(), kSystemVfsName, false));
-  // A small cache: each page is read about once.
-  for (const char* pragma : {"PRAGMA query_only=ON", "PRAGMA cache_size=-64", "PRAGMA mmap_size=0",
-                             "PRAGMA temp_store=MEMORY"}) {
-    RAFT_TRY(database->connection.execute(pragma));
+  constexpr auto kUse = NodeStore::Spares::Use::kFrozenState;
+  std::unique_ptr<NodeStore::Database>& held = database->held;
+  if (file_ == nullptr) held = NodeStore::Spares::take(disk_, kUse);
+  if (held == nullptr) {
+    held = std::make_unique<NodeStore::Database>();
+    RAFT_TRY_ASSIGN(held->connection,
+                    file_ == nullptr ? Connection::open(NodeStore::kFileName, kSimVfsName, false)
+                                     : Connection::open(file_->path(), kSystemVfsName, false));
+    // A small cache: each page is read about once.
+    for (const char* pragma : {"PRAGMA query_only=ON", "PRAGMA cache_size=-64",
+                               "PRAGMA mmap_size=0", "PRAGMA temp_store=MEMORY"}) {
+      RAFT_TRY(held->connection.execute(pragma));
+    }
+    if (file_ == nullptr) held->made_for = NodeStore::Spares::kind_of(disk_, kUse);
   }
   const std::pair<Statement*, const char*> all[] = {
       {&database->first_row, "SELECT key, idx, checksum, value FROM kv ORDER BY key LIMIT 1"},
@@ -96,7 +107,7 @@ Result<FrozenState::Database*> FrozenState::database() {
        "client LIMIT 1"},
   };
   for (const auto& [statement, sql] : all) {
-    RAFT_TRY_ASSIGN(*statement, database->connection.prepare(sql));
+    RAFT_TRY_ASSIGN(*statement, held->connection.prepare_kept(sql));
   }
   database_ = std::move(database);
   return database_.get();

@@ -43,6 +43,7 @@ inline Error rows_lost(std::string_view table) {
 // The connection is declared first, because the statements must be destroyed before it.
 struct NodeStore::Database {
   Connection connection;
+  std::string made_for;  // see Spares::kind_of
   Statement begin, commit, rollback;
   Statement insert_log, cut_log, log_checksum;
   Statement put_hard_state, put_meta;
@@ -113,7 +114,7 @@ Status NodeStore::transact(const std::string& what, const Body& body) {
   // restored checkpoint has a new connection, and must behave the same.
   if (disk_ != nullptr &&
       (disk_->reads_differ() || disk_->identity().power_safe_overwrite != promised_)) {
-    database_.reset();
+    disconnect();
   }
   RAFT_TRY_ASSIGN(Database * database, this->database());
   // This comes after database(), so that random numbers drawn while connecting have no effect.

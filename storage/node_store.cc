@@ -54,7 +54,7 @@ constexpr const char* kSessionsSum = "SELECT coalesce(sum(checksum), 0) FROM ses
 Result<kv::Rows> read_rows(Connection& connection, std::uint64_t& sum) {
   kv::Rows result;
   RAFT_TRY_ASSIGN(Statement rows,
-                  connection.prepare("SELECT key, idx, checksum, value FROM kv ORDER BY key"));
+                  connection.prepare_kept("SELECT key, idx, checksum, value FROM kv ORDER BY key"));
   for (;;) {
     RAFT_TRY_ASSIGN(const bool more, rows.step());
     if (!more) return result;
@@ -73,7 +73,7 @@ Result<kv::Sessions> read_sessions(Connection& connection, std::uint64_t& sum) {
   kv::Sessions result;
   RAFT_TRY_ASSIGN(
       Statement rows,
-      connection.prepare("SELECT client, sequence, idx, checksum, result FROM sessions"));
+      connection.prepare_kept("SELECT client, sequence, idx, checksum, result FROM sessions"));
   for (;;) {
     RAFT_TRY_ASSIGN(const bool more, rows.step());
     if (!more) return result;

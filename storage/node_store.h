@@ -160,7 +160,9 @@ class NodeStore : public kv::Store, private StoreState {
   std::vector<std::string> problems() const;
 
  private:
+  friend class FrozenState;  // it uses spare connections, too
   struct Database;
+  class Spares;
 
   NodeStore(SimDisk* disk, std::string path, const Options& options);
   static Result<std::unique_ptr<NodeStore>> created(std::unique_ptr<NodeStore> store,
@@ -172,6 +174,7 @@ class NodeStore : public kv::Store, private StoreState {
   // The connection with its statements, opened if it is not.
   Result<Database*> database() const;
   Status connect(bool create) const;
+  void disconnect();
   Status check_identity(Database& database) const;
   // Reads hard state, meta and log and compares what they say of each other. With
   // kIfItEndsElsewhere the log in memory is kept if the database's ends at the same index with the

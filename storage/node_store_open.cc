@@ -11,6 +11,7 @@
 #include "storage/node_database.h"
 #include "storage/schema.h"
 #include "storage/sim_vfs.h"
+#include "storage/spares.h"
 
 namespace storage {
 namespace {
@@ -76,7 +77,7 @@ NodeStore::~NodeStore() {
   const bool died = disk_ != nullptr && (lost_power() || !failure_.empty());
   SimDisk nowhere;
   DiskGuard guard(died ? &nowhere : disk_);
-  database_.reset();
+  disconnect();
   // Delete an empty journal. It has no effect, but looks like unfinished work.
   const std::string journal = path_ + "-journal";
   std::error_code error;
@@ -120,14 +121,22 @@ void NodeStore::begin_on_disk() const {
 
 Status NodeStore::connect(bool create) const {
   if (!register_sim_vfs()) return Error{Code::kIo, "sqlite could not be initialised"};
-  auto database = std::make_unique<Database>();
   const bool simulated = disk_ != nullptr;
   if (simulated) promised_ = disk_->identity().power_safe_overwrite;
+  const Spares::Use use = Spares::use_of(options_.journal_mode);
+  const auto takes_spare = [&] { return (database_ = Spares::take(*disk_, use)) != nullptr; };
+  if (simulated && takes_spare()) return ok();
+  auto database = std::make_unique<Database>();
   RAFT_TRY_ASSIGN(database->connection,
                   Connection::open(simulated ? kFileName : path_,
                                    simulated ? kSimVfsName : kSystemVfsName, create));
   // Somebody may look at the file with a tool of their own meanwhile.
   if (!simulated) database->connection.wait_for_others(path_);
+  if (simulated && !create && !disk_->faults().reads) {
+    // This recovers from a crash without parsing the schema. Then a spare may do after all.
+    RAFT_TRY(database->connection.execute("PRAGMA schema_version"));
+    if (takes_spare()) return ok();
+  }
   // Settings of the connection, not kept in the file except page_size. docs/storage.md says why
   // each.
   for (const char* pragma :
@@ -141,8 +150,16 @@ Status NodeStore::connect(bool create) const {
   if (simulated) RAFT_TRY(database->connection.execute("PRAGMA cache_spill=OFF"));
   RAFT_TRY(database->connection.execute(journal_pragma(options_.journal_mode)));
   database->name_statements();
+  if (simulated) database->made_for = Spares::kind_of(*disk_, use);
   database_ = std::move(database);
   return ok();
+}
+
+void NodeStore::disconnect() {
+  const bool healthy =
+      database_ != nullptr && disk_ != nullptr && !lost_power() && failure_.empty();
+  if (healthy) Spares::keep(database_, *disk_);
+  database_.reset();
 }
 
 Result<NodeStore::Database*> NodeStore::database() const {
@@ -218,7 +235,9 @@ Result<std::unique_ptr<NodeStore>> NodeStore::created(std::unique_ptr<NodeStore>
     }
     return with_context("formatting", formatted.error());
   }
-  if (disk != nullptr) disk->complete_all();
+  if (disk == nullptr) return store;
+  disk->complete_all();
+  store->database_->made_for = Spares::kind_of(*disk, Spares::use_of(store->options_.journal_mode));
   return store;
 }
 
@@ -285,7 +304,7 @@ Status NodeStore::check_identity(Database& database) const {
   }
   // Nothing but our own tables, word for word: no view, trigger or generated column gets through.
   const auto schema = [&]() -> Status {
-    RAFT_TRY_ASSIGN(Statement objects, database.connection.prepare(
+    RAFT_TRY_ASSIGN(Statement objects, database.connection.prepare_kept(
                                            "SELECT name, sql FROM sqlite_schema ORDER BY name"));
     for (const Table& table : tables(version)) {
       RAFT_TRY_ASSIGN(const bool row, objects.step());
@@ -421,9 +440,9 @@ Status NodeStore::read_log(Database& database, const StoredHardState& stored) {
     return ok();
   };
   const auto read = [&]() -> Status {
-    RAFT_TRY_ASSIGN(Statement rows,
-                    database.connection.prepare("SELECT idx, term, type, checksum, data FROM log "
-                                                "WHERE idx > ?1 AND idx <= ?2 ORDER BY idx"));
+    RAFT_TRY_ASSIGN(Statement rows, database.connection.prepare_kept(
+                                        "SELECT idx, term, type, checksum, data FROM log "
+                                        "WHERE idx > ?1 AND idx <= ?2 ORDER BY idx"));
     rows.bind(1, meta_->truncated_index.value).bind(2, stored.last_index.value);
     for (;;) {
       RAFT_TRY_ASSIGN(const bool row, rows.step());
@@ -455,7 +474,7 @@ Status NodeStore::read_log(Database& database, const StoredHardState& stored) {
   }
   // Rows after the recorded end were stored with a newer hard state. So a write was misdirected,
   // and the hard state that was read is outdated, including its vote.
-  RAFT_TRY_ASSIGN(Statement behind, database.connection.prepare(
+  RAFT_TRY_ASSIGN(Statement behind, database.connection.prepare_kept(
                                         "SELECT idx FROM log WHERE idx > ?1 ORDER BY idx LIMIT 1"));
   RAFT_TRY_ASSIGN(const bool any_behind, behind.bind(1, stored.last_index.value).step());
   if (any_behind) {

@@ -346,6 +346,11 @@ std::optional<std::string> SimDisk::contents(std::string_view name) const {
   return found->second.body->bytes();
 }
 
+const CowFile* SimDisk::file(std::string_view name) const {
+  const auto found = now_.find(name);
+  return found == now_.end() ? nullptr : found->second.body.get();
+}
+
 void SimDisk::put_file(const std::string& name, std::string_view bytes) {
   RAFT_ASSERT(epochs_.empty());
   auto body = std::make_shared<CowFile>();

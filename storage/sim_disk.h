@@ -25,6 +25,7 @@
 
 #include "raft/rng.h"
 #include "storage/cow_file.h"
+#include "storage/disk_image.h"
 
 namespace storage {
 
@@ -173,6 +174,7 @@ class SimDisk {
   // --- Whole files, for images and tests. These calls are not counted and never fail.
 
   std::optional<std::string> contents(std::string_view name) const;  // as programs read it
+  const CowFile* file(std::string_view name) const;  // the same without a copy; null: not there
   // Puts a file there, durable at once. REQUIRES: pending_epochs() == 0.
   void put_file(const std::string& name, std::string_view bytes);
   // Rot: flips the bits of `mask` in one byte, in every image. REQUIRES: the file has that byte.
@@ -205,11 +207,8 @@ class SimDisk {
   void random_bytes(char* out, std::uint64_t length);
 
  private:
-  struct File {
-    std::uint64_t inode = 0;  // tells a file from a later one of the same name
-    std::shared_ptr<CowFile> body;
-  };
-  using Image = std::map<std::string, File, std::less<>>;
+  using Image = DiskImage;
+  using File = DiskImage::File;
 
   DiskStatus admit(DiskCall call);
   DiskStatus admit_growth(std::uint64_t old_size, std::uint64_t new_size) const;

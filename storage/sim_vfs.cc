@@ -229,6 +229,12 @@ bool register_sim_vfs() {
 DiskGuard::DiskGuard(SimDisk* disk) : previous_(current_disk) { current_disk = disk; }
 DiskGuard::~DiskGuard() { current_disk = previous_; }
 
+void move_file(sqlite3_file* base, SimDisk* disk, const std::string& name) {
+  VfsFile& file = as_file(base);
+  const bool there = disk != nullptr && disk->open(name, false, file.handle) == DiskStatus::kOk;
+  file.disk = there ? disk : nullptr;
+}
+
 void reset_sqlite_random() { sqlite3_randomness(0, nullptr); }
 
 }  // namespace storage

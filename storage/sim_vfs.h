@@ -5,7 +5,11 @@
 // opened under the name of the operating system's VFS, "unix".
 #pragma once
 
+#include <string>
+
 #include "storage/sim_disk.h"
+
+struct sqlite3_file;
 
 namespace storage {
 
@@ -32,5 +36,9 @@ class DiskGuard {
 // Reseeds SQLite's random numbers from the guarded disk, so that the draws of other connections do
 // not affect this one.
 void reset_sqlite_random();
+
+// Makes an open file of this VFS refer to the file `name` of another disk. With null, all its calls
+// fail.
+void move_file(sqlite3_file* base, SimDisk* disk, const std::string& name);
 
 }  // namespace storage

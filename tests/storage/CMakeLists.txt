@@ -10,4 +10,5 @@ raftarium_test(storage_tests
   plain_database_test.cc
   sim_disk_test.cc
   sim_vfs_test.cc
+  spares_test.cc
   LIBS storage SQLite3::SQLite3)
