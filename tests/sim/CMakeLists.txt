@@ -7,5 +7,6 @@ raftarium_test(sim_tests
   disk_faults_test.cc
   disk_test.cc
   faults_test.cc
+  quick_map_test.cc
   snapshots_test.cc
   LIBS sim words)

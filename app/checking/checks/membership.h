@@ -42,7 +42,7 @@ class MembershipChecks {
   void campaigned(const sim::Fact& fact, Node& node, Findings& findings) const;
   void configured(const sim::Fact& fact, Node& node, Findings& findings);
 
-  std::map<NodeId, Node> nodes_;
+  ByNode<Node> nodes_;
   std::map<Index, Agreed> agreed_;  // the key is the log index of the membership change
 };
 

@@ -8,6 +8,7 @@
 #include "app/checking/checks/violation.h"
 #include "app/simulation/cluster/chunked.h"
 #include "app/simulation/cluster/fact.h"
+#include "app/simulation/cluster/quick_map.h"
 
 namespace check {
 
@@ -15,6 +16,9 @@ using raft::Index;
 using raft::NodeId;
 using raft::Role;
 using raft::Term;
+
+template <class Value>
+using ByNode = sim::QuickMap<raft::NodeId, Value, sim::ByValue, 16>;
 
 // Identifies a fact: its id, its node and its time.
 struct Source {
@@ -96,7 +100,7 @@ class Model {
   void update(const sim::Fact& fact);
 
  private:
-  std::map<NodeId, NodeModel> nodes_;
+  ByNode<NodeModel> nodes_;
 };
 
 inline bool is_start(sim::FactKind kind) {

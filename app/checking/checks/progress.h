@@ -30,7 +30,7 @@ class MonotonicChecks {
 
   // For each node, the match indexes from the last time that it was leader.
   std::map<NodeId, std::vector<Match>> matches_;
-  std::map<NodeId, Source> last_;  // each node's newest fact
+  ByNode<Source> last_;  // each node's newest fact
 };
 
 }  // namespace check

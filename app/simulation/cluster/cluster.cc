@@ -182,6 +182,11 @@ void Cluster::State::drop_void_items() {
 void Cluster::State::handle(const QueueItem& item) {
   switch (item.phase) {
     case Phase::kSync:
+      // Two of a transaction's three syncs end nothing. The node's view then needs little work.
+      if (NodeSlot& slot = *nodes[place({item.subject})]; slot.syncs.front().round == 0) {
+        synced = static_cast<std::uint16_t>(synced | 1u << (item.subject - 1));
+        return sync_done(slot);
+      }
       sync_done(node({item.subject}));
       return;
     case Phase::kDelivery:

@@ -309,7 +309,8 @@ class Executor {
     copy.cause = state_.tell_message(FactKind::kDuplicate, copy);
     if (!copy.held && !copy.waiting) state_.push(copy.due, Phase::kDelivery, copy.id, 0);
     if (copy.waiting) state_.node(copy.to.node).waiting.push_back({copy.id, {}});
-    state_.messages.emplace(copy.id, std::move(copy));
+    const std::uint64_t twin = copy.id;
+    state_.messages.add(twin, std::move(copy));
     return ok();
   }
 
@@ -517,7 +518,7 @@ class Executor {
 
   Result<std::uint64_t> search(const MessageSelector& selector) const {
     if (selector.id != 0) {
-      if (state_.messages.count(selector.id) != 0) return selector.id;
+      if (state_.messages.contains(selector.id)) return selector.id;
       return impossible("message m" + std::to_string(selector.id) + " is not in flight");
     }
     auto matches = [](Endpoint asked, Endpoint is) {

@@ -22,7 +22,8 @@ void count_vote(const raft::Message& message, NodeData::Votes& votes) {
 }  // namespace
 
 Link& Cluster::State::link(Endpoint from, Endpoint to) {
-  return links.try_emplace({from, to}, Link{base_quality}).first->second;
+  const auto found = links.find({from, to});
+  return (found != links.end() ? found : links.add({from, to}, Link{base_quality}))->second;
 }
 
 Link Cluster::State::link_or_default(Endpoint from, Endpoint to) const {
@@ -51,7 +52,7 @@ void Cluster::State::send(InFlight&& message) {
     copy.due = now + delay;
     const std::uint64_t id = copy.id;
     const Instant due = copy.due;
-    messages.emplace(id, std::move(copy));
+    messages.add(id, std::move(copy));
     if (!held) push(due, Phase::kDelivery, id, 0);
   };
   const Duration delay = draw_delay();
@@ -102,15 +103,16 @@ void Cluster::State::show_asks(NodeSlot& from, std::uint64_t round) {
     flight.unwritten_round = round;
     from.last_asks_round = std::max(from.last_asks_round, round);
     const std::uint64_t id = flight.id;
-    messages.emplace(id, std::move(flight));
+    messages.add(id, std::move(flight));
   }
 }
 
 // Removes the node's vote requests that were not sent yet.
 void Cluster::State::forget_asks(NodeId from) {
-  std::erase_if(messages, [from](const auto& entry) {
-    return entry.second.unwritten_round != 0 && entry.second.from.node == from;
-  });
+  for (auto entry = messages.begin(); entry != messages.end();) {
+    const bool unsent = entry->second.unwritten_round != 0 && entry->second.from.node == from;
+    entry = unsent ? messages.erase(entry) : std::next(entry);
+  }
 }
 
 bool Cluster::State::leave_now(std::uint64_t id) {
@@ -120,7 +122,7 @@ bool Cluster::State::leave_now(std::uint64_t id) {
   // Cancel the queue items of the pending writes, because the loop finishes them now.
   ++slot.sync_stamp;
   for (std::size_t writes = slot.syncs.size(); writes > 0 && runs(slot); --writes) sync_done(slot);
-  return messages.count(id) != 0;
+  return messages.contains(id);
 }
 
 // Sends the messages that waited for the disk. A message's cause is the kDurable fact of its write.
@@ -202,7 +204,7 @@ void Cluster::State::arrive(std::uint64_t id) {
   hand_over(take(id));
 }
 
-void Cluster::State::hand_over(InFlight message) {
+void Cluster::State::hand_over(InFlight&& message) {
   if (message.to.client != 0) {
     Client& client = clients.at(message.to.client);
     cause = tell_message(FactKind::kReceive, message,
@@ -218,7 +220,7 @@ void Cluster::State::hand_over(InFlight message) {
     message.waiting = true;
     message.arrived = true;
     message.due = now;
-    messages.emplace(id, std::move(message));
+    messages.add(id, std::move(message));
     slot.waiting.push_back({id, {}});
     return;
   }

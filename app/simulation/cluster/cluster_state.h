@@ -4,6 +4,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <list>
 #include <map>
 #include <memory>
@@ -17,6 +18,7 @@
 #include "app/simulation/cluster/chunked.h"
 #include "app/simulation/cluster/cluster.h"
 #include "app/simulation/cluster/event_queue.h"
+#include "app/simulation/cluster/quick_map.h"
 #include "app/simulation/own_core/program.h"
 #include "kv/server.h"
 #include "raft/rng.h"
@@ -74,6 +76,16 @@ struct Link {
   LinkQuality quality;
   bool cut = false;
   bool held = false;
+};
+
+// Gives the links of up to eight nodes and eight clients different numbers.
+struct ByEnds {
+  static std::uint64_t number(Endpoint end) {
+    return end.client == 0 ? end.node.value % 8 : 8 + end.client % 8;
+  }
+  std::uint64_t operator()(const std::pair<Endpoint, Endpoint>& ends) const {
+    return 16 * number(ends.first) + number(ends.second);
+  }
 };
 
 // Turns the events of one core into facts.
@@ -253,11 +265,11 @@ struct ClusterData {
   std::uint64_t events = 0;
   std::uint64_t next_order = 1;
   EventQueue queue;
-  std::map<std::pair<Endpoint, Endpoint>, Link> links;
+  QuickMap<std::pair<Endpoint, Endpoint>, Link, ByEnds, 256> links;
   LinkQuality base_quality;  // the default for links that no command has changed
   std::string preset = "lan";
   std::vector<std::vector<NodeId>> partition;
-  std::map<std::uint64_t, InFlight> messages;
+  QuickMap<std::uint64_t, InFlight, std::identity, 128> messages;
   std::uint64_t sent_messages = 0;
   raft::Rng network_rng;
   std::map<std::pair<NodeId, NodeId>, std::uint64_t> snapshots_begun;  // counts by (from, to)
@@ -288,6 +300,7 @@ struct Cluster::State : ClusterData {
   static constexpr std::uint16_t kAllNodes = UINT16_MAX;
   std::uint16_t touched = 0;  // the nodes that the current event may have changed
   mutable std::uint16_t outdated = kAllNodes;
+  mutable std::uint16_t synced = 0;  // the nodes at which only the number of pending syncs fell
   mutable ClusterView nodes_view;
   mutable Moment moment_asked;  // null until moment() is called after an event
 
@@ -400,9 +413,14 @@ struct Cluster::State : ClusterData {
   // Sends snapshot chunks and chunk replies. Also turns the server's notes into facts.
   void send_snapshots(NodeSlot& from);
   // Removes the message from those in flight. REQUIRES: it is in flight.
-  InFlight take(std::uint64_t id) { return std::move(messages.extract(id).mapped()); }
+  InFlight take(std::uint64_t id) {
+    const auto found = messages.find(id);
+    InFlight message = std::move(found->second);
+    messages.erase(found);
+    return message;
+  }
   void arrive(std::uint64_t id);
-  void hand_over(InFlight message);
+  void hand_over(InFlight&& message);
   // Schedules the messages that arrived while the user's program was not ready for calls.
   void hand_over_late(NodeSlot& node);
   void lose(const InFlight& message, Loss why);

@@ -1,6 +1,7 @@
 // Builds the views of the cluster (view.h).
 #include <algorithm>
 #include <bit>
+#include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
 #include "raft/quorum.h"
@@ -129,6 +130,11 @@ NodeState state_of(const NodeSlot& slot) {
   return slot.paused ? NodeState::kPaused : NodeState::kUp;
 }
 
+void view_syncs(const NodeSlot& slot, NodeView& node) {
+  node.pending_epochs = slot.disk.pending_epochs();
+  node.disk_busy_until = slot.syncs.empty() ? Instant{} : slot.last_sync_due;
+}
+
 // Brings `node`, which may show an earlier moment, up to date.
 void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node) {
   // Clear the fields that only a running node has.
@@ -144,8 +150,7 @@ void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node)
   node.role_since = slot.role_since;
   const std::uint64_t used = slot.disk.bytes_used();
   node.disk_bytes = slot.file.empty() ? used : storage::NodeStore::file_size(slot.file);
-  node.pending_epochs = slot.disk.pending_epochs();
-  node.disk_busy_until = slot.syncs.empty() ? Instant{} : slot.last_sync_due;
+  view_syncs(slot, node);
   node.transactions = slot.disk.transactions();
   const storage::CrashedChunks& crashed = slot.disk.crashed();
   node.crashed = {crashed.stored, crashed.lost, crashed.torn};
@@ -301,6 +306,7 @@ const ClusterView& Cluster::nodes_view() const {
   ClusterView& view = state.nodes_view;
   const std::uint32_t outdated = state.outdated | state.touched;
   state.outdated = 0;
+  const std::uint32_t synced = std::exchange(state.synced, 0);
   view.position = position();
   view.term = {};
   view.commit = {};
@@ -312,6 +318,8 @@ const ClusterView& Cluster::nodes_view() const {
     NodeView& node = view.nodes[i];
     if (node.id != slot.id || (outdated & 1u << (slot.id.value - 1)) != 0) {
       view_node(slot, state.options_of(slot.id), node);
+    } else if ((synced & 1u << (slot.id.value - 1)) != 0) {
+      view_syncs(slot, node);
     }
     node.committed = &state.committed;
     view.term = std::max(view.term, node.term);

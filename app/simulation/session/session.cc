@@ -67,8 +67,9 @@ void Session::State::after_event() {
 bool Session::State::step() {
   view.reset();
   // An event after the end of the recording may need to start the user's program.
-  if (walk->position().events >= walk->line().end().events && !may_go_on()) return false;
-  if (walk->at_tip()) log.edit().branch(log.get().active).end.reset();
+  if (!may_go_on() && walk->position().events >= walk->line().end().events) return false;
+  if (log.get().branch(log.get().active).end && walk->at_tip())
+    log.edit().branch(log.get().active).end.reset();
   if (!walk->step()) return false;
   after_event();
   return true;
