@@ -75,6 +75,9 @@ void Raft::ready(Ready& out) {
                    .snapshot_index = out.snapshot != nullptr ? out.snapshot->index : Index{}};
   out.id = id;
   if (config_.hand_out_own_messages) return;
+  // Most Readies leave nothing to do in persisted().
+  const bool writes = unstable || stores_vote || out.snapshot != nullptr || term_ != durable_term_;
+  if (!writes && outstanding_.empty() && to_self_.empty()) return;
   // Filled in place: copying what was just written field by field stalls the processor.
   Outstanding& write = outstanding_.emplace_back();
   write.id = id;
