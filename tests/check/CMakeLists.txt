@@ -7,7 +7,9 @@ raftarium_test(check_tests
   jepsen_history_test.cc
   linearizability_test.cc
   liveness_test.cc
+  packed_trace_test.cc
   pattern_test.cc
+  plain_json_test.cc
   print_rules_test.cc
   properties_test.cc
   smallest_test.cc

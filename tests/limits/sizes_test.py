@@ -86,6 +86,20 @@ class SizesTest(unittest.TestCase):
                 done = self.play("check", self.write("history.jsonl", history(200000, clients)))
                 self.assertEqual((done.returncode, done.stdout), (0, "200000 operations are linearizable\n"), done.stderr)
 
+    def test_a_long_trace_needs_little_memory_and_may_come_from_a_pipe(self) -> None:
+        beat = ('{"tick":4,"node":1,"kind":"send","term":1,"type":"heartbeat","to":2}\r\n'
+                '{"tick":4,"node":2,"kind":"receive","term":1,"type":"heartbeat","from":1}\r\n')
+        beats = 200000 if self.memory else 10000
+        text = trace(5) + beat * beats + '{"tick":5,"node":2,"kind":"role","term":1,"role":"leader"}\n{"tick":6,"no'
+        lines = text.count("\n")
+        for name, given in ((self.write("long.jsonl", text), ""), ("/dev/stdin", text)):
+            with self.subTest(name):
+                done = subprocess.run([PROGRAM, "view", "--check", name], input=given, capture_output=True, text=True, check=False,
+                                      preexec_fn=lambda: within(self.memory and 250 << 20))
+                self.assertEqual(done.returncode, 4, done.stderr)
+                self.assertTrue(done.stdout.startswith(f"{lines} lines\nremark: line {lines + 1}: the file ends within it"), done.stdout)
+                self.assertIn("violated: election-safety", done.stdout)
+
     def test_many_proposals_to_bare_cores(self) -> None:
         done = self.play("interact", self.write("many.txt", proposals(20000)))
         self.assertEqual(done.returncode, 0, done.stderr)

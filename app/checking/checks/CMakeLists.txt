@@ -17,6 +17,7 @@ raftarium_library(check
   newer.cc
   order_search.cc
   outcomes.cc
+  packed_trace.cc
   progress.cc
   register_zones.cc
   smallest.cc

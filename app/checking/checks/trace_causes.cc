@@ -17,26 +17,15 @@ constexpr std::uint64_t kMostSent = 10;
 // that if the leader commits an entry of its own term within this time (one tick).
 constexpr std::uint64_t kSameMoment = 1000;
 
-bool is_append_reply(const TraceRecord& record) {
-  return record.type == "append-reply" && (record.from || record.to);
-}
-
 }  // namespace
 
-TraceCauses::TraceCauses(const std::vector<TraceRecord>& trace, CheckerSet& checkers)
+TraceCauses::TraceCauses(const Seen& seen, CheckerSet& checkers)
     : checkers_(checkers),
       model_(checkers.model()),
       findings_(checkers.findings()),
-      holders_(trace, logs_, checkers),
-      old_leaders_(trace, checkers) {
-  for (const TraceRecord& record : trace) {
-    const bool sends = record.known == FactKind::kSend;
-    answers_arrive_ =
-        answers_arrive_ || (record.known == FactKind::kReceive && is_append_reply(record));
-    appends_have_index_ = appends_have_index_ || (sends && record.type == "append" && record.index);
-    vote_replies_ = vote_replies_ || (sends && record.type == "vote-reply");
-  }
-}
+      seen_(seen),
+      holders_(seen, logs_, checkers),
+      old_leaders_(seen, checkers) {}
 
 void TraceCauses::look(const TraceRecord& record, const sim::Fact& fact) {
   settle_commit(fact);
@@ -115,7 +104,7 @@ void TraceCauses::forget_unstored_votes(const sim::Fact& restart) {
 void TraceCauses::see_vote(const TraceRecord& record, const sim::Fact& fact) {
   const NodeId candidate = fact.core.peer;
   if (!fact.core.granted || record.pre_vote == true) return;
-  if (!vote_replies_) votes_[fact.node] = fact;
+  if (!seen_.any_vote_reply) votes_[fact.node] = fact;
   if (candidate == fact.node) return;
   const auto asked = candidates_.find(candidate);
   const auto own = logs_.end_of(fact.node, model_);
@@ -198,7 +187,7 @@ void TraceCauses::Walk::begin(Term in, std::optional<Index> entry) {
 void TraceCauses::see_answer(const TraceRecord& record, const sim::Fact& fact) {
   const bool arrives = fact.kind == FactKind::kReceive;
   if (!arrives && record.reject == true && record.message) refusals_.insert(*record.message);
-  if (arrives != answers_arrive_) return;
+  if (arrives != seen_.answer_arrives) return;
   const NodeId other = (arrives ? record.from : record.to).value_or(sim::Endpoint{}).node;
   const NodeId leader = arrives ? fact.node : other;
   const NodeId follower = arrives ? other : fact.node;
@@ -211,7 +200,7 @@ void TraceCauses::see_answer(const TraceRecord& record, const sim::Fact& fact) {
     walk.begin({}, {});
     const auto stall = stalls_.find({leader, follower});
     if (stall != stalls_.end() && stall->second.term == fact.term) stalls_.erase(stall);
-  } else if (appends_have_index_) {
+  } else if (seen_.append_has_index) {
     const bool of_this = !record.index || record.index == walk.before;
     walk.refused = walk.refused || (of_this && !late);
   } else if (record.index) {
@@ -235,7 +224,7 @@ void TraceCauses::see_append(const TraceRecord& record, const sim::Fact& fact) {
 void TraceCauses::refused_again(Walk& walk, NodeId leader, NodeId follower, Index before,
                                 const sim::Fact& fact) {
   if (walk.times++ == 0) walk.first = source_of(fact);
-  if (walk.times != (answers_arrive_ ? kMostSeen : kMostSent)) return;
+  if (walk.times != (seen_.answer_arrives ? kMostSeen : kMostSent)) return;
   Violation violation = violation_at(
       Property::kLiveness, fact,
       phrase("{1} has refused {2} times what follows entry {3}, and {4}, leader of term {5}, does "

@@ -11,7 +11,6 @@
 #include <optional>
 #include <set>
 #include <utility>
-#include <vector>
 
 #include "app/checking/checks/checker_set.h"
 #include "app/checking/checks/model.h"
@@ -19,12 +18,13 @@
 #include "app/checking/checks/trace.h"
 #include "app/checking/checks/trace_holders.h"
 #include "app/checking/checks/trace_old_leaders.h"
+#include "app/checking/checks/trace_seen.h"
 
 namespace check {
 
 class TraceCauses {
  public:
-  TraceCauses(const std::vector<TraceRecord>& trace, CheckerSet& checkers);
+  TraceCauses(const Seen& seen, CheckerSet& checkers);
 
   // Call this with each line and its fact, before the checks and the model see them.
   void look(const TraceRecord& record, const sim::Fact& fact);
@@ -71,9 +71,7 @@ class TraceCauses {
   CheckerSet& checkers_;
   const Model& model_;
   Findings& findings_;
-  bool answers_arrive_ = false;      // the trace has receive lines for append-replies
-  bool appends_have_index_ = false;  // the trace's appends state the index before their entries
-  bool vote_replies_ = false;        // the trace has send lines for vote-replies
+  const Seen& seen_;
   ToldLogs logs_;
   TraceHolders holders_;
   TraceOldLeaders old_leaders_;

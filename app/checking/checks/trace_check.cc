@@ -1,11 +1,11 @@
 // Converts the lines of a trace to facts, so that the same checks can run on them. Missing fields
 // are filled in from earlier lines.
 #include <algorithm>
-#include <map>
 #include <memory>
 #include <utility>
 
 #include "app/checking/checks/checker_set.h"
+#include "app/checking/checks/packed_trace.h"
 #include "app/checking/checks/trace.h"
 #include "app/checking/checks/trace_causes.h"
 #include "app/checking/checks/trace_seen.h"
@@ -20,7 +20,7 @@ using sim::FactKind;
 // The content of an entry that changes the members begins with "conf-change".
 bool changes_members(const std::string& text) { return text.starts_with("conf-change"); }
 
-std::optional<Role> role_of(const std::string& word) {
+std::optional<Role> role_of(std::string_view word) {
   if (word == "pre-candidate") return Role::kPreCandidate;
   if (word == "candidate") return Role::kCandidate;
   if (word == "leader") return Role::kLeader;
@@ -30,8 +30,8 @@ std::optional<Role> role_of(const std::string& word) {
 
 class Adapter {
  public:
-  Adapter(const std::vector<TraceRecord>& trace, const Seen& seen, TraceReport& report)
-      : seen_(seen), report_(report), causes_(trace, checkers_) {
+  Adapter(const Seen& seen, TraceReport& report)
+      : seen_(seen), report_(report), causes_(seen, checkers_) {
     checkers_.without_replay();
   }
 
@@ -333,8 +333,24 @@ class Adapter {
   TraceReport& report_;
   CheckerSet checkers_;
   TraceCauses causes_;
-  std::map<NodeId, Node> nodes_;
+  ByNode<Node> nodes_;
 };
+
+// look(each) must call `each` with every line, in order.
+template <class Look>
+TraceReport check_lines(const Look& look) {
+  Seen seen;
+  look([&](const TraceRecord& record) { seen.add(record); });
+  const words::ServerNumbers numbers(seen.first_server);
+  TraceReport report;
+  Adapter adapter(seen, report);
+  look([&](const TraceRecord& record) { adapter.take(record); });
+  report.violations = adapter.finish();
+  say_what_was_checked(seen, report);
+  if (seen.commit || !seen.server) return report;
+  report.remarks.emplace_back("no line has 'commit': of monotonic, terms alone were checked");
+  return report;
+}
 
 }  // namespace
 
@@ -357,16 +373,11 @@ std::string place_of(const TraceRecord& record) {
 }
 
 TraceReport check_trace(const std::vector<TraceRecord>& trace) {
-  const words::ServerNumbers numbers(first_server_of(trace));
-  TraceReport report;
-  const Seen seen = what_is_seen(trace);
-  Adapter adapter(trace, seen, report);
-  for (const TraceRecord& record : trace) adapter.take(record);
-  report.violations = adapter.finish();
-  say_what_was_checked(seen, report);
-  if (seen.commit || !seen.server) return report;
-  report.remarks.emplace_back("no line has 'commit': of monotonic, terms alone were checked");
-  return report;
+  return check_lines([&](const auto& each) { std::for_each(trace.begin(), trace.end(), each); });
+}
+
+TraceReport check_trace(const PackedTrace& trace) {
+  return check_lines([&](const auto& each) { trace.look(each); });
 }
 
 }  // namespace check

@@ -8,18 +8,13 @@ namespace check {
 using sim::FactKind;
 using words::phrase;
 
-TraceHolders::TraceHolders(const std::vector<TraceRecord>& trace, const ToldLogs& logs,
-                           CheckerSet& checkers)
-    : model_(checkers.model()), logs_(logs), findings_(checkers.findings()) {
-  for (const TraceRecord& record : trace) {
-    // With several files, clock skew may put a commit before the appends that it relies on.
-    if (record.config || record.file) counts_ = false;
-    const bool to_server = record.known == FactKind::kSend && record.to && record.to->client == 0;
-    if (to_server && (record.type == "append" || record.type == "vote")) {
-      peers_[record.node].insert(record.to->node);
-    }
-  }
-}
+TraceHolders::TraceHolders(const Seen& seen, const ToldLogs& logs, CheckerSet& checkers)
+    : model_(checkers.model()),
+      logs_(logs),
+      findings_(checkers.findings()),
+      peers_(seen.peers),
+      // With several files, clock skew may put a commit before the appends that it relies on.
+      counts_(!seen.config && !seen.several_files) {}
 
 void TraceHolders::look(const TraceRecord& record, const sim::Fact& fact) {
   switch (fact.kind) {

@@ -5,16 +5,16 @@
 #include <map>
 #include <optional>
 #include <set>
-#include <vector>
 
 #include "app/checking/checks/checker_set.h"
 #include "app/checking/checks/told_logs.h"
+#include "app/checking/checks/trace_seen.h"
 
 namespace check {
 
 class TraceHolders {
  public:
-  TraceHolders(const std::vector<TraceRecord>& trace, const ToldLogs& logs, CheckerSet& checkers);
+  TraceHolders(const Seen& seen, const ToldLogs& logs, CheckerSet& checkers);
 
   // Call this for each line, before the model is updated with it.
   void look(const TraceRecord& record, const sim::Fact& fact);
@@ -44,10 +44,9 @@ class TraceHolders {
   const Model& model_;
   const ToldLogs& logs_;
   Findings& findings_;
-  // The nodes that each node sends appends or vote requests to.
-  std::map<NodeId, std::set<NodeId>> peers_;
+  const std::map<NodeId, std::set<NodeId>>& peers_;  // see Seen::peers
   // True if the members are fixed and the lines are in order, so an entry's copies can be counted.
-  bool counts_ = true;
+  bool counts_;
   std::map<NodeId, Promise> promises_;
   // Removed entries that are not reported yet, because the node may append them again at once.
   std::map<NodeId, Removal> removals_;

@@ -10,17 +10,6 @@ using words::phrase;
 
 namespace {
 
-bool is_leaders_request(const std::string& type) {
-  return type == "append" || type == "heartbeat" || type == "snapshot" || type == "snapshot-chunk";
-}
-
-// If the line shows that its node is a leader, returns the term.
-std::optional<Term> term_led(const TraceRecord& record) {
-  if (record.known == FactKind::kRole && record.role == "leader") return record.term;
-  if (record.known != FactKind::kSend || !is_leaders_request(record.type)) return std::nullopt;
-  return record.message_term.value_or(record.term);
-}
-
 // etcd sends the new term to a deposed leader in an append-reply that accepts index 0. That is not
 // an acknowledgement.
 bool acknowledges(const TraceRecord& reply) {
@@ -30,12 +19,8 @@ bool acknowledges(const TraceRecord& reply) {
 
 }  // namespace
 
-TraceOldLeaders::TraceOldLeaders(const std::vector<TraceRecord>& trace, CheckerSet& checkers)
-    : model_(checkers.model()), findings_(checkers.findings()) {
-  for (const TraceRecord& record : trace) {
-    if (const auto term = term_led(record)) leaderships_.emplace(record.node, *term);
-  }
-}
+TraceOldLeaders::TraceOldLeaders(const Seen& seen, CheckerSet& checkers)
+    : model_(checkers.model()), findings_(checkers.findings()), leaderships_(seen.leaderships) {}
 
 void TraceOldLeaders::look(const TraceRecord& record, const sim::Fact& fact) {
   const NodeModel& node = model_.node(fact.node);

@@ -8,16 +8,16 @@
 #include <optional>
 #include <set>
 #include <utility>
-#include <vector>
 
 #include "app/checking/checks/checker_set.h"
 #include "app/checking/checks/trace.h"
+#include "app/checking/checks/trace_seen.h"
 
 namespace check {
 
 class TraceOldLeaders {
  public:
-  TraceOldLeaders(const std::vector<TraceRecord>& trace, CheckerSet& checkers);
+  TraceOldLeaders(const Seen& seen, CheckerSet& checkers);
 
   // Call this for each line, before the model is updated with it.
   void look(const TraceRecord& record, const sim::Fact& fact);
@@ -44,8 +44,9 @@ class TraceOldLeaders {
 
   const Model& model_;
   Findings& findings_;
-  std::set<std::pair<NodeId, Term>> leaderships_;  // every leader and term in the whole trace
-  std::map<NodeId, Term> last_led_;                // the last term that each node has led so far
+  const std::set<std::pair<NodeId, Term>>&
+      leaderships_;                  // every leader and term in the whole trace
+  std::map<NodeId, Term> last_led_;  // the last term that each node has led so far
   std::map<NodeId, std::map<NodeId, Requests>> requests_;  // by follower, then by leader
   // For each node and term, the highest last index that the node's log had up to that term.
   std::map<NodeId, std::map<Term, Index>> longest_logs_;

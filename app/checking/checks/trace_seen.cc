@@ -14,28 +14,48 @@ bool sends(const TraceRecord& record, std::string_view type) {
   return record.known == FactKind::kSend && record.type == type && record.to.has_value();
 }
 
-Seen what_is_seen(const std::vector<TraceRecord>& trace) {
-  Seen seen;
-  for (const TraceRecord& record : trace) {
-    const bool leads = record.role == "leader";
-    seen.leader = seen.leader || (record.known == FactKind::kRole && leads);
-    seen.append = seen.append || (record.known == FactKind::kAppend && !record.entries.empty());
-    seen.apply = seen.apply || (record.known == FactKind::kApply && !record.entries.empty());
-    seen.commit = seen.commit || record.commit.has_value();
-    seen.vote = seen.vote ||
-                (record.known == FactKind::kVote && record.candidate &&
-                 record.granted.has_value() && record.pre_vote != true) ||
-                record.vote.has_value();
-    seen.durable = seen.durable || record.known == FactKind::kDurable;
-    seen.vote_reply = seen.vote_reply || sends(record, "vote-reply");
-    seen.append_reply = seen.append_reply || (sends(record, "append-reply") && record.index);
-    const bool words_only = record.known == FactKind::kNote && record.term.value == 0;
-    seen.server = seen.server || (record.known && record.node != raft::kNoNode && !words_only);
-    seen.config = seen.config || record.config.has_value();
-    seen.leader_commit =
-        seen.leader_commit || (record.known == FactKind::kCommit && record.commit.has_value());
+bool is_append_reply(const TraceRecord& record) {
+  return std::string_view(record.type) == "append-reply" && (record.from || record.to);
+}
+
+bool is_leaders_request(std::string_view type) {
+  return type == "append" || type == "heartbeat" || type == "snapshot" || type == "snapshot-chunk";
+}
+
+std::optional<raft::Term> term_led(const TraceRecord& record) {
+  if (record.known == FactKind::kRole && record.role == "leader") return record.term;
+  if (record.known != FactKind::kSend || !is_leaders_request(record.type)) return std::nullopt;
+  return record.message_term.value_or(record.term);
+}
+
+void Seen::add(const TraceRecord& record) {
+  leader = leader || (record.known == FactKind::kRole && record.role == "leader");
+  append = append || (record.known == FactKind::kAppend && !record.entries.empty());
+  apply = apply || (record.known == FactKind::kApply && !record.entries.empty());
+  commit = commit || record.commit.has_value();
+  vote = vote ||
+         (record.known == FactKind::kVote && record.candidate && record.granted.has_value() &&
+          record.pre_vote != true) ||
+         record.vote.has_value();
+  durable = durable || record.known == FactKind::kDurable;
+  vote_reply = vote_reply || sends(record, "vote-reply");
+  append_reply = append_reply || (sends(record, "append-reply") && record.index);
+  const bool words_only = record.known == FactKind::kNote && record.term.value == 0;
+  server = server || (record.known && record.node != raft::kNoNode && !words_only);
+  config = config || record.config.has_value();
+  leader_commit = leader_commit || (record.known == FactKind::kCommit && record.commit.has_value());
+  answer_arrives =
+      answer_arrives || (record.known == FactKind::kReceive && is_append_reply(record));
+  several_files = several_files || record.file != nullptr;
+  if (!first_server) first_server = record.first_server;
+  if (const auto term = term_led(record)) leaderships.insert({record.node, *term});
+  if (record.known != FactKind::kSend) return;
+  const std::string_view type = record.type;
+  append_has_index = append_has_index || (type == "append" && record.index);
+  any_vote_reply = any_vote_reply || type == "vote-reply";
+  if (record.to && record.to->client == 0 && (type == "append" || type == "vote")) {
+    peers[record.node].insert(record.to->node);
   }
-  return seen;
 }
 
 namespace {

@@ -1,8 +1,12 @@
-// Decides which properties a trace can be checked for, from the kinds of line that it has.
+// What the checks must know about a whole trace before its first line. It also decides which
+// properties the trace can be checked for.
 #pragma once
 
+#include <map>
+#include <optional>
+#include <set>
 #include <string_view>
-#include <vector>
+#include <utility>
 
 #include "app/checking/checks/trace.h"
 
@@ -13,12 +17,25 @@ struct Seen {
   bool leader = false, append = false, commit = false, leader_commit = false, apply = false;
   bool vote = false, durable = false, vote_reply = false, append_reply = false;
   bool config = false;
-  bool server = false;  // some server has a line, not counting notes in term 0
+  bool server = false;            // some server has a line, not counting notes in term 0
+  bool answer_arrives = false;    // a receive line of an append-reply
+  bool append_has_index = false;  // an append states the index before its entries
+  bool any_vote_reply = false;    // a send line of a vote-reply, even without a receiver
+  bool several_files = false;
+  std::optional<std::uint64_t> first_server;
+  // The nodes that each node sends appends or vote requests to.
+  std::map<raft::NodeId, std::set<raft::NodeId>> peers;
+  std::set<std::pair<raft::NodeId, raft::Term>> leaderships;
+
+  void add(const TraceRecord& record);
 };
 
 // Returns true if the line sends a message of this type and names the receiver.
 bool sends(const TraceRecord& record, std::string_view type);
-Seen what_is_seen(const std::vector<TraceRecord>& trace);
+bool is_append_reply(const TraceRecord& record);
+bool is_leaders_request(std::string_view type);
+// If the line shows that its node is a leader, returns the term.
+std::optional<raft::Term> term_led(const TraceRecord& record);
 
 // Removes violations that the trace has no evidence for. Then lists the checked properties, and the
 // unchecked ones with a reason. REQUIRES: all violations are in the report.

@@ -15,6 +15,7 @@ raftarium_library(readers
   jepsen_history.cc
   json_lines.cc
   pattern.cc
+  plain_json.cc
   print_rules.cc
   printed_trace.cc
   ready_rules.cc

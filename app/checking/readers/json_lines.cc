@@ -192,6 +192,25 @@ std::optional<std::uint64_t> whole(std::string_view digits, std::uint64_t limit,
   return value;
 }
 
+// Does the work of scaled_number() for short numbers that lose no digit, as nearly all are.
+std::optional<std::uint64_t> short_decimal(std::string_view text, int power) {
+  if (text.empty() || power < 0 || text.size() + static_cast<std::size_t>(power) > 18)
+    return std::nullopt;
+  std::uint64_t value = 0;
+  bool fraction = false;
+  for (const char& c : text) {
+    if (c == '.' && !fraction && &c != text.data()) {
+      fraction = true;
+    } else if (c < '0' || c > '9' || (fraction && --power < 0)) {
+      return std::nullopt;
+    } else {
+      value = 10 * value + static_cast<std::uint64_t>(c - '0');
+    }
+  }
+  for (; power > 0; --power) value *= 10;
+  return value;
+}
+
 }  // namespace
 
 std::string shown_value(const JsonValue& value) {
@@ -226,9 +245,7 @@ Result<std::uint64_t> JsonValue::number(std::string_view what) const {
 
 std::optional<std::uint64_t> scaled_number(std::string_view text, int power, bool whole_only) {
   constexpr std::uint64_t kMost = std::numeric_limits<std::uint64_t>::max() / 2;
-  if (power == 0) {
-    if (const auto plain = whole(text, kMost)) return plain;
-  }
+  if (const auto plain = short_decimal(text, power)) return plain;
   const auto exponent_at = text.find_first_of("eE");
   if (exponent_at != std::string_view::npos) {
     std::string_view exponent = text.substr(exponent_at + 1);
@@ -348,13 +365,14 @@ Result<JsonValue> parse_json_object(std::string_view line) {
 }
 
 Status for_each_line(std::string_view file,
-                     const std::function<Status(std::uint64_t, std::string_view)>& each) {
+                     const std::function<Status(std::uint64_t, std::string_view)>& each,
+                     std::uint64_t lines_before) {
   if (file.size() > kMaxFileBytes) {
     return Error{Code::kInvalidArgument, "the file has " + std::to_string(file.size()) +
                                              " bytes, at most " + std::to_string(kMaxFileBytes) +
                                              " are read"};
   }
-  std::uint64_t number = 0;
+  std::uint64_t number = lines_before;
   while (!file.empty()) {
     const auto end = file.find('\n');
     std::string_view line = file.substr(0, end);

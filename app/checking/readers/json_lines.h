@@ -78,9 +78,11 @@ bool is_cut_off(std::string_view line);
 std::string meant_word(std::string_view text);
 
 // Calls `each` for every line that is not empty and does not begin with `#` or `//`. All errors,
-// including those from `each`, begin with "line N: ".
+// including those from `each`, begin with "line N: ". If `file` is a later part of a
+// file, `lines_before` counts the lines of the earlier parts.
 Status for_each_line(std::string_view file,
-                     const std::function<Status(std::uint64_t, std::string_view)>& each);
+                     const std::function<Status(std::uint64_t, std::string_view)>& each,
+                     std::uint64_t lines_before = 0);
 
 // Returns the bytes as a JSON string, with its quotes.
 std::string json_text(std::string_view bytes);

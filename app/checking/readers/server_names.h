@@ -27,6 +27,7 @@ bool means_nobody(std::string_view text);
 
 class ServerNames {
  public:
+  bool empty() const { return names_.empty(); }
   // Errors: kCorruption for too many names. REQUIRES: is_server_name(name).
   Result<raft::NodeId> id_of(std::string_view name);
   std::optional<raft::NodeId> find(std::string_view name) const;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/checking/readers/json_lines.h"
+#include "app/checking/readers/plain_json.h"
 
 namespace check {
 namespace {
@@ -72,10 +73,41 @@ TraceEntry entry_0(const JsonValue& item) {
   return entry;
 }
 
+// Finds the members of an object quickly. A line is asked for forty, and has fewer than half of
+// them.
+class MemberIndex {
+ public:
+  explicit MemberIndex(const JsonValue& object) : object_(object) {
+    for (std::size_t i = 0; i < object.names.size(); ++i) {
+      std::uint8_t& place = places_[place_of(object.names[i])];
+      place = place == 0 && i + 1 < kSeveral ? static_cast<std::uint8_t>(i + 1) : kSeveral;
+    }
+  }
+
+  const JsonValue& operator[](std::string_view name) const {
+    const std::uint8_t place = places_[place_of(name)];
+    if (place == kSeveral) return object_[name];
+    return place != 0 && object_.names[place - 1U] == name ? object_.items[place - 1U] : absent_;
+  }
+
+ private:
+  static constexpr std::uint8_t kSeveral = 255;
+  static std::size_t place_of(std::string_view name) {
+    return name.empty()
+               ? 0
+               : (name.size() * 37 + static_cast<std::uint8_t>(name.front() * 11 + name.back())) %
+                     256;
+  }
+
+  const JsonValue& object_;
+  std::array<std::uint8_t, 256> places_{};  // 1 + the member's position; 0: no such name
+  JsonValue absent_;
+};
+
 // Reads the fields of one line and remembers the first error.
 class Fields {
  public:
-  Fields(const JsonValue& object, ServerNames& names) : object_(object), names_(names) {}
+  Fields(const MemberIndex& object, ServerNames& names) : object_(object), names_(names) {}
 
   template <class T>
   void number(std::string_view key, std::optional<T>& out) {
@@ -205,13 +237,13 @@ class Fields {
   const Status& status() const { return status_; }
 
  private:
-  const JsonValue& object_;
+  const MemberIndex& object_;
   ServerNames& names_;
   Status status_ = ok();
 };
 
 // Reads the optional fields of a line whose kind is known.
-Status read_fields(const JsonValue& object, ServerNames& names, TraceRecord& record) {
+Status read_fields(const MemberIndex& object, ServerNames& names, TraceRecord& record) {
   Fields fields(object, names);
   fields.number("id", record.id);
   fields.number("cause", record.cause);
@@ -247,7 +279,7 @@ Status read_fields(const JsonValue& object, ServerNames& names, TraceRecord& rec
 
 // A kind with another spelling, such as "ROLE", is accepted if its fields are valid. Otherwise it
 // counts as a custom kind.
-Status read_known(const JsonValue& object, ServerNames& names, TraceRecord& record) {
+Status read_known(const MemberIndex& object, ServerNames& names, TraceRecord& record) {
   record.known = kind_of(record.kind);
   if (record.known) return read_fields(object, names, record);
   const std::string meant = meant_word(record.kind);
@@ -261,7 +293,7 @@ Status read_known(const JsonValue& object, ServerNames& names, TraceRecord& reco
 
 // Older traces may use the same names for fields of their own, so a value of another form is no
 // error here.
-void read_display_fields(const JsonValue& object, TraceRecord& record) {
+void read_display_fields(const MemberIndex& object, TraceRecord& record) {
   const auto small_number = [](const JsonValue& value) -> std::optional<std::uint64_t> {
     if (!value.is(Kind::kNumber)) return std::nullopt;
     const auto number = value.number("");
@@ -286,8 +318,8 @@ void read_display_fields(const JsonValue& object, TraceRecord& record) {
   }
 }
 
-Result<TraceRecord> read_record(const JsonValue& object, TraceClock& clock, ServerNames& names) {
-  TraceRecord record;
+Status read_record(const MemberIndex& object, TraceClock& clock, ServerNames& names,
+                   TraceRecord& record) {
   RAFT_TRY_ASSIGN(record.at, clock.read(object["tick"]));
   RAFT_TRY_ASSIGN(record.node, read_server(object["node"], "node", names));
   if (is_too_high(record.node)) {
@@ -303,34 +335,20 @@ Result<TraceRecord> read_record(const JsonValue& object, TraceClock& clock, Serv
   record.group = object["group"].text;
   RAFT_TRY(read_known(object, names, record));
   read_display_fields(object, record);
-  return record;
-}
-
-// Estimates the number of records for reserve(), because records are large and slow to move. The
-// estimate is capped by how many of the shortest valid lines would fit in the file.
-std::size_t most_records(std::string_view file) {
-  constexpr std::size_t kShortest =
-      std::string_view(R"({"tick":0,"node":0,"kind":"","term":0})").size();
-  std::size_t lines = file.starts_with('{') ? 1 : 0;
-  for (auto at = file.find("\n{"); at != std::string_view::npos; at = file.find("\n{", at + 1))
-    ++lines;
-  return std::min(lines, file.size() / kShortest);
-}
-
-// A file may begin with lines that have no time, such as a test's title. This gives them the first
-// time that appears in the file, instead of tick 0.
-void give_time_to_first_lines(std::vector<TraceRecord>& records) {
-  const auto timed = std::find_if(records.begin(), records.end(),
-                                  [](const TraceRecord& record) { return record.at.millis > 0; });
-  if (timed == records.end()) return;
-  for (auto record = records.begin(); record != timed; ++record) record->at = timed->at;
+  return ok();
 }
 
 }  // namespace
 
 std::optional<FactKind> fact_kind_of(std::string_view word) {
-  for (std::uint8_t i = 0; i <= static_cast<std::uint8_t>(FactKind::kNote); ++i) {
-    if (sim::fact_kind_name(static_cast<FactKind>(i)) == word) return static_cast<FactKind>(i);
+  static const auto kNames = [] {
+    std::array<std::string_view, static_cast<std::size_t>(FactKind::kNote) + 1> names;
+    for (std::size_t i = 0; i < names.size(); ++i)
+      names[i] = sim::fact_kind_name(static_cast<FactKind>(i));
+    return names;
+  }();
+  for (std::size_t i = 0; i < kNames.size(); ++i) {
+    if (word.starts_with(kNames[i].front()) && kNames[i] == word) return static_cast<FactKind>(i);
   }
   return std::nullopt;
 }
@@ -341,35 +359,50 @@ Error no_endpoint(std::string_view key, const std::string& found) {
                                  found};
 }
 
-Result<TraceLines> read_trace_lines(std::string_view file, ServerNames& names) {
-  TraceLines out;
-  out.records.reserve(most_records(file));
-  RAFT_TRY(for_each_line(file, [&](std::uint64_t number, std::string_view text) -> Status {
-    const auto object = parse_json_object(text);
-    if (!object) {
-      // A program that is killed while it writes leaves an incomplete last line.
-      const bool last = text.data() + text.size() == file.data() + file.size();
-      if (!last || text.front() != '{' || out.records.empty() || !is_cut_off(text))
-        return object.error();
-      out.remarks.push_back("line " + std::to_string(number) +
-                            ": the file ends within it; it is left out");
-      return ok();
+Status read_trace_lines(std::string_view part, Originals originals, ServerNames& names,
+                        TraceLines& out) {
+  JsonValue object;
+  const auto read_line = [&](std::uint64_t number, std::string_view text) -> Status {
+    if (!read_plain_object(text, object)) {
+      auto parsed = parse_json_object(text);
+      if (!parsed) {
+        // A program that is killed while it writes leaves an incomplete last line.
+        const bool last = text.data() + text.size() == part.data() + part.size();
+        if (!last || text.front() != '{' || out.records.empty() || !is_cut_off(text))
+          return parsed.error();
+        out.remarks.push_back("line " + std::to_string(number) +
+                              ": the file ends within it; it is left out");
+        return ok();
+      }
+      object = *std::move(parsed);
     }
-    RAFT_TRY_ASSIGN(TraceRecord record,
-                    read_with_any_names(*object, [&](const JsonValue& one) -> Result<TraceRecord> {
-                      TraceClock trial = out.clock;
-                      RAFT_TRY_ASSIGN(TraceRecord read, read_record(one, trial, names));
-                      out.clock = trial;
-                      read.plain_names = &one != &*object;
-                      return read;
-                    }));
-    record.line = record.file_line = number;
-    record.json = text;
-    out.records.push_back(std::move(record));
-    return ok();
-  }));
-  if (!out.clock.wall_clock().empty()) give_time_to_first_lines(out.records);
-  return out;
+    return read_with_any_names(object, [&](const JsonValue& one) -> Status {
+      TraceClock trial = out.clock;
+      TraceRecord record;
+      RAFT_TRY(read_record(MemberIndex(one), trial, names, record));
+      out.clock = trial;
+      record.plain_names = &one != &object;
+      record.line = record.file_line = number;
+      if (originals == Originals::kKeep) record.json = text;
+      out.records.add(record);
+      return ok();
+    });
+  };
+  RAFT_TRY(for_each_line(part, read_line, out.count));
+  for (auto at = part.find('\n'); at != std::string_view::npos; at = part.find('\n', at + 1))
+    ++out.count;
+  return ok();
+}
+
+void give_time_to_first_lines(TraceLines& lines) {
+  if (lines.clock.wall_clock().empty()) return;
+  PackedTrace::Reader reader(lines.records);
+  const TraceRecord* timed = reader.next();
+  while (timed != nullptr && timed->at.millis == 0) timed = reader.next();
+  if (timed == nullptr || lines.records.front().at.millis > 0) return;
+  lines.records.edit([line = timed->line, at = timed->at](TraceRecord& record) {
+    if (record.line < line) record.at = at;
+  });
 }
 
 }  // namespace check

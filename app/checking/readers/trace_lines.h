@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "app/checking/checks/trace.h"
+#include "app/checking/checks/packed_trace.h"
 #include "app/checking/readers/server_names.h"
 #include "app/checking/readers/trace_clock.h"
 
@@ -20,9 +20,10 @@ inline constexpr raft::Index kBeforeLog{UINT64_MAX};
 inline constexpr std::string_view kRunKind = "run";
 
 struct TraceLines {
-  std::vector<TraceRecord> records;
+  PackedTrace records;
   std::vector<std::string> remarks;  // "line N: …"
   TraceClock clock;
+  std::uint64_t count = 0;  // of all lines so far, even empty ones
 };
 
 // Returns the kind of fact that traces call `word`, or nullopt.
@@ -31,8 +32,17 @@ std::optional<sim::FactKind> fact_kind_of(std::string_view word);
 // Returns the error for a `from` or `to` that is neither a node nor a client.
 Error no_endpoint(std::string_view key, const std::string& found);
 
-// `names` holds the server names of earlier files, and this call adds to it. Errors: kCorruption or
+// Whether to keep TraceRecord::json, which only those need who show or write a trace.
+enum class Originals : std::uint8_t { kKeep, kDrop };
+
+// Adds a part of a file to `out`. Each part but the last must end with a line. `names` holds the
+// server names of earlier parts and files, and this call adds to it. Errors: kCorruption or
 // kInvalidArgument, "line N: …".
-Result<TraceLines> read_trace_lines(std::string_view file, ServerNames& names);
+Status read_trace_lines(std::string_view part, Originals originals, ServerNames& names,
+                        TraceLines& out);
+
+// A file may begin with lines that have no time, such as a test's title. If it has a wall clock,
+// this gives them the first time that appears in the file, instead of tick 0.
+void give_time_to_first_lines(TraceLines& lines);
 
 }  // namespace check

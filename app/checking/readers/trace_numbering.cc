@@ -12,11 +12,14 @@ using sim::FactKind;
 using Files = std::vector<TraceFile>;
 using Numbers = std::map<raft::NodeId, raft::NodeId>;
 
-template <class Test>
-bool any_record(const Files& files, const Test& test) {
-  return std::any_of(files.begin(), files.end(), [&](const TraceFile& file) {
-    return std::any_of(file.lines.records.begin(), file.lines.records.end(), test);
-  });
+template <class Each>
+void look_at_all(const Files& files, const Each& each) {
+  for (const TraceFile& file : files) file.lines.records.look(each);
+}
+
+template <class Each>
+void edit_all(Files& files, const Each& each) {
+  for (TraceFile& file : files) file.lines.records.edit(each);
 }
 
 Error at_line(const TraceFile& file, const TraceRecord& record, const std::string& what) {
@@ -84,9 +87,11 @@ bool lists_node_0(TraceRecord& record) {
 }
 
 // If every `node` is a number, a name in another field is an error.
-Status refuse_names(Files& files, const ServerNames& names) {
-  for (TraceFile& file : files) {
-    for (TraceRecord& record : file.lines.records) {
+Status refuse_names(const Files& files, const ServerNames& names) {
+  for (const TraceFile& file : files) {
+    PackedTrace::Reader reader(file.lines.records);
+    while (TraceRecord* line = reader.next()) {
+      TraceRecord& record = *line;
       std::string wrong;
       each_server(record, [&](std::string_view key, raft::NodeId id) {
         if (!ServerNames::is_provisional(id) || !wrong.empty()) return;
@@ -113,52 +118,42 @@ void find_servers_among_clients(TraceRecord& record, const ServerNames& names) {
 // Replaces the servers' names with numbers in all lines. Returns the number for each provisional
 // id.
 Result<Numbers> replace_names(Files& files, const ServerNames& names) {
-  const bool named = any_record(files, [](const TraceRecord& record) {
-    return record.kind != kRunKind && ServerNames::is_provisional(record.node);
+  if (names.empty()) return Numbers();
+  bool named = false;
+  look_at_all(files, [&](const TraceRecord& record) {
+    named = named || (record.kind != kRunKind && ServerNames::is_provisional(record.node));
   });
   if (!named) {
     RAFT_TRY(refuse_names(files, names));
     return Numbers();
   }
   std::set<raft::NodeId> used;
-  for (TraceFile& file : files) {
-    for (TraceRecord& record : file.lines.records) {
-      find_servers_among_clients(record, names);
-      record.cuts.reset();  // they have numbers, which say nothing about named servers
-      each_server(record, [&](std::string_view /*key*/, raft::NodeId id) { used.insert(id); });
-    }
-  }
+  edit_all(files, [&](TraceRecord& record) {
+    find_servers_among_clients(record, names);
+    record.cuts.reset();  // they have numbers, which say nothing about named servers
+    each_server(record, [&](std::string_view /*key*/, raft::NodeId id) { used.insert(id); });
+  });
   Numbers numbers = names.numbers_for(used);
-  for (TraceFile& file : files) {
-    for (TraceRecord& record : file.lines.records) {
-      each_server(record, [&](std::string_view /*key*/, raft::NodeId& id) {
-        if (ServerNames::is_provisional(id)) id = numbers.at(id);
-      });
-      each_list(record, [](std::string_view /*key*/, std::vector<raft::NodeId>& list) {
-        std::sort(list.begin(), list.end());
-      });
-    }
-  }
+  edit_all(files, [&](TraceRecord& record) {
+    each_server(record, [&](std::string_view /*key*/, raft::NodeId& id) {
+      if (ServerNames::is_provisional(id)) id = numbers.at(id);
+    });
+    each_list(record, [](std::string_view /*key*/, std::vector<raft::NodeId>& list) {
+      std::sort(list.begin(), list.end());
+    });
+  });
   return numbers;
 }
 
-Status number_servers(Files& files, bool from_0) {
-  for (TraceFile& file : files) {
-    for (TraceRecord& record : file.lines.records) {
-      if (!from_0 && lists_node_0(record)) {
-        return at_line(file, record, "a list of nodes has node 0, and no other line does");
-      }
-      if (record.kind == kRunKind && ServerNames::is_provisional(record.node)) record.node = {};
-      each_server(record, [&](std::string_view /*key*/, raft::NodeId& id) {
-        if (id == kNobody) {
-          id.value = 0;
-        } else if (from_0) {
-          id.value = one_higher(id.value);
-        }
-      });
+void number_servers(TraceRecord& record, bool from_0) {
+  if (record.kind == kRunKind && ServerNames::is_provisional(record.node)) record.node = {};
+  each_server(record, [&](std::string_view /*key*/, raft::NodeId& id) {
+    if (id == kNobody) {
+      id.value = 0;
+    } else if (from_0) {
+      id.value = one_higher(id.value);
     }
-  }
-  return ok();
+  });
 }
 
 // Returns a remark that says how each named server is shown. The remark is empty if all servers
@@ -184,16 +179,13 @@ bool has_entry_0(const TraceRecord& record) {
   return !record.entries.empty() && record.entries.front().index.value == 0;
 }
 
-// Returns true if the program's log really begins at index 0. In contrast, a dummy entry 0 has no
-// term and is never committed or applied.
-bool entry_0_is_real(const Files& files) {
-  return any_record(files, has_entry_0) && any_record(files, [](const TraceRecord& record) {
-           const bool applies = record.known == FactKind::kApply;
-           if (has_entry_0(record) && (applies || record.entries.front().term.value > 0))
-             return true;
-           return (applies && record.applied == raft::Index{0}) ||
-                  (record.known == FactKind::kCommit && record.commit == raft::Index{0});
-         });
+// Returns true if the line suggests that the program's log really begins at index 0. In contrast, a
+// dummy entry 0 has no term and is never committed or applied.
+bool uses_entry_0(const TraceRecord& record) {
+  const bool applies = record.known == FactKind::kApply;
+  if (has_entry_0(record) && (applies || record.entries.front().term.value > 0)) return true;
+  return (applies && record.applied == raft::Index{0}) ||
+         (record.known == FactKind::kCommit && record.commit == raft::Index{0});
 }
 
 void number_entries(TraceRecord& record, bool from_0) {
@@ -220,17 +212,29 @@ Result<std::vector<std::string>> number_from_1(Files& files, const ServerNames& 
   RAFT_TRY_ASSIGN(const Numbers numbers, replace_names(files, names));
   const bool name_0 = std::any_of(numbers.begin(), numbers.end(),
                                   [](const auto& named) { return named.second.value == 0; });
-  const bool servers_from_0 = name_0 || any_record(files, [](const TraceRecord& record) {
-                                return record.node.value == 0 && is_of_server(record);
-                              });
-  RAFT_TRY(number_servers(files, servers_from_0));
-  const bool entries_from_0 = entry_0_is_real(files);
+  bool servers_from_0 = name_0;
+  bool entry_0_shown = false;
+  bool entry_0_used = false;
+  bool keeps_numbers = false;
+  look_at_all(files, [&](const TraceRecord& record) {
+    servers_from_0 = servers_from_0 || (record.node.value == 0 && is_of_server(record));
+    entry_0_shown = entry_0_shown || has_entry_0(record);
+    entry_0_used = entry_0_used || uses_entry_0(record);
+    keeps_numbers = keeps_numbers || record.first_server.has_value();
+  });
+  const bool entries_from_0 = entry_0_shown && entry_0_used;
   for (TraceFile& file : files) {
-    for (TraceRecord& record : file.lines.records) number_entries(record, entries_from_0);
+    Status numbered = ok();
+    file.lines.records.edit([&](TraceRecord& record) {
+      if (numbered && !servers_from_0 && lists_node_0(record)) {
+        numbered = at_line(file, record, "a list of nodes has node 0, and no other line does");
+      }
+      number_servers(record, servers_from_0);
+      number_entries(record, entries_from_0);
+    });
+    RAFT_TRY(numbered);
   }
   std::vector<std::string> remarks;
-  const bool keeps_numbers =
-      any_record(files, [](const TraceRecord& record) { return record.first_server.has_value(); });
   if (servers_from_0 && !name_0 && !keeps_numbers) {
     remarks.emplace_back("servers count from 0: server 0 is shown as n1, server 1 as n2, …");
   }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <map>
 #include <memory>
-#include <tuple>
 #include <utility>
 
 #include "app/checking/readers/json_lines.h"
@@ -14,72 +13,80 @@ namespace check {
 namespace {
 
 using sim::FactKind;
-using Records = std::vector<TraceRecord>;
 
 // Splits a file at each start line where its clock jumps back.
-std::vector<Records> parts_by_clock(Records records) {
-  std::vector<Records> parts(1);
+std::vector<PackedTrace> parts_by_clock(PackedTrace records) {
+  std::vector<PackedTrace> parts(1);
   sim::Instant last;
-  for (TraceRecord& record : records) {
+  records.drain([&](const TraceRecord& record) {
     if (record.known == FactKind::kStart && record.at < last) {
       parts.emplace_back();
       last = {};
     }
     last = std::max(last, record.at);
-    parts.back().push_back(std::move(record));
-  }
+    parts.back().add(record);
+  });
   return parts;
 }
 
-// Merges the lines of several files by time. The lines of one file keep their order.
-Records merged(std::vector<Records> files) {
-  std::vector<std::tuple<sim::Instant, std::size_t, std::size_t>> order;  // time, file, line
-  for (std::size_t file = 0; file < files.size(); ++file) {
-    sim::Instant last;
-    for (std::size_t line = 0; line < files[file].size(); ++line) {
-      last = std::max(last, files[file][line].at);
-      order.emplace_back(last, file, line);
-    }
+// Merges the lines of several files by time, and numbers them on. The lines of one file keep their
+// order.
+void merge(const std::vector<PackedTrace>& files, PackedTrace& out) {
+  std::vector<PackedTrace::Reader> readers(files.begin(), files.end());
+  // The next line of each file, by the file's latest time so far.
+  std::map<std::pair<sim::Instant, std::size_t>, TraceRecord*> next;
+  const auto read_on = [&](std::size_t file, sim::Instant last) {
+    if (TraceRecord* record = readers[file].next())
+      next[{std::max(last, record->at), file}] = record;
+  };
+  for (std::size_t file = 0; file < files.size(); ++file) read_on(file, {});
+  while (!next.empty()) {
+    const auto [place, record] = *next.begin();
+    next.erase(next.begin());
+    record->line = out.size() + 1;
+    record->event.reset();
+    out.add(*record);
+    read_on(place.second, place.first);
   }
-  std::sort(order.begin(), order.end());
-  Records out;
-  for (const auto& [at, file, line] : order) out.push_back(std::move(files[file][line]));
-  return out;
 }
 
 // Drops all ids and causes if two files use the same id. Each process has then numbered its own
 // events, so the ids are meaningless in the merged trace.
-void forget_ambiguous_ids(Records& records) {
+void forget_ambiguous_ids(PackedTrace& records) {
   std::map<std::uint64_t, const std::string*> files;
   bool twice = false;
-  for (const TraceRecord& record : records) {
-    if (!record.id) continue;
-    const auto [known, added] = files.try_emplace(*record.id, record.file.get());
-    twice = twice || (!added && known->second != record.file.get());
-  }
+  records.look([&](const TraceRecord& record) {
+    if (!record.id || twice) return;
+    twice = files.try_emplace(*record.id, record.file.get()).first->second != record.file.get();
+  });
   if (!twice) return;
-  for (TraceRecord& record : records) {
+  records.edit([](TraceRecord& record) {
     record.id.reset();
     record.cause.reset();
-  }
+  });
 }
 
-// Handles clock times without a date: a file that begins after midnight is later than one that
-// begins before midnight.
-void bring_to_one_day(std::vector<TraceFile>& files) {
+// Gives each line the name of its file. Also handles clock times without a date: a file that begins
+// after midnight is later than one that begins before midnight.
+void bring_together(std::vector<TraceFile>& files) {
   sim::Instant latest;
   for (const TraceFile& file : files) latest = std::max(latest, file.lines.records.front().at);
   for (TraceFile& file : files) {
     const sim::Instant first = file.lines.records.front().at;
     const std::uint64_t later =
         unwrapped(first, latest, file.lines.clock.period()).millis - first.millis;
-    for (TraceRecord& record : file.lines.records) record.at.millis += later;
+    const auto name = std::make_shared<const std::string>(file.name);
+    file.lines.records.edit([&](TraceRecord& record) {
+      record.at.millis += later;
+      record.file = name;
+    });
   }
 }
 
-Result<Records> one_order(std::vector<TraceFile> files) {
-  bring_to_one_day(files);
-  std::vector<std::vector<Records>> parts;  // the parts of each file
+Result<PackedTrace> one_order(std::vector<TraceFile> files) {
+  if (files.size() == 1) return std::move(files.front().lines.records);
+  bring_together(files);
+  std::vector<std::vector<PackedTrace>> parts;  // the parts of each file
   std::size_t most = 0;
   for (TraceFile& file : files) {
     if (!file.lines.clock.compares_with(files.front().lines.clock)) {
@@ -87,97 +94,92 @@ Result<Records> one_order(std::vector<TraceFile> files) {
                    file.name + ": its ticks and those of " + files.front().name +
                        " are of different clocks, and lines are put in order by them"};
     }
-    const auto name = std::make_shared<const std::string>(file.name);
-    for (TraceRecord& record : file.lines.records) record.file = name;
     if (file.lines.clock.wall_clock().empty()) {
       parts.push_back(parts_by_clock(std::move(file.lines.records)));
     } else {
-      parts.push_back({std::move(file.lines.records)});
+      parts.emplace_back().push_back(std::move(file.lines.records));
     }
     most = std::max(most, parts.back().size());
   }
-  Records all;
+  PackedTrace all;
   for (std::size_t i = 0; i < most; ++i) {
-    std::vector<Records> together;
+    std::vector<PackedTrace> together;
     for (auto& part : parts) {
       if (i < part.size()) together.push_back(std::move(part[i]));
     }
-    for (TraceRecord& record : merged(std::move(together))) all.push_back(std::move(record));
-  }
-  std::uint64_t line = 0;
-  for (TraceRecord& record : all) {
-    record.line = ++line;
-    record.event.reset();
+    merge(together, all);
   }
   forget_ambiguous_ids(all);
   return all;
 }
 
-std::string name_of(const Records& run) {
-  std::string name;
-  for (const TraceRecord& record : run) {
-    if (record.kind == kRunKind) name = record.reason;
-  }
-  const std::string& group = run.back().group;
-  if (group.empty()) return name;
-  return name + (name.empty() ? "group " : ", group ") + group;
-}
-
-void begin_at_first_line(Records& records) {
+void begin_at_first_line(PackedTrace& records) {
   sim::Instant first = records.front().at;
-  for (const TraceRecord& record : records) first = std::min(first, record.at);
-  for (TraceRecord& record : records) record.at.millis -= first.millis;
+  records.look([&](const TraceRecord& record) { first = std::min(first, record.at); });
+  if (first.millis == 0) return;
+  records.edit([&](TraceRecord& record) { record.at.millis -= first.millis; });
 }
 
 }  // namespace
 
-Result<std::vector<ToldRun>> read_traces(const std::vector<TraceText>& texts) {
+Status TraceReader::add(std::string_view part) {
+  TraceFile& file = files_.back();
+  bytes_ += part.size();
+  if (bytes_ > kMaxFileBytes) {
+    return Error{Code::kInvalidArgument, file.name + ": with the files before it has more than " +
+                                             std::to_string(kMaxFileBytes) + " bytes"};
+  }
+  const Status read = read_trace_lines(part, originals_, names_, file.lines);
+  return read ? read : Error{read.error().code, file.name + ": " + read.error().message};
+}
+
+Result<std::vector<PackedRun>> TraceReader::finish() && {
   std::vector<TraceFile> files;
-  ServerNames names;
   std::vector<std::string> of_files;
   std::string_view wall_clock;
-  std::uint64_t bytes = 0;
-  for (const TraceText& text : texts) {
-    bytes += text.text.size();
-    if (bytes > kMaxFileBytes) {
-      return Error{Code::kInvalidArgument, text.name + ": with the files before it has more than " +
-                                               std::to_string(kMaxFileBytes) + " bytes"};
+  for (TraceFile& file : files_) {
+    for (const std::string& remark : file.lines.remarks) {
+      of_files.push_back(files_.size() > 1 ? file.name + " " + remark : remark);
     }
-    auto lines = read_trace_lines(text.text, names);
-    if (!lines) return Error{lines.error().code, text.name + ": " + lines.error().message};
-    for (const std::string& remark : lines->remarks) {
-      of_files.push_back(texts.size() > 1 ? text.name + " " + remark : remark);
-    }
-    if (lines->records.empty()) {
-      of_files.push_back(text.name + " has no line of a server");
+    if (file.lines.records.empty()) {
+      of_files.push_back(file.name + " has no line of a server");
       continue;
     }
-    wall_clock = lines->clock.wall_clock();
-    files.push_back({text.name, *std::move(lines)});
+    give_time_to_first_lines(file.lines);
+    wall_clock = file.lines.clock.wall_clock();
+    files.push_back(std::move(file));
   }
-  if (files.empty()) return std::vector<ToldRun>();
-  RAFT_TRY_ASSIGN(std::vector<std::string> remarks, number_from_1(files, names));
+  if (files.empty()) return std::vector<PackedRun>();
+  RAFT_TRY_ASSIGN(std::vector<std::string> remarks, number_from_1(files, names_));
   if (!wall_clock.empty()) {
     remarks.push_back("the ticks are " + std::string(wall_clock) +
                       ": shown are those since the first line, of 10 ms each");
   }
-  Records all;
-  if (files.size() == 1) {
-    all = std::move(files.front().lines.records);
-  } else {
-    RAFT_TRY_ASSIGN(all, one_order(std::move(files)));
-  }
-  std::vector<ToldRun> runs;
-  for (Records& records : split_runs(std::move(all))) {
-    ToldRun run;
-    if (!wall_clock.empty() || !runs.empty()) begin_at_first_line(records);
-    number_messages(records);
+  RAFT_TRY_ASSIGN(PackedTrace all, one_order(std::move(files)));
+  std::vector<PackedRun> runs = split_runs(std::move(all));
+  for (PackedRun& run : runs) {
+    if (!wall_clock.empty() || &run != &runs.front()) begin_at_first_line(run.records);
+    number_messages(run.records);
     run.remarks = remarks;
-    run.name = name_of(records);
-    run.records = std::move(records);
-    runs.push_back(std::move(run));
   }
   for (std::string& remark : of_files) runs.back().remarks.push_back(std::move(remark));
+  return runs;
+}
+
+Result<std::vector<ToldRun>> read_traces(const std::vector<TraceText>& texts) {
+  TraceReader reader(Originals::kKeep);
+  for (const TraceText& text : texts) {
+    reader.begin_file(text.name);
+    RAFT_TRY(reader.add(text.text));
+  }
+  RAFT_TRY_ASSIGN(std::vector<PackedRun> packed, std::move(reader).finish());
+  std::vector<ToldRun> runs;
+  for (PackedRun& run : packed) {
+    std::vector<TraceRecord> records;
+    records.reserve(run.records.size());
+    run.records.drain([&](TraceRecord& record) { records.push_back(std::move(record)); });
+    runs.push_back({std::move(run.name), std::move(records), std::move(run.remarks)});
+  }
   return runs;
 }
 

@@ -5,9 +5,11 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
-#include "app/checking/checks/trace.h"
+#include "app/checking/checks/packed_trace.h"
+#include "app/checking/readers/trace_lines.h"
 
 namespace check {
 
@@ -16,15 +18,40 @@ struct TraceText {
   std::string text;
 };
 
-struct ToldRun {
+template <class Records>
+struct RunOf {
   std::string name;  // the text of its `run` line, plus its group; may be empty
-  std::vector<TraceRecord> records;
+  Records records;
   std::vector<std::string> remarks;  // how the input was interpreted, and what was left out
 };
+using ToldRun = RunOf<std::vector<TraceRecord>>;
+using PackedRun = RunOf<PackedTrace>;
 
-// Returns the runs in order. Each has at least one line. Errors: kCorruption or kInvalidArgument,
-// "NAME: line N: …".
-Result<std::vector<ToldRun>> read_traces(const std::vector<TraceText>& files);
+struct TraceFile {
+  std::string name;
+  TraceLines lines;
+};
+
+// Reads files piece by piece, and keeps none of their text unless it is asked to. All errors are
+// kCorruption or kInvalidArgument, "NAME: line N: …".
+class TraceReader {
+ public:
+  explicit TraceReader(Originals originals) : originals_(originals) {}
+  void begin_file(std::string name) { files_.push_back({std::move(name), {}}); }
+  // Takes the next part of that file. Each part but the last must end with a line.
+  Status add(std::string_view part);
+  // Returns the runs in order. Each has at least one line.
+  Result<std::vector<PackedRun>> finish() &&;
+
+ private:
+  Originals originals_;
+  std::vector<TraceFile> files_;
+  ServerNames names_;
+  std::uint64_t bytes_ = 0;
+};
+
+// Does the same for whole texts, and unpacks the runs.
+Result<std::vector<ToldRun>> read_traces(const std::vector<TraceText>& texts);
 
 // Returns the line for a merged trace. Numbers and times come from the record, and all other fields
 // from its original line.

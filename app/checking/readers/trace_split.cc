@@ -28,38 +28,49 @@ std::size_t count_between(const Places& places, std::size_t from, std::size_t to
 
 class Splitter {
  public:
-  explicit Splitter(std::vector<TraceRecord> records) : records_(std::move(records)) {
-    for (std::size_t i = 0; i < records_.size(); ++i) {
-      const TraceRecord& record = records_[i];
-      if (record.node.value == 0) continue;
-      NodeLines& node = nodes_[record.node];
-      node.lines.push_back(i);
-      if (starts_anew(record)) node.starts.push_back(i);
-    }
+  explicit Splitter(PackedTrace records) : records_(std::move(records)), size_(records_.size()) {
+    std::size_t i = 0;
+    records_.look([&](const TraceRecord& record) {
+      grouped_ = grouped_ || !record.group.empty();
+      titled_ = titled_ || record.kind == kRunKind;
+      if (record.node.value != 0) {
+        NodeLines& node = nodes_[record.node];
+        node.lines.push_back(i);
+        if (starts_anew(record)) node.starts.push_back(i);
+      }
+      ++i;
+    });
   }
 
-  std::vector<std::vector<TraceRecord>> split() {
+  bool is_grouped() const { return grouped_; }
+  PackedTrace take_back() { return std::move(records_); }
+
+  // Each run's name is the text of its last `run` line.
+  std::vector<PackedRun> split() {
+    std::vector<PackedRun> runs(1);
     if (is_one()) {
-      runs_.push_back(std::move(records_));
-      return std::move(runs_);
+      runs.front().records = std::move(records_);
+      return runs;
     }
-    runs_.emplace_back();
-    for (std::size_t i = 0; i < records_.size(); ++i) {
-      TraceRecord& record = records_[i];
+    std::size_t i = 0;
+    records_.drain([&](const TraceRecord& record) {
       const bool named = record.kind == kRunKind && begun_;
       const bool starts = starts_anew(record) && record.node.value != 0 &&
-                          starts_++ < kMostStarts && cluster_begins(i);
+                          starts_++ < kMostStarts && cluster_begins(record.node, i);
       if (starts) find_late(i);
       if (named) late_.clear();
       if (named || starts) {
-        runs_.emplace_back();
+        runs.emplace_back();
         first_ = i;
         begun_ = false;
       }
       if (record.known && record.term.value > 0 && !is_late(record, i)) begun_ = true;
-      runs_[runs_.size() - (is_late(record, i) ? 2 : 1)].push_back(std::move(record));
-    }
-    return std::move(runs_);
+      PackedRun& run = runs[runs.size() - (is_late(record, i) ? 2 : 1)];
+      if (record.kind == kRunKind) run.name = record.reason;
+      run.records.add(record);
+      ++i;
+    });
+    return runs;
   }
 
  private:
@@ -71,19 +82,17 @@ class Splitter {
   bool is_one() const {
     const bool again = std::any_of(nodes_.begin(), nodes_.end(),
                                    [](const auto& node) { return node.second.starts.size() > 1; });
-    return !again && std::none_of(records_.begin(), records_.end(), [](const TraceRecord& record) {
-      return record.kind == kRunKind;
-    });
+    return !again && !titled_;
   }
 
   // Returns the position of the node's first start from `at` on, or the end of the trace.
   std::size_t next_start(const NodeLines& node, std::size_t at) const {
     const auto next = std::lower_bound(node.starts.begin(), node.starts.end(), at);
-    return next == node.starts.end() ? records_.size() : *next;
+    return next == node.starts.end() ? size_ : *next;
   }
 
-  bool cluster_begins(std::size_t at) const {
-    if (count_between(nodes_.at(records_[at].node).lines, first_, at) == 0) return false;
+  bool cluster_begins(raft::NodeId starts, std::size_t at) const {
+    if (count_between(nodes_.at(starts).lines, first_, at) == 0) return false;
     std::size_t there = 0, again = 0, late = 0;
     for (const auto& [id, node] : nodes_) {
       if (count_between(node.lines, first_, at) == 0) continue;
@@ -91,7 +100,7 @@ class Splitter {
       const std::size_t until = next_start(node, at);
       late += count_between(node.lines, at, until);
       if (late > kMostLate) return false;
-      again += until < records_.size();
+      again += until < size_;
     }
     return again >= 2 && 2 * again >= there;
   }
@@ -109,9 +118,11 @@ class Splitter {
     return found != late_.end() && at < found->second;
   }
 
-  std::vector<TraceRecord> records_;
+  PackedTrace records_;
+  std::size_t size_;
+  bool grouped_ = false;  // a line has a group
+  bool titled_ = false;   // a line is of the kind `run`
   std::map<raft::NodeId, NodeLines> nodes_;
-  std::vector<std::vector<TraceRecord>> runs_;
   std::size_t first_ = 0;   // the first line of the current run
   std::size_t starts_ = 0;  // the number of starts examined so far
   bool begun_ = false;      // the current run has a line with a term above 0
@@ -119,39 +130,48 @@ class Splitter {
 };
 
 // A `run` line without a group applies to all groups. Each group gets a copy before its next line.
-std::map<std::string, std::vector<TraceRecord>> by_group(std::vector<TraceRecord> records) {
-  std::map<std::string, std::vector<TraceRecord>> groups;
+std::map<std::string, PackedTrace> by_group(PackedTrace records) {
+  std::map<std::string, PackedTrace> groups;
+  std::map<std::string, std::uint64_t> last_lines;
   std::optional<TraceRecord> title;
-  for (TraceRecord& record : records) {
+  records.drain([&](const TraceRecord& record) {
     if (record.kind == kRunKind && record.group.empty()) {
-      title = std::move(record);
-      continue;
+      title = record;
+      return;
     }
-    std::vector<TraceRecord>& lines = groups[record.group];
-    if (title && (lines.empty() || lines.back().line < title->line)) {
-      lines.push_back(*title);
-      lines.back().group = record.group;
+    PackedTrace& lines = groups[record.group];
+    const std::uint64_t last = std::exchange(last_lines[record.group], record.line);
+    if (title && last < title->line) {
+      title->group = record.group;
+      lines.add(*title);
     }
-    lines.push_back(std::move(record));
-  }
+    lines.add(record);
+  });
   return groups;
+}
+
+// Returns the number of the run's first line, not counting a title that it shares with others.
+std::uint64_t first_own_line(const PackedTrace& run) {
+  PackedTrace::Reader reader(run);
+  const TraceRecord* first = reader.next();
+  return (run.size() > 1 && first->kind == kRunKind ? reader.next() : first)->line;
 }
 
 }  // namespace
 
-std::vector<std::vector<TraceRecord>> split_runs(std::vector<TraceRecord> records) {
-  const bool grouped = std::any_of(records.begin(), records.end(),
-                                   [](const TraceRecord& record) { return !record.group.empty(); });
-  if (!grouped) return Splitter(std::move(records)).split();
-  std::vector<std::vector<TraceRecord>> runs;
-  for (auto& [group, lines] : by_group(std::move(records))) {
-    for (auto& run : Splitter(std::move(lines)).split()) runs.push_back(std::move(run));
+std::vector<PackedRun> split_runs(PackedTrace records) {
+  Splitter whole(std::move(records));
+  if (!whole.is_grouped()) return whole.split();
+  std::multimap<std::uint64_t, PackedRun> in_order;
+  for (auto& [group, lines] : by_group(whole.take_back())) {
+    for (PackedRun& run : Splitter(std::move(lines)).split()) {
+      if (!group.empty()) run.name += (run.name.empty() ? "group " : ", group ") + group;
+      const std::uint64_t line = first_own_line(run.records);
+      in_order.emplace(line, std::move(run));
+    }
   }
-  const auto begins = [](const std::vector<TraceRecord>& run) {
-    return run[run.size() > 1 && run.front().kind == kRunKind ? 1 : 0].line;
-  };
-  std::stable_sort(runs.begin(), runs.end(),
-                   [&](const auto& a, const auto& b) { return begins(a) < begins(b); });
+  std::vector<PackedRun> runs;
+  for (auto& [line, run] : in_order) runs.push_back(std::move(run));
   return runs;
 }
 

@@ -1,17 +1,13 @@
-// The steps by which read_traces() turns the lines of its files into runs, in this order.
+// The steps by which TraceReader turns the lines of its files into runs, in this order.
 #pragma once
 
 #include <string>
 #include <vector>
 
 #include "app/checking/readers/trace_lines.h"
+#include "app/checking/readers/trace_runs.h"
 
 namespace check {
-
-struct TraceFile {
-  std::string name;
-  TraceLines lines;
-};
 
 // Raft counts servers and entries from 1, but a program may count from 0 or give its servers names.
 // Converts all lines to Raft's numbering, and returns remarks that describe the changes. Errors:
@@ -25,11 +21,11 @@ Result<std::vector<std::string>> number_from_1(std::vector<TraceFile>& files,
 // least two, start again in term 0 while the others print nothing more. (A node that restarts from
 // its disk has a higher term.) A killed server may print a little longer; its lines belong to the
 // previous run until it starts again.
-std::vector<std::vector<TraceRecord>> split_runs(std::vector<TraceRecord> records);
+std::vector<PackedRun> split_runs(PackedTrace records);
 
 // Gives each message a number that is unique in the run. If each server numbers its own messages, a
 // message is identified by sender and number. A receive line without a number is matched with the
 // oldest unnumbered send that has the same type and nodes and does not contradict it.
-void number_messages(std::vector<TraceRecord>& run);
+void number_messages(PackedTrace& run);
 
 }  // namespace check

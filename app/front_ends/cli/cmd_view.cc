@@ -19,15 +19,16 @@
 namespace cli {
 namespace {
 
-std::string as_one_file(const check::ToldRun& run) {
+std::string as_one_file(const check::PackedRun& run) {
   std::string out;
   for (const std::string& remark : run.remarks) out += "# " + scenario::printable(remark) + "\n";
-  for (const check::TraceRecord& record : run.records) out += check::write_record(record) + "\n";
+  run.records.look(
+      [&](const check::TraceRecord& record) { out += check::write_record(record) + "\n"; });
   return out;
 }
 
 // The window opens only files, so the merged trace goes into a temporary one.
-Exit show(const check::ToldRun& run, const std::string& name) {
+Exit show(const check::PackedRun& run, const std::string& name) {
   std::error_code failed;
   // mkdtemp() picks a name that cannot be guessed, and other users cannot read the folder.
   std::string folder = std::filesystem::temp_directory_path(failed) / "raftarium-view-XXXXXX";
@@ -60,6 +61,28 @@ Result<std::vector<check::TraceText>> read_files(const std::vector<std::string>&
   return files;
 }
 
+Error no_trace(const Error& error) {
+  return {error.code,
+          error.message + "; a trace has an event a line, as docs/trace-your-own.md says"};
+}
+
+Status add_part(check::TraceReader& reader, std::string_view part) {
+  const Status added = reader.add(part);
+  return added ? added : no_trace(added.error());
+}
+
+Status stream_files(const std::vector<std::string>& names, check::TraceReader& reader) {
+  std::uint64_t left = session::kMaxFileBytes;
+  for (const std::string& name : names) {
+    reader.begin_file(name);
+    RAFT_TRY(files::read_text_in_parts(name, left, [&](std::string_view part) {
+      left -= std::min<std::uint64_t>(left, part.size());
+      return add_part(reader, part);
+    }));
+  }
+  return ok();
+}
+
 }  // namespace
 
 Result<Exit> view_command(const Arguments& arguments) {
@@ -72,18 +95,23 @@ Result<Exit> view_command(const Arguments& arguments) {
     return Exit::kOk;
   }
   RAFT_TRY_ASSIGN(const auto wanted, arguments.number("--run"));
-  RAFT_TRY_ASSIGN(auto texts, or_file_error(read_files(names)));
+  const bool only_checks = arguments.has("--check") && !arguments.has("--out");
+  check::TraceReader reader(only_checks ? check::Originals::kDrop : check::Originals::kKeep);
   RulesOutcome rules;
   if (by_rules) {
+    RAFT_TRY_ASSIGN(auto texts, or_file_error(read_files(names)));
     RAFT_TRY_ASSIGN(rules, apply_rules(*by_rules, texts));
+    for (const check::TraceText& text : texts) {
+      reader.begin_file(text.name);
+      RAFT_TRY(or_file_error(add_part(reader, text.text)));
+    }
+  } else {
+    RAFT_TRY(or_file_error(stream_files(names, reader)));
   }
-  auto runs = check::read_traces(texts);
-  if (!runs) {
-    return fail(Exit::kFile, runs.error().message +
-                                 "; a trace has an event a line, as docs/trace-your-own.md says");
-  }
+  auto runs = std::move(reader).finish();
+  if (!runs) return fail(Exit::kFile, no_trace(runs.error()));
   if (runs->empty()) return fail(Exit::kFile, nothing_to_check(names));
-  for (check::ToldRun& each : *runs) {
+  for (check::PackedRun& each : *runs) {
     each.remarks.insert(each.remarks.end(), rules.remarks.begin(), rules.remarks.end());
   }
   const std::size_t count = runs->size();
@@ -92,7 +120,7 @@ Result<Exit> view_command(const Arguments& arguments) {
     return usage_error("--run " + std::to_string(chosen) + ": there " +
                        (count == 1 ? "is " : "are ") + counted(count, "run"));
   }
-  const check::ToldRun& run = (*runs)[chosen - 1];
+  const check::PackedRun& run = (*runs)[chosen - 1];
   if (const auto out = arguments.value("--out")) {
     if (std::find(names.begin(), names.end(), *out) != names.end()) {
       return usage_error("--out would overwrite " + *out);

@@ -2,7 +2,7 @@
 
 #include <unistd.h>
 
-#include <algorithm>
+#include <map>
 
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/state_json.h"
@@ -32,19 +32,21 @@ void print_folded_properties(const check::TraceReport& report) {
                  " properties; add `| cat` to see which, and what each needs");
 }
 
-void print_violations(const check::ToldRun& run, const check::TraceReport& report) {
-  const bool one_file = run.records.front().file == nullptr;
+void print_violations(const check::PackedRun& run, const check::TraceReport& report) {
+  std::map<std::uint64_t, std::string> places;  // by line, if the trace has several files
+  for (const check::Violation& violation : report.violations) places[violation.event];
+  if (!places.empty() && run.records.front().file != nullptr) {
+    run.records.look([&](const check::TraceRecord& record) {
+      const auto place = places.find(record.line);
+      if (place != places.end()) place->second = " (" + place_of(record) + ")";
+    });
+  }
   for (const check::Violation& violation : report.violations) {
-    std::string where;
-    const auto line = std::find_if(
-        run.records.begin(), run.records.end(),
-        [&](const check::TraceRecord& record) { return record.line == violation.event; });
-    if (!one_file && line != run.records.end()) where = " (" + place_of(*line) + ")";
-    print_one_line("violated: " + session::violation_text(violation) + where);
+    print_one_line("violated: " + session::violation_text(violation) + places[violation.event]);
   }
 }
 
-void print_report(const check::ToldRun& run, const check::TraceReport& report, bool terminal) {
+void print_report(const check::PackedRun& run, const check::TraceReport& report, bool terminal) {
   print_one_line(std::to_string(run.records.size()) + " lines");
   for (const std::string& remark : run.remarks) print_one_line("remark: " + remark);
   for (const std::string& remark : report.remarks) print_one_line("remark: " + remark);
@@ -58,13 +60,13 @@ void print_report(const check::ToldRun& run, const check::TraceReport& report, b
 
 }  // namespace
 
-Exit check_runs(const std::vector<check::ToldRun>& runs, std::size_t first, std::size_t end,
+Exit check_runs(const std::vector<check::PackedRun>& runs, std::size_t first, std::size_t end,
                 const Doubts& doubts) {
   const bool terminal = ::isatty(STDOUT_FILENO) == 1;
   std::string first_violation, unread = doubts.unread;
   bool checked = false;
   for (std::size_t i = first; i < end; ++i) {
-    const check::ToldRun& run = runs[i];
+    const check::PackedRun& run = runs[i];
     const check::TraceReport report = check::check_trace(run.records);
     checked = checked || !report.checked.empty();
     if (unread.empty() && !report.unread.empty()) {

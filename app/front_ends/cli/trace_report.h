@@ -19,7 +19,7 @@ struct Doubts {
 
 // Checks the runs [first, end). If stdout is a terminal, it prints a short report that ends with
 // the verdict. Otherwise it prints a line for each property.
-Exit check_runs(const std::vector<check::ToldRun>& runs, std::size_t first, std::size_t end,
+Exit check_runs(const std::vector<check::PackedRun>& runs, std::size_t first, std::size_t end,
                 const Doubts& doubts);
 
 }  // namespace cli

@@ -149,6 +149,18 @@ void drop_colours(std::string& text) {
   text = std::move(out);
 }
 
+void clean_lines(std::string& text) {
+  drop_marks(text);
+  unify_line_ends(text);
+  drop_colours(text);
+}
+
+// True if a file that begins like this needs nothing but clean_lines().
+bool begins_plainly(std::string_view bytes) {
+  return (bytes.starts_with("{\"") || bytes.starts_with("# ")) &&
+         encoding_of(bytes) == Encoding::kBytes;
+}
+
 // Empties the ``` lines around a text copied from a chat or a README. The lines themselves remain,
 // so that line numbers stay the same.
 void empty_fences(std::string& text) {
@@ -162,19 +174,26 @@ void empty_fences(std::string& text) {
   text.erase(first, text.find('\n', first) - first);
 }
 
+Descriptor open_stream(const std::string& path) {
+  return Descriptor(path == kStandardInput ? ::dup(STDIN_FILENO)
+                                           : ::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+}
+
+Error says_too_much(const std::string& path, std::uint64_t limit) {
+  return {Code::kIo,
+          path + ": has more than " + size_text(limit) + " to say, which no text of this kind has"};
+}
+
 // Reads a pipe or the standard input, whose length is unknown.
 Result<std::string> read_stream(const std::string& path, std::uint64_t limit,
                                 std::uint64_t shown_limit) {
-  const Descriptor stream(path == kStandardInput ? ::dup(STDIN_FILENO)
-                                                 : ::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  const Descriptor stream = open_stream(path);
   if (!stream) return io_error(path, "cannot be opened", errno);
   std::string bytes;
   const int failure = read_all(stream.get(), bytes, limit);
   if (failure != 0) return io_error(path, "cannot be read", failure);
   if (bytes.size() <= limit) return bytes;
-  return Error{Code::kIo, path + ": has more than " +
-                              size_text(shown_limit == 0 ? limit : shown_limit) +
-                              " to say, which no text of this kind has"};
+  return says_too_much(path, shown_limit == 0 ? limit : shown_limit);
 }
 
 }  // namespace
@@ -188,9 +207,7 @@ Result<std::string> plain_text(std::string bytes) {
   }
   // DOS ended text files with this byte, and `copy a+b c` on Windows still does.
   if (bytes.ends_with('\x1A')) bytes.pop_back();
-  drop_marks(bytes);
-  unify_line_ends(bytes);
-  drop_colours(bytes);
+  clean_lines(bytes);
   empty_fences(bytes);
   return bytes;
 }
@@ -207,6 +224,41 @@ Result<std::string> read_text_file(const std::string& path, std::uint64_t limit,
   auto text = plain_text(std::move(bytes));
   if (!text) return Error{text.error().code, path + ": " + text.error().message};
   return text;
+}
+
+Status read_text_in_parts(const std::string& path, std::uint64_t limit,
+                          const std::function<Status(std::string_view)>& take) {
+  constexpr std::uint64_t kPartBytes = 1 << 18;
+  std::error_code error;
+  const std::uint64_t size = std::filesystem::file_size(path, error);
+  if (!is_stream(path) && (error || size <= kPartBytes || size > limit)) {
+    RAFT_TRY_ASSIGN(const std::string text, read_text_file(path, limit));
+    return take(text);
+  }
+  const Descriptor stream = open_stream(path);
+  if (!stream) return io_error(path, "cannot be opened", errno);
+  std::string bytes;
+  std::uint64_t given = 0;  // the bytes before these
+  for (bool more = true; more;) {
+    // Without a line's end in sight, the parts double, so that the searches stay cheap.
+    const std::uint64_t enough =
+        std::min<std::uint64_t>(2 * bytes.size() + kPartBytes, limit - given);
+    const int failure = read_all(stream.get(), bytes, enough);
+    if (failure != 0) return io_error(path, "cannot be read", failure);
+    if (given + bytes.size() > limit) return says_too_much(path, limit);
+    more = bytes.size() > enough;
+    if (given == 0 && !begins_plainly(bytes)) continue;
+    if (!more && bytes.ends_with('\x1A')) bytes.pop_back();
+    const std::size_t whole = more ? bytes.rfind('\n') + 1 : bytes.size();
+    std::string part = bytes.substr(0, whole);
+    bytes.erase(0, whole);
+    given += whole;
+    clean_lines(part);
+    RAFT_TRY(take(part));
+  }
+  if (bytes.empty()) return ok();
+  const auto text = plain_text(std::move(bytes));
+  return text ? take(*text) : Error{text.error().code, path + ": " + text.error().message};
 }
 
 std::string ending_of(std::string_view path) {

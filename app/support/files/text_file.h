@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -20,6 +21,11 @@ Result<std::string> plain_text(std::string bytes);
 // naming `path`.
 Result<std::string> read_text_file(const std::string& path, std::uint64_t limit,
                                    std::uint64_t shown_limit = 0);
+
+// The same, but a long file in UTF-8 is handed to `take` in parts as they arrive. Each part but the
+// last ends with a line. An error of `take` ends the reading, and is returned as it is.
+Status read_text_in_parts(const std::string& path, std::uint64_t limit,
+                          const std::function<Status(std::string_view)>& take);
 
 // True for a pipe or /dev/stdin, which can be read only once.
 bool is_stream(const std::string& path);
