@@ -15,7 +15,8 @@ target_include_directories(sqlite3 SYSTEM PUBLIC ${sources}/sqlite3)
 # As Debian builds it, where that shows in a database file; what nobody here calls is left out.
 target_compile_definitions(sqlite3 PRIVATE
   SQLITE_SECURE_DELETE SQLITE_THREADSAFE=0 SQLITE_OMIT_LOAD_EXTENSION SQLITE_OMIT_DEPRECATED
-  SQLITE_DEFAULT_MEMSTATUS=0)
+  SQLITE_OMIT_JSON SQLITE_OMIT_DATETIME_FUNCS SQLITE_OMIT_SHARED_CACHE SQLITE_OMIT_AUTHORIZATION SQLITE_OMIT_TRACE
+  SQLITE_OMIT_DESERIALIZE SQLITE_DEFAULT_MEMSTATUS=0)
 
 set(files adler32 compress crc32 deflate infback inffast inflate inftrees trees uncompr zutil)
 list(TRANSFORM files PREPEND ${sources}/zlib/)

@@ -157,8 +157,11 @@ class InChromium(Visit):
     def test_the_first_minute_on_a_phone(self) -> None:
         self.visit(SERVER + "/index.html", "touch", (390, 664))
         self.show("start")
+        # The first sentence goes away by itself, and a busy machine may look too late.
+        self.user.get("""(window.shown = [], new MutationObserver(() => shown.push(document.getElementById('words').innerText))
+            .observe(document.getElementById('words'), {subtree: true, childList: true, characterData: true}), true)""")
         self.use("Crash n2")
-        self.sees("#words", "n2 is down. Nobody leads.")
+        self.user.wait("shown.some((text) => text.includes('n2 is down. Nobody leads.'))", seconds=20)
         self.sees("#words", "n2 fell silent, and a majority elected n4.")
         self.show("start-next-leader")
         self.use("n4, leads, term 2")
