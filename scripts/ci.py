@@ -4,13 +4,18 @@
 A part that fails does not stop the others, except those that need what it builds. At the end stands
 a table of what each part took against its budget, and as last line 'N passed, N failed': tests that
 ctest ran count one by one, every other part counts as one.
+
+Many parts leave a core idle. So two parts that only compute run beside the others, at the lowest
+priority. The table shows how long CI still had to wait for them.
 """
 
 import os
 import subprocess
 import sys
+import tempfile
 import time
 import xml.etree.ElementTree
+from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -28,6 +33,7 @@ class Part:
     needs: list[str] = field(default_factory=list)
     junit: Path | None = None  # where the command leaves ctest's counts; without, the part is one test
     environment: dict[str, str] = field(default_factory=dict)
+    beside: bool = False  # it starts early, and its output is shown when its turn comes
 
 
 def build(preset: str, *targets: str) -> list[str]:
@@ -55,16 +61,14 @@ ONCE = ["--label-exclude", "smoke|tidy"]
 # has played it. The scenarios are played by the part `digests`, which fails where a sanitizer speaks.
 SLOW_UNDER_SANITIZERS = [r"^scenario\.", "ClusterChecks", "Lab/", "RandomCluster", "KnownMistake", "Weather", "Shrink",
                          "Forecasts", "Language", "DrawnText", "Fits\\.", "cli.kill_", "cli.fuzz", "export.",
-                         r"^cores\.", r"^puzzle\.", r"^lesson\.", "NoLessonOfTheProgram"]
+                         r"^cores\.", r"^puzzle\.", r"^lesson\.", "NoLessonOfTheProgram",
+                         "cli.golden", "KeepAPageBusy", "FewerDigests", r"^Cover\.(Has|Threads)", r"^Shards\."]
 
 PARTS = [
     Part("format", 30, ["scripts/format", "--check"]),
     Part("shell", 30, ["bash", "-c", "shellcheck -x -P SCRIPTDIR scripts/*.sh "
                         "$(grep -d skip -lE '^#!.*bash' scripts/* .ci/* tests/*/*.sh)"]),
     Part("workflows", 20, where_possible("tests/tidy/workflows.sh", "actionlint")),
-    # New are the lines since a commit, which a checkout without history does not have.
-    Part("lint", 420, ["bash", "-c", "if git cat-file -e '35ada65^{commit}'; then scripts/lint; "
-                                     "else echo 'not linted: this checkout lacks the history'; fi"]),
     Part("build dev", 420, build("dev")),
     tests("dev", 300),
     Part("kills", 90, ["scripts/kills", "20"], ["build dev"]),
@@ -76,13 +80,6 @@ PARTS = [
     # It comes first, because it links its two programs side by side.
     Part("npm", 600, where_possible("scripts/npm-test", "the sources for the browser"), ["build dev"]),
     Part("browser", 540, where_possible("scripts/web-test", "the sources for the browser"), ["build dev"]),
-    Part("newest", 360, where_possible("scripts/newest", "the packages of conda-forge")),
-    # The tests under clang++ and the sanitizers in one build.
-    Part("build asan", 540, build("asan", "all", "fuzzers")),
-    tests("asan", 480, *ONCE, "--exclude-regex", "|".join(SLOW_UNDER_SANITIZERS),
-          environment={"UBSAN_OPTIONS": "print_stacktrace=1"}),
-    Part("fuzz", 100, ["scripts/fuzz", "6", "scenario_text", "recording_bytes", "recording_edits", "trace", "history",
-                       "database_bytes", "database_rows", "core_messages"], ["build asan"]),
     Part("package", 60, ["bash", "-c", "scripts/package && lintian --allow-root --fail-on error build/package/*.deb"],
          ["build release"]),
     # Five processes of Python as the nodes' cores, with every check on.
@@ -91,6 +88,15 @@ PARTS = [
     Part("lab", 120, where_possible("scripts/lab build/release/raftarium", "Go from conda-forge"), ["build release"]),
     Part("campaign", 120, ["scripts/campaign"], ["build release"]),
     Part("schedules", 60, ["scripts/schedules", "--most", "1000000"], ["build release"]),
+    # New are the lines since a commit, which a checkout without history does not have.
+    Part("lint", 120, ["bash", "-c", "if git cat-file -e '35ada65^{commit}'; then scripts/lint; "
+                                     "else echo 'not linted: this checkout lacks the history'; fi"], beside=True),
+    # The tests under clang++ and the sanitizers in one build.
+    Part("build asan", 540, build("asan", "all", "fuzzers"), beside=True),
+    tests("asan", 480, *ONCE, "--exclude-regex", "|".join(SLOW_UNDER_SANITIZERS),
+          environment={"UBSAN_OPTIONS": "print_stacktrace=1"}),
+    Part("fuzz", 100, ["scripts/fuzz", "6", "scenario_text", "recording_bytes", "recording_edits", "trace", "history",
+                       "database_bytes", "database_rows", "core_messages"], ["build asan"]),
     Part("digests", 120, ["scripts/digests", "--seeds", "1", "build/release/raftarium", "build/asan/raftarium"],
          ["build release", "build asan"]),
     Part("seeds", 150, ["scripts/seeds", "--compare", "2", "build/release/raftarium", "build/asan/raftarium"],
@@ -106,14 +112,27 @@ def counts(junit: Path) -> tuple[int, int]:
     return int(suite.get("tests", 0)) - failed - skipped, failed
 
 
-def run(part: Part) -> tuple[int, int, float]:
+def execute_beside(part: Part) -> tuple[int, bytes]:
+    """(exit code, output)"""
+    with tempfile.TemporaryFile() as output:
+        status = subprocess.run(["nice", "-n", "19", *part.command], cwd=ROOT, env={**os.environ, **part.environment},
+                                stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT, check=False).returncode
+        output.seek(0)
+        return status, output.read()
+
+
+def run(part: Part, started: Future[tuple[int, bytes]] | None) -> tuple[int, int, float]:
     """(passed, failed, seconds)"""
     print(f"\n=== {part.name}: budget {part.budget} s", flush=True)
     if part.junit:
         part.junit.unlink(missing_ok=True)
     start = time.monotonic()
-    status = subprocess.run(part.command, cwd=ROOT, env={**os.environ, **part.environment},
-                            stdin=subprocess.DEVNULL, check=False).returncode
+    if started:
+        status, output = started.result()
+        print(output.decode(errors="replace"), end="", flush=True)
+    else:
+        status = subprocess.run(part.command, cwd=ROOT, env={**os.environ, **part.environment},
+                                stdin=subprocess.DEVNULL, check=False).returncode
     seconds = time.monotonic() - start
     passed, failed = (1, 0) if status == 0 else (0, 1)
     if part.junit and part.junit.exists():
@@ -123,17 +142,18 @@ def run(part: Part) -> tuple[int, int, float]:
     return passed, failed, seconds
 
 
-def main() -> int:
+def run_all(lane: ThreadPoolExecutor) -> int:
     rows: list[tuple[Part, int, int, float]] = []
     passed_all, failed_all = 0, 0
     broken: set[str] = set()
+    started = {part.name: lane.submit(execute_beside, part) for part in PARTS if part.beside}
     for part in PARTS:
         missing = [need for need in part.needs if need in broken]
         if missing:
             print(f"\n=== {part.name}: not run, since this failed: {', '.join(missing)}", flush=True)
             passed, failed, seconds = 0, 1, 0.0
         else:
-            passed, failed, seconds = run(part)
+            passed, failed, seconds = run(part, started.get(part.name))
         if failed:
             broken.add(part.name)
         passed_all += passed
@@ -151,6 +171,14 @@ def main() -> int:
             print(f"failed: {part.name}")
     print(f"{passed_all} passed, {failed_all} failed", flush=True)
     return 1 if failed_all else 0
+
+
+def main() -> int:
+    lane = ThreadPoolExecutor(1)
+    try:
+        return run_all(lane)
+    finally:
+        lane.shutdown(cancel_futures=True)  # after Ctrl+C, no further part may start
 
 
 if __name__ == "__main__":

@@ -93,6 +93,14 @@ class ContinuousIntegration(unittest.TestCase):
         status, lines = self.run_parts(self.ci.Part("a", 9, ["true"]), self.ci.Part("b", 9, ["true"], ["a"]))
         self.assertEqual((status, lines[-1]), (0, "2 passed, 0 failed"))
 
+    def test_a_part_beside_the_others_starts_early_and_counts(self):
+        with tempfile.TemporaryDirectory() as folder:
+            waits = ["timeout", "60", "sh", "-c", f"until test -e {folder}/begun; do sleep 0.05; done"]
+            fails = ["sh", "-c", f"touch {folder}/begun; echo its output; exit 1"]
+            status, lines = self.run_parts(self.ci.Part("a", 9, waits), self.ci.Part("b", 9, fails, beside=True))
+        self.assertEqual((status, lines[-2:]), (1, ["failed: b", "1 passed, 1 failed"]))
+        self.assertIn("its output", lines)
+
     def test_a_failure_fails_what_needs_it_and_stops_nothing_else(self):
         status, lines = self.run_parts(self.ci.Part("a", 9, ["false"]), self.ci.Part("b", 9, ["true"], ["a"]),
                                        self.ci.Part("c", 9, ["true"]))
