@@ -253,6 +253,9 @@ class Server : private ServerState {
   std::vector<raft::NodeId> take_transfers_begun() { return sender_.take_begun(); }
   // Returns the notes of the core and the server since the last call.
   std::vector<Note> take_notes();
+  // False if the four calls above would return nothing. It does not know of a user's program's
+  // notes.
+  bool has_news() const { return sender_.has_news() || !chunk_replies_.empty() || !notes_.empty(); }
   const SnapshotSender& snapshots() const { return sender_; }
   // The source of snapshots for the user's program. The owner keeps it across a crash.
   const std::shared_ptr<const PastState>& past() const { return past_; }

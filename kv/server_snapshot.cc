@@ -87,7 +87,6 @@ void Server::receive(const ChunkReply& reply) {
 std::vector<Note> Server::take_notes() {
   std::vector<Note> notes = node_->take_notes();
   const std::vector<Note> sent = sender_.take_notes();
-  if (sent.empty() && notes_.empty()) return notes;
   notes.insert(notes.end(), sent.begin(), sent.end());
   notes.insert(notes.end(), notes_.begin(), notes_.end());
   notes_.clear();

@@ -74,6 +74,7 @@ class SnapshotSender {
   std::vector<std::pair<raft::NodeId, bool>> take_reports() { return std::exchange(reports_, {}); }
   std::vector<raft::NodeId> take_begun() { return std::exchange(begun_, {}); }
   std::vector<Note> take_notes() { return std::exchange(notes_, {}); }
+  bool has_news() const { return !chunks_.empty() || !begun_.empty() || !notes_.empty(); }
   // Describes the damage found while reading this node's own state. Empty if there is none.
   const std::string& damage() const { return damage_; }
 

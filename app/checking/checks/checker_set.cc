@@ -23,8 +23,10 @@ void CheckerSet::on_fact(const sim::Fact& fact) {
 }
 
 void CheckerSet::after_event(const sim::ClusterView& view) {
-  state_machine_.after_event(view, model_, findings_);
-  monotonic_.after_event(view, findings_);
+  if (!view.nodes_as_before) {
+    state_machine_.after_event(view, model_, findings_);
+    monotonic_.after_event(view, findings_);
+  }
   liveness_.after_event(view, findings_);
 }
 

@@ -195,6 +195,8 @@ bool LivenessChecks::has_open_request(sim::NodeId leader, sim::Instant at) const
 
 // Updates situation_ in place, because almost no event changes it.
 bool LivenessChecks::update_situation(const sim::ClusterView& view) {
+  if (view.nodes_as_before && disks_quick_) return false;
+  disks_quick_ = true;
   // Nodes are indexed by id, and some ids may be unused. Those count as unhealthy nodes.
   const std::size_t places = view.nodes.empty() ? 0 : view.nodes.back().id.value;
   bool changed = situation_.nodes.size() != places;
@@ -210,7 +212,9 @@ bool LivenessChecks::update_situation(const sim::ClusterView& view) {
     for (; next < node.id.value; ++next) put(next, {});
     next = node.id.value + 1;
     const bool up = node.state == sim::NodeState::kUp;
-    const bool healthy = up && node.disk_faults.empty() && disk_is_quick(node, view.position.at);
+    const bool quick = disk_is_quick(node, view.position.at);
+    disks_quick_ = disks_quick_ && quick;
+    const bool healthy = up && node.disk_faults.empty() && quick;
     put(node.id.value, {healthy, up && node.role == sim::RoleName::kLeader, node.term.value,
                         node.hears, node.options.election_tick});
     if (newest == nullptr || node.applied > newest->applied) newest = &node;

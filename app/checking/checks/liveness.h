@@ -98,6 +98,7 @@ class LivenessChecks {
   void find_unanswered(const sim::Position& now, Findings& findings);
 
   Situation situation_;
+  bool disks_quick_ = false;  // all were at the last look, so time alone cannot change situation_
   std::vector<Majority> majorities_;
   bool led_ = false;  // a healthy majority has a leader
   // The leader, if it is outside all healthy majorities and led_ is false. Otherwise this is 0.

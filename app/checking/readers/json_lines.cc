@@ -314,9 +314,11 @@ std::optional<JsonValue> with_plain_names(const JsonValue& object) {
   std::optional<JsonValue> out;
   for (std::size_t i = 0; i < object.names.size(); ++i) {
     const std::string& given = object.names[i];
-    if (std::none_of(given.begin(), given.end(),
-                     [&](char c) { return !is_ascii(c) || is_capital(c); }))
-      continue;
+    // Most names have only small letters and '_'. All other bytes that matter are below these.
+    signed char lowest = 'a';
+    for (const char c : given) lowest = std::min(lowest, static_cast<signed char>(c));
+    const auto is_odd = [&](char c) { return !is_ascii(c) || is_capital(c); };
+    if (lowest > 'Z' || std::none_of(given.begin(), given.end(), is_odd)) continue;
     std::string name = given;
     if (!std::all_of(name.begin(), name.end(), is_ascii)) name = characters::as_meant(name);
     std::string plain;

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -14,7 +15,10 @@ using Numbers = std::map<raft::NodeId, raft::NodeId>;
 
 template <class Each>
 void look_at_all(const Files& files, const Each& each) {
-  for (const TraceFile& file : files) file.lines.records.look(each);
+  for (const TraceFile& file : files) {
+    PackedTrace::Reader reader(file.lines.records);
+    while (TraceRecord* record = reader.next()) each(*record);
+  }
 }
 
 template <class Each>
@@ -188,9 +192,23 @@ bool uses_entry_0(const TraceRecord& record) {
          (record.known == FactKind::kCommit && record.commit == raft::Index{0});
 }
 
+std::array<std::optional<raft::Index>*, 6> places_of(TraceRecord& record) {
+  return {&record.commit,     &record.applied, &record.last,
+          &record.from_index, &record.index,   &record.leader_commit};
+}
+
+// True if the line needs work even when servers and entries count from 1.
+bool has_odd_numbers(TraceRecord& record) {
+  bool odd =
+      has_entry_0(record) || lists_node_0(record) || ServerNames::is_provisional(record.node);
+  each_server(record,
+              [&](std::string_view /*key*/, raft::NodeId id) { odd = odd || id == kNobody; });
+  for (const auto* place : places_of(record)) odd = odd || *place == kBeforeLog;
+  return odd;
+}
+
 void number_entries(TraceRecord& record, bool from_0) {
-  for (auto* place : {&record.commit, &record.applied, &record.last, &record.from_index,
-                      &record.index, &record.leader_commit}) {
+  for (auto* place : places_of(record)) {
     if (*place == kBeforeLog) {
       *place = raft::Index{};
     } else if (*place && from_0) {
@@ -216,7 +234,9 @@ Result<std::vector<std::string>> number_from_1(Files& files, const ServerNames& 
   bool entry_0_shown = false;
   bool entry_0_used = false;
   bool keeps_numbers = false;
-  look_at_all(files, [&](const TraceRecord& record) {
+  bool odd = false;
+  look_at_all(files, [&](TraceRecord& record) {
+    odd = odd || has_odd_numbers(record);
     servers_from_0 = servers_from_0 || (record.node.value == 0 && is_of_server(record));
     entry_0_shown = entry_0_shown || has_entry_0(record);
     entry_0_used = entry_0_used || uses_entry_0(record);
@@ -224,6 +244,7 @@ Result<std::vector<std::string>> number_from_1(Files& files, const ServerNames& 
   });
   const bool entries_from_0 = entry_0_shown && entry_0_used;
   for (TraceFile& file : files) {
+    if (!odd && !servers_from_0) break;
     Status numbered = ok();
     file.lines.records.edit([&](TraceRecord& record) {
       if (numbered && !servers_from_0 && lists_node_0(record)) {

@@ -75,7 +75,7 @@ Status Cluster::execute(const Command& command) {
   Status done = state_->carry_out(command);
   state_->measure_links();
   if (!done) --state_->events;
-  state_->outdated = State::kAllNodes;
+  state_->touched = State::kAllNodes;
   state_->end_event();
   return done;
 }
@@ -144,6 +144,7 @@ void Cluster::State::begin_event() {
 
 void Cluster::State::end_event() {
   drop_void_items();
+  nodes_as_before = touched == 0;
   outdated = static_cast<std::uint16_t>(outdated | touched);
   touched = 0;
 }

@@ -153,6 +153,7 @@ void Cluster::State::send_synced(NodeSlot& slot) {
 }
 
 void Cluster::State::send_snapshots(NodeSlot& slot) {
+  if (!config.program && !slot.server->has_news()) return;
   std::vector<kv::Note> notes = slot.server->take_notes();
   if (events > 0 && slot.difference_at_boot) {
     notes.insert(notes.begin(), *std::exchange(slot.difference_at_boot, std::nullopt));

@@ -300,6 +300,7 @@ struct Cluster::State : ClusterData {
   static constexpr std::uint16_t kAllNodes = UINT16_MAX;
   std::uint16_t touched = 0;  // the nodes that the current event may have changed
   mutable std::uint16_t outdated = kAllNodes;
+  bool nodes_as_before = false;      // see ClusterView
   mutable std::uint16_t synced = 0;  // the nodes at which only the number of pending syncs fell
   mutable ClusterView nodes_view;
   mutable Moment moment_asked;  // null until moment() is called after an event

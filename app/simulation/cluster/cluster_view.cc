@@ -308,6 +308,7 @@ const ClusterView& Cluster::nodes_view() const {
   state.outdated = 0;
   const std::uint32_t synced = std::exchange(state.synced, 0);
   view.position = position();
+  view.nodes_as_before = state.nodes_as_before;
   view.term = {};
   view.commit = {};
   view.leader = {};

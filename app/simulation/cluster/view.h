@@ -231,9 +231,10 @@ struct ClusterView {
   };
   std::vector<SnapshotsBegun> snapshots;  // how many transfers each pair of nodes has begun
   Requests requests;
-  NodeId leader;                          // the up or paused leader with the highest term; 0: none
-  raft::Term term;                        // the highest term of any node
-  raft::Index commit;                     // the highest commit index of any node that is up
+  NodeId leader;                 // the up or paused leader with the highest term; 0: none
+  raft::Term term;               // the highest term of any node
+  raft::Index commit;            // the highest commit index of any node that is up
+  bool nodes_as_before = false;  // the last event changed no node, except for its pending syncs
   const NodeView* node(NodeId id) const;  // null if there is none
   // Returns the leader's term, or the highest term if there is no leader. A node that is cut off
   // may have a higher term than the leader.
