@@ -91,6 +91,12 @@ class ExploreTest(CliCase):
         self.assertRegex(result.out, r"no violation in \d+ states, depth \d+; longer schedules were not searched")
         self.assertIn("--memory", result.err)
 
+    def test_a_small_stack_is_enough(self) -> None:
+        for options in ([], ["--pre-vote"]):
+            done = subprocess.run(["sh", "-c", 'ulimit -s 1024 && exec "$@"', "sh", PROGRAM, "explore", "--entries", "1",
+                                   "--crashes", "0", *options], capture_output=True, text=True, check=False)
+            self.assertEqual(done.returncode, 0, done.stderr)
+
     def test_ctrl_c_keeps_what_is_known(self) -> None:
         process = subprocess.Popen([PROGRAM, "explore", "--terms", "3", "--json"], stdout=subprocess.PIPE,
                                    stderr=subprocess.PIPE, text=True)

@@ -84,7 +84,9 @@ class Shelf {
   static constexpr std::size_t kBits = 14;
   static constexpr std::size_t kChunk = std::size_t{1} << kBits;
   static constexpr std::size_t kMask = kChunk - 1;
-  std::array<std::unique_ptr<Value[]>, 1 << 16> chunks_;
+  static constexpr std::size_t kMostChunks = 1 << 16;
+  // It never grows. As an array it would make an Atlas too large for the stack.
+  std::vector<std::unique_ptr<Value[]>> chunks_{kMostChunks};
   std::size_t size_ = 0;
 };
 
