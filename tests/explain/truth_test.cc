@@ -73,6 +73,29 @@ TEST(Truth, SoItDoesInATraceAlsoAfterGoingBack) {
   EXPECT_FALSE(cell(trace->view(), 1, 1).doomed);
 }
 
+TEST(Truth, TheEntryOfANewLeaderThatLacksACommittedOneIsNotDoomed) {
+  const std::string elected = kOtherLeader + R"(crash n3
+hold n3->n4
+hold n3->n5
+mistake vote-without-log-check on
+crash n1
+mend n2 n4
+mend n2 n5
+campaign n2
+tick 3
+campaign n2
+until leader n2 within 5
+expect first violation leader-completeness
+)";
+  session::Session session = run_of(elected);
+  EXPECT_EQ(cell(session.view(), 2, 2).state, scene::CellState::kDurable);
+  EXPECT_FALSE(cell(session.view(), 1, 2).doomed);
+  EXPECT_EQ(cell(session.view(), 4, 2).state, scene::CellState::kConflict);
+  // That entry does win.
+  session.tick(sim::ticks(10));
+  EXPECT_EQ(cell(session.view(), 4, 2).term, raft::Term{1});
+}
+
 TEST(Truth, ALeaderShowsTheVotesThatHaveArrived) {
   const std::string elected =
       "nodes 5\nnetwork perfect\nhold n4->n1\nhold n5->n1\ncampaign n1\ntick 2\n"

@@ -46,10 +46,21 @@ void draw_hatching(const Pen& pen, Box box, Color color) {
   pen.list.pop_clip();
 }
 
+// True if a leader of a later term lacks the committed entry, which takes a broken rule. That
+// leader spreads its own log, so the commit no longer decides which entry stays.
+bool overrules(const sim::NodeView* leader, const sim::CommittedTerms& committed,
+               raft::Index index) {
+  if (leader == nullptr || leader->log == nullptr || index < leader->first) return false;
+  if (leader->term <= committed.newest()) return false;
+  if (index > leader->last) return true;
+  const raft::EntryPtr theirs = leader->log->entry(index);
+  return theirs != nullptr && theirs->term != committed.at(index);
+}
+
 void find_conflict(const sim::NodeView& node, raft::Index index, const sim::NodeView* leader,
                    CellView& cell) {
   const raft::Term committed = node.committed == nullptr ? raft::Term{} : node.committed->at(index);
-  if (committed.value != 0) {
+  if (committed.value != 0 && !overrules(leader, *node.committed, index)) {
     cell.doomed = committed != cell.term;
     if (cell.doomed) cell.state = CellState::kConflict;
     return;

@@ -49,6 +49,7 @@ class CommittedTerms {
   void learn(const LogView& log, raft::Index first, raft::Index commit);
   // Returns the term of the committed entry, or 0 if none is known at this index.
   raft::Term at(raft::Index index) const;
+  raft::Term newest() const { return at(last()); }
 
  private:
   struct Span {
