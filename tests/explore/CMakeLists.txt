@@ -6,5 +6,6 @@ raftarium_test(explore_tests
   search_test.cc
   verdicts_test.cc
   world_test.cc
+  worlds_test.cc
   LIBS explore
 )

@@ -286,7 +286,7 @@ bool Cover::expand(std::vector<Worlds> batches) {
     std::vector<Found> found(std::min(kBatchesInRound, batches.size() - begin));
     for (std::size_t i = 0; i < found.size(); ++i) {
       out_.survey.waiting -= batches[begin + i].count();
-      waiting_bytes_ -= batches[begin + i].end() * 4;
+      waiting_bytes_ -= batches[begin + i].end();
     }
     in_parallel(walkers_.size(), found.size(), [&](std::size_t thread, std::size_t i) {
       walkers_[thread]->try_all(std::exchange(batches[begin + i], {}), found[i]);
@@ -322,7 +322,7 @@ void Cover::keep(std::vector<Found>& found) {
         batches.emplace_back(bounds_);
       }
       batches.back().add(of.worlds, candidate.begin, candidate.end);
-      waiting_bytes_ += (candidate.end - candidate.begin) * 4;
+      waiting_bytes_ += candidate.end - candidate.begin;
       ++out_.survey.waiting;
       ++out_.survey.states;
     }
