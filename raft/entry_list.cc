@@ -1,6 +1,7 @@
 #include "raft/entry_list.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 #include "raft/assert.h"
@@ -68,7 +69,7 @@ void EntryList::push_back(EntryPtr entry) {
   } else if (tail.use_count() > 1) {
     const std::size_t kept = tail->size() < place ? tail->size() : place;
     auto own = std::make_shared<Chunk>();
-    own->reserve(kept + 1);
+    own->reserve(std::bit_ceil(kept + 1));  // so that doubling ends at kChunkEntries
     own->assign(tail->begin(), tail->begin() + static_cast<std::ptrdiff_t>(kept));
     tail = std::move(own);
   }

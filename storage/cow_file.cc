@@ -122,7 +122,22 @@ bool CowFile::same_chunk(const CowFile& other, std::uint64_t number) const {
   return (mine != nullptr ? *mine : kZeros) == (theirs != nullptr ? *theirs : kZeros);
 }
 
-std::uint64_t CowFile::bytes_beyond(const CowFile& other) const {
+void CowFile::share_equal_chunks(const CowFile& peer) {
+  for (std::size_t group = 0; group < std::min(groups_.size(), peer.groups_.size()); ++group) {
+    if (groups_[group] == nullptr || peer.groups_[group] == nullptr) continue;
+    // No byte changes, so even a shared group may be changed in place.
+    Group& mine = *groups_[group];
+    const Group& theirs = *peer.groups_[group];
+    for (std::size_t i = 0; i < std::min(mine.size(), theirs.size()); ++i) {
+      if (mine[i] == theirs[i] || mine[i] == nullptr || theirs[i] == nullptr) continue;
+      if (*mine[i] == *theirs[i]) mine[i] = theirs[i];
+    }
+  }
+}
+
+std::uint64_t CowFile::bytes_beyond(const CowFile& other) const { return bytes_beyond(other, {}); }
+
+std::uint64_t CowFile::bytes_beyond(const CowFile& other, const CowFile& peer) const {
   std::uint64_t bytes = 0;
   for (std::size_t group = 0; group < groups_.size(); ++group) {
     const Group* mine = groups_[group].get();
@@ -131,7 +146,9 @@ std::uint64_t CowFile::bytes_beyond(const CowFile& other) const {
     bytes += mine->capacity() * sizeof(Group::value_type);
     for (std::size_t chunk = 0; chunk < mine->size(); ++chunk) {
       const Chunk* own = (*mine)[chunk].get();
-      if (own != nullptr && own != other.find(group * kGroupChunks + chunk)) bytes += sizeof(Chunk);
+      const std::uint64_t number = group * kGroupChunks + chunk;
+      if (own == nullptr || own == other.find(number) || own == peer.find(number)) continue;
+      bytes += sizeof(Chunk);
     }
   }
   return bytes;

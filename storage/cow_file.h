@@ -40,6 +40,11 @@ class CowFile {
 
   // Memory that this file takes and does not share with `other`.
   std::uint64_t bytes_beyond(const CowFile& other) const;
+  // The same, without the chunks that it shares with `peer`.
+  std::uint64_t bytes_beyond(const CowFile& other, const CowFile& peer) const;
+  // Uses the chunks of `peer` where their bytes are equal. Copies of this file save the memory,
+  // too.
+  void share_equal_chunks(const CowFile& peer);
 
   std::string bytes() const;
   // A hash of size and content, the same on every machine.

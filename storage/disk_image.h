@@ -30,6 +30,12 @@ class DiskImage {
     while (file != end() && file->first != name) ++file;
     return file;
   }
+  // Returns an empty file if there is none of this name.
+  const CowFile& body(std::string_view name) const {
+    static const CowFile kEmpty;
+    const auto file = find(name);
+    return file == end() ? kEmpty : *file->second.body;
+  }
 
   // Adds a file without a body if the name is new.
   File& operator[](const std::string& name) {

@@ -421,16 +421,19 @@ void SimDisk::mended_rows() {
 }
 
 std::uint64_t SimDisk::bytes_beyond(const SimDisk& other) const {
+  return bytes_beyond(other, other);
+}
+
+std::uint64_t SimDisk::bytes_beyond(const SimDisk& other, const SimDisk& peer) const {
   std::uint64_t bytes = 0;
   for (const auto& [name, file] : now_) {
-    const auto before = other.now_.find(name);
-    if (before == other.now_.end()) {
-      bytes += file.body->bytes_beyond({});
-    } else if (before->second.body != file.body) {
-      bytes += file.body->bytes_beyond(*before->second.body);
-    }
+    bytes += file.body->bytes_beyond(other.now_.body(name), peer.now_.body(name));
   }
   return bytes;
+}
+
+void SimDisk::share_equal_chunks(const SimDisk& peer) {
+  for (const auto& [name, file] : now_) file.body->share_equal_chunks(peer.now_.body(name));
 }
 
 std::uint64_t SimDisk::bytes_used() const {

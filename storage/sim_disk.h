@@ -183,6 +183,10 @@ class SimDisk {
   // Memory that this disk takes and does not share with `other`, an earlier state of it. Roughly:
   // images of its own that are nearly alike count as one.
   std::uint64_t bytes_beyond(const SimDisk& other) const;
+  // The same, without what it shares with `peer`, the disk of another node.
+  std::uint64_t bytes_beyond(const SimDisk& other, const SimDisk& peer) const;
+  // Saves memory where the files of `peer` have the same bytes. Nothing else changes.
+  void share_equal_chunks(const SimDisk& peer);
 
   // Hash of names, sizes and bytes as programs read them, and as they are durable.
   std::uint64_t content_hash() const;

@@ -12,6 +12,7 @@ raftarium_test(check_tests
   plain_json_test.cc
   print_rules_test.cc
   properties_test.cc
+  row_versions_test.cc
   smallest_test.cc
   trace_causes_test.cc
   trace_holders_test.cc

@@ -59,6 +59,22 @@ TEST(CowFile, CopiesAreIndependent) {
   EXPECT_FALSE(a == b);
 }
 
+TEST(CowFile, EqualChunksOfTwoFilesAreKeptOnceAndTheFilesStayIndependent) {
+  const std::string same = fill('a', 300'000), other = fill('a', 299'999) + "b";
+  CowFile a, b;
+  a.write(0, same);
+  b.write(0, other);
+  const CowFile copy = b;
+  EXPECT_GT(copy.bytes_beyond({}, a), same.size());
+  b.share_equal_chunks(a);
+  EXPECT_LT(copy.bytes_beyond({}, a), 2 * kChunkBytes);
+  a.write(0, "x");
+  EXPECT_EQ(b.bytes(), other);
+  b.write(5000, "y");
+  EXPECT_EQ(a.bytes(), "x" + same.substr(1));
+  EXPECT_EQ(copy.bytes(), other);
+}
+
 TEST(CowFile, WhatWasCutReadsZeroWhenTheFileGrowsAgain) {
   CowFile file;
   file.write(0, fill('x', 6000));

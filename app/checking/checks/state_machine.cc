@@ -9,33 +9,29 @@ using words::phrase;
 // ---------------------------------------------------------------- Replay
 
 Replay::Version Replay::row(const std::string& key, Index at) const {
-  const auto found = versions_.find(key);
-  if (found == versions_.end()) return {};
-  const sim::Chunked<Version>& all = found->second;
-  std::uint64_t low = 0;
-  std::uint64_t high = all.size();
-  while (low < high) {
-    const std::uint64_t middle = low + (high - low) / 2;
-    if (all[middle].index <= at) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
+  const auto found = newest_.find(key);
+  if (found == newest_.end()) return {};
+  const Linked* link = &versions_[found->second];
+  while (link->version.index > at) {
+    const Linked& far = versions_[link->skip];
+    link = far.version.index > at ? &far : &versions_[link->previous];
   }
-  return low == 0 ? Version{} : all[low - 1];
+  return link->version;
 }
 
 std::uint64_t Replay::rows(Index at) const { return at.value == 0 ? 0 : rows_at_[at.value - 1]; }
 
 void Replay::write(const std::string& key, Index index, std::shared_ptr<const std::string> value) {
-  sim::Chunked<Version>& all = versions_[key];
-  const bool was = !all.empty() && all.back().value;
+  const std::uint64_t previous = std::exchange(newest_[key], versions_.size());
+  const Linked& last = versions_[previous];
+  const bool was = last.version.value != nullptr;
   if (value && !was) ++row_count_;
   if (!value && was) --row_count_;
-  if (!all.empty() && all.back().index == index) {
-    all.truncate(all.size() - 1);  // the same entry has already written this key
-  }
-  all.push_back({index, std::move(value)});
+  // Two skips of the same length are joined into one.
+  const Linked& far = versions_[last.skip];
+  const bool joins = last.count - far.count == far.count - versions_[far.skip].count;
+  versions_.push_back(
+      {{index, std::move(value)}, last.count + 1, previous, joins ? far.skip : previous});
 }
 
 void Replay::apply(const raft::Entry& entry) {
@@ -220,7 +216,7 @@ void StateMachineChecks::compare(const sim::NodeView& view, Node& node, const Mo
                has, view.applied, says));
   };
   if (node.compare_all) {
-    for (const auto& [key, versions] : replay_.versions()) check_row(key);
+    for (const auto& [key, place] : replay_.newest()) check_row(key);
   } else {
     for (const std::string& key : node.touched) check_row(key);
   }

@@ -30,8 +30,8 @@ class Replay {
   // Returns the row after entry `at`. REQUIRES: at <= head().
   Version row(const std::string& key, Index at) const;
   std::uint64_t rows(Index at) const;  // returns the number of rows after entry `at`
-  // Returns the versions of every row that has ever existed.
-  const std::map<std::string, sim::Chunked<Version>>& versions() const { return versions_; }
+  // Returns the key of every row that has ever existed, with the place of its newest version.
+  const std::map<std::string, std::uint64_t>& newest() const { return newest_; }
   // Returns true if an entry could not be decoded. The state after that entry is unknown.
   bool lost() const { return lost_; }
 
@@ -41,11 +41,23 @@ class Replay {
     Index index;
   };
 
+  // A version, with the places of two earlier ones of its row. The skips span 1, 3, 7, … versions,
+  // so a search takes logarithmic time.
+  struct Linked {
+    Version version;
+    std::uint64_t count = 0;  // the row's versions up to this one
+    std::uint64_t previous = 0;
+    std::uint64_t skip = 0;
+  };
+
   bool new_in_session(const kv::Command& command, Index index);
   void carry_out(const kv::Command& command, Index index);
   void write(const std::string& key, Index index, std::shared_ptr<const std::string> value);
 
-  std::map<std::string, sim::Chunked<Version>> versions_;
+  // All rows share one list, because a checkpoint copies the end of each list. Every row begins at
+  // place 0, which stands for "never written".
+  sim::Chunked<Linked> versions_{Linked()};
+  std::map<std::string, std::uint64_t> newest_;
   std::map<std::uint64_t, Session> sessions_;  // by client
   // Maps the index of a client's last command to that client.
   std::map<Index, std::uint64_t> session_ages_;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <algorithm>
+#include <bit>
 #include <cstdint>
 #include <initializer_list>
 #include <iterator>
@@ -20,7 +21,12 @@ Part& own_part(std::shared_ptr<Part>& part) {
   if (!part) {
     part = std::make_shared<Part>();
   } else if (part.use_count() > 1) {
-    part = std::make_shared<Part>(*part);
+    auto own = std::make_shared<Part>();
+    // A plain copy would double from an odd size, and end with much more room than a full part
+    // needs.
+    own->reserve(std::bit_ceil(part->size()));
+    own->assign(part->begin(), part->end());
+    part = std::move(own);
   }
   return *part;
 }

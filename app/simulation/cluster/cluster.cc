@@ -204,10 +204,16 @@ void Cluster::State::handle(const QueueItem& item) {
 
 // ---------------------------------------------------------------- copies
 
+void Cluster::share_equal_pages() {
+  const auto& nodes = state_->nodes;
+  for (std::size_t i = 1; i < nodes.size(); ++i)
+    nodes[i]->disk.share_equal_chunks(nodes[i - 1]->disk);
+}
+
 std::uint64_t Cluster::bytes_beyond(const Cluster& before) const {
   // The bytes that a copy never shares: the tables of nodes, links and messages, and the newest
   // parts of logs and histories. The number was measured (docs/performance.md).
-  constexpr std::uint64_t kTables = 130'000;
+  constexpr std::uint64_t kTables = 100'000;
   constexpr std::uint64_t kPerRow = 120;      // bytes per row, not counting its key and value
   constexpr std::uint64_t kEntriesAByte = 6;  // a log's pointers cost one byte per 6 entries
   std::uint64_t bytes = kTables;
@@ -216,7 +222,8 @@ std::uint64_t Cluster::bytes_beyond(const Cluster& before) const {
     // The node may have been added after `before`.
     static const storage::SimDisk kNone;
     const bool old = i < before.state_->nodes.size();
-    bytes += slot.disk.bytes_beyond(old ? before.state_->nodes[i]->disk : kNone);
+    bytes += slot.disk.bytes_beyond(old ? before.state_->nodes[i]->disk : kNone,
+                                    i > 0 ? state_->nodes[i - 1]->disk : kNone);
     if (!slot.server) continue;
     bytes += slot.server->raft().last_index().value / kEntriesAByte;
     for (const auto& [key, row] : slot.server->rows()) {

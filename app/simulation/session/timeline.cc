@@ -39,6 +39,7 @@ void Timeline::add(const Line& line, std::unique_ptr<World> world, bool dense) {
   Checkpoints& of = branches_[line.owner(at)];
   const auto [place, fresh] = of.try_emplace({at.events, at.at.millis});
   if (!fresh) return;
+  if (!dense) world->share_equal_pages();
   place->second.world = std::move(world);
   place->second.dense = dense ? next_dense_++ : 0;
   weigh(of, place);

@@ -30,6 +30,7 @@ class Timeline {
     budget_ = bytes;
     thin_out();
   }
+  bool has_budget() const { return budget_ > 0; }
   std::uint64_t bytes() const { return bytes_ + dense_bytes_; }  // an estimate
   std::size_t size() const;
   std::uint64_t spacing() const { return spacing_; }  // world events between checkpoints
@@ -54,7 +55,7 @@ class Timeline {
   // `newest` is the event of the checkpoint that was just added.
   void limit_dense(std::uint64_t newest);
 
-  std::uint64_t budget_ = 192ull << 20;  // bytes for the sparse checkpoints
+  std::uint64_t budget_ = 224ull << 20;  // bytes for the sparse checkpoints
   std::uint64_t bytes_ = 0;              // the memory of all sparse checkpoints
   std::uint64_t dense_bytes_ = 0;        // the memory of all dense checkpoints
   // Replaying this many events takes tens of milliseconds. Closer checkpoints would slow down every
