@@ -18,6 +18,7 @@ raftarium_test(session_tests
   session_test.cc
   text_file_test.cc
   time_test.cc
+  trail_test.cc
   state_json_test.cc
   violation_test.cc
   wire_test.cc

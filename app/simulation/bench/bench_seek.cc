@@ -17,7 +17,7 @@ namespace {
 constexpr std::uint64_t kWriteEvery = 10;
 constexpr std::uint64_t kKeys = 64;
 constexpr std::uint64_t kSeeks = 40;
-constexpr std::uint64_t kSteps = 10000;
+constexpr std::uint64_t kSteps = 30000;  // enough to cross a checkpoint
 
 // The times are milliseconds of CPU time. A seek waits for nothing, so wall time would only add
 // the load of other programs.
@@ -49,22 +49,25 @@ Status measure(const Emit& emit, std::uint64_t ticks, const std::string& name) {
 
   raft::Rng rng(1, 1);
   const std::uint64_t events = session.position().events;
-  std::vector<double> seeks;
+  std::vector<double> seeks, steps;
+  const auto step_back = [&]() -> Status {
+    const Stopwatch watch;
+    RAFT_TRY(session.back());
+    steps.push_back(watch.cpu() / 1e6);
+    return ok();
+  };
+  RAFT_TRY(step_back());
   for (std::uint64_t i = 0; i < kSeeks; ++i) {
     const session::AtEvent target{rng.below(events)};
     const Stopwatch watch;
     RAFT_TRY(session.seek(target));
     seeks.push_back(watch.cpu() / 1e6);
+    RAFT_TRY(step_back());
   }
   emit_times(emit, name + "/seek", std::move(seeks));
 
-  std::vector<double> steps;
   RAFT_TRY(session.seek(session::AtEvent{events / 2}));
-  for (std::uint64_t i = 0; i < kSteps; ++i) {
-    const Stopwatch watch;
-    RAFT_TRY(session.back());
-    steps.push_back(watch.cpu() / 1e6);
-  }
+  for (std::uint64_t i = 0; i < kSteps; ++i) RAFT_TRY(step_back());
   emit_times(emit, name + "/step_back", std::move(steps));
 
   RAFT_TRY(session.seek(session::AtEnd{}));

@@ -36,6 +36,7 @@ raftarium_library(session
   state_json.cc
   target.cc
   timeline.cc
+  trail.cc
   walk.cc
   world.cc)
 

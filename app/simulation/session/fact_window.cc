@@ -120,6 +120,10 @@ void FactWindow::add(const sim::Fact& fact) {
 }
 
 void FactWindow::add_all(FactWindow later) {
+  if (empty()) {
+    *this = std::move(later);
+    return;
+  }
   for (const sim::Fact& fact : later.expanded_) compact_.emplace_back(fact);
   for (Compact& fact : later.compact_) compact_.push_back(std::move(fact));
   limit();

@@ -55,6 +55,7 @@ void Session::State::after_event() {
     journal->tell();
   }
   if (!can_go_back()) return;
+  if (timeline.has_budget()) trail.follow(walk->line(), walk->world());
   // Asking whether a checkpoint is due takes a little time, so ask only every few events.
   constexpr std::uint64_t kEvery = 64;
   if (at.events < asked_for_checkpoint + kEvery && at.events >= asked_for_checkpoint) return;

@@ -150,6 +150,7 @@ Status Session::delete_branch(std::size_t number) {
   }
   if (recording.active > number) --recording.active;
   state_->timeline.forget_branch(number);
+  state_->trail.clear();
   if (state_->history) state_->history->forget_branch(number);
   std::map<std::size_t, MilestoneFinder> finders;
   for (auto& [which, found] : state_->finders) {

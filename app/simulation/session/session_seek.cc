@@ -11,14 +11,27 @@ namespace {
 // A seek starts at least this many events before its goal, so that their facts can be shown.
 constexpr std::uint64_t kFactsBefore = 400;
 
+// A seek that goes back by at most this many events counts as a step back.
+constexpr std::uint64_t kLongestStep = 256;
+
+bool is_step_back(std::uint64_t from, std::uint64_t to) {
+  return to < from && from - to <= kLongestStep;
+}
+
+// Returns the later of two checkpoints. Either may be null.
+const World* later_of(const World* one, const World* other) {
+  if (one == nullptr || other == nullptr) return one == nullptr ? other : one;
+  return is_before(one->position(), other->position()) ? other : one;
+}
+
 // Whether a seek leaves a checkpoint so many events before its goal. They lie at each event close
 // to the goal, and further apart with the distance. So steps back replay few events, however many
-// follow. A seek that goes forward leaves out the closest ones.
+// follow. A seek that goes forward leaves out the closest ones. The Trail continues them.
 bool is_rung(std::uint64_t left, bool back) {
-  constexpr std::uint64_t kWidest = 4096;
+  constexpr std::uint64_t kWidest = 512;
   std::uint64_t apart = back ? 1 : 64;
   while (apart < kWidest && left > 8 * apart) apart *= 8;
-  return left % apart == 0 && left <= 16 * kWidest;
+  return left % apart == 0 && left <= 4 * kWidest;
 }
 
 Error past_end(const std::string& what, const sim::Position& end) {
@@ -186,26 +199,55 @@ Status Session::State::begin_seek(const Line& to, const Target& target) {
     return at.events <= now.events && at.events <= shared.events && !facts.empty() &&
            facts.first_event() <= at.events;
   };
-  const World* from = timeline.latest(to, last, usable);
+  // A longer way back starts on the trail only if that loses none of the facts before the goal.
+  const auto usable_on_trail = [&](const sim::Position& at) {
+    return usable(at) && (is_step_back(now.events, last.events) || facts_reach(at));
+  };
+  const auto latest = [&](const sim::Position& until) {
+    return later_of(timeline.latest(to, until, usable), trail.latest(to, until, usable_on_trail));
+  };
+  const World* from = latest(last);
   if (from != nullptr && !facts_reach(from->position()) && goal.kind != Goal::Kind::kTick &&
       from->position().events + kFactsBefore > last.events) {
     const std::uint64_t events = last.events - std::min(last.events, kFactsBefore);
-    from = timeline.latest(to, {last.at, events}, usable);
+    from = latest({last.at, events});
   }
   if (from == nullptr) return Error{Code::kUnavailable, "a run on plain files cannot go back"};
-  Walk way(log, to, from->clone());
+  seek = std::make_unique<Seek>(walk_from(to, *from), goal, found);
+  seek->facts_join = facts_reach(seek->walk.position());
+  seek->back = goal.kind != Goal::Kind::kTick && goal.at.events < now.events;
+  return ok();
+}
+
+Walk Session::State::walk_from(const Line& line, const World& from) {
+  Walk way(log, line, from.clone());
   check::CheckerSet& checkers = way.world().checkers();
   checkers.expect_nothing();
-  for (const Mark& mark : to.marks()) {
+  for (const Mark& mark : line.marks()) {
     const auto expectation =
         mark.kind == MarkKind::kExpectation ? parse_expectation(mark.text) : std::nullopt;
     if (!expectation) continue;
     checkers.expect(expectation->first ? std::nullopt : std::optional(expectation->property));
   }
-  seek = std::make_unique<Seek>(std::move(way), goal, found);
-  seek->facts_join = facts_reach(seek->walk.position());
-  seek->back = goal.kind != Goal::Kind::kTick && goal.at.events < now.events;
-  return ok();
+  return way;
+}
+
+void Session::State::extend_trail() {
+  constexpr std::uint64_t kAhead = 2 * kFactsBefore;
+  constexpr std::uint64_t kPiece = Trail::kStride / 2;
+  const std::uint64_t now = walk->position().events;
+  if (now < kAhead + kPiece) return;
+  const Line& on = walk->line();
+  const sim::Position needed{{UINT64_MAX}, now - kAhead};
+  const auto any = [](const sim::Position&) { return true; };
+  const World& from = *later_of(timeline.latest(on, needed, any), trail.latest(on, needed, any));
+  const std::uint64_t end = from.position().events + kPiece;
+  if (end > needed.events || !Trail::is_worth_it(from)) return;
+  Walk way = walk_from(on, from);
+  while (way.position().events < end) {
+    if (!way.step()) return;  // the seek that gets here will report the difference
+  }
+  trail.lay(on, way.world(), now);
 }
 
 void Session::State::finish_seek() {
@@ -216,6 +258,10 @@ void Session::State::finish_seek() {
     timeline.add(walk->line(), walk->world().clone(), !walk->at_tip());
   }
   const std::unique_ptr<Seek> done = std::move(seek);
+  const std::uint64_t arrived = done->walk.position().events;
+  // A step that had to replay much itself leaves the trail to the next one.
+  const bool extends =
+      is_step_back(walk->position().events, arrived) && arrived - done->begun < Trail::kStride / 2;
   walk.emplace(std::move(done->walk));
   walk->world().set_observer(this);
   if (!done->facts_join) facts.clear();
@@ -224,6 +270,7 @@ void Session::State::finish_seek() {
   violations_reported = walk->world().checkers().violations().size();
   log.edit().active = walk->line().branch();
   asked_for_checkpoint = 0;
+  if (extends) extend_trail();
 }
 
 // ---------------------------------------------------------------- the interface
@@ -273,6 +320,9 @@ Result<bool> Session::continue_seek(const std::function<bool()>& more) {
         is_rung(seek.goal.at.events - at.events, seek.back)) {
       leave(true);
     }
+    // A seek to a tick does not know how many events are left.
+    if (seek.goal.kind == Goal::Kind::kTick)
+      state_->trail.follow(seek.walk.line(), seek.walk.world());
     if (++steps % 32 != 0) continue;
     if (steps % 64 == 0 && timeline.is_due(seek.walk.line(), at)) leave(false);
     if (!more()) return false;

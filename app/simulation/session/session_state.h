@@ -12,6 +12,7 @@
 #include "app/simulation/session/milestones.h"
 #include "app/simulation/session/session.h"
 #include "app/simulation/session/timeline.h"
+#include "app/simulation/session/trail.h"
 #include "app/simulation/session/walk.h"
 
 namespace session {
@@ -60,7 +61,11 @@ struct Session::State : sim::FactSink {
   // --- Seeking (session_seek.cc)
   Result<Goal> goal_of(const Line& line, const Target& target) const;
   Status begin_seek(const Line& line, const Target& target);
+  // Starts a replay of `line` on a copy of the checkpoint `from`.
+  Walk walk_from(const Line& line, const World& from);
   void finish_seek();
+  // Replays a short piece of what further steps back will need, and keeps its end in the trail.
+  void extend_trail();
   // Stores the position and digest as the branch's end, before the session moves away from it.
   void leave_tip();
 
@@ -81,6 +86,7 @@ struct Session::State : sim::FactSink {
   std::optional<HistoryFollower> history;  // set by the first follow_history()
   RecordLog log;
   Timeline timeline;
+  Trail trail;
   std::map<std::size_t, MilestoneFinder> finders;  // for each branch that has been active
   std::optional<Walk> walk;                        // always set
   std::unique_ptr<Seek> seek;
