@@ -26,12 +26,12 @@ const World* later_of(const World* one, const World* other) {
 
 // Whether a seek leaves a checkpoint so many events before its goal. They lie at each event close
 // to the goal, and further apart with the distance. So steps back replay few events, however many
-// follow. A seek that goes forward leaves out the closest ones. The Trail continues them.
+// follow. A seek that goes forward leaves out the closest ones.
 bool is_rung(std::uint64_t left, bool back) {
-  constexpr std::uint64_t kWidest = 512;
+  constexpr std::uint64_t kWidest = 4096;
   std::uint64_t apart = back ? 1 : 64;
   while (apart < kWidest && left > 8 * apart) apart *= 8;
-  return left % apart == 0 && left <= 4 * kWidest;
+  return left % apart == 0 && left <= 16 * kWidest;
 }
 
 Error past_end(const std::string& what, const sim::Position& end) {
