@@ -11,6 +11,7 @@ import gzip
 import hashlib
 import html
 import json
+import re
 import shutil
 import struct
 import subprocess
@@ -134,12 +135,17 @@ def text_of(name: str) -> str:
     return (PAGE / name).read_text(encoding="utf-8")
 
 
+def without_comments(script: str) -> str:
+    """Drops the comments that fill whole lines. No line within a template string may look like one."""
+    return re.sub(r"^ *(//.*|/\*\*([^*]|\*(?!/))*\*/)\n", "", script, flags=re.MULTILINE)
+
+
 class Frame:
     """Puts a page into page.html."""
 
     def __init__(self, engine: str, program_bytes: int, host: str) -> None:
         self.engine, self.program_bytes, self.host = engine, program_bytes, host
-        self.script = "".join(text_of(f"{name}.js") for name in SCRIPTS)
+        self.script = "".join(without_comments(text_of(f"{name}.js")) for name in SCRIPTS)
         self.style = "".join(text_of(f"{name}.css") for name in STYLES)
 
     def about(self, page: Page, root: str) -> str:
