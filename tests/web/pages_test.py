@@ -162,9 +162,11 @@ class InChromium(Visit):
             .observe(document.getElementById('words'), {subtree: true, childList: true, characterData: true}), true)""")
         self.use("Crash n2")
         self.user.wait("shown.some((text) => text.includes('n2 is down. Nobody leads.'))", seconds=20)
-        self.sees("#words", "n2 fell silent, and a majority elected n4.")
+        # Time runs before the tap, and its moment decides who wins.
+        leader = self.user.wait("raftarium.state().nodes.find((node) => node.role === 'leader' && node.id !== 2)")
+        self.sees("#words", f"n2 fell silent, and a majority elected n{leader['id']}.")
         self.show("start-next-leader")
-        self.use("n4, leads, term 2")
+        self.use(f"n{leader['id']}, leads, term {leader['term']}")
         self.assertEqual(self.user.get("document.activeElement.id"), "sheet-name")
         self.show("start-sheet")
         self.use("Write a value here")
