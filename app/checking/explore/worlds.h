@@ -21,6 +21,7 @@ class Worlds {
   void shrink() { bytes_.shrink_to_fit(); }
 
   void add(const World& world) {
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): only the written bytes are read
     std::array<std::uint8_t, 2 * sizeof(World)> packed;
     std::uint8_t* to = packed.data();
     const auto put = [&to](std::uint64_t value) {
