@@ -3,14 +3,14 @@
 namespace session {
 
 bool Trail::is_worth_it(const World& world) {
-  constexpr std::uint64_t kMostItems = 5000;  // counting them is much faster than weighing them
+  constexpr std::uint64_t kMostItems = 5000;  // checked first, because bytes_beyond() is slow
   constexpr std::uint64_t kMostBytes = 1 << 20;
   return world.cluster().digest_items() <= kMostItems && world.bytes_beyond(world) <= kMostBytes;
 }
 
 void Trail::follow(const Line& line, const World& world) {
   const std::uint64_t event = world.position().events;
-  // With two, at least a stride of steps back remains in which more can be laid.
+  // Keep two, because the user may stop right after the newer one.
   if (event % kStride == 0 && is_worth_it(world)) keep(line, world, event, 2);
 }
 

@@ -1,5 +1,5 @@
-// A few checkpoints shortly before the session's position, so that no step back has to replay the
-// whole way from one of the Timeline's. A run leaves them behind, and steps back lay them ahead.
+// Keeps a few checkpoints shortly before the session's position, so that a step back replays few
+// events. The session adds them while it plays forward, and adds earlier ones while it steps back.
 #pragma once
 
 #include <cstdint>
@@ -14,13 +14,13 @@ namespace session {
 
 class Trail {
  public:
-  // The events between two checkpoints that a run leaves behind. Those laid ahead have half that.
+  // The number of events between two checkpoints of follow().
   static constexpr std::uint64_t kStride = 2048;
 
   // False if the state is so large that a copy costs more than the replay that it saves.
   static bool is_worth_it(const World& world);
 
-  // Call this after each event that is played forward. It copies the world once in a stride.
+  // Call this after each event that is played forward. It copies the world every kStride events.
   void follow(const Line& line, const World& world);
   // Adds a checkpoint for a user who steps back, and is now at `event`.
   void lay(const Line& line, const World& world, std::uint64_t event);
