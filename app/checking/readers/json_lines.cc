@@ -192,6 +192,15 @@ std::optional<std::uint64_t> whole(std::string_view digits, std::uint64_t limit,
   return value;
 }
 
+// Reads a text of 1 to 18 digits, which is the usual form of a number. Returns false for any other.
+bool read_digits(std::string_view text, std::uint64_t& number) {
+  for (const char c : text) {
+    if (c < '0' || c > '9') return false;
+    number = 10 * number + static_cast<std::uint64_t>(c - '0');
+  }
+  return !text.empty() && text.size() <= 18;
+}
+
 // Does the work of scaled_number() for short numbers that lose no digit, as nearly all are.
 std::optional<std::uint64_t> short_decimal(std::string_view text, int power) {
   if (text.empty() || power < 0 || text.size() + static_cast<std::size_t>(power) > 18)
@@ -236,6 +245,7 @@ const JsonValue& JsonValue::operator[](std::string_view name) const {
 }
 
 Result<std::uint64_t> JsonValue::number(std::string_view what) const {
+  if (std::uint64_t plain = 0; kind == Kind::kNumber && read_digits(text, plain)) return plain;
   // Numbers are limited to 63 bits, so that arithmetic on them does not overflow. Many programs
   // print 3 as 3.0, and a million as 1e+06.
   const auto number = kind == Kind::kNumber ? scaled_number(text, 0, true) : std::nullopt;

@@ -37,9 +37,17 @@ class PlainReader {
     return true;
   }
 
+  // A char may alias at_, so a loop over at_ itself would store it for each byte.
+  template <class Matches>
+  void skip_all(const Matches& matches) {
+    const char* at = at_;
+    while (at != end_ && matches(*at)) ++at;
+    at_ = at;
+  }
+
   bool take(char wanted) {
-    while (skip(' ')) {
-    }
+    if (skip(wanted)) return true;
+    skip_all([](char c) { return c == ' '; });
     return skip(wanted);
   }
 
@@ -60,7 +68,7 @@ class PlainReader {
   // REQUIRES: the opening quote was taken.
   bool text(std::string& out) {
     const char* const begin = at_;
-    while (at_ != end_ && *at_ != '"' && *at_ != '\\' && *at_ >= ' ' && *at_ <= '~') ++at_;
+    skip_all([](char c) { return c != '"' && c != '\\' && c >= ' ' && c <= '~'; });
     if (at_ == end_ || *at_ != '"') return false;
     keep(begin, out);
     ++at_;
@@ -69,7 +77,7 @@ class PlainReader {
 
   bool digits() {
     const char* const begin = at_;
-    while (at_ != end_ && *at_ >= '0' && *at_ <= '9') ++at_;
+    skip_all([](char c) { return c >= '0' && c <= '9'; });
     return at_ != begin && at_ - begin <= kMostPlainDigits;
   }
 

@@ -111,7 +111,10 @@ class Fields {
 
   template <class T>
   void number(std::string_view key, std::optional<T>& out) {
-    const JsonValue& value = object_[key];
+    number(object_[key], key, out);
+  }
+  template <class T>
+  void number(const JsonValue& value, std::string_view key, std::optional<T>& out) {
     if (value.is(Kind::kAbsent) || value.is(Kind::kNull)) return;
     const auto read = value.number(key);
     if (!read) return fail(read.error());
@@ -122,7 +125,8 @@ class Fields {
   // -1 for the position before the first entry.
   template <class T>
   void place(std::string_view key, std::optional<T>& out, T before_log) {
-    if (!is_below_0(object_[key])) return number(key, out);
+    const JsonValue& value = object_[key];
+    if (!is_below_0(value)) return number(value, key, out);
     out = before_log;
   }
 
