@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <utility>
 
 #include "raft/assert.h"
 
@@ -37,18 +38,12 @@ Chunk& CowFile::writable(std::uint64_t number, bool all) {
   }
   if (number % kGroupChunks >= group->size()) group->resize(number % kGroupChunks + 1);
   std::shared_ptr<Chunk>& chunk = (*group)[number % kGroupChunks];
-  const bool shared = chunk != nullptr && chunk.use_count() > 1;
-  if (all && (chunk == nullptr || shared)) {
-#ifdef __cpp_lib_smart_ptr_for_overwrite
-    chunk = std::make_shared_for_overwrite<Chunk>();
-#else
-    chunk = std::shared_ptr<Chunk>(new Chunk);
-#endif
-  } else if (chunk == nullptr) {
-    chunk = std::make_shared<Chunk>();
-  } else if (shared) {
-    chunk = std::make_shared<Chunk>(*chunk);
-  }
+  if (chunk.use_count() == 1) return *chunk;
+  // make_shared() would put its counters in front, and allocators round that size up to 5 KiB.
+  std::shared_ptr<Chunk> own(new Chunk);
+  if (!all && chunk != nullptr) *own = *chunk;
+  if (!all && chunk == nullptr) own->fill(0);
+  chunk = std::move(own);
   return *chunk;
 }
 

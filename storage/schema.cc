@@ -24,7 +24,11 @@ void append_list(std::string& out, const std::vector<raft::NodeId>& nodes) {
   bool first = true;
   for (const raft::NodeId node : nodes) {
     if (!first) out += ',';
-    out += std::to_string(node.value);
+    if (node.value < 10) {
+      out += static_cast<char>('0' + node.value);  // much quicker, and each apply needs it
+    } else {
+      out += std::to_string(node.value);
+    }
     first = false;
   }
   out += ';';
