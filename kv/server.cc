@@ -218,6 +218,12 @@ Result<Round> Server::persist_ready() {
   answer_reads();
   to_apply_.insert(to_apply_.end(), ready.committed_entries.begin(), ready.committed_entries.end());
   const bool writes = ready.must_sync || ready.snapshot != nullptr;
+  // Most rounds only send heartbeats or their replies. They wait for nothing, so they end here.
+  if (!unwritten_log_ && outstanding_.empty() && owed.empty() &&
+      ready.messages_after_sync.empty()) {
+    node_->persisted(ready.id);
+    return round;
+  }
   outstanding_.push_back({ready.id, round.number, writes, std::move(ready.messages_after_sync),
                           std::move(owed), true, ready.snapshot != nullptr});
   RAFT_TRY(write_waiting(round));

@@ -220,6 +220,7 @@ class Server : private ServerState {
   // Returns the new answers, in order. A request gets one answer. It gets none if this node cannot
   // know its outcome; the client then retries.
   std::vector<Answer> take_answers();
+  bool has_answers() const { return !answers_.empty(); }
 
   // One tick of the node's clock, for the core and for housekeeping.
   void tick();
@@ -267,6 +268,7 @@ class Server : private ServerState {
   std::vector<raft::Message> asks_behind(std::uint64_t round) const;
   // Returns the messages whose writes have become durable, in order.
   std::vector<SyncedMessage> take_synced_messages();
+  bool has_synced_messages() const { return !synced_.empty(); }
   // Stops the server until the node restarts. `reason` is one clause.
   void halt(std::string reason);
 
@@ -276,6 +278,8 @@ class Server : private ServerState {
   Store& store() { return *store_; }
   const Rows& rows() const { return machine_.rows(); }
   const Sessions& sessions() const { return machine_.sessions(); }
+  // Saves memory if `peer` has the same rows and sessions. Earlier references to them become void.
+  void share_equal_rows(const Server& peer) { machine_.share_if_equal(peer.machine_); }
   raft::Index applied() const { return applied_; }
   // True while a write waits for disk space. The node neither leads nor acknowledges, and its
   // stored term, vote and log do not change. Each persist_ready() and apply_committed() retries the

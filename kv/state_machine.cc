@@ -14,6 +14,13 @@ StateMachine::Tables& StateMachine::own_tables() {
   return *tables_;
 }
 
+void StateMachine::share_if_equal(const StateMachine& peer) {
+  if (tables_ == peer.tables_) return;
+  const bool equal = tables_->by_age == peer.tables_->by_age && sessions() == peer.sessions() &&
+                     rows() == peer.rows();
+  if (equal) tables_ = peer.tables_;
+}
+
 Output StateMachine::apply(const Command& command, raft::Index index, bool dedupe,
                            ApplyWrite& write) {
   if (command.client == 0 || is_read(command.op)) return execute(command, index, write);

@@ -33,6 +33,9 @@ class StateMachine {
   // Answers a get or a scan. REQUIRES: is_read(command.op).
   Output read(const Command& command) const;
 
+  // Uses the memory of `peer` for rows and sessions, if they are equal. Counts as a change.
+  void share_if_equal(const StateMachine& peer);
+
   // Valid until the next change.
   const Rows& rows() const { return tables_->rows; }
   const Sessions& sessions() const { return tables_->sessions; }
