@@ -4,6 +4,7 @@
 #include "app/simulation/session/difference.h"
 #include "app/simulation/session/position_text.h"
 #include "app/simulation/session/timeline.h"
+#include "kv/state_machine.h"
 #include "tests/session/jumps.h"
 #include "tests/session/session_test.h"
 
@@ -152,6 +153,43 @@ TEST(Time, DenseCheckpointsTakeNothingFromThoseAlongTheRun) {
   EXPECT_LE(timeline.size(), kAlongTheRun + 64);
   add(2, 1, false);
   EXPECT_EQ(timeline.spacing(), 2 * spacing);
+}
+
+TEST(Time, ADenseCheckpointDoesNotPutOffASparseOne) {
+  World world(*sim::Cluster::boot({}));
+  const Recording recording;
+  const Line line(recording, 0);
+  Timeline timeline;
+  timeline.add(line, world.clone(), false);
+  while (world.position().events < timeline.spacing()) world.step();
+  timeline.add(line, world.clone(), true);
+  EXPECT_TRUE(timeline.is_due(line, world.position()));
+  timeline.add(line, world.clone(), false);
+  EXPECT_FALSE(timeline.is_due(line, world.position()));
+}
+
+TEST(Time, NodesThatShareTheirRowsGoOnAsBefore) {
+  Session session = *Session::start({});
+  ASSERT_TRUE(session.execute(statement("clients 3")).has_value());
+  session.tick(sim::ticks(300));
+  sim::Cluster plain = session.cluster().clone(), sharing = plain.clone();
+  bool shared = false;
+  for (int event = 0; event < 2000; ++event) {
+    sharing.share_equal_parts();
+    const auto& nodes = sharing.nodes_view().nodes;
+    shared = shared || nodes[0].rows == nodes[1].rows;
+    plain.step();
+    sharing.step();
+    ASSERT_EQ(sharing.digest(), plain.digest()) << event;
+  }
+  EXPECT_TRUE(shared);
+}
+
+TEST(Time, RowsThatDifferAreNotShared) {
+  const kv::StateMachine peer(kv::Rows{{"x", {"1", {1}}}});
+  kv::StateMachine machine(kv::Rows{{"x", {"2", {1}}}});
+  machine.share_if_equal(peer);
+  EXPECT_EQ(machine.rows().at("x").value, "2");
 }
 
 TEST(Time, PlayingThroughThePastRepeatsItAndGoesOn) {

@@ -23,7 +23,7 @@ void CheckerSet::on_fact(const sim::Fact& fact) {
 }
 
 void CheckerSet::after_event(const sim::ClusterView& view) {
-  if (!view.nodes_as_before) {
+  if (view.changed_nodes != 0) {
     state_machine_.after_event(view, model_, findings_);
     monotonic_.after_event(view, findings_);
   }

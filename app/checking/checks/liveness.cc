@@ -1,6 +1,7 @@
 #include "app/checking/checks/liveness.h"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 namespace check {
@@ -193,14 +194,35 @@ bool LivenessChecks::has_open_request(sim::NodeId leader, sim::Instant at) const
                      [at](const auto& open) { return open.second <= at; });
 }
 
+LivenessChecks::Situation::Node LivenessChecks::situation_of(const sim::NodeView& node,
+                                                             bool quick_disk) {
+  const bool up = node.state == sim::NodeState::kUp;
+  return {up && node.disk_faults.empty() && quick_disk, up && node.role == sim::RoleName::kLeader,
+          node.term.value, node.hears, node.options.election_tick};
+}
+
+// Looks only at the node that the event has changed. Returns false if in doubt.
+bool LivenessChecks::is_as_before(const sim::ClusterView& view) const {
+  if (!disks_quick_) return false;
+  if (view.changed_nodes == 0) return true;
+  if (!std::has_single_bit(view.changed_nodes) || view.leader != leader_) return false;
+  const auto place = static_cast<std::size_t>(std::countr_zero(view.changed_nodes));
+  const sim::NodeView* node = view.node({place + 1});
+  return node != nullptr && place < applied_.size() && node->applied == applied_[place] &&
+         disk_is_quick(*node, view.position.at) &&
+         situation_of(*node, true) == situation_.nodes[place] && node->config == situation_.config;
+}
+
 // Updates situation_ in place, because almost no event changes it.
 bool LivenessChecks::update_situation(const sim::ClusterView& view) {
-  if (view.nodes_as_before && disks_quick_) return false;
+  if (is_as_before(view)) return false;
   disks_quick_ = true;
   // Nodes are indexed by id, and some ids may be unused. Those count as unhealthy nodes.
   const std::size_t places = view.nodes.empty() ? 0 : view.nodes.back().id.value;
   bool changed = situation_.nodes.size() != places;
   situation_.nodes.resize(places);
+  applied_.resize(places);
+  leader_ = view.leader;
   const sim::NodeView* newest = nullptr;
   std::uint64_t next = 1;
   const auto put = [&](std::uint64_t id, const Situation::Node& now) {
@@ -211,12 +233,10 @@ bool LivenessChecks::update_situation(const sim::ClusterView& view) {
   for (const sim::NodeView& node : view.nodes) {
     for (; next < node.id.value; ++next) put(next, {});
     next = node.id.value + 1;
-    const bool up = node.state == sim::NodeState::kUp;
     const bool quick = disk_is_quick(node, view.position.at);
     disks_quick_ = disks_quick_ && quick;
-    const bool healthy = up && node.disk_faults.empty() && quick;
-    put(node.id.value, {healthy, up && node.role == sim::RoleName::kLeader, node.term.value,
-                        node.hears, node.options.election_tick});
+    put(node.id.value, situation_of(node, quick));
+    applied_[node.id.value - 1] = node.applied;
     if (newest == nullptr || node.applied > newest->applied) newest = &node;
   }
   // Use the members known to the leader of the highest term. Without a leader, use those of the

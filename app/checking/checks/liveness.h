@@ -34,7 +34,7 @@ namespace check {
 class LivenessChecks {
  public:
   void on_fact(const sim::Fact& fact);
-  // Usually this only looks at each node once. It does more when a role, a term, a link or a disk
+  // Usually this only looks at one node. It does more when a role, a term, a link or a disk
   // has changed.
   void after_event(const sim::ClusterView& view, Findings& findings);
 
@@ -79,6 +79,8 @@ class LivenessChecks {
     std::vector<Peer> peers;  // peers[0] is n1
   };
 
+  static Situation::Node situation_of(const sim::NodeView& node, bool quick_disk);
+  bool is_as_before(const sim::ClusterView& view) const;
   // Updates situation_ from the view. Returns true if it has changed.
   bool update_situation(const sim::ClusterView& view);
   static bool is_healthy(const Situation& situation, Nodes nodes);
@@ -99,6 +101,9 @@ class LivenessChecks {
 
   Situation situation_;
   bool disks_quick_ = false;  // all were at the last look, so time alone cannot change situation_
+  // The leader and each node's applied index at the last look. They decide whose members count.
+  sim::NodeId leader_;
+  std::vector<raft::Index> applied_;
   std::vector<Majority> majorities_;
   bool led_ = false;  // a healthy majority has a leader
   // The leader, if it is outside all healthy majorities and led_ is false. Otherwise this is 0.

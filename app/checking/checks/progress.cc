@@ -48,6 +48,7 @@ void MonotonicChecks::on_fact(const sim::Fact& fact, const Model& model, Finding
 void MonotonicChecks::after_event(const sim::ClusterView& view, Findings& findings) {
   for (const sim::NodeView& leader : view.nodes) {
     if (leader.role != sim::RoleName::kLeader) continue;
+    if ((view.changed_nodes & sim::node_bit(leader.id)) == 0) continue;
     std::vector<Match>& matches = matches_[leader.id];
     follow_members(leader, matches);
     for (std::size_t i = 0; i < matches.size(); ++i) {

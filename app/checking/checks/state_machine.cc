@@ -106,7 +106,7 @@ void StateMachineChecks::on_fact(const sim::Fact& fact, const Model& model, Find
     restarted(fact);
   } else if (fact.kind == sim::FactKind::kSnapshot) {
     // A snapshot replaces all rows, so all of them have to be compared.
-    nodes_[fact.node].compare_all = true;
+    nodes_[fact.node].compare_all = rows_changed_ = true;
   } else if (fact.kind == sim::FactKind::kCrash) {
     nodes_[fact.node].touched.clear();
   }
@@ -122,9 +122,9 @@ void StateMachineChecks::remember(const raft::EntryPtr& entry, const Source& sou
 void StateMachineChecks::applied(const sim::Fact& fact, const NodeModel& model,
                                  Findings& findings) {
   Node& node = nodes_[fact.node];
+  rows_changed_ = true;
   Index last = model.applied;
   for (const raft::EntryPtr& entry : fact.entries) {
-    const words::Phrase what = entry_name(entry->index, entry->term);
     const Index due = raft::next_index(last);
     if (entry->index > due) {
       findings.add(
@@ -139,6 +139,7 @@ void StateMachineChecks::applied(const sim::Fact& fact, const NodeModel& model,
       remember(entry, source_of(fact));
     } else if (!same_entry(first->entry, entry) && !node.diverged) {
       node.diverged = true;
+      const words::Phrase what = entry_name(entry->index, entry->term);
       const words::Phrase other = entry_name(first->entry->index, first->entry->term);
       const NodeId by = first->source.node;
       findings.add(Property::kStateMachineSafety, fact,
@@ -158,7 +159,7 @@ void StateMachineChecks::applied(const sim::Fact& fact, const NodeModel& model,
 // from the log that the node reads back.
 void StateMachineChecks::restarted(const sim::Fact& fact) {
   Node& node = nodes_[fact.node];
-  node.compare_all = true;
+  node.compare_all = rows_changed_ = true;
   for (const raft::EntryPtr& entry : fact.entries) {
     if (entry->index > fact.applied) break;
     if (applied_.find(entry->index.value) == nullptr) remember(entry, source_of(fact));
@@ -167,7 +168,7 @@ void StateMachineChecks::restarted(const sim::Fact& fact) {
 
 void StateMachineChecks::after_event(const sim::ClusterView& view, const Model& model,
                                      Findings& findings) {
-  if (!replaying_) return;
+  if (!replaying_ || !std::exchange(rows_changed_, false)) return;
   for (auto& [id, node] : nodes_) {
     if (node.touched.empty() && !node.compare_all) continue;
     const sim::NodeView* now = view.node(id);

@@ -92,6 +92,7 @@ class StateMachineChecks {
                const sim::Position& position, Findings& findings);
 
   bool replaying_ = true;
+  bool rows_changed_ = false;          // some node may have rows to compare after this event
   sim::SparseTable<Applied> applied_;  // by index: the first entry that any node applied there
   Replay replay_;
   std::map<NodeId, Node> nodes_;

@@ -8,6 +8,19 @@
 #include "storage/plain_database.h"
 
 namespace sim {
+namespace {
+
+// Returns the first running node that has applied as much as `slot`, or else `slot` itself.
+const NodeSlot& first_as_far(const std::vector<std::unique_ptr<NodeSlot>>& nodes,
+                             const NodeSlot& slot) {
+  for (const auto& other : nodes) {
+    if (slot.server && other->server && other->server->applied() == slot.server->applied())
+      return *other;
+  }
+  return slot;
+}
+
+}  // namespace
 
 Cluster::Cluster(std::unique_ptr<State> state) : state_(std::move(state)) {}
 Cluster::Cluster(Cluster&&) noexcept = default;
@@ -75,7 +88,7 @@ Status Cluster::execute(const Command& command) {
   Status done = state_->carry_out(command);
   state_->measure_links();
   if (!done) --state_->events;
-  state_->touched = State::kAllNodes;
+  state_->touched = kAllNodes;
   state_->end_event();
   return done;
 }
@@ -144,7 +157,7 @@ void Cluster::State::begin_event() {
 
 void Cluster::State::end_event() {
   drop_void_items();
-  nodes_as_before = touched == 0;
+  changed_nodes = touched;
   outdated = static_cast<std::uint16_t>(outdated | touched);
   touched = 0;
 }
@@ -185,7 +198,7 @@ void Cluster::State::handle(const QueueItem& item) {
     case Phase::kSync:
       // Two of a transaction's three syncs end nothing. The node's view then needs little work.
       if (NodeSlot& slot = *nodes[place({item.subject})]; slot.syncs.front().round == 0) {
-        synced = static_cast<std::uint16_t>(synced | 1u << (item.subject - 1));
+        synced |= node_bit(slot.id);
         return sync_done(slot);
       }
       sync_done(node({item.subject}));
@@ -204,10 +217,15 @@ void Cluster::State::handle(const QueueItem& item) {
 
 // ---------------------------------------------------------------- copies
 
-void Cluster::share_equal_pages() {
+void Cluster::share_equal_parts() {
   const auto& nodes = state_->nodes;
-  for (std::size_t i = 1; i < nodes.size(); ++i)
-    nodes[i]->disk.share_equal_chunks(nodes[i - 1]->disk);
+  for (std::size_t i = 1; i < nodes.size(); ++i) {
+    NodeSlot& slot = *nodes[i];
+    slot.disk.share_equal_chunks(nodes[i - 1]->disk);
+    const NodeSlot& peer = first_as_far(nodes, slot);
+    if (&peer != &slot) slot.server->share_equal_rows(*peer.server);
+  }
+  state_->outdated = kAllNodes;  // the views point to the rows
 }
 
 std::uint64_t Cluster::bytes_beyond(const Cluster& before) const {
@@ -226,6 +244,8 @@ std::uint64_t Cluster::bytes_beyond(const Cluster& before) const {
                                     i > 0 ? state_->nodes[i - 1]->disk : kNone);
     if (!slot.server) continue;
     bytes += slot.server->raft().last_index().value / kEntriesAByte;
+    const NodeSlot& peer = first_as_far(state_->nodes, slot);
+    if (&peer != &slot && &peer.server->rows() == &slot.server->rows()) continue;
     for (const auto& [key, row] : slot.server->rows()) {
       bytes += kPerRow + key.size() + row.value.size();
     }

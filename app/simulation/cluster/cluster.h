@@ -109,8 +109,8 @@ class Cluster {
   Fingerprint fingerprint() const;
   // Estimates the cost of a digest by counting rows, sessions, messages, clients and links.
   std::uint64_t digest_items() const;
-  // Keeps equal pages of the nodes' databases only once. Nodes with the same log have many.
-  void share_equal_pages();
+  // Keeps the nodes' equal rows and database pages only once. Nodes with the same log have many.
+  void share_equal_parts();
   // Estimates the memory that this cluster does not share with `before`, an earlier state of the
   // run.
   std::uint64_t bytes_beyond(const Cluster& before) const;

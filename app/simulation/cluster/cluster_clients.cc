@@ -122,7 +122,7 @@ Status Cluster::State::call(const Request& request) {
   fact.cause = cause;
   fact.message = record.id;
   fact.text = describe(request);
-  cause = tell(std::move(fact));
+  cause = tell(fact);
   ask(client);
   return ok();
 }
@@ -314,7 +314,7 @@ void Cluster::State::finish(Client& client, Outcome outcome, kv::ErrorKind refus
   fact.message = record.id;
   fact.detail = Ending{outcome, refusal};
   fact.text = ending_text({outcome, refusal});
-  tell(std::move(fact));
+  tell(fact);
   if (client.rng) think(client);
 }
 

@@ -251,7 +251,7 @@ void Cluster::State::hand_over_late(NodeSlot& slot) {
 }
 
 void Cluster::State::receive(NodeSlot& slot, const InFlight& message) {
-  if (raft::is_reply(message.message->type)) slot.last_answers[message.from.node] = now;
+  if (raft::is_reply(message.message->type)) slot.last_answers[message.from.node.value] = now;
   count_vote(*message.message, slot.votes_arrived);
   // Ignore the result. The core reports a refusal as a fact, and drain() checks whether it halted.
   if (!message.wire) return (void)slot.server->raft().step(*message.message);

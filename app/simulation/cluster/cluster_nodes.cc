@@ -46,6 +46,7 @@ raft::ConfState Cluster::State::boot_configuration() const {
 // Returns the node's position in `nodes`. That is id - 1, or less if the ids have gaps.
 std::size_t Cluster::State::place(NodeId id) const {
   std::size_t at = std::min<std::size_t>(static_cast<std::size_t>(id.value), nodes.size());
+  if (at > 0 && nodes[at - 1]->id == id) return at - 1;
   while (at > 0 && nodes[at - 1]->id >= id) --at;
   return at;
 }
@@ -222,7 +223,7 @@ void Cluster::State::maintain(NodeSlot& slot) {
   const std::uint64_t epochs = slot.disk.pending_epochs();
   const Result<bool> wrote = slot.server->maintain();
   if (!wrote) return disk_failed(slot, wrote.error().message);
-  schedule_syncs(slot, epochs, {});
+  if (slot.disk.pending_epochs() != epochs) schedule_syncs(slot, epochs, {});
   flush(slot);
   send_snapshots(slot);
 }
@@ -278,15 +279,16 @@ void Cluster::State::work_off(NodeSlot& slot) {
       if (config.program) send_snapshots(slot);
       return halt(slot, reason);
     }
-    if (std::string why = server.raft().restart_due(); !why.empty()) {
-      return begin_again(slot, std::move(why));
+    if (config.program) {
+      std::string why = server.raft().restart_due();
+      if (!why.empty()) return begin_again(slot, std::move(why));
     }
-    send_answers(slot);
-    send_synced(slot);
+    if (server.has_answers()) send_answers(slot);
+    if (server.has_synced_messages()) send_synced(slot);
     if (!slot.halted.empty()) return;
     // No messages wait for the disk, so their causes are not needed.
     if (server.rounds_finished()) slot.round_causes.clear();
-    send_snapshots(slot);
+    if (config.program || server.has_news()) send_snapshots(slot);
     if (server.has_chunk()) {
       if (!stage_chunk(slot)) return;
       continue;
@@ -297,7 +299,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
     Result<kv::Round> round = server.persist_ready();
     if (!round) return disk_failed(slot, round.error().message);
     const std::uint64_t caused_by = cause_at(slot);
-    slot.round_causes[round->number] = caused_by;
+    if (!server.rounds_finished()) slot.round_causes[round->number] = caused_by;
     if (round->wrote && spring(slot, CrashPoint::kBeforeSync)) return;
     if (round->installed && spring(slot, CrashPoint::kMidApply)) return;
     if (round->wrote) {
@@ -344,14 +346,14 @@ void Cluster::State::work_off(NodeSlot& slot) {
       fact.core.other_index = (*applied)->last;
       const raft::Index compacted = (*applied)->compacted;
       fact.entries = std::move((*applied)->entries);
-      const std::uint64_t applying = tell(std::move(fact));
+      const std::uint64_t applying = tell(fact);
       if (compacted.value > 0) {
         cause = applying;
         tell_node(FactKind::kNote, slot, {},
                   kv::Note{.kind = kv::NoteKind::kCompacted, .entry = compacted});
       }
     }
-    schedule_syncs(slot, epochs, {});
+    if (slot.disk.pending_epochs() != epochs) schedule_syncs(slot, epochs, {});
   }
 }
 
@@ -446,7 +448,7 @@ void Cluster::State::log_durable(NodeSlot& slot, const PendingSync& write,
   fact.durable_term = write.hard_state.term;
   fact.durable_vote = write.hard_state.vote;
   fact.durable_applied = write.applied;
-  cause = tell(std::move(fact));
+  cause = tell(fact);
   // Later Ready rounds that share this write (see schedule_syncs) keep their own causes.
   auto& causes = slot.round_causes;
   causes.erase(causes.begin(), causes.lower_bound(write.caused_round));
@@ -517,7 +519,7 @@ void Cluster::State::stop(NodeSlot& slot) {
   }
   slot.tickets.clear();
   slot.open_tries.clear();
-  slot.last_answers.clear();
+  slot.last_answers = {};
   slot.last_fact = 0;
   ++slot.tick_stamp;
   ++slot.sync_stamp;

@@ -3,6 +3,7 @@
 // cluster_view.cc.
 #pragma once
 
+#include <array>
 #include <deque>
 #include <functional>
 #include <list>
@@ -193,9 +194,10 @@ struct NodeData {
     std::uint16_t voters = 0;  // bit i - 1 stands for node i
   };
   Votes votes_arrived;  // the votes that other nodes sent in this node's latest election
-  std::map<NodeId, Instant> last_answers;  // when the leader last got a reply from each peer
-  std::uint64_t last_fact = 0;             // the core's newest fact in this event
-  kv::Core::Votes told_votes;  // the votes that the user's program sent before it last stopped
+  // When the leader last got a reply from each peer, by the peer's id.
+  std::array<std::optional<Instant>, kMaxNodes + 1> last_answers;
+  std::uint64_t last_fact = 0;  // the core's newest fact in this event
+  kv::Core::Votes told_votes;   // the votes that the user's program sent before it last stopped
   std::shared_ptr<const kv::PastState> past;  // kv::Server::past(), kept across restarts
   std::string printed;                        // see NodeView::printed
   std::uint64_t printed_event = 0;
@@ -296,14 +298,15 @@ struct Cluster::State : ClusterData {
   std::vector<std::unique_ptr<NodeSlot>> nodes;  // ordered by id; the ids may have gaps
   FactSink* sink = nullptr;                      // not owned
   // The cache of nodes_view(). The non-const node() sets the node's bit in `touched`, and
-  // `outdated` marks the nodes whose view needs an update. Bit i - 1 stands for node i.
-  static constexpr std::uint16_t kAllNodes = UINT16_MAX;
+  // `outdated` marks the nodes whose view needs an update.
   std::uint16_t touched = 0;  // the nodes that the current event may have changed
   mutable std::uint16_t outdated = kAllNodes;
-  bool nodes_as_before = false;      // see ClusterView
+  std::uint16_t changed_nodes = kAllNodes;  // see ClusterView
   mutable std::uint16_t synced = 0;  // the nodes at which only the number of pending syncs fell
   mutable ClusterView nodes_view;
   mutable Moment moment_asked;  // null until moment() is called after an event
+  // Most facts are about messages. They all use this one, because a new Fact takes long to clear.
+  Fact message_fact;
 
   std::unique_ptr<State> clone() const;
 
@@ -319,7 +322,7 @@ struct Cluster::State : ClusterData {
 
   // --- Facts
   // Gives the fact an id, passes it to the sink if there is one, and returns the id.
-  std::uint64_t tell(Fact&& fact);
+  std::uint64_t tell(Fact& fact);
   // Reports a fact about the node, and makes it the cause of what follows.
   void tell_node(FactKind kind, const NodeSlot& node, std::string text = {}, Detail detail = {});
   void tell_note(const NodeSlot& node, kv::Note note, std::uint64_t caused_by);
@@ -337,7 +340,7 @@ struct Cluster::State : ClusterData {
   // --- Nodes
   // REQUIRES: has_node(id).
   NodeSlot& node(NodeId id) {
-    touched = static_cast<std::uint16_t>(touched | 1u << (id.value - 1));
+    touched |= node_bit(id);
     return *nodes[place(id)];
   }
   const NodeSlot& node(NodeId id) const { return *nodes[place(id)]; }

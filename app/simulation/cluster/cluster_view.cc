@@ -1,6 +1,7 @@
 // Builds the views of the cluster (view.h).
 #include <algorithm>
 #include <bit>
+#include <tuple>
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
@@ -69,7 +70,8 @@ void view_running(const NodeSlot& slot, NodeView& view) {
   view.rows = &server.rows();
   view.sessions = server.sessions().size();
   if (view.config != status.config) view.config = status.config;
-  view.transfers = server.snapshots().transfers();
+  if (!server.snapshots().idle() || !view.transfers.empty())
+    view.transfers = server.snapshots().transfers();
   view.making_snapshot = server.snapshots().making();
   const auto& staged = server.store().staged();
   view.staged_chunks = staged ? staged->numbers.size() : 0;
@@ -82,11 +84,9 @@ void view_running(const NodeSlot& slot, NodeView& view) {
   auto peer = view.progress.begin();
   for (const auto& [id, progress] : status.progress) {
     if (id == slot.id) continue;
-    const auto answered = slot.last_answers.find(id);
     peer->node = id;
     peer->progress = progress;
-    peer->last_answer.reset();
-    if (answered != slot.last_answers.end()) peer->last_answer = answered->second;
+    peer->last_answer = id.value <= kMaxNodes ? slot.last_answers[id.value] : std::nullopt;
     ++peer;
   }
 }
@@ -135,22 +135,16 @@ void view_syncs(const NodeSlot& slot, NodeView& node) {
   node.disk_busy_until = slot.syncs.empty() ? Instant{} : slot.last_sync_due;
 }
 
-// Brings `node`, which may show an earlier moment, up to date.
-void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node) {
+// Fills in what only commands, crashes, transactions and the user's program change.
+void view_machine(const NodeSlot& slot, const NodeOptions& options, NodeView& node) {
   // Clear the fields that only a running node has.
   if (!slot.server) node = NodeView{};
   node.id = slot.id;
   node.state = state_of(slot);
-  if (node.reason != slot.halted) node.reason = slot.halted;
-  node.damage.reset();
-  if (node.state == NodeState::kDown && slot.content) node.reason = slot.content->problem;
   node.clock = slot.clock;
-  node.durable = stored_through(slot);
   node.log = &slot;
-  node.role_since = slot.role_since;
   const std::uint64_t used = slot.disk.bytes_used();
   node.disk_bytes = slot.file.empty() ? used : storage::NodeStore::file_size(slot.file);
-  view_syncs(slot, node);
   node.transactions = slot.disk.transactions();
   const storage::CrashedChunks& crashed = slot.disk.crashed();
   node.crashed = {crashed.stored, crashed.lost, crashed.torn};
@@ -165,12 +159,48 @@ void view_node(const NodeSlot& slot, const NodeOptions& options, NodeView& node)
   node.options = options;
   if (node.printed != slot.printed) node.printed = slot.printed;
   node.printed_event = slot.printed_event;
+}
+
+// True if the node has been up since it was viewed, on a simulated disk without faults, and has
+// written nothing.
+bool has_only_computed(const NodeSlot& slot, const NodeView& node) {
+  return node.state == NodeState::kUp && state_of(slot) == NodeState::kUp && slot.file.empty() &&
+         node.disk_fault == DiskFaultKind::kOk && node.transactions == slot.disk.transactions();
+}
+
+// Fills in the rest, which any event may change.
+void view_process(const NodeSlot& slot, NodeView& node) {
+  if (node.reason != slot.halted) node.reason = slot.halted;
+  node.damage.reset();
+  if (node.state == NodeState::kDown && slot.content) node.reason = slot.content->problem;
+  node.durable = stored_through(slot);
+  node.role_since = slot.role_since;
+  view_syncs(slot, node);
   if (slot.server) {
     if (node.reason.empty()) view_ailment(slot, node);
     view_running(slot, node);
   } else {
     view_disk_only(slot, node);
   }
+}
+
+// Sets the cluster's term, commit index and leader from the views of its nodes.
+void view_highest(ClusterView& view) {
+  raft::Term term, led_term;
+  raft::Index commit;
+  view.leader = {};
+  for (const NodeView& node : view.nodes) {
+    term = std::max(term, node.term);
+    if (node.state == NodeState::kUp) commit = std::max(commit, node.commit);
+    const bool leads = node.role == RoleName::kLeader &&
+                       (node.state == NodeState::kUp || node.state == NodeState::kPaused);
+    if (leads && node.term > led_term) {
+      led_term = node.term;
+      view.leader = node.id;
+    }
+  }
+  view.term = term;
+  view.commit = commit;
 }
 
 std::string verdict_text(kv::ChunkVerdict verdict) {
@@ -304,34 +334,34 @@ raft::EntryPtr NodeSlot::entry(raft::Index index) const {
 const ClusterView& Cluster::nodes_view() const {
   const State& state = *state_;
   ClusterView& view = state.nodes_view;
-  const std::uint32_t outdated = state.outdated | state.touched;
+  const bool grown = view.nodes.size() != state.nodes.size();
+  const std::uint32_t outdated = grown ? kAllNodes : state.outdated | state.touched;
   state.outdated = 0;
   const std::uint32_t synced = std::exchange(state.synced, 0);
   view.position = position();
-  view.nodes_as_before = state.nodes_as_before;
-  view.term = {};
-  view.commit = {};
-  view.leader = {};
-  view.nodes.resize(state.nodes.size());
-  raft::Term led_term;
-  for (std::size_t i = 0; i < state.nodes.size(); ++i) {
-    const NodeSlot& slot = *state.nodes[i];
-    NodeView& node = view.nodes[i];
-    if (node.id != slot.id || (outdated & 1u << (slot.id.value - 1)) != 0) {
-      view_node(slot, state.options_of(slot.id), node);
-    } else if ((synced & 1u << (slot.id.value - 1)) != 0) {
+  view.changed_nodes = state.changed_nodes;
+  if (grown) view.nodes.resize(state.nodes.size());
+  // A command marks all nodes as outdated.
+  const bool thorough = outdated == kAllNodes || state.config.program;
+  bool highest_may_differ = thorough;
+  for (std::uint32_t left = outdated | synced; left != 0; left &= left - 1) {
+    const NodeId id{1 + static_cast<std::uint64_t>(std::countr_zero(left))};
+    if (!state.has_node(id)) continue;
+    const std::size_t place = state.place(id);
+    const NodeSlot& slot = *state.nodes[place];
+    NodeView& node = view.nodes[place];
+    if ((outdated & node_bit(id)) == 0) {
       view_syncs(slot, node);
+      continue;
     }
+    const auto rank = [&node] { return std::tuple(node.state, node.role, node.term, node.commit); };
+    const auto before = rank();
+    if (thorough || !has_only_computed(slot, node)) view_machine(slot, state.options_of(id), node);
+    view_process(slot, node);
     node.committed = &state.committed;
-    view.term = std::max(view.term, node.term);
-    if (node.state == NodeState::kUp) view.commit = std::max(view.commit, node.commit);
-    const bool leads = node.role == RoleName::kLeader &&
-                       (node.state == NodeState::kUp || node.state == NodeState::kPaused);
-    if (leads && node.term > led_term) {
-      led_term = node.term;
-      view.leader = node.id;
-    }
+    highest_may_differ = highest_may_differ || rank() != before;
   }
+  if (highest_may_differ) view_highest(view);
   return view;
 }
 

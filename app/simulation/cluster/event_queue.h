@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <functional>
 #include <vector>
 
 #include "app/simulation/cluster/time.h"
@@ -30,13 +29,13 @@ class EventQueue {
   // REQUIRES for these two: !empty().
   const QueueItem& first() const { return heap_.front(); }
   void drop_first() {
-    std::pop_heap(heap_.begin(), heap_.end(), std::greater<>());
+    std::pop_heap(heap_.begin(), heap_.end(), Later());
     heap_.pop_back();
   }
 
   void add(const QueueItem& item) {
     heap_.push_back(item);
-    std::push_heap(heap_.begin(), heap_.end(), std::greater<>());
+    std::push_heap(heap_.begin(), heap_.end(), Later());
   }
 
   // Removes the earliest item that `matches`. REQUIRES: there is one.
@@ -48,10 +47,18 @@ class EventQueue {
     }
     RAFT_ASSERT(found != heap_.end());
     heap_.erase(found);
-    std::make_heap(heap_.begin(), heap_.end(), std::greater<>());
+    std::make_heap(heap_.begin(), heap_.end(), Later());
   }
 
  private:
+  struct Later {
+    bool operator()(const QueueItem& a, const QueueItem& b) const {
+      if (a.at == b.at) [[unlikely]]
+        return a > b;
+      return a.at.millis > b.at.millis;
+    }
+  };
+
   std::vector<QueueItem> heap_;
 };
 

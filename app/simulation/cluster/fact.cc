@@ -57,7 +57,7 @@ Fact core_fact(NodeId node, const raft::Event& event) {
   return fact;
 }
 
-std::uint64_t Cluster::State::tell(Fact&& fact) {
+std::uint64_t Cluster::State::tell(Fact& fact) {
   const std::uint64_t id = next_fact++;
   if (sink == nullptr) return id;
   fact.id = id;
@@ -74,6 +74,13 @@ std::uint64_t Cluster::State::tell(Fact&& fact) {
     fact.applied = server.applied();
     fact.last = core.last_index();
     fact.disk_lied = slot->disk.has_lied();
+  } else {
+    // message_fact may still hold the state of another node.
+    fact.term = {};
+    fact.role = raft::Role::kFollower;
+    fact.vote = {};
+    fact.commit = fact.applied = fact.last = {};
+    fact.disk_lied = false;
   }
   sink->on_fact(fact);
   return id;
@@ -104,7 +111,7 @@ void Cluster::State::tell_node(FactKind kind, const NodeSlot& slot, std::string 
     if (const auto term = core.term_at(fact.base)) fact.base_term = *term;
     fact.config = core.status().config;
   }
-  cause = tell(std::move(fact));
+  cause = tell(fact);
 }
 
 void Cluster::State::tell_note(const NodeSlot& slot, kv::Note note, std::uint64_t caused_by) {
@@ -113,21 +120,20 @@ void Cluster::State::tell_note(const NodeSlot& slot, kv::Note note, std::uint64_
   fact.cause = caused_by;
   fact.kind = FactKind::kNote;
   fact.detail = std::move(note);
-  tell(std::move(fact));
+  tell(fact);
 }
 
 std::uint64_t Cluster::State::tell_message(FactKind kind, const InFlight& message, Detail detail) {
-  Fact fact;
+  Fact& fact = message_fact;
   fact.kind = kind;
   fact.cause = message.cause;
   const Endpoint where = kind == FactKind::kReceive ? message.to : message.from;
-  if (kind != FactKind::kDrop) {
-    fact.node = where.node;
-    fact.client = where.client;
-  }
+  fact.node = kind == FactKind::kDrop ? raft::kNoNode : where.node;
+  fact.client = kind == FactKind::kDrop ? 0 : where.client;
   fact.message = message.id;
   fact.message_type = message.type;
   fact.content = message.message;
+  fact.chunk = fact.chunks = 0;
   if (message.chunk) {
     fact.chunk = message.chunk->number;
     fact.chunks = message.chunk->count;
@@ -136,8 +142,8 @@ std::uint64_t Cluster::State::tell_message(FactKind kind, const InFlight& messag
   }
   fact.from = message.from;
   fact.to = message.to;
-  fact.detail = std::move(detail);
-  return tell(std::move(fact));
+  if (fact.detail.index() != 0 || detail.index() != 0) fact.detail = std::move(detail);
+  return tell(fact);
 }
 
 void Cluster::State::tell_core(NodeId id, const raft::Event& event) {
@@ -149,14 +155,14 @@ void Cluster::State::tell_core(NodeId id, const raft::Event& event) {
   if (event.kind == raft::EventKind::kRoleChanged && event.role != slot.last_role) {
     slot.last_role = event.role;
     slot.role_since = now;
-    slot.last_answers.clear();
+    slot.last_answers = {};
   }
   Fact fact = core_fact(id, event);
   fact.cause = cause;
   if (fact.kind == FactKind::kAppend)
     fact.entries = entries_of(slot, event.index, event.other_index);
   if (fact.kind == FactKind::kConfig) fact.config = slot.server->raft().status().config;
-  slot.last_fact = tell(std::move(fact));
+  slot.last_fact = tell(fact);
 }
 
 void NodeObserver::observe(const raft::Event& event) {

@@ -186,6 +186,8 @@ raft::Term ClusterView::led_term() const {
 }
 
 const NodeView* ClusterView::node(NodeId id) const {
+  // Mostly the ids have no gaps.
+  if (id.value - 1 < nodes.size() && nodes[id.value - 1].id == id) return &nodes[id.value - 1];
   for (const NodeView& candidate : nodes) {
     if (candidate.id == id) return &candidate;
   }

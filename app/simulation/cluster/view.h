@@ -19,6 +19,12 @@
 
 namespace sim {
 
+// A set of nodes is a number in which bit i - 1 stands for node i.
+inline constexpr std::uint16_t kAllNodes = UINT16_MAX;
+constexpr std::uint16_t node_bit(NodeId node) {
+  return static_cast<std::uint16_t>(1U << (node.value - 1));
+}
+
 enum class NodeState : std::uint8_t { kUp, kDown, kPaused, kHalted };
 std::string_view node_state_name(NodeState state);
 
@@ -232,10 +238,11 @@ struct ClusterView {
   };
   std::vector<SnapshotsBegun> snapshots;  // how many transfers each pair of nodes has begun
   Requests requests;
-  NodeId leader;                 // the up or paused leader with the highest term; 0: none
-  raft::Term term;               // the highest term of any node
-  raft::Index commit;            // the highest commit index of any node that is up
-  bool nodes_as_before = false;  // the last event changed no node, except for its pending syncs
+  NodeId leader;       // the up or paused leader with the highest term; 0: none
+  raft::Term term;     // the highest term of any node
+  raft::Index commit;  // the highest commit index of any node that is up
+  // The nodes that the last event may have changed, not counting their pending syncs.
+  std::uint16_t changed_nodes = kAllNodes;
   const NodeView* node(NodeId id) const;  // null if there is none
   // Returns the leader's term, or the highest term if there is no leader. A node that is cut off
   // may have a higher term than the leader.

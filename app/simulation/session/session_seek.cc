@@ -18,12 +18,6 @@ bool is_step_back(std::uint64_t from, std::uint64_t to) {
   return to < from && from - to <= kLongestStep;
 }
 
-// Returns the later of two checkpoints. Either may be null.
-const World* later_of(const World* one, const World* other) {
-  if (one == nullptr || other == nullptr) return one == nullptr ? other : one;
-  return is_before(one->position(), other->position()) ? other : one;
-}
-
 // Whether a seek leaves a checkpoint so many events before its goal. They lie at each event close
 // to the goal, and further apart with the distance. So steps back replay few events, however many
 // follow. A seek that goes forward leaves out the closest ones.

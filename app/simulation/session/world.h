@@ -34,7 +34,7 @@ class World : private sim::FactSink {
   sim::Position position() const { return cluster_.position(); }
   check::CheckerSet& checkers() { return checkers_; }
   const check::CheckerSet& checkers() const { return checkers_; }
-  void share_equal_pages() { cluster_.share_equal_pages(); }
+  void share_equal_parts() { cluster_.share_equal_parts(); }
   // Estimates the memory that this world does not share with `before`, an earlier state of the run.
   std::uint64_t bytes_beyond(const World& before) const;
 
