@@ -14,18 +14,16 @@ namespace {
 constexpr std::uint64_t kTimeoutsWithoutLeader = 10;
 constexpr std::uint64_t kTimeoutsWithoutOutcome = 12;
 
-std::uint16_t bit(sim::NodeId node) { return static_cast<std::uint16_t>(1u << (node.value - 1)); }
-
 bool more_than_half(const std::vector<sim::NodeId>& of, std::uint16_t nodes) {
-  const auto in = std::count_if(of.begin(), of.end(),
-                                [nodes](sim::NodeId id) { return (nodes & bit(id)) != 0; });
+  const auto in = std::count_if(
+      of.begin(), of.end(), [nodes](sim::NodeId id) { return (nodes & sim::node_bit(id)) != 0; });
   return 2 * static_cast<std::uint64_t>(in) > of.size();
 }
 
 std::vector<sim::NodeId> list_of(std::uint16_t nodes) {
   std::vector<sim::NodeId> out;
   for (std::uint64_t id = 1; id <= sim::kMaxNodes; ++id) {
-    if ((nodes & bit({id})) != 0) out.push_back({id});
+    if ((nodes & sim::node_bit({id})) != 0) out.push_back({id});
   }
   return out;
 }
@@ -260,7 +258,7 @@ bool LivenessChecks::is_majority(const raft::ConfState& config, Nodes nodes) {
 bool LivenessChecks::is_healthy(const Situation& situation, Nodes nodes) {
   for (const sim::NodeId id : list_of(nodes)) {
     const Situation::Node& node = situation.nodes[id.value - 1];
-    const Nodes others = static_cast<Nodes>(nodes & ~bit(id));
+    const Nodes others = static_cast<Nodes>(nodes & ~sim::node_bit(id));
     if (!node.healthy || (node.hears & others) != others) return false;
   }
   return true;
@@ -272,7 +270,8 @@ void LivenessChecks::find_majorities(sim::Instant now) {
   Nodes members = 0;
   for (const auto* list : {&situation_.config.voters, &situation_.config.outgoing}) {
     for (const sim::NodeId id : *list) {
-      if (id.value <= situation_.nodes.size()) members = static_cast<Nodes>(members | bit(id));
+      if (id.value <= situation_.nodes.size())
+        members = static_cast<Nodes>(members | sim::node_bit(id));
     }
   }
   std::vector<Majority> found;
@@ -318,16 +317,16 @@ void LivenessChecks::look_for_outside_leader(const sim::ClusterView& view) {
   const sim::NodeView* leader = view.node(view.leader);
   if (leader == nullptr || leader->state != sim::NodeState::kUp) return;
   const sim::Duration timeout = sim::ticks(leader->options.election_tick);
-  Nodes answering = bit(leader->id);
+  Nodes answering = sim::node_bit(leader->id);
   Nodes fast = disk_is_quick(*leader, view.position.at) ? answering : Nodes{0};
   for (const sim::ProgressView& peer : leader->progress) {
     if (!peer.last_answer || *peer.last_answer + timeout <= view.position.at) continue;
-    answering = static_cast<Nodes>(answering | bit(peer.node));
+    answering = static_cast<Nodes>(answering | sim::node_bit(peer.node));
     const sim::NodeView* other = view.node(peer.node);
     const bool both_ways = other != nullptr && disk_is_quick(*other, view.position.at) &&
-                           (other->hears & bit(leader->id)) != 0 &&
-                           (leader->hears & bit(peer.node)) != 0;
-    if (both_ways) fast = static_cast<Nodes>(fast | bit(peer.node));
+                           (other->hears & sim::node_bit(leader->id)) != 0 &&
+                           (leader->hears & sim::node_bit(peer.node)) != 0;
+    if (both_ways) fast = static_cast<Nodes>(fast | sim::node_bit(peer.node));
   }
   if (!is_majority(leader->config, answering)) return;
   outside_leader_ = leader->id;
