@@ -6,6 +6,7 @@
 
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/system.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
