@@ -13,6 +13,9 @@ die() {
   exit "$status"
 }
 
+# skip MESSAGE...: ends a check that this machine cannot run. parts.py decides whether that is a failure.
+skip() { die 77 "$@"; }
+
 # shellcheck source=packages.sh
 source "$root/scripts/packages.sh"
 

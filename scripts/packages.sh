@@ -123,9 +123,18 @@ install_packages() {
   esac
 }
 
+# Installs fonts one by one, and goes on if that fails: the program then uses other fonts. Homebrew, for
+# one, refuses a font that the user has installed by hand.
+install_fonts() {
+  local font
+  for font; do
+    (install_packages "$font") || say "The font $font was not installed. It is optional, so set-up continues."
+  done
+}
+
 # Installs what the group lacks. Ends with 2 where it may not.
 ensure_packages() {
-  local group=$1 manager missing
+  local group=$1 manager missing fonts
   [[ ${RAFTARIUM_SKIP_SETUP:-} ]] && return 0
   manager=$(package_manager)
   if [[ $manager != apt && $group != run && $group != test ]]; then
@@ -136,8 +145,12 @@ ensure_packages() {
     say "This system has no apt, dnf or Homebrew. The build will name the libraries that are missing."
   else
     missing=$(missing_packages "$group")
+    fonts=$(grep -E '^fonts?-|-fonts$' <<<"$missing" || true)
+    missing=$(grep -vE '^fonts?-|-fonts$' <<<"$missing" || true)
     # shellcheck disable=SC2086  # one word for each package
     [[ ! $missing ]] || install_packages $missing
+    # shellcheck disable=SC2086  # one word for each package
+    [[ ! $fonts ]] || install_fonts $fonts
   fi
   if [[ $manager != apt ]] && ! pkg-config --atleast-version=1.86 imgui 2>/dev/null; then ensure_download imgui; fi
   if [[ $manager == brew ]]; then ensure_download stb; fi

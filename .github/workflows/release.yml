@@ -15,7 +15,7 @@ jobs:
       contents: read
 
   build:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     container: debian:12
     permissions:
@@ -52,7 +52,7 @@ jobs:
 
   release:
     needs: [test, build]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
       contents: write
@@ -76,7 +76,7 @@ jobs:
 
   site:
     needs: [test, build]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     concurrency: site
     permissions:
@@ -90,7 +90,7 @@ jobs:
         with:
           name: site
           path: site
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site
       - id: deploy

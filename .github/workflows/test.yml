@@ -12,7 +12,7 @@ permissions:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     container:
       image: debian:12 # not the slim image: the browser edition includes licences from /usr/share/doc
@@ -20,17 +20,25 @@ jobs:
       options: --init --cap-add SYS_PTRACE --shm-size 1g
     env:
       LANG: C.UTF-8
+      RAFTARIUM_BASE: ${{ github.event.pull_request.base.sha || github.event.before }} # for scripts/alone
     steps:
       # Without git, the checkout has no history. .ci/run installs the other packages.
       - name: Install git
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git
+          apt-get install -y --no-install-recommends bzip2 ca-certificates git
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # scripts/lint compares with an old commit
           persist-credentials: false
+      # The tests get Go, Python 3.9 and actionlint from conda-forge. With micromamba, skipping them is a failure.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - name: Check that micromamba is there to install Go
+        run: micromamba --version
       # Firefox refuses to run as root in the home folder of another user.
       - name: Build and test
         run: HOME=/root .ci/run

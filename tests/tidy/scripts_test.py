@@ -16,6 +16,7 @@ import unittest
 from pathlib import Path
 
 SCRIPTS = Path(__file__).resolve().parent.parent.parent / "scripts"
+sys.path.insert(0, str(SCRIPTS))
 
 
 def load(name):
@@ -76,18 +77,58 @@ class Digests(unittest.TestCase):
 
 
 class ContinuousIntegration(unittest.TestCase):
-    JUNIT = ('<testsuite name="x" tests="5" failures="1" disabled="1" skipped="1"><testcase name="a"/></testsuite>')
+    JUNIT = ('<testsuite><testcase name="a" status="run"/><testcase name="b" status="run"/>'
+             '<testcase name="c" status="fail"><failure/></testcase></testsuite>')
 
     def setUp(self):
-        self.ci = load("ci.py")
+        self.ci = load("parts.py")
 
-    def run_parts(self, *parts):
+    def run_parts(self, *parts, names=()):
         """(exit status, what was printed)"""
-        self.ci.PARTS = list(parts)
         out = io.StringIO()
-        with contextlib.redirect_stdout(out):
-            status = self.ci.main()
+        with contextlib.redirect_stdout(out), contextlib.redirect_stderr(out):
+            status = self.ci.main(parts, names)
         return status, out.getvalue().splitlines()
+
+    def test_a_skip_needs_an_excuse_that_holds_on_this_machine(self):
+        skips, lacks, has = ["sh", "-c", "exit 77"], self.ci.Excuse("", "no Go", "false"), self.ci.Excuse("", "no Go", "true")
+        status, lines = self.run_parts(self.ci.Part("lab", 9, skips, excuses=[lacks]))
+        self.assertEqual((status, lines[-2:]), (0, ["skipped: lab: no Go", "0 passed, 0 failed"]))
+        self.assertEqual(lines[-4].split()[:4], ["lab", "0", "0", "1"])
+        for command, excuses in ((skips, [has]), (skips, []), (["bash", "-c", "if then"], [lacks])):
+            status, lines = self.run_parts(self.ci.Part("lab", 9, command, excuses=excuses))
+            self.assertEqual((status, lines[-1]), (1, "0 passed, 1 failed"))
+
+    def test_skips_of_the_real_ctest(self):
+        with tempfile.TemporaryDirectory() as folder:
+            (Path(folder) / "CTestTestfile.cmake").write_text(
+                'add_test(passes true)\nadd_test(skips sh -c "exit 77")\nadd_test(missing /no/such/program)\n'
+                'add_test(skips_a_case sh -c "seq 5000; echo \'OK (skipped=1)\'")\nadd_test(off true)\n'
+                'set_tests_properties(skips PROPERTIES SKIP_RETURN_CODE 77)\nset_tests_properties(off PROPERTIES DISABLED ON)\n')
+            part = self.ci.tests("none", 9, "--quiet")
+            part.needs, part.junit = [], Path(folder) / "junit.xml"
+            part.command += ["--test-dir", folder, "--output-junit", str(part.junit)]
+            self.assertEqual(self.run_parts(part)[1][-1], "1 passed, 4 failed")
+            part.excuses = [self.ci.Excuse("", "any")]
+            self.assertEqual(self.run_parts(part)[1][-1], "1 passed, 1 failed")
+
+    def test_a_named_part_runs_with_what_it_needs(self):
+        parts = self.ci.Part("a", 9, ["true"]), self.ci.Part("b", 9, ["false"]), self.ci.Part("c", 9, ["true"], ["a"])
+        self.assertEqual(self.run_parts(*parts, names=["c"])[1][-1], "2 passed, 0 failed")
+        self.assertEqual(self.run_parts(*parts, names=["d"]), (1, ["There is no part 'd'. The parts are: 'a', 'b', 'c'."]))
+
+    def test_each_part_needs_only_earlier_ones(self):
+        for parts in (load("ci.py").PARTS, load("night.py").PARTS):
+            for number, part in enumerate(parts):
+                self.assertLessEqual(set(part.needs), {earlier.name for earlier in parts[:number]}, part.name)
+
+    def test_a_source_is_compiled_without_the_precompiled_header(self):
+        with tempfile.TemporaryDirectory() as folder:
+            (Path(folder) / "pch.h").write_text("int core_count();\n")
+            for text, compiles in (("", False), ('#include "pch.h"\n', True)):
+                (Path(folder) / "a.cc").write_text(text + "int a = core_count();\n")
+                command = load("alone").syntax_check("c++ -Winvalid-pch -include pch.h -o a.o -c a.cc")
+                self.assertEqual(subprocess.run(command, cwd=folder, capture_output=True, check=False).returncode == 0, compiles)
 
     def test_all_pass(self):
         status, lines = self.run_parts(self.ci.Part("a", 9, ["true"]), self.ci.Part("b", 9, ["true"], ["a"]))
@@ -173,11 +214,19 @@ class SetUp(unittest.TestCase):
         self.assertFalse((self.root / "build/sources/stb").exists())
 
     def test_homebrew_installs_what_it_does_not_list(self):
-        self.program("brew", f'if [ "$1" = list ]; then echo cmake; else echo "$@" >{self.root}/asked; fi')
+        self.program("brew", f'if [ "$1" = list ]; then echo cmake; else echo "$@" >>{self.root}/asked; fi')
         self.assertEqual(self.set_up("brew").returncode, 0)
         asked = (self.root / "asked").read_text().split()
-        self.assertEqual([asked.count(word) for word in ("install", "protobuf", "font-inter", "cmake", "-")], [1, 1, 1, 0, 0])
+        self.assertEqual([asked.count(word) for word in ("install", "protobuf", "font-inter", "cmake", "-")], [3, 1, 1, 0, 0])
         self.assertTrue((self.root / "build/sources/stb").exists())
+
+    def test_a_font_that_cannot_be_installed_stops_nothing(self):
+        self.program("brew", 'case "$*" in *font-inter*) exit 1 ;; esac')
+        done = self.set_up("brew")
+        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertIn("The font font-inter was not installed", done.stderr)
+        self.program("brew", 'case "$*" in *protobuf*) exit 1 ;; esac')
+        self.assertEqual(self.set_up("brew").returncode, 2)
 
     def test_a_download_is_made_once(self):
         for _ in range(2):

@@ -204,7 +204,7 @@ TEST(Window, MessagesCanBeDroppedByHand) {
   for (const sim::MessageView& message : h.view().messages) {
     if (message.type == "heartbeat" || message.type == "append") id = message.id;
   }
-  if (id == 0) GTEST_SKIP() << "no message of the leader is under way";
+  ASSERT_NE(id, 0u) << "no message of the leader is under way";
   const auto place = h.app().gui().widgets.find("message:m" + std::to_string(id));
   ASSERT_TRUE(place);
   h.state().selected.kind = scene::Target::Kind::kMessage;

@@ -218,8 +218,6 @@ class Pages(Visit):
 
     def test_axe_finds_no_serious_fault(self) -> None:
         axe = PAGES / "axe/package/axe.min.js"
-        if not axe.exists():
-            self.skipTest("scripts/web-test could not fetch axe-core")
         for scheme, way, size in (("light", "mouse", (1440, 900)), ("dark", "touch", (390, 664))):
             self.cdp("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": scheme}])
             self.addCleanup(self.cdp, "Emulation.setEmulatedMedia", features=[])

@@ -1,0 +1,40 @@
+#!/usr/bin/env python3
+"""The parts that take too long for CI; started by `scripts/night`. parts.py runs them."""
+
+import sys
+
+import parts
+from parts import NO_MICROMAMBA, Excuse, Part, build, shell, tests
+
+RELEASE = ["build release"]
+NO_ROOT = Excuse("", "only root can install a system into a folder", "test $EUID = 0 && unshare --mount --pid --fork true")
+
+
+def random_tests(name: str, preset: str, seeds: int) -> Part:
+    program = f"build/{preset}/ui_together_test"
+    return Part(name, 1800, shell(f"build {preset} ui_together_test; {program} --gtest_filter='*RandomActions*:Ways.*'"),
+                environment={"RAFTARIUM_SEEDS": str(seeds)})
+
+
+PARTS = [
+    Part("build release", 420, ["scripts/build"]),
+    # Without a unity build, each source must compile alone.
+    Part("daily", 3000, build("daily")),
+    Part("build clang", 2400, build("clang")),
+    tests("clang", 600),
+    Part("digests", 300, ["scripts/digests", "build/release/raftarium", "build/clang/raftarium"], [*RELEASE, "build clang"]),
+    Part("journal", 300, shell("build dev session_tests; build/dev/session_tests --gtest_also_run_disabled_tests "
+                               "--gtest_filter='*.DISABLED_*'")),
+    random_tests("random", "dev", 100),
+    random_tests("random asan", "asan", 15),
+    Part("newest", 1200, ["scripts/newest"], excuses=[NO_MICROMAMBA]),
+    Part("bookworm", 2400, ["scripts/systems", "bookworm"], excuses=[NO_ROOT]),
+    Part("trixie", 2400, ["scripts/systems", "trixie"], excuses=[NO_ROOT]),
+    Part("browser", 1800, ["scripts/web-test", "--night"]),
+    Part("npm", 1800, ["scripts/npm-test", "--night"], excuses=[NO_MICROMAMBA]),
+    Part("lab", 1800, ["scripts/lab", "--night", "build/release/raftarium"], RELEASE, excuses=[NO_MICROMAMBA]),
+    Part("campaign", 3600, ["scripts/campaign", "20000"], RELEASE),
+]
+
+if __name__ == "__main__":
+    sys.exit(parts.main(PARTS, sys.argv[1:]))

@@ -1,0 +1,210 @@
+"""Runs the parts of CI or of the night, and prints a table of their results.
+
+A part that fails does not stop the others, except those that need what it builds. Tests that ctest ran
+count one by one, and every other part counts as one. The last line is 'N passed, N failed'.
+
+A command that lacks what it needs exits with 77. That counts as skipped only if an Excuse confirms that
+this machine cannot run it. Any other skip is a failure.
+"""
+
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import time
+import xml.etree.ElementTree
+from concurrent.futures import Future, ThreadPoolExecutor
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Sequence
+
+ROOT = Path(__file__).resolve().parent.parent
+SKIPPED = 77
+
+
+@dataclass(frozen=True)
+class Excuse:
+    """A reason to skip the parts or tests whose names match. It holds if `unless`, a line of the shell, fails."""
+
+    names: str
+    reason: str
+    unless: str = "false"
+
+    def covers(self, name: str) -> bool:
+        return bool(re.search(self.names, name)) and subprocess.run(
+            ["bash", "-c", self.unless], cwd=ROOT, capture_output=True, check=False).returncode != 0
+
+
+NO_MICROMAMBA = Excuse("", "this machine has no micromamba", "command -v micromamba")
+TEST_EXCUSES = (
+    Excuse(r"\.wayland", "this system has no GLFW 3.4 or no Weston",
+           "pkg-config --atleast-version=3.4 glfw3 && command -v weston"),
+    Excuse(r"^cli\.files|\.kill", "this machine allows no mounts", "unshare --map-root-user --mount true"),
+    Excuse(r"^NewFileTest\.", "root may write everywhere", "test $EUID != 0"),
+    Excuse(r"AJournalStaysOneThatCanBeRead", "it needs a gigabyte, so scripts/night runs it"),
+)
+
+
+@dataclass
+class Part:
+    """A command, its share of the time (seconds on two cores, nothing cached), and what it needs."""
+
+    name: str
+    budget: int
+    command: list[str]
+    needs: list[str] = field(default_factory=list)
+    junit: Path | None = None  # where the command leaves ctest's results; without, the part is one test
+    environment: dict[str, str] = field(default_factory=dict)
+    beside: bool = False  # it starts early at the lowest priority, and its output is shown when its turn comes
+    excuses: Sequence[Excuse] = ()
+
+
+@dataclass
+class Outcome:
+    passed: int = 0
+    failed: int = 0
+    skipped: list[str] = field(default_factory=list)  # each with its reason
+    seconds: float = 0
+
+    def add_skip(self, name: str, excuses: Sequence[Excuse]) -> None:
+        reason = next((excuse.reason for excuse in excuses if excuse.covers(name)), None)
+        if reason:
+            self.skipped.append(f"{name}: {reason}")
+        else:
+            self.failed += 1
+            print(f"{name} was skipped, but this machine should be able to run it. That counts as a failure.", flush=True)
+
+
+def shell(line: str) -> list[str]:
+    return ["bash", "-c", f"set -euo pipefail; source scripts/lib.sh; {line}"]
+
+
+def build(preset: str, *targets: str) -> list[str]:
+    """Continues after an error, so that one run shows all of them."""
+    return shell(f'build {preset} {" ".join(targets)} -k 0')
+
+
+def tests(preset: str, budget: int, *arguments: str, environment: dict[str, str] | None = None,
+          excuses: Sequence[Excuse] = ()) -> Part:
+    junit = ROOT / "build" / preset / "junit.xml"
+    # Of a long output keep the end, where Python's unittest counts its skipped tests.
+    command = ["ctest", "--test-dir", f"build/{preset}", "-j", str(os.cpu_count()), "--output-on-failure",
+               "--output-junit", str(junit), "--test-output-truncation", "head", "--no-tests=error", *arguments]
+    return Part(f"tests {preset}", budget, command, [f"build {preset}"], junit, environment or {},
+                excuses=(*TEST_EXCUSES, *excuses))
+
+
+def count_tests(junit: Path, excuses: Sequence[Excuse]) -> Outcome:
+    """A test that has skipped any of its cases has not passed."""
+    outcome = Outcome()
+    for test in xml.etree.ElementTree.parse(junit).getroot().iter("testcase"):
+        skip = test.find("skipped")
+        # ctest also calls a test skipped if its program is missing.
+        on_purpose = test.get("status") == "disabled" or (skip is not None and skip.get("message", "").startswith("SKIP_"))
+        ran = test.get("status") == "run"
+        if on_purpose or (ran and re.search(r"^OK \(.*skipped=", test.findtext("system-out", ""), re.MULTILINE)):
+            outcome.add_skip(test.get("name", ""), excuses)
+        elif ran:
+            outcome.passed += 1
+        else:
+            outcome.failed += 1
+    return outcome
+
+
+def judge(part: Part, status: int) -> Outcome:
+    if part.junit and part.junit.exists():
+        outcome = count_tests(part.junit, part.excuses)
+        if status != 0 and outcome.failed == 0:
+            outcome.failed = 1  # ctest itself failed
+        return outcome
+    outcome = Outcome()
+    if status == SKIPPED:
+        outcome.add_skip(part.name, part.excuses)
+    elif status == 0 and not part.junit:
+        outcome.passed = 1
+    else:
+        outcome.failed = 1
+    return outcome
+
+
+def execute_beside(part: Part) -> tuple[int, bytes]:
+    """(exit code, output)"""
+    with tempfile.TemporaryFile() as output:
+        status = subprocess.run(["nice", "-n", "19", *part.command], cwd=ROOT, env={**os.environ, **part.environment},
+                                stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT, check=False).returncode
+        output.seek(0)
+        return status, output.read()
+
+
+def run(part: Part, started: Future[tuple[int, bytes]] | None) -> Outcome:
+    print(f"\n=== {part.name}: budget {part.budget} s", flush=True)
+    if part.junit:
+        part.junit.unlink(missing_ok=True)
+    start = time.monotonic()
+    if started:
+        status, output = started.result()
+        print(output.decode(errors="replace"), end="", flush=True)
+    else:
+        status = subprocess.run(part.command, cwd=ROOT, env={**os.environ, **part.environment},
+                                stdin=subprocess.DEVNULL, check=False).returncode
+    outcome = judge(part, status)
+    outcome.seconds = time.monotonic() - start
+    return outcome
+
+
+def print_table(rows: Sequence[tuple[Part, Outcome]], limit: int) -> None:
+    def row(name: str, outcome: Outcome, budget: int) -> None:
+        late = "  over its budget" if outcome.seconds > budget else ""
+        print(f"{name:<16}{outcome.passed:>8}{outcome.failed:>8}{len(outcome.skipped):>9}{outcome.seconds:>9.0f}{budget:>8}{late}")
+
+    print(f"\n{'part':<16}{'passed':>8}{'failed':>8}{'skipped':>9}{'seconds':>9}{'budget':>8}")
+    total = Outcome()
+    for part, outcome in rows:
+        row(part.name, outcome, part.budget)
+        total = Outcome(total.passed + outcome.passed, total.failed + outcome.failed, total.skipped + outcome.skipped,
+                        total.seconds + outcome.seconds)
+    row("all", total, limit)
+    for skip in total.skipped:
+        print(f"skipped: {skip}")
+    for part, outcome in rows:
+        if outcome.failed:
+            print(f"failed: {part.name}")
+    print(f"{total.passed} passed, {total.failed} failed", flush=True)
+
+
+def with_needs(parts: Sequence[Part], names: Sequence[str]) -> list[Part]:
+    """The named parts and those that they need, in the order of `parts`. REQUIRES: a part needs only earlier ones."""
+    wanted = set(names)
+    for part in reversed(parts):
+        if part.name in wanted:
+            wanted.update(part.needs)
+    return [part for part in parts if part.name in wanted]
+
+
+def run_all(parts: Sequence[Part], lane: ThreadPoolExecutor) -> list[tuple[Part, Outcome]]:
+    rows: list[tuple[Part, Outcome]] = []
+    started = {part.name: lane.submit(execute_beside, part) for part in parts if part.beside}
+    for part in parts:
+        broken = [earlier.name for earlier, outcome in rows if earlier.name in part.needs and outcome.failed]
+        if broken:
+            print(f"\n=== {part.name}: not run, since this failed: {', '.join(broken)}", flush=True)
+        rows.append((part, Outcome(failed=1) if broken else run(part, started.get(part.name))))
+    return rows
+
+
+def main(parts: Sequence[Part], names: Sequence[str] = (), limit: int | None = None) -> int:
+    """Runs the named parts, or all of them. `limit` is the time for all, in seconds. Returns the exit code."""
+    known = [part.name for part in parts]
+    for name in names:
+        if name not in known:
+            print(f"There is no part '{name}'. The parts are: {', '.join(map(repr, known))}.", file=sys.stderr)
+            return 1
+    chosen = with_needs(parts, names or known)
+    lane = ThreadPoolExecutor(1)
+    try:
+        rows = run_all(chosen, lane)
+    finally:
+        lane.shutdown(cancel_futures=True)  # after Ctrl+C, no further part may start
+    print_table(rows, limit if limit and not names else sum(part.budget for part in chosen))
+    return 1 if any(outcome.failed for _, outcome in rows) else 0
