@@ -98,6 +98,28 @@ TEST(FactWindow, LetsTheOldestGo) {
   }
 }
 
+TEST(FactWindow, IsTheSameAfterAnySeek) {
+  auto session = Session::start({});
+  ASSERT_TRUE(session.has_value());
+  Memory memory;
+  session->set_listener(&memory);
+  memory.facts.clear();
+  raft::Rng rng(1, 46);
+  std::vector<std::pair<sim::Position, std::deque<sim::Fact>>> moments;
+  for (const std::uint64_t ticks : {30U, 1U, 900U, 600U, 1U, 400U, 2500U, 1U}) {
+    session->tick(sim::ticks(ticks));
+    moments.emplace_back(session->position(), memory.facts);
+  }
+  session->set_listener(nullptr);
+  auto opened = Session::replay(session->recording());
+  ASSERT_TRUE(opened.has_value());
+  for (int i = 0; i < 30 && !HasFailure(); ++i) {
+    const auto& [at, facts] = moments[rng.below(moments.size())];
+    ASSERT_TRUE(opened->seek(rng.below(2) == 0 ? Target{AtPosition{at}} : Target{AtTick{at.at}}));
+    if (rng.below(4) != 0) expect_same(opened->facts(), facts);
+  }
+}
+
 // What a seek has collected takes the place of what lies behind its beginning.
 TEST(FactWindow, IsCutAndGoneOnWithWhetherSomebodyHasLookedOrNot) {
   auto session = Session::start({});

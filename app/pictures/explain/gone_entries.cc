@@ -43,11 +43,12 @@ void GoneEntries::see(const sim::Fact& fact) {
       tails_[fact.node].clear();
       return;
     case sim::FactKind::kCrash:
-      crashed_.insert(fact.node);
+      crashed_[fact.node] = at;
       return;
     case sim::FactKind::kStart:
     case sim::FactKind::kRestart:
-      if (crashed_.erase(fact.node) > 0) take(fact.node, fact.last.value + 1, true, at);
+      if (const auto crash = crashed_.extract(fact.node))
+        take(fact.node, fact.last.value + 1, true, crash.mapped());
       tails_[fact.node].clear();
       for (std::size_t i = fact.entries.size() - std::min(fact.entries.size(), kTail);
            i < fact.entries.size(); ++i)
@@ -66,10 +67,10 @@ void GoneEntries::update(const std::deque<sim::Fact>& facts, const sim::ClusterV
   }
   // The view of a crashed node shows what its disk kept. All later entries were lost.
   for (auto node = crashed_.begin(); node != crashed_.end();) {
-    const sim::NodeView* there = view.node(*node);
+    const sim::NodeView* there = view.node(node->first);
     if (there != nullptr && there->state == sim::NodeState::kDown &&
         !there->unknown.last.is_covered()) {
-      take(*node, there->last.value + 1, true, view.position);
+      take(node->first, there->last.value + 1, true, node->second);
       node = crashed_.erase(node);
     } else {
       ++node;

@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <deque>
 #include <map>
-#include <set>
 #include <vector>
 
 #include "app/pictures/scene/story_logs.h"
@@ -27,7 +26,8 @@ class GoneEntries {
   void take(raft::NodeId node, std::uint64_t first, bool crash, const sim::Position& at);
 
   std::map<raft::NodeId, Tail> tails_;  // the newest entries of each log
-  std::set<raft::NodeId> crashed_;      // crashed nodes whose lost entries are not known yet
+  // Crashed nodes whose lost entries are not known yet, and when they crashed.
+  std::map<raft::NodeId, sim::Position> crashed_;
   std::vector<scene::GoneEntry> list_;
   std::vector<sim::Position> when_;  // when_[i] is when list_[i] was removed
   std::uint64_t last_ = 0;           // id of the newest fact seen

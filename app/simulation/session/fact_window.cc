@@ -7,6 +7,8 @@
 namespace session {
 namespace {
 
+constexpr std::size_t kReserve = kFactWindow / 4;
+
 static_assert(sim::kMaxNodes <= UINT8_MAX);
 std::uint8_t small(raft::NodeId node) { return static_cast<std::uint8_t>(node.value); }
 
@@ -99,18 +101,23 @@ sim::Fact FactWindow::Compact::fact() const {
 
 void FactWindow::limit() {
   while (expanded_.size() + compact_.size() > kFactWindow) {
-    if (!expanded_.empty()) {
+    if (expanded_.empty()) {
+      reserve_.push_back(std::move(compact_.front()));
+      compact_.pop_front();
+    } else {
+      reserve_.emplace_back(expanded_.front());
       expanded_.pop_front();
-      continue;
     }
+    if (reserve_.size() <= kReserve) continue;
     // Freeing an old fact is slow because it is not in the CPU cache. So prefetch the facts that
     // are freed next, in two stages: first the fact, then the memory that it points to.
     constexpr std::size_t kAhead = 12;
-    prefetch(&compact_[2 * kAhead], sizeof(Compact));
-    const Compact& soon = compact_[kAhead];
+    prefetch(&reserve_[2 * kAhead], sizeof(Compact));
+    const Compact& soon = reserve_[kAhead];
     prefetch(soon.content.get(), sizeof(raft::Message));
     prefetch(soon.more.get(), sizeof(More));
-    compact_.pop_front();
+    reserve_.pop_front();
+    from_boot_ = false;
   }
 }
 
@@ -121,12 +128,20 @@ void FactWindow::add(const sim::Fact& fact) {
 
 void FactWindow::add_all(FactWindow later) {
   if (empty()) {
+    later.from_boot_ = later.from_boot_ && from_boot_;
     *this = std::move(later);
     return;
   }
+  for (Compact& fact : later.reserve_) compact_.push_back(std::move(fact));
   for (const sim::Fact& fact : later.expanded_) compact_.emplace_back(fact);
   for (Compact& fact : later.compact_) compact_.push_back(std::move(fact));
   limit();
+}
+
+void FactWindow::add_before(FactWindow earlier) {
+  from_boot_ = true;  // from now on, `earlier` decides that
+  earlier.add_all(std::move(*this));
+  *this = std::move(earlier);
 }
 
 const std::deque<sim::Fact>& FactWindow::list() const {
@@ -134,19 +149,40 @@ const std::deque<sim::Fact>& FactWindow::list() const {
   return expanded_;
 }
 
+bool FactWindow::lacks_facts() const {
+  return !from_boot_ && expanded_.size() + compact_.size() < kFactWindow;
+}
+
+std::uint64_t FactWindow::first_id() const {
+  if (!reserve_.empty()) return reserve_.front().id;
+  return expanded_.empty() ? compact_.front().id : expanded_.front().id;
+}
+
 std::uint64_t FactWindow::first_event() const {
+  if (!reserve_.empty()) return reserve_.front().event;
   return expanded_.empty() ? compact_.front().event : expanded_.front().event;
 }
 
 void FactWindow::clear() {
+  reserve_.clear();
   expanded_.clear();
   compact_.clear();
+  from_boot_ = false;
 }
 
 void FactWindow::cut_after(std::uint64_t event) {
   while (!compact_.empty() && compact_.back().event > event) compact_.pop_back();
   while (compact_.empty() && !expanded_.empty() && expanded_.back().event > event) {
     expanded_.pop_back();
+  }
+  while (!reserve_.empty() && reserve_.back().event > event) reserve_.pop_back();
+  while (!reserve_.empty() && expanded_.size() + compact_.size() < kFactWindow) {
+    if (expanded_.empty()) {
+      compact_.push_front(std::move(reserve_.back()));
+    } else {
+      expanded_.push_front(reserve_.back().fact());
+    }
+    reserve_.pop_back();
   }
 }
 

@@ -1,5 +1,6 @@
 // The latest facts of a run, oldest first. A sim::Fact is large and most facts are never read, so
-// they are stored compactly until list() is called.
+// they are stored compactly until list() is called. A reserve of older facts keeps the list full
+// when the run steps back.
 #pragma once
 
 #include <cstdint>
@@ -15,16 +16,21 @@ namespace session {
 
 class FactWindow {
  public:
-  // Drops the oldest fact if there are more than kFactWindow.
   void add(const sim::Fact& fact);
   // Appends the facts of `later`, which must follow this window's facts without a gap.
   void add_all(FactWindow later);
-  // Returns all facts. The list is valid until the window changes.
+  // Prepends the facts of `earlier`, which must precede this window's facts without a gap.
+  void add_before(FactWindow earlier);
+  // Returns the latest kFactWindow facts. The list is valid until the window changes.
   const std::deque<sim::Fact>& list() const;
 
   bool empty() const { return expanded_.empty() && compact_.empty(); }
-  // The world event of the oldest fact. REQUIRES: !empty().
+  // True if list() lacks facts that the run has produced. That happens after a seek.
+  bool lacks_facts() const;
+  // The id and the world event of the oldest fact, also of the reserve. REQUIRES: !empty().
+  std::uint64_t first_id() const;
   std::uint64_t first_event() const;
+  // Drops all facts. The facts that are added next need not be the first of the run.
   void clear();
   // Drops the facts after this world event.
   void cut_after(std::uint64_t event);
@@ -64,7 +70,10 @@ class FactWindow {
   };
   void limit();
 
-  // The window is the expanded facts, followed by the compact ones.
+  bool from_boot_ = true;  // no fact is missing before the oldest one
+  // Oldest first: the reserve, the expanded facts, the compact ones. The reserve is empty unless
+  // the other two are full.
+  std::deque<Compact> reserve_;
   mutable std::deque<sim::Fact> expanded_;
   mutable std::deque<Compact> compact_;
 };

@@ -113,6 +113,7 @@ Status Session::State::act(const sim::Command& command) {
   }
   undone.clear();
   undo_branch.clear();
+  if (!added_marks.empty()) ++added_marks.back().later_commands;
   finder().see(command, at, text);
   after_event();
   return ok();
@@ -251,13 +252,13 @@ void Session::expect_violation(const scenario::ExpectViolation& expectation) {
 
 void Session::bookmark(std::string text) {
   state_->finder().add_bookmark(position(), text);
-  state_->log.add(state_->walk->line().owner(position()),
-                  Mark{MarkKind::kBookmark, position(), std::move(text)});
+  state_->add_mark(state_->walk->line().owner(position()),
+                   Mark{MarkKind::kBookmark, position(), std::move(text)});
 }
 
 void Session::note(std::string text) {
-  state_->log.add(state_->walk->line().owner(position()),
-                  Mark{MarkKind::kNote, position(), std::move(text)});
+  state_->add_mark(state_->walk->line().owner(position()),
+                   Mark{MarkKind::kNote, position(), std::move(text)});
 }
 
 void Session::set_about(std::string title, std::string author) {
@@ -292,7 +293,11 @@ void Session::keep_no_facts() {
   state_->facts.clear();
 }
 
-const std::deque<sim::Fact>& Session::facts() const { return state_->facts.list(); }
+const std::deque<sim::Fact>& Session::facts() const {
+  if (state_->keeps_facts && state_->facts.lacks_facts()) state_->recall_facts();
+  return state_->facts.list();
+}
+
 const std::vector<Milestone>& Session::milestones() const { return state_->finder().list(); }
 const std::vector<Printed>& Session::printed() const { return state_->finder().printed(); }
 

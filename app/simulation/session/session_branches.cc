@@ -4,10 +4,19 @@
 #include "app/simulation/session/session_state.h"
 
 namespace session {
+namespace {
+
+void find_bookmarks(const Line& line, MilestoneFinder& finder) {
+  finder.drop_bookmarks();
+  for (const Mark& mark : line.marks()) {
+    if (mark.kind == MarkKind::kBookmark) finder.add_bookmark(mark.at, mark.text);
+  }
+}
+
+}  // namespace
 
 MilestoneFinder& Session::State::finder_of(const Line& to) {
-  const auto [place, fresh] = finders.try_emplace(to.branch());
-  MilestoneFinder& own = place->second;
+  MilestoneFinder& own = finders[to.branch()];
   // Reuse the milestones that another branch has found in the shared past.
   const MilestoneFinder* best = nullptr;
   sim::Position best_shared;
@@ -20,12 +29,10 @@ MilestoneFinder& Session::State::finder_of(const Line& to) {
     best = &found;
     best_shared = shared;
   }
-  if (best == nullptr && !fresh) return own;
   if (best != nullptr) own = best->up_to(best_shared);
-  own.drop_bookmarks();
-  for (const Mark& mark : to.marks()) {
-    if (mark.kind == MarkKind::kBookmark) own.add_bookmark(mark.at, mark.text);
-  }
+  if (best == nullptr && own.seen() > 0 && to.branch() == log.get().active) return own;
+  // Bookmarks of the shared past may have changed while another branch was active.
+  find_bookmarks(to, own);
   return own;
 }
 
@@ -117,6 +124,9 @@ Status Session::rename_branch(std::size_t number, std::string name) {
   }
   if (branch(number).name == name) return ok();
   RAFT_TRY(check_name(state_->log.get(), name));
+  for (State::AddedMark& added : state_->added_marks) {
+    if (added.branch == branch(number).name) added.branch = name;
+  }
   state_->log.edit().branch(number).name = std::move(name);
   state_->log.count_work();
   state_->log.rewrite();
@@ -162,13 +172,42 @@ Status Session::delete_branch(std::size_t number) {
   return ok();
 }
 
+void Session::State::add_mark(std::size_t branch, Mark mark) {
+  added_marks.push_back({log.get().branch(branch).name, mark});
+  log.add(branch, std::move(mark));
+}
+
+bool Session::State::undoes_mark() const {
+  if (added_marks.empty() || added_marks.back().later_commands > 0) return false;
+  const AddedMark& added = added_marks.back();
+  return log.get().branch(walk->line().owner(added.mark.at)).name == added.branch;
+}
+
+void Session::State::undo_mark() {
+  AddedMark added = std::move(added_marks.back());
+  added_marks.pop_back();
+  // A mark may be all that records how far the branch has run.
+  leave_tip();
+  std::vector<Mark>& marks = log.edit().branch(walk->line().owner(added.mark.at)).marks;
+  const auto found = std::find(marks.rbegin(), marks.rend(), added.mark);
+  if (found != marks.rend()) marks.erase(std::prev(found.base()));
+  find_bookmarks(walk->line(), finder());
+  undone.push_back({std::move(added.branch), added.mark.at, std::move(added.mark)});
+  log.count_work();
+  log.rewrite();
+}
+
 bool Session::can_undo() const {
-  return state_->walk->line().commands_before(position().events) > 0;
+  return state_->undoes_mark() || state_->walk->line().commands_before(position().events) > 0;
 }
 
 bool Session::can_redo() const { return !state_->undone.empty(); }
 
 Status Session::undo() {
+  if (state_->undoes_mark()) {
+    state_->undo_mark();
+    return ok();
+  }
   const Line& line = state_->walk->line();
   const std::size_t count = line.commands_before(position().events);
   if (count == 0) return Error{Code::kInvalidArgument, "there is no command to undo"};
@@ -180,6 +219,8 @@ Status Session::undo() {
   state_->fork_here({});
   state_->undo_branch = branch(active_branch()).name;
   state_->undone.push_back(from);
+  if (auto& marks = state_->added_marks; !marks.empty() && marks.back().later_commands > 0)
+    --marks.back().later_commands;
   // Delete the branch that the previous undo() made, if it is still empty.
   if (const auto left = find_empty_branch(state_->log.get(), unused)) {
     std::erase_if(state_->undone, [&](const State::Place& at) { return at.branch == unused; });
@@ -197,8 +238,15 @@ Status Session::redo() {
     state_->undone.pop_back();
     return Error{Code::kInvalidArgument, "the branch '" + to.branch + "' was deleted"};
   }
+  if (to.mark) {
+    state_->undone.pop_back();
+    state_->add_mark(*number, *to.mark);
+    find_bookmarks(state_->walk->line(), state_->finder());
+    return ok();
+  }
   RAFT_TRY(open_branch(*number, AtPosition{to.at}));
   state_->undone.pop_back();
+  if (!state_->added_marks.empty()) ++state_->added_marks.back().later_commands;
   if (const auto left = find_empty_branch(state_->log.get(), state_->undo_branch)) {
     (void)delete_branch(*left);
   }

@@ -8,9 +8,6 @@
 namespace session {
 namespace {
 
-// A seek starts at least this many events before its goal, so that their facts can be shown.
-constexpr std::uint64_t kFactsBefore = 400;
-
 // A seek that goes back by at most this many events counts as a step back.
 constexpr std::uint64_t kLongestStep = 256;
 
@@ -92,9 +89,8 @@ Seek::Seek(Walk on_the_way, Goal to, MilestoneFinder& found)
 
 void Seek::on_fact(const sim::Fact& fact) {
   finder->see(fact);
-  // Skip facts that lie more than kFactWindow events before the goal. Newer facts would push them
-  // out of the window anyway.
-  if (goal.kind != Goal::Kind::kTick && fact.event + kFactWindow < goal.at.events) {
+  // Skip facts that lie far before the goal. Newer facts would most likely push them out anyway.
+  if (goal.kind != Goal::Kind::kTick && fact.event + 2 * kFactWindow < goal.at.events) {
     facts_join = false;
     return;
   }
@@ -188,27 +184,11 @@ Status Session::State::begin_seek(const Line& to, const Target& target) {
     // A later checkpoint would skip events that have not been searched for milestones yet.
     return at.events <= found.seen();
   };
-  const sim::Position shared = to.shared_with(walk->line());
-  const auto facts_reach = [&](const sim::Position& at) {
-    return at.events <= now.events && at.events <= shared.events && !facts.empty() &&
-           facts.first_event() <= at.events;
-  };
-  // A longer way back starts on the trail only if that loses none of the facts before the goal.
-  const auto usable_on_trail = [&](const sim::Position& at) {
-    return usable(at) && (is_step_back(now.events, last.events) || facts_reach(at));
-  };
-  const auto latest = [&](const sim::Position& until) {
-    return later_of(timeline.latest(to, until, usable), trail.latest(to, until, usable_on_trail));
-  };
-  const World* from = latest(last);
-  if (from != nullptr && !facts_reach(from->position()) && goal.kind != Goal::Kind::kTick &&
-      from->position().events + kFactsBefore > last.events) {
-    const std::uint64_t events = last.events - std::min(last.events, kFactsBefore);
-    from = latest({last.at, events});
-  }
+  const World* from = later_of(timeline.latest(to, last, usable), trail.latest(to, last, usable));
   if (from == nullptr) return Error{Code::kUnavailable, "a run on plain files cannot go back"};
   seek = std::make_unique<Seek>(walk_from(to, *from), goal, found);
-  seek->facts_join = facts_reach(seek->walk.position());
+  seek->facts_join = seek->begun <= std::min(now.events, to.shared_with(walk->line()).events) &&
+                     !facts.empty() && facts.first_event() <= seek->begun;
   seek->back = goal.kind != Goal::Kind::kTick && goal.at.events < now.events;
   return ok();
 }
@@ -227,7 +207,7 @@ Walk Session::State::walk_from(const Line& line, const World& from) {
 }
 
 void Session::State::extend_trail() {
-  constexpr std::uint64_t kAhead = 2 * kFactsBefore;
+  constexpr std::uint64_t kAhead = 800;
   constexpr std::uint64_t kPiece = Trail::kStride / 2;
   const std::uint64_t now = walk->position().events;
   if (now < kAhead + kPiece) return;
@@ -242,6 +222,37 @@ void Session::State::extend_trail() {
     if (!way.step()) return;  // the seek that gets here will report the difference
   }
   trail.lay(on, way.world(), now);
+}
+
+void Session::State::recall_facts() {
+  // Collects the facts before the fact `until`.
+  struct Earlier : sim::FactSink {
+    void on_fact(const sim::Fact& fact) override {
+      if (fact.id < until) facts.add(fact);
+    }
+    std::uint64_t until = UINT64_MAX;
+    FactWindow facts;
+  };
+  const Line& on = walk->line();
+  // Each round goes back to one more checkpoint.
+  std::uint64_t end = facts.empty() ? walk->position().events : facts.first_event();
+  while (facts.lacks_facts()) {
+    const auto is_earlier = [end](const sim::Position& at) {
+      return at.events < end || at == sim::Position{};
+    };
+    const World* from = timeline.latest(on, {{UINT64_MAX}, end}, is_earlier);
+    if (from == nullptr) return;
+    Earlier earlier;
+    if (!facts.empty()) earlier.until = facts.first_id();
+    if (from->position().events > 0) earlier.facts.clear();
+    Walk way = walk_from(on, *from);
+    way.world().set_observer(&earlier);
+    while (way.position().events < end) {
+      if (!way.step()) return;  // a seek to this position reports the difference
+    }
+    end = from->position().events;
+    facts.add_before(std::move(earlier.facts));
+  }
 }
 
 void Session::State::finish_seek() {

@@ -64,6 +64,9 @@ struct Session::State : sim::FactSink {
   // Starts a replay of `line` on a copy of the checkpoint `from`.
   Walk walk_from(const Line& line, const World& from);
   void finish_seek();
+  // Replays the past for the facts that a seek has skipped. So the facts of a moment are the same,
+  // however the session got there.
+  void recall_facts();
   // Replays a short piece of what further steps back will need, and keeps its end in the trail.
   void extend_trail();
   // Stores the position and digest as the branch's end, before the session moves away from it.
@@ -75,6 +78,11 @@ struct Session::State : sim::FactSink {
   void fork_here(std::string name);
   void unfork(std::size_t before);  // `before` is the branch that was active
   std::string free_name() const;
+  // Adds a bookmark or a note to the branch.
+  void add_mark(std::size_t branch, Mark mark);
+  // True if the newest thing to undo is a mark that the active branch shows.
+  bool undoes_mark() const;
+  void undo_mark();
   Line line(std::size_t branch) const { return {log.get(), branch}; }
   MilestoneFinder& finder_of(const Line& line);
   MilestoneFinder& finder() { return finders.at(log.get().active); }
@@ -100,9 +108,17 @@ struct Session::State : sim::FactSink {
   struct Place {
     std::string branch;
     sim::Position at;
+    std::optional<Mark> mark{};  // set if undo() removed this mark of `branch`, and did not move
   };
-  std::vector<Place> undone;  // the places that redo() returns to, newest last
-  std::string undo_branch;    // the branch that the last undo() made, if any
+  // A bookmark or note that undo() can remove.
+  struct AddedMark {
+    std::string branch;
+    Mark mark;
+    std::size_t later_commands = 0;  // undo() takes these back first
+  };
+  std::vector<AddedMark> added_marks;  // newest last
+  std::vector<Place> undone;           // the places that redo() returns to, newest last
+  std::string undo_branch;             // the branch that the last undo() made, if any
 };
 
 }  // namespace session

@@ -430,7 +430,7 @@ constexpr auto kTable = std::to_array<ActionInfo>({
      OnWindow{.act = [](App& app) { app.playback().go_to_next(session::Landmark::kElection, tr_later("No later election")); }}},
     {Action::kBookmark, Menu::kSession, "session.bookmark", "Bookmark here", "M", 'M', false, "Mark this moment", "Page Up and Page Down go from mark to mark.",
      OnWindow{.act = [](App& app) { app.playback().bookmark(); }, .needs = Needs::kActing}},
-    {Action::kUndo, Menu::kSession, "session.undo", "Undo the last command", "Ctrl+Z", 'Z', true, "Back to before the last command", "A new branch starts there. The old one is kept.",
+    {Action::kUndo, Menu::kSession, "session.undo", "Undo", "Ctrl+Z", 'Z', true, "Take back the last command, bookmark or caption", "A new branch starts there. The old one is kept.",
      OnWindow{.act = undo, .why_off = why_no_undo, .needs = Needs::kActing}},
     {Action::kRedo, Menu::kSession, "session.redo", "Redo", "Ctrl+Y", 'Y', true, "Back to where undo began", "",
      OnWindow{.act = [](App& app) { app.playback().redo(); }, .why_off = why_no_redo, .needs = Needs::kActing}},

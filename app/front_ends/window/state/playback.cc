@@ -305,6 +305,7 @@ void Playback::arrive() {
   readings_.events = {};
   readings_.tape = {};
   readings_.sequence = {};
+  readings_.figures = {};
   readings_.gone = {};
   readings_.printed = {};
   readings_.drift = {};
@@ -337,10 +338,14 @@ void Playback::undo() {
   halt();
   const auto commands = session_.commands();
   const std::string last = commands.empty() ? "" : commands.back().line;
+  const sim::Position before = session_.position();
   const Status done = session_.undo();
-  state_.notice = done ? tr("undone: {1}; a new branch goes on without it [Ctrl+Y: back]", last)
-                       : done.error().message;
   arrive();
+  if (!done) return show_error(state_, done);
+  // Undoing a command moves the run. Undoing a bookmark or a caption does not.
+  state_.notice = session_.position() == before
+                      ? tr("undone: the last bookmark or caption [Ctrl+Y: back]")
+                      : tr("undone: {1}; a new branch goes on without it [Ctrl+Y: back]", last);
 }
 
 void Playback::redo() {
