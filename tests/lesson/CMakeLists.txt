@@ -4,6 +4,7 @@ raftarium_test(lesson_tests
   playlist_test.cc
   slider_test.cc
   time_alone_test.cc
+  verdict_test.cc
   walkthrough_test.cc
   LIBS lesson)
 

@@ -35,6 +35,7 @@ TEST(Reading, TheVerdictWaitsForTheRunAndTheReaderMayChooseAgain) {
   EXPECT_TRUE(reader.shows("why-0", "Watch the cluster"));
   reader.wait(7);
   EXPECT_EQ(reader.frame.parts["sentence"], "n3 asks for votes.");
+  EXPECT_TRUE(reader.shows("why-0", "Not quite."));
   EXPECT_TRUE(reader.shows("why-0", "No: each has drawn"));
   EXPECT_EQ(reader.frame.parts["mark-0-0"], "");
   reader.act("answer 0 1");
@@ -44,6 +45,18 @@ TEST(Reading, TheVerdictWaitsForTheRunAndTheReaderMayChooseAgain) {
   ASSERT_EQ(questions.size(), 1U);
   ASSERT_EQ(questions.begin()->second.answers.size(), 1U) << "only the first answer counts";
   EXPECT_FALSE(questions.begin()->second.answers[0].right);
+}
+
+TEST(Reading, TheRunBeatsAFalseAnswerKey) {
+  Reader reader(text_of("tests/faults/false-answer.md"), "false-answer");
+  reader.act("answer 0 0");
+  reader.wait(7);
+  EXPECT_TRUE(reader.shows("why-0", "Not quite."));
+  EXPECT_TRUE(reader.shows("why-0", "The answer key contradicts this run"));
+  const auto& questions = reader.memory.learnt().lessons.at("false-answer").questions;
+  EXPECT_FALSE(questions.begin()->second.answers.at(0).right);
+  reader.act("answer 0 1");
+  EXPECT_TRUE(reader.shows("why-0", "Right."));
 }
 
 TEST(Reading, AVerdictIsNotLostWhenTheReaderScrollsOn) {

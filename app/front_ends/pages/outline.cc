@@ -7,6 +7,7 @@
 #include "app/pictures/scene/logs.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/verdict.h"
 
 namespace pages {
 namespace {
@@ -99,6 +100,7 @@ class StepReader {
   }
 
   void end(std::size_t part) {
+    if (!decided_) decide();
     section_.parts = std::span(step_.parts).subspan(first_, part - first_);
     section_.covers_after = lesson::covers_at(outline_.lesson, number_, part);
     if (section_.questions.empty() && section_.stretches.empty())
@@ -107,14 +109,11 @@ class StepReader {
     outline_.sections.push_back(std::move(section_));
   }
 
-  // Notes which options have come true.
+  // Lets the run decide which options are right.
   void decide() {
     decided_ = true;
-    for (const lesson::Predict* question : section_.questions) {
-      for (const lesson::Choice& choice : question->choices) {
-        if (choice.holds) outline_.came_true[&choice] = run_.holds(*choice.holds);
-      }
-    }
+    for (const lesson::Predict* question : section_.questions)
+      lesson::judge(outline_.lesson, *question, run_);
   }
 
   Status take(const Part& part, std::size_t index) {

@@ -2,7 +2,6 @@
 // section is a step, or the part of a step up to the commands that decide a question or a task.
 #pragma once
 
-#include <map>
 #include <memory>
 #include <span>
 #include <string>
@@ -45,10 +44,9 @@ struct Section {
 };
 
 struct Outline {
-  lesson::Lesson lesson;
+  lesson::Lesson lesson;  // the run has judged its questions
   std::unique_ptr<session::Session> run, opening_run;
   std::vector<Section> sections;
-  std::map<const lesson::Choice*, bool> came_true;
 };
 
 // Errors: a block of the lesson fails, or the lesson needs disk images.

@@ -8,6 +8,7 @@
 #include "app/pictures/explain/sentences.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/lines.h"
+#include "app/teaching/lesson/verdict.h"
 
 namespace pages {
 namespace {
@@ -19,12 +20,10 @@ constexpr double kAct = 2.8;
 
 bool has_room_for_both(const Room& room) { return room.h >= 480; }
 
-std::string verdict_html(const lesson::Choice& choice, bool right) {
-  const std::string comment = lesson::plain(choice.comment);
-  const bool says_no = comment.starts_with("No") || comment.starts_with("不");
-  const std::string verdict = right ? tr("Right.") : says_no ? "" : tr("Not quite.");
-  return (verdict.empty() ? "" : text_in("strong", "", verdict) + " ") +
-         inline_html(choice.comment);
+std::string verdict_html(const lesson::Predict& question, const lesson::Choice& choice) {
+  const std::string remark = lesson::contradiction(question);
+  return text_in("strong", "", choice.right ? tr("Right.") : tr("Not quite.")) + " " +
+         inline_html(choice.comment) + (remark.empty() ? "" : " " + text_in("strong", "", remark));
 }
 
 }  // namespace
@@ -216,19 +215,17 @@ void Reading::add_question(const lesson::Predict& question, std::size_t section,
   if (answer == answers_.end()) return;
   const Section& in = outline_->sections[section];
   const lesson::Choice& choice = question.choices[answer->second];
-  const auto tested = outline_->came_true.find(&choice);
-  const bool right = tested == outline_->came_true.end() ? choice.right : tested->second;
   const bool decided = standings_[section].decided;
   const std::string id = std::to_string(question.index);
   frame.chosen.push_back(id + " " + std::to_string(answer->second));
   frame.parts["why-" + id] =
-      decided ? verdict_html(choice, right)
+      decided ? verdict_html(question, choice)
               : escaped(tr(in.by_hand        ? "Now find out with the button below."
                            : is_answered(in) ? "Watch the cluster…"
                                              : "Answer the other question, too."));
   for (std::size_t i = 0; i < question.choices.size(); ++i)
     frame.parts["mark-" + id + "-" + std::to_string(i)] =
-        decided && right && i == answer->second ? icon("check") : "";
+        decided && choice.right && i == answer->second ? icon("check") : "";
 }
 
 Frame Reading::frame(double seconds, const Room& room) {

@@ -19,7 +19,7 @@ raftarium_library(lesson COLD
   text_play.cc
   time_alone.cc
   typed.cc
-  walkthrough.cc
+  verdict.cc walkthrough.cc
   wall.cc
   wrap.cc
 )

@@ -128,7 +128,7 @@ class PredictReader {
       return complain(number, "expected an option: - [ ] or, if it is right, - [x]");
     in_choice_ = true;
     current_ = Choice{};
-    current_.right = right;
+    current_.marked = current_.right = right;
     current_.line = number;
     // Keep the indentation and "- [ ]", so that columns in errors count from the line's start.
     const auto indent = static_cast<std::size_t>(text.data() - line.data());

@@ -123,9 +123,10 @@ class Comparison {
     for (std::size_t i = 0; i < ours.choices.size(); ++i) {
       const Choice& a = theirs.choices[i];
       const Choice& b = ours.choices[i];
-      if (a.right != b.right) {
-        complain(b.line, std::string("this option is ") + (b.right ? "right" : "wrong") +
-                             ", that of " + place(a.line) + " is " + (a.right ? "right" : "wrong"));
+      if (a.marked != b.marked) {
+        complain(b.line, std::string("this option is ") + (b.marked ? "right" : "wrong") +
+                             ", that of " + place(a.line) + " is " +
+                             (a.marked ? "right" : "wrong"));
       }
       const std::string a_holds = a.holds ? scenario::print(*a.holds) : "";
       const std::string b_holds = b.holds ? scenario::print(*b.holds) : "";

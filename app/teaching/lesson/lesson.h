@@ -54,7 +54,8 @@ struct Hint {
 
 struct Choice {
   std::size_t line = 1;
-  bool right = false;
+  bool marked = false;  // the answer key: the author wrote [x]
+  bool right = false;   // the same as `marked`, until judge() lets the run decide
   Text text;
   Text comment;  // shown after the learner chooses this option; may be empty
   std::optional<scenario::Predicate> holds;

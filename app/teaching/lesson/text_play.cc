@@ -1,5 +1,6 @@
 #include "app/teaching/lesson/text_play.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "app/simulation/scenario/parser.h"
@@ -11,6 +12,7 @@
 #include "app/teaching/lesson/lines.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/typed.h"
+#include "app/teaching/lesson/verdict.h"
 #include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/lesson/wrap.h"
 
@@ -19,7 +21,7 @@ namespace {
 
 // The prompts in one language. {1}, {2}, … are placeholders.
 struct Words {
-  std::string_view title, heading, goal, reached, choose, right, right_is, go_on, task, hint,
+  std::string_view title, heading, goal, reached, choose, right, wrong, right_is, go_on, task, hint,
       no_hint, shown, strayed, hidden, score, over;
 };
 
@@ -30,6 +32,7 @@ constexpr Words kEnglish = {
     "Goal reached: {1}",
     "Your prediction, a letter; Enter alone goes on without one:",
     "Right.",
+    "Not quite.",
     "Right is {1}) {2}.",
     "Enter goes on.",
     "Type commands until the goal is reached. Enter alone shows how, `hint` helps.",
@@ -47,6 +50,7 @@ constexpr Words kChinese = {"{1}（{2} 分钟）",
                             "目标已达成：{1}",
                             "你的预测，输入字母；只按回车则跳过：",
                             "正确。",
+                            "不对。",
                             "正确的是 {1}) {2}。",
                             "按回车继续。",
                             "输入命令，直到达成目标。只按回车会演示做法，输入 `hint` 看提示。",
@@ -211,23 +215,26 @@ class TextPlayer {
     std::erase_if(open_, [this](const Answered& answered) {
       const auto& [predict, choice] = answered;
       if (!walk_.decided(*predict)) return false;
-      const std::vector<Choice>& choices = predict->choices;
-      if (choice && choices[*choice].right) {
-        comment(std::string(words_.right), choices[*choice]);
-        return true;
-      }
-      std::size_t right = 0;
-      while (!choices[right].right) ++right;
-      if (choice) comment("", choices[*choice]);
-      comment(filled(words_.right_is, {letter(right), for_terminal(choices[right].text)}),
-              choices[right]);
+      tell_verdict(predict->choices, choice);
+      if (const std::string remark = contradiction(*predict); !remark.empty()) prose(remark);
       return true;
     });
   }
 
+  void tell_verdict(const std::vector<Choice>& choices, std::optional<std::size_t> chosen) {
+    if (chosen && choices[*chosen].right)
+      return comment(std::string(words_.right), choices[*chosen]);
+    if (chosen) comment(std::string(words_.wrong), choices[*chosen]);
+    const auto right =
+        std::find_if(choices.begin(), choices.end(), [](const Choice& one) { return one.right; });
+    if (right == choices.end()) return;
+    const auto number = static_cast<std::size_t>(right - choices.begin());
+    comment(filled(words_.right_is, {letter(number), for_terminal(right->text)}), *right);
+  }
+
   void comment(const std::string& verdict, const Choice& choice) {
     const std::string text = for_terminal(choice.comment);
-    prose(verdict.empty() ? text : verdict + (text.empty() ? "" : " " + text));
+    prose(verdict + (text.empty() ? "" : " " + text));
   }
 
   // Reads the learner's commands until the goal is reached.
@@ -298,6 +305,8 @@ class TextPlayer {
 Status play_as_text(const Lesson& lesson, std::istream& in,
                     const std::function<void(std::string_view line)>& out,
                     const TextOptions& options) {
+  const words::LanguageScope scope(options.language == "zh" ? words::Language::kChinese
+                                                            : words::Language::kEnglish);
   RAFT_TRY_ASSIGN(session::Session session, boot(lesson));
   return TextPlayer(lesson, std::move(session), in, out, options).run();
 }

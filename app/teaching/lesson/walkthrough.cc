@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/teaching/lesson/play.h"
+#include "app/teaching/lesson/verdict.h"
 
 namespace lesson {
 
@@ -68,6 +69,11 @@ bool Walkthrough::decided(const Predict& predict) const {
   return by == nullptr || by < step.parts.data() + progress_[predict.step].cursor;
 }
 
+bool Walkthrough::has_verdict(const Predict& predict) const {
+  const auto answer = answer_to(predict);
+  return answer && (!predict.choices[*answer].holds || decided(predict));
+}
+
 Score Walkthrough::score() const {
   Score score;
   for (const Predict* predict : parts_of<Predict>(lesson_.steps)) {
@@ -75,7 +81,7 @@ Score Walkthrough::score() const {
     const auto answer = answer_to(*predict);
     if (!answer) continue;
     ++score.answered;
-    if (predict->choices[*answer].right) ++score.right;
+    if (has_verdict(*predict) && predict->choices[*answer].right) ++score.right;
   }
   return score;
 }
@@ -93,6 +99,14 @@ Status Walkthrough::play_block(session::Session& session, const Commands& comman
   const Status played = play(session, commands);
   if (on_block) on_block(nullptr);
   return played;
+}
+
+void Walkthrough::judge_after(const Step& step, const Part& part, session::Session& session) {
+  for (const Predict* predict : parts_of<Predict>(step)) {
+    const Part* by = decides(step, *predict);
+    if (by == &part || (by == nullptr && std::get_if<Predict>(&part) == predict))
+      judge(lesson_, *predict, session);
+  }
 }
 
 Status Walkthrough::advance(session::Session& session) {
@@ -122,6 +136,7 @@ Status Walkthrough::advance(session::Session& session) {
         return ok();
       }
     }
+    judge_after(step, part, session);
   }
   now.here = moment_of(session);
   waits_ = Waits::kNothing;
@@ -233,6 +248,7 @@ Status Walkthrough::replay_step(session::Session& session, std::size_t number) {
       RAFT_TRY(play_block(session, *commands));
     }
     if (&part == goal_at) RAFT_TRY(reach(session, *step.goal()));
+    judge_after(step, part, session);
   }
   now.here = moment_of(session);
   return ok();
@@ -258,6 +274,7 @@ bool Walkthrough::retell(Lesson translation) {
       !std::equal(steps.begin(), steps.end(), lesson_.steps.begin(), lesson_.steps.end(),
                   same_parts))
     return false;
+  copy_verdicts(lesson_, translation);
   lesson_ = std::move(translation);
   return true;
 }

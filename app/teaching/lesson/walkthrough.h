@@ -64,6 +64,8 @@ class Walkthrough {
   std::optional<std::size_t> answer_to(const Predict& predict) const;
   // True once the run has shown the right answer. REQUIRES: `predict` belongs to lesson().
   bool decided(const Predict& predict) const;
+  // True if the learner has answered, and Choice::right of that option no longer waits for the run.
+  bool has_verdict(const Predict& predict) const;
   Score score() const;
 
   std::size_t done_parts() const { return progress().cursor; }  // in the shown step
@@ -123,6 +125,8 @@ class Walkthrough {
   Progress& progress() { return progress_[step_]; }
   const Progress& progress() const { return progress_[step_]; }
   Status advance(session::Session& session);
+  // Judges the questions that this part decides. Call it right after the part was played.
+  void judge_after(const Step& step, const Part& part, session::Session& session);
   Status play_block(session::Session& session, const Commands& commands);
   Status replay_step(session::Session& session, std::size_t number);
 

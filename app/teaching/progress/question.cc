@@ -12,7 +12,7 @@ std::string marks_of(const lesson::Predict& predict) {
   constexpr std::size_t kDigits = 16;
   sim::DigestBuilder digest;
   for (const lesson::Choice& choice : predict.choices) {
-    digest.number(choice.right ? 1 : 0);
+    digest.number(choice.marked ? 1 : 0);
     digest.text(choice.holds ? scenario::print(*choice.holds) : "");
   }
   return digest.finish().text().substr(0, kDigits);

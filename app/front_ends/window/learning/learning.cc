@@ -59,7 +59,7 @@ void Learning::look(const LessonRun& run) {
   const lesson::Walkthrough& walk = run.walk();
   Seen now{walk.lesson().steps.data(), run.path(), {}, walk.reached_step(), walk.finished()};
   for (const auto* predict : lesson::parts_of<lesson::Predict>(walk.lesson().steps))
-    now.answers.push_back(walk.answer_to(*predict));
+    now.answers.push_back(walk.has_verdict(*predict) ? walk.answer_to(*predict) : std::nullopt);
   if (now == seen_) return;
   const std::string name = lesson::name_of(run.path());
   // A lesson keeps its answers when it is reloaded or switches language.

@@ -7,6 +7,7 @@
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/widgets/rich_text.h"
+#include "app/teaching/lesson/verdict.h"
 
 namespace ui {
 namespace {
@@ -72,11 +73,16 @@ class PredictionCard {
   void add_comment(Column& card) const {
     const auto& choices = predict_.choices;
     const auto is_right = [](const lesson::Choice& choice) { return choice.right; };
-    const lesson::Choice& choice =
-        answer_ ? choices[*answer_] : *std::find_if(choices.begin(), choices.end(), is_right);
-    if (choice.comment.empty()) return;
-    card.rule();
-    add_text(card, choice.comment, guide_.remark);
+    const auto choice = answer_ ? choices.begin() + static_cast<std::ptrdiff_t>(*answer_)
+                                : std::find_if(choices.begin(), choices.end(), is_right);
+    if (choice != choices.end() && !choice->comment.empty()) {
+      card.rule();
+      add_text(card, choice->comment, guide_.remark);
+    }
+    if (const std::string remark = lesson::contradiction(predict_); !remark.empty()) {
+      card.rule();
+      card.paragraph(remark, bold(guide_.remark));
+    }
   }
 
   PanelContext& c_;
