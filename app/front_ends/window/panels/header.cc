@@ -69,7 +69,7 @@ void draw_menu(PanelContext& c, Menu which, const char* id, ImVec2 at) {
     items.push_back(item);
     actions.push_back(row.action);
   }
-  const int chosen = menu(c.gui, id, at, "", items);
+  const int chosen = menu(c.gui, id, at, "", items, MenuPlace::kBelow);
   if (chosen >= 0) c.out.emplace_back(actions[static_cast<std::size_t>(chosen)]);
 }
 

@@ -270,28 +270,60 @@ std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_
   return lines;
 }
 
+namespace {
+
+constexpr float kSeparatorHeight = 11;
+
+struct MenuGrid {
+  std::size_t columns = 1, per_column = 0;  // separators count as items
+  float row_height = 0, height = 0;
+};
+
+// Fits the items into `room`. It shrinks the rows a little, then adds columns, then shrinks
+// further.
+MenuGrid menu_grid(const std::vector<MenuItem>& items, float room, std::size_t most_columns) {
+  constexpr float kUsual = 30, kComfortable = 22;
+  for (std::size_t columns = 1;; ++columns) {
+    MenuGrid grid{columns, std::max<std::size_t>((items.size() + columns - 1) / columns, 1),
+                  kUsual};
+    std::vector<std::pair<float, float>> counts(columns);  // rows and separators of each column
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      auto& [rows, separators] = counts[i / grid.per_column];
+      ++(items[i].name.empty() ? separators : rows);
+    }
+    for (const auto& [rows, separators] : counts) {
+      if (rows > 0)
+        grid.row_height = std::min(grid.row_height, (room - separators * kSeparatorHeight) / rows);
+    }
+    if (grid.row_height < kComfortable && columns < most_columns) continue;
+    grid.row_height = std::max(grid.row_height, 1.0f);
+    for (const auto& [rows, separators] : counts)
+      grid.height = std::max(grid.height, rows * grid.row_height + separators * kSeparatorHeight);
+    return grid;
+  }
+}
+
+}  // namespace
+
 int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
-         const std::vector<MenuItem>& items) {
+         const std::vector<MenuItem>& items, MenuPlace place) {
   if (!ImGui::IsPopupOpen(id)) return -1;
   gui.order.clear();
-  constexpr float kMargin = 8, kMost = 30;
-  float wide = 180;
+  constexpr float kMargin = 8;
+  float column_width = 180;
   for (const MenuItem& item : items) {
     const float keys = item.key.empty() ? 0 : gui.fonts->width(item.key, 13, Face::kMono, 400) + 28;
-    wide = std::max(wide, gui.fonts->width(item.label, 14, Face::kSans, 400) + keys + 50);
+    column_width =
+        std::max(column_width, gui.fonts->width(item.label, 14, Face::kSans, 400) + keys + 50);
   }
-  wide = std::max(wide, gui.fonts->width(title, 13, Face::kSans, 400) + 32);
-  float h = title.empty() ? 10.0f : 38.0f;
-  for (const MenuItem& item : items) h += item.name.empty() ? 11.0f : kMost;
-  h += 6;
+  column_width = std::max(column_width, gui.fonts->width(title, 13, Face::kSans, 400) + 32);
   const ImVec2 display = gui.display;
-  // Shrink the rows if the menu is higher than the window.
-  const auto rows = static_cast<float>(std::count_if(
-      items.begin(), items.end(), [](const MenuItem& item) { return !item.name.empty(); }));
-  const float lacking = h + 12 - display.y / gui.k;
-  const float row_height =
-      lacking > 0 && rows > 0 ? std::max(20.0f, kMost - lacking / rows) : kMost;
-  h -= (kMost - row_height) * rows;
+  const float frame = title.empty() ? 16.0f : 44.0f;
+  const float top = place == MenuPlace::kBelow ? at.y / gui.k : 6;
+  const MenuGrid grid = menu_grid(items, display.y / gui.k - top - 6 - frame,
+                                  static_cast<std::size_t>((display.x / gui.k - 4) / column_width));
+  const float wide = column_width * static_cast<float>(grid.columns), h = grid.height + frame;
+  const float row_height = grid.row_height;
   const float x = std::max(0.0f, std::min(at.x, display.x - (wide + 4) * gui.k)),
               y = std::max(0.0f, std::min(at.y, display.y - (h + 6) * gui.k));
   ImGui::SetNextWindowPos({std::round(x - kMargin * gui.k), std::round(y - kMargin * gui.k)});
@@ -308,36 +340,38 @@ int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
     Surface s(gui);
     const scene::Theme& t = s.t();
     draw_floating(s.pen(), {kMargin, kMargin, wide, h}, 8);
-    float row = kMargin + 6;
-    if (!title.empty()) {
+    if (!title.empty())
       s.list().text(kMargin + 16, kMargin + 26, title, {.size = 13, .color = t.ink3});
-      row = kMargin + 36;
-    }
+    float row = 0, left = kMargin - column_width;
     for (std::size_t i = 0; i < items.size(); ++i) {
       const MenuItem& item = items[i];
+      if (i % grid.per_column == 0) {
+        row = kMargin + (title.empty() ? 6.0f : 36.0f);
+        left += column_width;
+      }
       if (item.name.empty()) {
-        s.list().line({kMargin + 12, row + 5}, {kMargin + wide - 12, row + 5},
+        s.list().line({left + 12, row + 5}, {left + column_width - 12, row + 5},
                       {.stroke = t.divider, .width = 1});
-        row += 11;
+        row += kSeparatorHeight;
         continue;
       }
       const Touch touch =
-          s.touch(item.name, {kMargin + 5, row, wide - 10, row_height}, item.enabled);
+          s.touch(item.name, {left + 5, row, column_width - 10, row_height}, item.enabled);
       if (!item.enabled && !item.why_off.empty()) s.tip(item.name, touch, {item.why_off, "", ""});
       if (item.enabled && !item.line.empty()) s.tip(item.name, touch, {"> " + item.line, "", ""});
       if (!item.enabled) s.list().push_alpha(0.42f);
       const bool lit = touch.hovered && item.enabled;
       if (lit)
-        s.list().rect({kMargin + 5, row, wide - 10, row_height}, 5,
+        s.list().rect({left + 5, row, column_width - 10, row_height}, 5,
                       {.fill = t.select, .stroke = t.accent, .width = 1.5f * t.line});
-      s.list().text(kMargin + 16, row + row_height * 0.67f, item.label,
+      s.list().text(left + 16, row + row_height * 0.67f, item.label,
                     {.size = 14, .color = lit ? t.accent : t.ink});
       if (item.checked)
-        scene::draw_icon(s.pen(), scene::Icon::kCheck, kMargin + wide - 22, row + row_height / 2,
-                         t.ink2);
+        scene::draw_icon(s.pen(), scene::Icon::kCheck, left + column_width - 22,
+                         row + row_height / 2, t.ink2);
       if (!item.key.empty()) {
-        s.list().text(kMargin + wide - 16 - (item.checked ? 22.0f : 0.0f), row + row_height * 0.67f,
-                      item.key,
+        s.list().text(left + column_width - 16 - (item.checked ? 22.0f : 0.0f),
+                      row + row_height * 0.67f, item.key,
                       {.size = 13, .color = t.ink3, .face = Face::kMono, .anchor = Anchor::kEnd});
       }
       if (!item.enabled) s.list().pop_alpha();

@@ -76,8 +76,10 @@ struct MenuItem {
   std::string why_off{};  // tooltip when disabled
   std::string line{};     // its scenario command, shown as a tooltip
 };
+// A menu that is too high either moves up, or stays below its point and takes more columns.
+enum class MenuPlace : std::uint8_t { kNear, kBelow };
 // Draws the popup `id` if it is open. Returns the index of the chosen item, or -1.
 int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
-         const std::vector<MenuItem>& items);
+         const std::vector<MenuItem>& items, MenuPlace place = MenuPlace::kNear);
 
 }  // namespace ui
