@@ -54,3 +54,13 @@ raftarium_test(ui_test
 add_executable(ui_shots shots.cc harness.cc)
 target_include_directories(ui_shots PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(ui_shots PRIVATE ui session sim raftarium_warnings)
+
+# What lies between features. scripts/night runs the seeded tests for longer.
+raftarium_test(ui_together_test
+  PRECOMPILED tests/ui/harness.h
+  harness.cc
+  mistaken_input_test.cc
+  random_test.cc
+  same_moment.cc
+  ways_test.cc
+  LIBS ui network session sim)

@@ -1,0 +1,195 @@
+// Takes random actions from the window's table, with each kind of file open in turn, and checks the
+// window after each. RAFTARIUM_SEEDS sets the number of seeds, RAFTARIUM_FIRST_SEED the first one.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "app/front_ends/window/learning/lesson_run.h"
+#include "raft/rng.h"
+#include "tests/source_tree.h"
+#include "tests/ui/same_moment.h"
+
+namespace ui {
+namespace {
+
+enum class Opened : std::uint8_t { kRecording, kLesson, kPuzzle, kTrace, kRoom };
+
+class RandomUser {
+ public:
+  RandomUser(Opened opened, std::uint64_t seed) : rng_(seed, static_cast<std::uint64_t>(opened)) {
+    h_.state().reduced_motion = rng_.below(2) == 0;
+    open(opened);
+  }
+  ~RandomUser() { words::use_language(words::Language::kEnglish); }
+
+  // Returns what is wrong, with the actions that led there, or "".
+  std::string work(std::uint64_t actions) {
+    for (std::uint64_t i = 0; i < actions; ++i) {
+      act();
+      h_.frame(2);
+      if (h_.state().dialog.open != Dialog::kNone) h_.app().perform(Action::kEscape);
+      settle(h_);
+      for (const auto check : {&RandomUser::script_error, &RandomUser::stray_text,
+                               &RandomUser::difference_after_reopening}) {
+        if (const std::string wrong = (this->*check)(); !wrong.empty())
+          return wrong + "\nafter: " + done_;
+      }
+    }
+    return "";
+  }
+
+ private:
+  template <class T>
+  const T& one_of(const std::vector<T>& all) {
+    return all[rng_.below(all.size())];
+  }
+
+  std::string file_in(const std::string& folder, const std::string& ending) {
+    std::vector<std::string> paths;
+    for (const auto& entry : std::filesystem::directory_iterator(in_source_tree(folder))) {
+      if (entry.path().extension() == ending && entry.path().stem() != "README")
+        paths.push_back(entry.path().string());
+    }
+    std::sort(paths.begin(), paths.end());
+    return one_of(paths);
+  }
+
+  void open_file(const std::string& path) {
+    done_ += std::filesystem::path(path).filename().string() + ", ";
+    const Status opened = h_.app().open_file(path);
+    EXPECT_TRUE(opened) << opened.error().message;
+    h_.frame();
+  }
+
+  void open(Opened opened) {
+    switch (opened) {
+      case Opened::kRecording:
+        open_file(in_source_tree("assets/demo.scenario"));
+        EXPECT_TRUE(h_.app().files().save(testing::TempDir() + "opened.raftrec"));
+        return open_file(testing::TempDir() + "opened.raftrec");
+      case Opened::kLesson:
+        return open_file(file_in("lessons", ".md"));
+      case Opened::kPuzzle:
+        return open_file(file_in("puzzles", ".md"));
+      case Opened::kTrace:
+        return open_file(in_source_tree("assets/own-raft.jsonl"));
+      case Opened::kRoom:
+        open_file(file_in("lessons", ".playlist"));
+        EXPECT_TRUE(
+            h_.app().lecture().go_to(rng_.below(h_.app().lecture().playlist()->scenes.size())));
+        EXPECT_TRUE(h_.app().classroom().open("127.0.0.1:0"));
+    }
+  }
+
+  // Half of the actions move through time or a lesson, or else few runs would get anywhere.
+  Action some_action() {
+    static const std::vector<Action> kMoves = {
+        Action::kNextBookmark, Action::kNextBookmark,     Action::kNextBookmark,
+        Action::kOneTick,      Action::kPreviousBookmark, Action::kOneEvent,
+        Action::kEventBack,    Action::kToStart,          Action::kToTip,
+        Action::kUndo,         Action::kGremlins,         Action::kCrashOrRestart};
+    std::vector<Action> enabled;
+    const bool moves = rng_.below(2) == 0;
+    for (const ActionInfo& row : action_table()) {
+      // A film would be written into the user's folder.
+      if (row.action == Action::kShortFilm || !h_.app().why_off(row.action).empty()) continue;
+      const auto weight = moves ? std::count(kMoves.begin(), kMoves.end(), row.action) : 1;
+      enabled.insert(enabled.end(), static_cast<std::size_t>(weight), row.action);
+    }
+    return one_of(enabled);
+  }
+
+  void act() {
+    App& app = h_.app();
+    const std::uint64_t kind = rng_.below(20);
+    if (kind < 2) {
+      const raft::NodeId node = one_of(app.view().nodes).id;
+      done_ += "select n" + std::to_string(node.value) + ", ";
+      h_.state().selected = scene::Target::of_node(node);
+    } else if (kind == 2) {
+      const sim::Instant at{rng_.below(app.playback().run().futures().tip.millis + 1)};
+      done_ += "tape " + sim::short_text({at.millis}) + ", ";
+      app.playback().go_to(session::AtTick{at});
+    } else if (kind == 3) {
+      const auto& line =
+          one_of<std::string>({"put x 1", "get x", "tick 7", "say \"look\"", "heal"});
+      done_ += "'" + line + "', ";
+      app.commands().run({line});
+    } else if (kind == 4 && app.guide().lesson() != nullptr) {
+      done_ += "answer, ";
+      app.guide().answer(rng_.below(2));
+    } else {
+      const Action action = some_action();
+      done_ += std::string(info(action).name) + ", ";
+      app.perform(action);
+    }
+  }
+
+  // A lesson's script may only fail where the user has solved a task in another way.
+  std::string script_error() {
+    const LessonRun* lesson = h_.app().guide().lesson();
+    if (lesson != nullptr && lesson->walk().waits() == lesson::Waits::kGoal) had_task_ = true;
+    if (lesson != nullptr && !lesson->error.empty() && (lesson->own_run || !had_task_))
+      return "the lesson fails: " + lesson->error;
+    const std::string& notice = h_.state().notice;
+    return notice.find(".md:") == std::string::npos ? "" : "a script error is shown: " + notice;
+  }
+
+  std::string stray_text() {
+    const sim::Position now = h_.app().view().position;
+    if (h_.state().told.event > now.events) return "the caption is about a later event";
+    const LessonRun* lesson = h_.app().guide().lesson();
+    const host::Host* host = h_.app().classroom().host();
+    if (lesson == nullptr || lesson->moves || lesson->movement || !lesson->error.empty()) return "";
+    if (host != nullptr && host->screen() != host::Screen::kLecture) return "";
+    const bool there = lesson::moment_of(h_.session()) == lesson->walk().here();
+    return there || lesson->away ? "" : "the lesson's text is beside another moment of the run";
+  }
+
+  std::string difference_after_reopening() {
+    // A trace cannot be saved. A lesson or a puzzle may hide what a recording shows.
+    Run& run = h_.app().playback().run();
+    if (run.session() == nullptr) return "";
+    const std::string path = testing::TempDir() + "random.raftrec";
+    if (const Status saved = h_.app().session().save(path); !saved) return saved.error().message;
+    Shown shown = contents_of(h_);
+    const bool covered = run.covers().any();
+    const session::AtPosition at{h_.session().position()};
+    if (const Status opened = other_.app().open_file(path, at); !opened)
+      return "the saved run does not open: " + opened.error().message;
+    other_.app().playback().readings().gone.update(other_.session().facts(), other_.view(),
+                                                   other_.session().milestones());
+    Shown reopened = contents_of(other_);
+    if (covered) shown["gone entries"] = reopened["gone entries"];
+    return difference(shown, reopened);
+  }
+
+  raft::Rng rng_;
+  Harness other_{started(), 1280, 720};
+  Harness h_{started(), 1280, 720};
+  std::string done_;
+  bool had_task_ = false;
+};
+
+class RandomActions : public testing::TestWithParam<Opened> {};
+
+TEST_P(RandomActions, LeaveTheWindowTrue) {
+  constexpr std::uint64_t kActions = 150;
+  const std::uint64_t first = amount("RAFTARIUM_FIRST_SEED", 1);
+  for (std::uint64_t seed = first; seed < first + amount("RAFTARIUM_SEEDS", 3); ++seed)
+    EXPECT_EQ(RandomUser(GetParam(), seed).work(kActions), "") << "RAFTARIUM_FIRST_SEED=" << seed;
+}
+
+std::string name_of_kind(const testing::TestParamInfo<Opened>& which) {
+  const std::vector<std::string> names = {"Recording", "Lesson", "Puzzle", "Trace", "Room"};
+  return names[which.index];
+}
+
+INSTANTIATE_TEST_SUITE_P(With, RandomActions,
+                         testing::Values(Opened::kRecording, Opened::kLesson, Opened::kPuzzle,
+                                         Opened::kTrace, Opened::kRoom),
+                         name_of_kind);
+
+}  // namespace
+}  // namespace ui

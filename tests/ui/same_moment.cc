@@ -1,0 +1,120 @@
+#include "tests/ui/same_moment.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <set>
+
+#include <imgui_internal.h>
+
+namespace ui {
+namespace {
+
+template <class... Numbers>
+std::string joined(Numbers... numbers) {
+  return ((std::to_string(numbers) + " ") + ...);
+}
+
+// Brings the cached readings up to date as the panels would, also of panels that are not shown.
+void add_readings(Harness& h, Shown& shown) {
+  Run& run = h.app().playback().run();
+  Readings& readings = h.app().playback().readings();
+  readings.sequence.update(run.facts());
+  for (const scene::Arrow& arrow : readings.sequence.arrows())
+    shown["arrows"].push_back(joined(arrow.send, arrow.end, arrow.sent.millis, arrow.ended.millis));
+  for (const auto& mark : readings.sequence.marks())
+    shown["marks"].push_back(joined(mark.fact, mark.at.millis, mark.node.value));
+  for (const auto& [node, line] : readings.sequence.lines()) {
+    shown["lines"].push_back(
+        joined(node.value, line.back().term.value, static_cast<int>(line.back().state)));
+  }
+  readings.events.update(
+      run.facts(), {}, [&](const sim::Fact& fact) { return run.words(fact); }, run.telling());
+  for (const explain::EventLine& line : readings.events.lines())
+    shown["events"].push_back(joined(line.id, line.at.millis, line.node.value, line.term.value));
+  std::vector<std::string>& gone = shown["gone entries"];
+  for (const scene::GoneEntry& entry : readings.gone.list())
+    gone.push_back(joined(entry.node.value, entry.index, entry.term.value));
+  std::sort(gone.begin(), gone.end());
+}
+
+void add_picture(Harness& h, const std::string& view, Shown& shown) {
+  // These name the file, or repeat the last input.
+  const std::set<std::string> others = {"###header", "###console"};
+  for (const Fonts::Drawn& text : h.drawn()) {
+    if (others.contains(text.pane)) continue;
+    shown[view + " texts " + text.pane].push_back(
+        joined(std::lround(text.left), std::lround(text.top), text.color) + text.text);
+  }
+  for (const ImGuiWindow* window : ImGui::GetCurrentContext()->Windows) {
+    if (!window->Active || others.contains(window->Name)) continue;
+    std::uint64_t hash = 0;
+    for (const ImDrawVert& corner : window->DrawList->VtxBuffer) {
+      for (const auto part :
+           {std::lround(corner.pos.x), std::lround(corner.pos.y), long{corner.col}})
+        hash = hash * 1000003 + static_cast<std::uint64_t>(part);
+    }
+    shown[view + " triangles " + window->Name] = {joined(window->DrawList->VtxBuffer.Size, hash)};
+  }
+}
+
+}  // namespace
+
+std::uint64_t amount(const char* variable, std::uint64_t usual) {
+  const char* text = std::getenv(variable);
+  return text == nullptr ? usual : std::stoull(text);
+}
+
+void settle(Harness& h) {
+  h.frame();
+  while (h.session().seeking()) h.frame();
+}
+
+Shown contents_of(Harness& h) {
+  Shown shown;
+  const sim::Position at = h.session().position();
+  shown["state"] = {joined(at.events, at.at.millis) +
+                    h.session().cluster().fingerprint().digest.text()};
+  for (const sim::Fact& fact : h.session().facts())
+    shown["facts"].push_back(joined(fact.id, fact.cause, fact.at.millis, fact.node.value));
+  add_readings(h, shown);
+  return shown;
+}
+
+Shown pictures_of(Harness& h) {
+  Shown shown;
+  UiState& state = h.state();
+  state.notice.clear();
+  state.stepped.reset();
+  h.app().playback().readings().changes.forget();
+  h.app().playback().readings().drift = {};
+  state.selected = scene::Target::of_node({2});
+  state.lower_page = Page::kEvents;
+  const StageView before = state.stage_view;
+  for (const char* view : {"ring", "sequence", "history"}) {
+    state.stage_view = *stage_named(view);
+    h.frame(3);
+    add_picture(h, view, shown);
+  }
+  state.stage_view = before;
+  return shown;
+}
+
+std::string difference(const Shown& one, const Shown& other) {
+  std::set<std::string> names;
+  for (const Shown* shown : {&one, &other}) {
+    for (const auto& [name, lines] : *shown) names.insert(name);
+  }
+  const std::vector<std::string> none;
+  for (const std::string& name : names) {
+    const std::vector<std::string>& a = one.contains(name) ? one.at(name) : none;
+    const std::vector<std::string>& b = other.contains(name) ? other.at(name) : none;
+    const auto [left, right] = std::mismatch(a.begin(), a.end(), b.begin(), b.end());
+    if (left == a.end() && right == b.end()) continue;
+    return name + ", line " + std::to_string(left - a.begin() + 1) + ": '" +
+           (left == a.end() ? "" : *left) + "' against '" + (right == b.end() ? "" : *right) + "'";
+  }
+  return "";
+}
+
+}  // namespace ui
