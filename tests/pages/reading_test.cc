@@ -35,7 +35,7 @@ TEST(Reading, TheVerdictWaitsForTheRunAndTheReaderMayChooseAgain) {
   EXPECT_TRUE(reader.shows("why-0", "Watch the cluster"));
   reader.wait(7);
   EXPECT_EQ(reader.frame.parts["sentence"], "n3 asks for votes.");
-  EXPECT_TRUE(reader.shows("why-0", "No: each has drawn"));
+  EXPECT_TRUE(reader.shows("why-0", "Each has drawn"));
   EXPECT_EQ(reader.frame.parts["mark-0-0"], "");
   reader.act("answer 0 1");
   EXPECT_TRUE(reader.shows("why-0", "Right."));

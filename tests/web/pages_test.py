@@ -113,7 +113,7 @@ class InChromium(Visit):
         self.use("Crash n3")
         self.sees("#sentence", "leads term 2. n3 is down.")
         self.use("All five lose patience")
-        self.sees("#why-0", "No: each has drawn")
+        self.sees("#why-0", "Each has drawn")
         self.use("n3 loses patience alone")
         self.sees("#why-0", "Right.")
         self.use("BTwo")
