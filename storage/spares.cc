@@ -51,7 +51,9 @@ void NodeStore::Spares::keep(std::unique_ptr<Database>& database, const SimDisk&
   // The schema may have changed since, by a new table or by damage.
   const auto use = static_cast<Use>(database->made_for[kChangeCounterAt]);
   if (database->made_for != kind_of(disk, use)) return;
-  move_file(database->connection.forget_pages(), nullptr, kFileName);
+  sqlite3_file* const file = database->connection.forget_pages();
+  if (file == nullptr) return;
+  move_file(file, nullptr, kFileName);
   if (all().size() == kMostSpares) all().erase(all().begin());
   all().push_back(std::move(database));
 }
@@ -63,7 +65,9 @@ std::unique_ptr<NodeStore::Database> NodeStore::Spares::take(SimDisk& disk, Use 
   if (found == all().rend()) return nullptr;
   std::unique_ptr<Database> database = std::move(*found);
   all().erase(std::next(found).base());
-  move_file(database->connection.forget_pages(), &disk, kFileName);
+  sqlite3_file* const file = database->connection.forget_pages();
+  if (file == nullptr) return nullptr;
+  move_file(file, &disk, kFileName);
   return database;
 }
 

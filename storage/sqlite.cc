@@ -249,10 +249,17 @@ bool Connection::is_idle() const {
 }
 
 sqlite3_file* Connection::forget_pages() {
-  sqlite3_db_release_memory(connection_.get());
   sqlite3_file* file = nullptr;
+  // Older versions than 3.40.1 lack this call. sqlite3_db_release_memory() cannot replace it,
+  // because that may keep pages.
+#ifdef SQLITE_FCNTL_RESET_CACHE
+  if (sqlite3_file_control(connection_.get(), "main", SQLITE_FCNTL_RESET_CACHE, nullptr) !=
+      SQLITE_OK) {
+    return nullptr;
+  }
   sqlite3_file_control(connection_.get(), "main", SQLITE_FCNTL_FILE_POINTER,
                        static_cast<void*>(&file));
+#endif
   return file;
 }
 

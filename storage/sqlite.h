@@ -81,7 +81,8 @@ class Connection {
   bool in_transaction() const;
   // True if no statement is under way, so that SQLite holds no lock and no page.
   bool is_idle() const;
-  // Forgets the cached pages, and returns SQLite's handle of the file. REQUIRES: is_idle().
+  // Forgets the cached pages, and returns SQLite's handle of the file. Returns null if SQLite
+  // cannot forget them. REQUIRES: is_idle().
   sqlite3_file* forget_pages();
 
  private:

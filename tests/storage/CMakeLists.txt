@@ -12,3 +12,6 @@ raftarium_test(storage_tests
   sim_vfs_test.cc
   spares_test.cc
   LIBS storage SQLite3::SQLite3)
+
+# This program replaces two functions of SQLite, so it holds no other tests.
+raftarium_test(page_cache_tests page_cache_test.cc LIBS storage SQLite3::SQLite3 ${CMAKE_DL_LIBS})
