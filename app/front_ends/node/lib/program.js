@@ -8,6 +8,7 @@ const tty = require('tty');
 const vm = require('vm');
 const { receiveMessageOnPort, workerData } = require('worker_threads');
 const { files, mendStreams, posixPath, realPath } = require('./files.js');
+const { ownCommand } = require('./own_command.js');
 const { BELL, HOLDING, SIGNAL } = require('./slots.js');
 
 /** @type {{words: string[], shared: Int32Array, port: import('worker_threads').MessagePort}} */
@@ -66,18 +67,6 @@ const system = {
     }
     return true;
   },
-};
-
-/** The command that hints should name. npx notes beside the package where it came from. */
-const ownCommand = () => {
-  if (process.env.npm_command !== 'exec') return 'raftarium';
-  const note = path.join(__dirname, '../../../package.json');
-  try {
-    const source = JSON.parse(fs.readFileSync(note, 'utf8')).dependencies.raftarium;
-    if (/^https?:/.test(source)) return 'npx ' + source;
-    if (note.includes('_npx') && source.startsWith('file:')) return `npx --package "${path.resolve(note, '..', source.slice(5))}" raftarium`;
-  } catch { /* it is installed in another way */ }
-  return 'npx raftarium';
 };
 
 /** Emscripten writes one byte for each character of a variable, so the values are spelt in UTF-8. */
