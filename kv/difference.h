@@ -20,6 +20,7 @@ enum class DifferenceKind : std::uint8_t {
   kCommitsOldTerm,          // index: the entry committed by counting; other_term: its term
   kCommitsWithoutMajority,  // index: the entry; members: the nodes that have it
   kLeadsWithoutMajority,    // members: the nodes that voted for it
+  kOwnVoteNotStored,        // it leads, but has a majority only with a vote that it did not store
   kStartsInRole,            // role: the one that it reports at its start
 };
 

@@ -8,6 +8,7 @@ raftarium_library(own
   base64.cc
   compare_with.cc
   core.cc
+  output_summary.cc
   ${process}
   program.cc
   reference.cc

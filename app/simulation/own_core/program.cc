@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/simulation/own_core/output_summary.h"
+
 namespace own {
 namespace {
 
@@ -15,20 +17,6 @@ std::uint64_t digest_with(std::uint64_t digest, std::string_view text) {
     digest *= 0x100000001b3;
   }
   return (digest ^ text.size()) * 0x100000001b3;
-}
-
-// Returns the first line and the last few lines, which usually say where the error happened.
-std::string printed_text(const std::vector<std::string>& printed) {
-  constexpr std::size_t kLast = 3;
-  if (printed.empty()) return {};
-  std::string out = "; it printed: " + shortened(printed.front());
-  if (printed.size() > 1) out += " …";
-  for (std::size_t i = printed.size() - std::min(kLast, printed.size() - 1); i < printed.size();
-       ++i) {
-    const std::size_t text = std::min(printed[i].find_first_not_of(' '), printed[i].size());
-    out += (out.ends_with("…") ? " " : " / ") + shortened(printed[i].substr(text));
-  }
-  return out;
 }
 
 std::vector<const Step*> path_to(const Step* last) {
@@ -149,7 +137,8 @@ const Step* Program::ask(raft::NodeId node, const Step* before, std::string call
   Process::Reply reply = (*live)->process.ask(asked.call, patience_);
   asked.printed = std::move(reply.printed);
   if (!reply.failure.empty()) {
-    asked.failure = reply.failure + " at " + call_name(asked) + printed_text(asked.printed);
+    asked.failure = reply.failure + " at " + call_name(asked);
+    if (!asked.printed.empty()) asked.failure += "; it printed: " + output_summary(asked.printed);
     live_.erase(node);
     return add(std::move(asked));
   }

@@ -245,9 +245,17 @@ DifferencePtr check_leader(const Standing& before, const Standing& after, const 
   found.term = after.term;
   const bool elected = before.role != raft::Role::kLeader || before.term != after.term;
   if (elected && !is_majority(heard.votes)) {
-    found.kind = DifferenceKind::kLeadsWithoutMajority;
-    found.members = heard.votes;
-    return difference(std::move(found));
+    std::vector<raft::NodeId> with_own = heard.votes;
+    if (std::count(with_own.begin(), with_own.end(), after.id) == 0) with_own.push_back(after.id);
+    if (!is_majority(with_own)) {
+      found.kind = DifferenceKind::kLeadsWithoutMajority;
+      found.members = heard.votes;
+      return difference(std::move(found));
+    }
+    if (after.own_vote != after.id) {
+      found.kind = DifferenceKind::kOwnVoteNotStored;
+      return difference(std::move(found));
+    }
   }
   if (after.commit <= before.commit || !after.log->contains(after.commit)) return nullptr;
   found.index = after.commit;

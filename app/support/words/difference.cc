@@ -73,6 +73,11 @@ Phrase yours(NodeId node, const kv::Difference& difference) {
                        "your {1} leads term {2} with the votes of {3} alone; the reference core "
                        "waits for a majority",
                        node, difference.term, names(difference.members));
+    case DifferenceKind::kOwnVoteNotStored:
+      return phrase(
+          "your {1} leads term {2}, but did not store its own vote; the reference core stores it "
+          "before it asks for votes",
+          node, difference.term);
     case DifferenceKind::kStartsInRole:
       return difference.role == raft::Role::kLeader
                  ? phrase("your {1} starts as leader; the reference core starts as follower", node)
@@ -97,6 +102,7 @@ Narration difference_words(NodeId node, const kv::Difference& difference) {
       break;
     case DifferenceKind::kVotesForItself:
     case DifferenceKind::kLeadsWithoutMajority:
+    case DifferenceKind::kOwnVoteNotStored:
     case DifferenceKind::kStartsInRole:
       out.rule = "§5.2";
       break;
