@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "app/checking/explore/question.h"
+#include "raft/quorum.h"
 
 namespace explore {
 namespace {
@@ -13,7 +14,8 @@ sim::RoleName role_of(const raft::NodeStatus& status) {
   if (status.is_learner) return sim::RoleName::kLearner;
   switch (status.soft_state.role) {
     case raft::Role::kFollower:
-      return sim::RoleName::kFollower;
+      return raft::is_member(status.config, status.id) ? sim::RoleName::kFollower
+                                                       : sim::RoleName::kNone;
     case raft::Role::kPreCandidate:
       return sim::RoleName::kPreCandidate;
     case raft::Role::kCandidate:
@@ -38,6 +40,11 @@ std::string unknown_part(const scenario::Predicate& predicate) {
         if constexpr (std::is_same_v<What, scenario::Not>) return unknown_part(*what.operand);
         if constexpr (std::is_same_v<What, scenario::And> || std::is_same_v<What, scenario::Or>) {
           return first_of(what.operands);
+        }
+        if constexpr (std::is_same_v<What, scenario::InFlightIs>) {
+          const bool of_servers =
+              what.type == "request" || what.type == "reply" || what.type == "snapshot-chunk-reply";
+          if (of_servers) return scenario::print({what});
         }
         constexpr bool kOfServers = std::is_same_v<What, scenario::ValueIs> ||
                                     std::is_same_v<What, scenario::ResultIs> ||

@@ -11,7 +11,7 @@
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
 #include "app/simulation/scenario/cursor.h"
-#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/files/whole_file.h"
 
@@ -82,8 +82,7 @@ Result<Asked> read(const Arguments& arguments) {
     return usage_error("--at needs --from, the run in which that moment is");
   }
   if (const auto until = arguments.value("--until")) {
-    RAFT_TRY_ASSIGN(out.question.until,
-                    or_usage_error(scenario::parse_predicate(*until), "--until: "));
+    RAFT_TRY_ASSIGN(out.question.until, or_usage_error(scenario::parse_goal(*until), "--until: "));
     RAFT_TRY(explore::check_goal(*out.question.until));
   }
   if (const auto memory = arguments.value("--memory")) {

@@ -14,5 +14,6 @@ raftarium_library(sim
   config.cc
   digest.cc
   fact.cc
+  message_pattern.cc
   names.cc)
 target_link_libraries(sim PUBLIC own kv raft PRIVATE raft_wire storage raftarium::xxhash)

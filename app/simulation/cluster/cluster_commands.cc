@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/simulation/cluster/cluster_state.h"
+#include "app/simulation/cluster/message_pattern.h"
 #include "raft/node_name.h"
 
 namespace sim {
@@ -521,17 +522,14 @@ class Executor {
       if (state_.messages.contains(selector.id)) return selector.id;
       return impossible("message m" + std::to_string(selector.id) + " is not in flight");
     }
-    auto matches = [](Endpoint asked, Endpoint is) {
-      const bool any_node = asked.client == 0 && asked.node == raft::kNoNode;
-      return any_node ? is.client == 0 : asked == is;
-    };
+    const MessagePattern pattern{selector.type, selector.from, selector.to};
     std::uint64_t seen = 0;
     for (const auto& [id, message] : state_.messages) {
-      if (message.type != selector.type || !matches(selector.from, message.from) ||
-          !matches(selector.to, message.to)) {
-        continue;
-      }
+      if (!pattern.matches(message.type, message.from, message.to)) continue;
       if (++seen == selector.nth) return id;
+    }
+    if (const std::string why = pattern.why_impossible(); seen == 0 && !why.empty()) {
+      return impossible("no such message is ever in flight: " + why);
     }
     return impossible("only " + std::to_string(seen) + " messages of the type " + selector.type +
                       " are in flight there");

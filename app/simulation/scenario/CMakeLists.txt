@@ -2,6 +2,7 @@ raftarium_library(scenario
   PRECOMPILED app/simulation/scenario/syntax.h
   commands.cc
   cursor.cc
+  impossible.cc
   lexer.cc
   parser.cc
   predicate.cc

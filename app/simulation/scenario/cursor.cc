@@ -1,9 +1,9 @@
 #include "app/simulation/scenario/cursor.h"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 
+#include "app/simulation/cluster/message_pattern.h"
 #include "app/simulation/scenario/text.h"
 #include "app/support/characters/unicode.h"
 
@@ -11,24 +11,6 @@ namespace scenario {
 namespace {
 
 constexpr std::uint64_t kMaxTicks = 1'000'000'000;
-
-constexpr std::array<std::string_view, 17> kMessageTypes = {"append",
-                                                            "append-reply",
-                                                            "vote",
-                                                            "vote-reply",
-                                                            "pre-vote",
-                                                            "pre-vote-reply",
-                                                            "heartbeat",
-                                                            "heartbeat-reply",
-                                                            "snapshot",
-                                                            "snapshot-chunk",
-                                                            "snapshot-chunk-reply",
-                                                            "timeout-now",
-                                                            "read-index",
-                                                            "read-index-reply",
-                                                            "transfer",
-                                                            "request",
-                                                            "reply"};
 
 // Shortens a long value, which would push the end of the error message off the screen.
 std::string shortened(std::string_view text) {
@@ -147,11 +129,11 @@ sim::Endpoint Cursor::endpoint(std::string_view what) {
 DirectedLink Cursor::link(std::string_view what) { return accept(to_link(next_word()), what); }
 
 std::string Cursor::message_type(std::string_view what) {
-  for (const std::string_view type : kMessageTypes) {
+  for (const std::string_view type : sim::kMessageTypes) {
     if (take(type)) return std::string(type);
   }
   std::string list;
-  for (const std::string_view type : kMessageTypes) {
+  for (const std::string_view type : sim::kMessageTypes) {
     list += (list.empty() ? " " : ", ") + std::string(type);
   }
   fail_here(std::string(what) + list);

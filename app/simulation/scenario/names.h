@@ -54,5 +54,14 @@ inline constexpr Named<raft::ProgressState> kProgressWords[] = {
     {raft::ProgressState::kProbe, "probe"},
     {raft::ProgressState::kReplicate, "replicate"},
     {raft::ProgressState::kSnapshot, "snapshot"}};
+// sim::role_name() and sim::outcome_name() give the words for these two tables.
+inline constexpr sim::RoleName kRoles[] = {sim::RoleName::kNone,         sim::RoleName::kFollower,
+                                           sim::RoleName::kPreCandidate, sim::RoleName::kCandidate,
+                                           sim::RoleName::kLeader,       sim::RoleName::kLearner};
+inline constexpr sim::Outcome kOutcomes[] = {sim::Outcome::kPending, sim::Outcome::kOk,
+                                             sim::Outcome::kRefused, sim::Outcome::kDropped,
+                                             sim::Outcome::kUnknown};
+inline constexpr std::string_view kRefusalWords[] = {"not-leader", "stale-command",
+                                                     "epoch-not-match", "store-not-match"};
 
 }  // namespace scenario

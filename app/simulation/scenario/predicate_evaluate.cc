@@ -1,6 +1,9 @@
 #include <algorithm>
 #include <map>
+#include <set>
+#include <tuple>
 
+#include "app/simulation/cluster/message_pattern.h"
 #include "app/simulation/scenario/node_number.h"
 #include "app/simulation/scenario/predicate.h"
 
@@ -15,11 +18,6 @@ bool leads(const sim::NodeView& node) { return runs(node) && node.role == sim::R
 
 bool any_leader(const sim::ClusterView& view) {
   return std::any_of(view.nodes.begin(), view.nodes.end(), leads);
-}
-
-bool matches(const sim::Endpoint& pattern, const sim::Endpoint& endpoint) {
-  const bool any_node = pattern == sim::Endpoint{};
-  return any_node ? endpoint.client == 0 : pattern == endpoint;
 }
 
 bool output_matches(const ExpectedOutput& expected, const sim::RequestView& request) {
@@ -205,11 +203,19 @@ bool evaluate(const Predicate& predicate, const sim::ClusterView& view) {
 }
 
 std::uint64_t count_in_flight(const sim::ClusterView& view, const InFlightIs& p) {
+  const sim::MessagePattern pattern{p.type, p.from, p.to};
   std::uint64_t count = 0;
+  // As a `snapshot`, all chunks of one snapshot on one link count once.
+  std::set<std::tuple<NodeId, NodeId, raft::Index>> snapshots;
   for (const sim::MessageView& m : view.messages) {
-    if (m.type == p.type && matches(p.from, m.from) && matches(p.to, m.to)) ++count;
+    if (!pattern.matches(m.type, m.from, m.to)) continue;
+    if (p.type == "snapshot" && m.type != p.type && m.snapshot != nullptr) {
+      snapshots.emplace(m.from.node, m.to.node, m.snapshot->index);
+    } else {
+      ++count;
+    }
   }
-  return count;
+  return count + snapshots.size();
 }
 
 std::uint64_t snapshots_begun(const sim::ClusterView& view, NodeId from, NodeId to) {

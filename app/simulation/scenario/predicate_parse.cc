@@ -124,9 +124,7 @@ class PredicateParser {
 
   Predicate parse_role() {
     const NodeId node = node_and_equals();
-    for (const sim::RoleName name :
-         {sim::RoleName::kNone, sim::RoleName::kFollower, sim::RoleName::kPreCandidate,
-          sim::RoleName::kCandidate, sim::RoleName::kLeader, sim::RoleName::kLearner}) {
+    for (const sim::RoleName name : kRoles) {
       if (c_.take(sim::role_name(name))) return Predicate{RoleIs{node, name}};
     }
     c_.fail_here("follower, pre-candidate, candidate, leader, learner or none");
@@ -168,22 +166,15 @@ class PredicateParser {
     ResultIs result;
     result.request = c_.accept(to_numbered('r', c_.next_word()), "a request, such as r1,");
     expect_equals();
-    if (c_.take("ok")) {
-      result.outcome = sim::Outcome::kOk;
-      result.output = parse_output();
-    } else if (c_.take("refused")) {
-      result.outcome = sim::Outcome::kRefused;
-      result.reason = parse_refusal();
-    } else if (c_.take("pending")) {
-      result.outcome = sim::Outcome::kPending;
-    } else if (c_.take("dropped")) {
-      result.outcome = sim::Outcome::kDropped;
-    } else if (c_.take("unknown")) {
-      result.outcome = sim::Outcome::kUnknown;
-    } else {
-      c_.fail_here("pending, ok, refused, dropped or unknown");
+    for (const sim::Outcome outcome : kOutcomes) {
+      if (!c_.take(sim::outcome_name(outcome))) continue;
+      result.outcome = outcome;
+      if (outcome == sim::Outcome::kOk) result.output = parse_output();
+      if (outcome == sim::Outcome::kRefused) result.reason = parse_refusal();
+      return Predicate{std::move(result)};
     }
-    return Predicate{std::move(result)};
+    c_.fail_here("pending, ok, refused, dropped or unknown");
+    return {};
   }
 
   ExpectedOutput parse_output() {
@@ -198,8 +189,7 @@ class PredicateParser {
   }
 
   std::string parse_refusal() {
-    for (const std::string_view reason :
-         {"not-leader", "stale-command", "epoch-not-match", "store-not-match"}) {
+    for (const std::string_view reason : kRefusalWords) {
       if (c_.take(reason)) return std::string(reason);
     }
     c_.fail_here("not-leader, stale-command, epoch-not-match or store-not-match");
@@ -220,7 +210,11 @@ class PredicateParser {
   }
 
   Predicate parse_snapshots() {
+    const std::uint64_t column = c_.column();
     const DirectedLink link = c_.link("a directed link, such as n1->n3 (or *)");
+    if (link.from.client != 0 || link.to.client != 0) {
+      c_.fail_at(column, "a snapshot goes from a node to a node, as in n1->n3");
+    }
     return compared(SnapshotsAre{link.from.node, link.to.node});
   }
 

@@ -1,4 +1,5 @@
 // Reads and prints the statements that test a condition: never, until and expect.
+#include "app/simulation/scenario/impossible.h"
 #include "app/simulation/scenario/syntax.h"
 
 namespace scenario {
@@ -37,7 +38,11 @@ std::string print_never(const Never& never) {
 
 // Reads the arguments in a line such as `until leader any within 50`.
 Until read_until(Cursor& c) {
+  const std::uint64_t column = c.column();
   Until until{parse_predicate_at(c)};
+  if (const auto why = why_never(until.predicate, true)) {
+    c.fail_at(column, "this can never be true: " + *why);
+  }
   if (c.take("within")) {
     until.within = c.duration("a time");
   } else if (!c.at_end()) {

@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "app/simulation/own_core/program.h"
+#include "app/simulation/scenario/impossible.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/support/files/text_file.h"
@@ -66,6 +67,22 @@ Result<std::uint64_t> nodes_on_files(const std::string& directory) {
   return last;
 }
 
+// Describes the first `never` or `expect` that could not have failed in this cluster. Empty if
+// there is none.
+std::string idle_check(const std::vector<scenario::Statement>& statements,
+                       const sim::ClusterView& cluster) {
+  for (const scenario::Statement& statement : statements) {
+    std::optional<std::string> why;
+    if (const auto* never = std::get_if<scenario::Never>(&statement.what)) {
+      why = scenario::why_never(never->predicate, true, &cluster);
+    } else if (const auto* expect = std::get_if<scenario::Expect>(&statement.what)) {
+      why = scenario::why_never(expect->predicate, false, &cluster);
+    }
+    if (why) return statement.place.text() + ": this line checks nothing: " + *why;
+  }
+  return {};
+}
+
 // Runs the statements until one fails.
 RunOutcome carry_out(Session session, const std::vector<scenario::Statement>& statements,
                      std::string_view file, const RunOptions& options) {
@@ -90,6 +107,8 @@ RunOutcome carry_out(Session session, const std::vector<scenario::Statement>& st
       verdict.text;
   if (statements.empty() && outcome.note.empty())
     outcome.note = std::string(file) + ": there is no command in it";
+  if (outcome.exit == Exit::kOk && outcome.note.empty())
+    outcome.note = idle_check(statements, outcome.session->view());
   outcome.session->set_listener(nullptr);
   return outcome;
 }

@@ -7,7 +7,7 @@
 #include "app/checking/explore/job.h"
 #include "app/front_ends/window/state/files.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/session.h"
 
 namespace ui {
@@ -42,7 +42,7 @@ Status Searching::begin() {
   RAFT_TRY(read_bound(state.entries, "Entries", 1, explore::kMostEntries, bounds.entries));
   RAFT_TRY(read_bound(state.crashes, "Crashes", 0, explore::kMostOfAKind, bounds.crashes));
   if (!state.goal.empty()) {
-    RAFT_TRY_ASSIGN(question.until, scenario::parse_predicate(state.goal));
+    RAFT_TRY_ASSIGN(question.until, scenario::parse_goal(state.goal));
     RAFT_TRY(explore::check_goal(*question.until));
   }
   if (state.from_here) {

@@ -7,7 +7,7 @@
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/explain/moments.h"
 #include "app/pictures/explain/trace_run.h"
-#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/impossible.h"
 
 namespace ui {
 namespace {
@@ -326,7 +326,7 @@ void Playback::bookmark() {
 }
 
 Status Playback::stop_when(const std::string& predicate) {
-  RAFT_TRY_ASSIGN(scenario::Predicate wanted, scenario::parse_predicate(predicate));
+  RAFT_TRY_ASSIGN(scenario::Predicate wanted, scenario::parse_goal(predicate));
   session_.breakpoints().push_back(std::move(wanted));
   state_.playing = true;
   state_.notice.clear();
