@@ -94,6 +94,24 @@ std::optional<std::string> missing(session::Session& session) {
   return "not converged: " + scenario::explain(converged, session.view());
 }
 
+// Describes the first halt that only a mistake explains. Healing restarts such a node, so the
+// cluster converges, although the mistake has done harm.
+std::optional<std::string> halt_by_mistake(session::Session& session) {
+  const auto commands = session.commands();
+  for (const session::Milestone& halt : session.milestones()) {
+    if (halt.kind != session::MilestoneKind::kHalt) continue;
+    const std::string node = raft::node_name(halt.node);
+    const bool disk_fault = std::any_of(commands.begin(), commands.end(), [&](const auto& command) {
+      return command.at.events < halt.at.events &&
+             (command.line.starts_with("disk " + node + " ") ||
+              command.line.starts_with("crash " + node + " at=io"));
+    });
+    if (disk_fault || session.view().node(halt.node)->mistakes.empty()) continue;
+    return node + " halted at tick " + sim::short_text({halt.at.at.millis}) + ": " + halt.text;
+  }
+  return std::nullopt;
+}
+
 // Runs until the cluster converges. On a timeout, returns what is still missing. Returns nullopt if
 // the cluster converged or a property was violated.
 std::optional<std::string> await_convergence(session::Session& session) {
@@ -150,7 +168,21 @@ std::optional<std::string> heal_and_demand(session::Session& session) {
   if (auto still = await_convergence(session)) return still;
   if (first_violation(session) != nullptr) return std::nullopt;
   write_once(session);
-  return await_convergence(session);
+  if (auto still = await_convergence(session)) return still;
+  return first_violation(session) == nullptr ? halt_by_mistake(session) : std::nullopt;
+}
+
+std::optional<std::string> failed_healing(session::Session& session) {
+  const std::vector<session::Mark> marks = session.marks();
+  const bool healed = std::any_of(marks.begin(), marks.end(), [](const session::Mark& mark) {
+    return mark.kind == session::MarkKind::kBookmark && mark.text == kHealingBookmark;
+  });
+  // A campaign ends the recording with a note if the healing fails.
+  const bool noted = healed && marks.back().kind == session::MarkKind::kNote &&
+                     marks.back().at == session.position();
+  if (!noted) return std::nullopt;
+  if (auto still = missing(session)) return still;
+  return halt_by_mistake(session);
 }
 
 }  // namespace fuzz

@@ -21,8 +21,11 @@ const check::Violation* first_violation(const session::Session& session);
 
 // Sets the bookmark, repairs all faults and lets the clients finish. Then it requires a leader, the
 // same state on all nodes, and a successful write. Nodes whose disk lost data may stay halted.
-// Returns one sentence about what is still missing. Returns nullopt if nothing is missing, or if a
-// property was violated.
+// Returns one sentence about what is still missing, or about a node that a mistake has halted.
+// Returns nullopt if nothing is missing, or if a property was violated.
 std::optional<std::string> heal_and_demand(session::Session& session);
+
+// If the session is at the end of a replayed run whose healing failed, returns why it failed.
+std::optional<std::string> failed_healing(session::Session& session);
 
 }  // namespace fuzz

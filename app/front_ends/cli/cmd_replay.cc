@@ -1,10 +1,11 @@
 // raftarium replay: plays a recording again and compares its digests.
 #include <filesystem>
 
+#include "app/checking/fuzz/healing.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
-#include "app/simulation/scenario/parser.h"
+#include "app/simulation/scenario/impossible.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_text.h"
@@ -34,7 +35,7 @@ Result<session::Session> play(session::Recording& recording, const Arguments& ar
   std::optional<scenario::Predicate> predicate;
   if (const auto text = arguments.value("--find")) {
     exit = Exit::kUsage;
-    RAFT_TRY_ASSIGN(predicate, or_usage_error(scenario::parse_predicate(*text), "--find: "));
+    RAFT_TRY_ASSIGN(predicate, or_usage_error(scenario::parse_goal(*text), "--find: "));
   }
   // With --verify, replay all branches to their ends first, and then go to the target.
   const bool verifies = arguments.has("--verify");
@@ -113,7 +114,10 @@ Result<Exit> replay_command(const Arguments& arguments) {
                                ? lesson::save_skeleton(loaded->recording, *out)
                                : write_scenario(loaded->recording, *out)));
   }
-  const session::Verdict verdict = session::conclude(*session, file);
+  session::Verdict verdict = session::conclude(*session, file);
+  if (const auto why = fuzz::failed_healing(*session); why && verdict.exit == Exit::kOk) {
+    verdict = {Exit::kNoProgress, file + ": the healing failed: " + *why};
+  }
   if (!verdict.text.empty()) message(verdict.text);
   tell_rules(*session, file);
   if (!print_as_json(arguments, *session, verdict.exit, verdict.text)) print_replayed(*session);

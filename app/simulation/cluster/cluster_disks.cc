@@ -97,11 +97,23 @@ Status Cluster::State::set_disk_fault(NodeSlot& slot, const DiskFault& command) 
       break;
   }
   slot.disk.set_faults(faults);
+  if (command.kind != DiskFaultKind::kOk) slot.disk_faults_since_start.push_back(command);
+  if (!told.empty()) slot.damage = command;
   if (!told.empty()) tell_node(FactKind::kCommand, slot, std::move(told), command);
   if (slot.content) look_at_disk(slot);
   // Retry the writes that waited for disk space.
   if (runs(slot)) drain(slot);
   return ok();
+}
+
+Detail Cluster::State::fault_behind_halt(const NodeSlot& slot, bool by_core) {
+  // `crash at=io` still cuts the disk's power after its trap has expired or was replaced.
+  if (slot.disk.powered_off()) return DiskFault{slot.id, DiskFaultKind::kWriteError};
+  for (const DiskFault& fault : slot.disk_faults_since_start) {
+    // The core reads from the disk, but only the server writes to it.
+    if (!by_core || fault.kind == DiskFaultKind::kReadError) return fault;
+  }
+  return slot.damage;
 }
 
 // Reads the disk of a node that is down. It uses a copy, because recovery writes to the disk.

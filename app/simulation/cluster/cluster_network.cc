@@ -134,9 +134,10 @@ void Cluster::State::send_synced(NodeSlot& slot) {
     RAFT_ASSERT(write != slot.round_causes.end());
     if (!has_node(synced.message.to)) {
       // Only a user's program can address a node that does not exist.
-      return halt(slot, "its program sends a message to " + raft::node_name(synced.message.to) +
-                            ", which does not exist, in its answer to " +
-                            slot.server->raft().last_call());
+      return halt(slot,
+                  "its program sends a message to " + raft::node_name(synced.message.to) +
+                      ", which does not exist, in its answer to " + slot.server->raft().last_call(),
+                  true);
     }
     InFlight flight = flight_of(slot.id, std::move(synced.message), write->second);
     const auto from = synced.round <= slot.last_asks_round ? messages.begin() : messages.end();

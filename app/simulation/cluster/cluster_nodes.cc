@@ -124,6 +124,8 @@ Status Cluster::State::start(NodeSlot& slot, bool fresh) {
   slot.content.reset();
   slot.paused = false;
   slot.halted.clear();
+  slot.disk_faults_since_start = disk_faults(slot.disk);
+  slot.damage_at_start = slot.damage;
   slot.events_of_start.clear();
   const std::uint64_t epochs_before = slot.disk.pending_epochs();
   const auto failed = [&](const Error& error) -> Status {
@@ -277,7 +279,7 @@ void Cluster::State::work_off(NodeSlot& slot) {
     if (const char* reason = server.halted()) {
       // Report the last output of the user's program before the node halts.
       if (config.program) send_snapshots(slot);
-      return halt(slot, reason);
+      return halt(slot, reason, server.raft().halted() != nullptr);
     }
     if (config.program) {
       std::string why = server.raft().restart_due();
@@ -479,12 +481,15 @@ void Cluster::State::disk_failed(NodeSlot& slot, const std::string& reason) {
   halt(slot, reason);
 }
 
-// Stops the node and reports the reason. The disk still finishes its pending writes.
-void Cluster::State::halt(NodeSlot& slot, const std::string& reason) {
+// Stops the node and reports the reason. The disk still finishes its pending writes. `by_core` is
+// true if the core failed, and not the server or the store.
+void Cluster::State::halt(NodeSlot& slot, const std::string& reason, bool by_core) {
   slot.halted = reason.empty() ? "it cannot go on" : reason;
   forget_asks(slot.id);
   ++slot.tick_stamp;
-  tell_node(FactKind::kHalt, slot, slot.halted);
+  // The user's program sees the disk only when it starts, and never sees a disk error.
+  tell_node(FactKind::kHalt, slot, slot.halted,
+            by_core && config.program ? slot.damage_at_start : fault_behind_halt(slot, by_core));
 }
 
 void Cluster::State::begin_again(NodeSlot& slot, std::string why) {
@@ -536,6 +541,7 @@ void Cluster::State::crash(NodeSlot& slot, Lose what) {
   faults.power_off_at_call.reset();
   slot.disk.set_faults(faults);
   if (what == Lose::kDisk) {
+    slot.damage = DiskLost{};
     tell_node(FactKind::kCrash, slot, "its disk is lost", DiskLost{});
   } else {
     tell_node(FactKind::kCrash, slot);

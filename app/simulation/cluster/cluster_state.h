@@ -161,6 +161,10 @@ struct NodeData {
   std::string halted;       // why the node is halted; empty if it is not
   std::uint64_t boots = 0;  // how often the node has started
   std::uint64_t crashes = 0;
+  // The injected faults that can explain a halt. They are not part of the digest.
+  std::vector<DiskFault> disk_faults_since_start;
+  Detail damage;           // the last DiskFault or DiskLost that may have destroyed stored data
+  Detail damage_at_start;  // `damage` as it was when the node last started
   Ratio clock{1, 1};
   // The node ticks at tick_base + k / clock, for whole numbers k.
   Instant tick_base;
@@ -383,7 +387,7 @@ struct Cluster::State : ClusterData {
   bool end_oldest_write(NodeSlot& node);
   // `later` is what else a resumed node has yet to handle.
   void log_durable(NodeSlot& node, const PendingSync& write, std::span<const Waiting> later = {});
-  void halt(NodeSlot& node, const std::string& reason);
+  void halt(NodeSlot& node, const std::string& reason, bool by_core = false);
   void stop(NodeSlot& node);
   void crash(NodeSlot& node, Lose lose);
   // Restarts the user's program from the content of the disk.
@@ -392,6 +396,8 @@ struct Cluster::State : ClusterData {
   Status arm_trap(NodeSlot& node, const Crash& command);
   // Crashes the node if a `crash at=…` waits for this point. Returns true if the node crashed.
   bool spring(NodeSlot& node, CrashPoint moment);
+  // Returns the injected fault that can explain why the node halts now, if there is one.
+  static Detail fault_behind_halt(const NodeSlot& node, bool by_core);
   // Handles a failed disk call: the node crashes if the power went off, and halts otherwise.
   void disk_failed(NodeSlot& node, const std::string& reason);
   Status set_disk_fault(NodeSlot& node, const DiskFault& command);

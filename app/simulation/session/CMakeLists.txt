@@ -13,6 +13,7 @@ raftarium_library(session
   execute.cc
   fact_window.cc
   growing_recording.cc
+  halts.cc
   history_follower.cc
   journal.cc
   line.cc

@@ -1,5 +1,9 @@
 #include "app/simulation/session/world.h"
 
+#include <utility>
+
+#include "app/simulation/session/halts.h"
+
 namespace session {
 
 std::vector<sim::Fact> start_facts(const sim::Cluster& booted) {
@@ -33,7 +37,8 @@ std::vector<sim::Fact> start_facts(const sim::Cluster& booted) {
 }
 
 World::World(sim::Cluster booted) : World(std::move(booted), {}) {
-  for (const sim::Fact& fact : start_facts(cluster_)) checkers_.on_fact(fact);
+  for (const sim::Fact& fact : start_facts(cluster_)) World::on_fact(fact);
+  check_halts();
 }
 
 World::World(sim::Cluster cluster, check::CheckerSet checkers)
@@ -47,18 +52,29 @@ std::unique_ptr<World> World::clone() const {
 
 void World::on_fact(const sim::Fact& fact) {
   checkers_.on_fact(fact);
+  if (fact.kind == sim::FactKind::kHalt) halts_.push_back(fact);
   if (observer_) observer_->on_fact(fact);
+}
+
+void World::check_halts() {
+  for (const sim::Fact& halt : halts_) {
+    auto violation = violation_of_halt(halt, cluster_.nodes_view(), checkers_.violations());
+    if (violation) checkers_.add(*std::move(violation));
+  }
+  halts_.clear();
 }
 
 Status World::execute(const sim::Command& command) {
   RAFT_TRY(cluster_.execute(command));
   checkers_.after_event(cluster_.nodes_view());
+  check_halts();
   return ok();
 }
 
 void World::step() {
   cluster_.step();
   checkers_.after_event(cluster_.nodes_view());
+  check_halts();
 }
 
 std::uint64_t World::bytes_beyond(const World& before) const {

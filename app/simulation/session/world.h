@@ -41,9 +41,11 @@ class World : private sim::FactSink {
  private:
   World(sim::Cluster cluster, check::CheckerSet checkers);
   void on_fact(const sim::Fact& fact) override;
+  void check_halts();
 
   sim::Cluster cluster_;
   check::CheckerSet checkers_;
+  std::vector<sim::Fact> halts_;  // those of the current event
   sim::FactSink* observer_ = nullptr;
 };
 

@@ -244,8 +244,8 @@ Narration subject_and_deed(const Phrase& who, Phrase did) {
 }
 
 Narration narrate(const Fact& fact) {
-  if (const auto* fault = std::get_if<sim::DiskFault>(&fact.detail))
-    return disk_words(fact, *fault);
+  const auto* fault = std::get_if<sim::DiskFault>(&fact.detail);
+  if (fault != nullptr && fact.kind != FactKind::kHalt) return disk_words(fact, *fault);
   const auto* told = std::get_if<kv::Note>(&fact.detail);
   if (told != nullptr && told->difference) return difference_words(fact.node, *told->difference);
   Phrase did = deed(fact);
