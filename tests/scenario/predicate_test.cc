@@ -133,7 +133,7 @@ TEST_F(PredicateTest, Leaves) {
            "in-flight append n1->* = 2",
            "in-flight append *->* = 2",
            "in-flight request c1->n1 = 1",
-           "in-flight request *->n1 = 0",
+           "in-flight request *->n1 = 1",
            "progress n1 n2 = replicate",
            "match n1 n2 = 5",
            "voters = {n3 n1 n2}",
