@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A whole Raft core in one file. Copy it, change what you like, and run it (Python 3.10 or later):
+"""A whole Raft core in one file. Copy it, change what you like, and run it (Python 3.9 or later):
 
     raftarium --core "python3 raft.py"
 
@@ -346,25 +346,26 @@ class Raft:
             self.become_follower(m["term"], leader=m["from"])  # a candidate has lost
             self.elapsed = 0
 
-        match m["msg_type"]:
-            case Msg.REQUEST_VOTE:
-                self.handle_request_vote(m)
-            case Msg.REQUEST_VOTE_RESPONSE:
-                self.count_vote(m["from"], not m["reject"])
-            case Msg.APPEND:
-                self.handle_append(m)
-            case Msg.SNAPSHOT:
-                self.handle_snapshot(m)
-            case Msg.HEARTBEAT:
-                self.commit = max(self.commit, m["commit"])
-                self.send(m["from"], Msg.HEARTBEAT_RESPONSE)
-            case Msg.APPEND_RESPONSE if self.role == "leader" and m["from"] in self.progress:
-                self.handle_append_response(m)
-            case Msg.HEARTBEAT_RESPONSE if self.role == "leader" and m["from"] in self.progress:
-                if self.progress[m["from"]].match < self.last:
-                    self.send_append(m["from"])
-            case Msg.TIMEOUT_NOW:
-                self.campaign()
+        kind = m["msg_type"]
+        from_follower = self.role == "leader" and m["from"] in self.progress
+        if kind == Msg.REQUEST_VOTE:
+            self.handle_request_vote(m)
+        elif kind == Msg.REQUEST_VOTE_RESPONSE:
+            self.count_vote(m["from"], not m["reject"])
+        elif kind == Msg.APPEND:
+            self.handle_append(m)
+        elif kind == Msg.SNAPSHOT:
+            self.handle_snapshot(m)
+        elif kind == Msg.HEARTBEAT:
+            self.commit = max(self.commit, m["commit"])
+            self.send(m["from"], Msg.HEARTBEAT_RESPONSE)
+        elif kind == Msg.APPEND_RESPONSE and from_follower:
+            self.handle_append_response(m)
+        elif kind == Msg.HEARTBEAT_RESPONSE and from_follower:
+            if self.progress[m["from"]].match < self.last:
+                self.send_append(m["from"])
+        elif kind == Msg.TIMEOUT_NOW:
+            self.campaign()
 
     # The host's side
 
@@ -399,27 +400,27 @@ class Raft:
 
 
 def call(raft: Raft, request: Json) -> None:
-    match request["call"]:
-        case "tick":
-            raft.tick()
-        case "step":
-            raft.step(request["message"])
-        case "propose":
-            raft.propose(request["data"])
-        case "campaign":
-            raft.campaign()
-        case "transfer":
-            raft.transfer(request["to"])
-        case "change":
-            raft.change(request["change"])
-        case "apply_change":
-            raft.apply_change(request["change"])
-        case "compact":
-            raft.compact(request["snapshot"])
-        case "advance":
-            pass  # ready() has counted on it
-        case unknown:
-            raise Refused(f"there is no call {unknown}")
+    name = request["call"]
+    if name == "tick":
+        raft.tick()
+    elif name == "step":
+        raft.step(request["message"])
+    elif name == "propose":
+        raft.propose(request["data"])
+    elif name == "campaign":
+        raft.campaign()
+    elif name == "transfer":
+        raft.transfer(request["to"])
+    elif name == "change":
+        raft.change(request["change"])
+    elif name == "apply_change":
+        raft.apply_change(request["change"])
+    elif name == "compact":
+        raft.compact(request["snapshot"])
+    elif name == "advance":
+        pass  # ready() has counted on it
+    else:
+        raise Refused(f"there is no call {name}")
 
 
 def main() -> None:
