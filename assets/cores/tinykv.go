@@ -20,6 +20,8 @@ import (
 	"log"
 	"math/rand"
 	"os"
+	"reflect"
+	"unsafe"
 
 	pb "github.com/pingcap-incubator/tinykv/proto/pkg/eraftpb"
 	"github.com/pingcap-incubator/tinykv/raft"
@@ -77,6 +79,19 @@ type answer struct {
 type storage struct {
 	*raft.MemoryStorage
 	voters []uint64 // as of the applied index, where a snapshot's are older
+	made   uint64   // the index of the last snapshot that the core has asked for
+}
+
+// The lab's storage makes a snapshot in the background, so the first request for it always fails.
+// The core must send nothing then, and ask again later.
+func (s *storage) Snapshot() (pb.Snapshot, error) {
+	snapshot, err := s.MemoryStorage.Snapshot()
+	if err != nil || raft.IsEmptySnap(&snapshot) || snapshot.Metadata.Index == s.made {
+		return snapshot, err
+	}
+	s.made = snapshot.Metadata.Index
+	log.Println("tinykv.go: Storage.Snapshot returns ErrSnapshotTemporarilyUnavailable; ask again later")
+	return pb.Snapshot{}, raft.ErrSnapshotTemporarilyUnavailable
 }
 
 func (s *storage) InitialState() (pb.HardState, pb.ConfState, error) {
@@ -90,9 +105,39 @@ type node struct {
 	open    raft.Ready
 }
 
+// The lab's peers name the members in the storage's ConfState, and the tests of part 2A in Config.peers.
+// Some solutions read only one of them, and some refuse to get both.
 func start(c call) (*node, error) {
+	if n := startFromConfState(c); n != nil {
+		return n, nil
+	}
+	config := &raft.Config{}
+	// The field is private, so only its address lets another package set it.
+	if peers := reflect.ValueOf(config).Elem().FieldByName("peers"); peers.IsValid() && peers.Type() == reflect.TypeOf(c.Voters) {
+		*(*[]uint64)(unsafe.Pointer(peers.UnsafeAddr())) = c.Voters
+		return newNode(c, config, nil)
+	}
+	return newNode(c, config, c.Voters)
+}
+
+// startFromConfState returns nil if the core does not learn its members that way.
+func startFromConfState(c call) (started *node) {
+	defer func() { _ = recover() }() // a panic with another cause comes again in the second attempt
+	n, err := newNode(c, &raft.Config{}, c.Voters)
+	if err != nil {
+		return nil
+	}
+	for _, id := range c.Voters {
+		if _, known := n.Raft.Prs[id]; !known {
+			return nil
+		}
+	}
+	return n
+}
+
+func newNode(c call, config *raft.Config, confState []uint64) (*node, error) {
 	rand.Seed(int64(c.Seed + c.ID)) // the nodes may have the same seed
-	disk := &storage{raft.NewMemoryStorage(), c.Voters}
+	disk := &storage{MemoryStorage: raft.NewMemoryStorage(), voters: confState}
 	if c.Snapshot != nil {
 		if err := disk.ApplySnapshot(*c.Snapshot); err != nil {
 			return nil, err
@@ -104,8 +149,9 @@ func start(c call) (*node, error) {
 	if err := disk.SetHardState(c.HardState); err != nil {
 		return nil, err
 	}
-	rawNode, err := raft.NewRawNode(&raft.Config{ID: c.ID, ElectionTick: c.ElectionTick,
-		HeartbeatTick: c.HeartbeatTick, Storage: disk, Applied: c.Applied})
+	config.ID, config.Storage, config.Applied = c.ID, disk, c.Applied
+	config.ElectionTick, config.HeartbeatTick = c.ElectionTick, c.HeartbeatTick
+	rawNode, err := raft.NewRawNode(config)
 	if err != nil {
 		return nil, err
 	}
@@ -177,6 +223,7 @@ func main() {
 	// Standard output has the answers alone: what the core prints goes to standard error.
 	calls, answers := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
 	os.Stdout = os.Stderr
+	log.SetFlags(0) // the same run prints the same lines
 
 	var n *node
 	for {

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <set>
 
+#include "app/checking/core_check/causes.h"
 #include "app/checking/core_check/play.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/recording.h"
@@ -38,10 +39,14 @@ TEST(Behaviours, HoldForTheBuiltInCoreWhateverTheSeed) {
 
 TEST(Behaviours, HaveTheirOwnNamesAndThePartsOfTheirCourse) {
   using Words = std::set<std::string>;
-  for (const auto& [course, wanted] : {std::pair(Course::kTinyKv, Words{"2AA", "2AB", "2AC", "3A"}),
-                                       std::pair(Course::kMit, Words{"3A", "3B", "3C", "3D"})}) {
+  for (const auto& [course, wanted] :
+       {std::pair(Course::kTinyKv, Words{"2AA", "2AB", "2AC", "2C", "3A"}),
+        std::pair(Course::kMit, Words{"3A", "3B", "3C", "3D"})}) {
     Words names, parts;
     for (const Behaviour& behaviour : all(course)) {
+      for (const std::string& basis : behaviour.builds_on) {
+        EXPECT_TRUE(names.contains(basis)) << behaviour.name << " comes before " << basis;
+      }
       EXPECT_TRUE(names.insert(behaviour.name).second) << behaviour.name;
       parts.insert(behaviour.part);
     }
@@ -63,6 +68,47 @@ TEST(Behaviours, SayInWordsWhatIsWrongWhereTheyCanFail) {
           << statement.place.text();
     }
   }
+}
+
+Behaviour named(std::string name, std::vector<std::string> builds_on = {}) {
+  Behaviour behaviour;
+  behaviour.name = std::move(name);
+  behaviour.builds_on = std::move(builds_on);
+  return behaviour;
+}
+
+Outcome failure(std::string cause, bool breaks_rule) {
+  Outcome outcome;
+  outcome.cause = std::move(cause);
+  outcome.breaks_rule = breaks_rule;
+  return outcome;
+}
+
+TEST(Causes, TheSamePanicAtAnotherNodeIsNoNewsButAnotherLineIs) {
+  Causes causes;
+  EXPECT_EQ(causes.add(named("a"), failure("n1 halts at call 2: log.go:41", true)), std::nullopt);
+  EXPECT_EQ(causes.add(named("b"), failure("n3 halts at call 17: log.go:41", true)), "a");
+  EXPECT_EQ(causes.add(named("c", {"a"}), failure("n1 halts at call 2: log.go:52", true)),
+            std::nullopt);
+}
+
+TEST(Causes, WhatDoesNotHappenIsBlamedOnAFailedBasisOnly) {
+  Causes causes;
+  EXPECT_EQ(causes.add(named("a"), failure("nobody leads", false)), std::nullopt);
+  EXPECT_EQ(causes.add(named("b", {"a"}), failure("nothing is committed", false)), "a");
+  EXPECT_EQ(causes.add(named("c", {"b"}), failure("no snapshot is sent", false)), "a");
+  EXPECT_EQ(causes.add(named("d"), failure("no timer fires", false)), std::nullopt);
+}
+
+TEST(Behaviours, AreNotCheckedIfTheirSituationDoesNotCome) {
+  Behaviour behaviour = named("rare");
+  behaviour.scenario = "nodes 3\nuntil leader any within 1  # not checked: nobody leads yet\n";
+  const auto outcome =
+      play(behaviour, "python3 '" + std::string(in_source_tree("assets/cores/raft.py")) + "'", {});
+  ASSERT_TRUE(outcome) << outcome.error().message;
+  EXPECT_FALSE(outcome->holds);
+  EXPECT_FALSE(outcome->checked);
+  EXPECT_EQ(outcome->why, "not checked: nobody leads yet");
 }
 
 struct Mistake {

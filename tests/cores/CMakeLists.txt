@@ -4,6 +4,11 @@ add_test(NAME cores.raft
 add_test(NAME cores.etcd
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/etcd_test.py $<TARGET_FILE:raftarium>)
 set_tests_properties(cores.etcd PROPERTIES SKIP_RETURN_CODE 77)
+add_test(NAME cores.mistakes
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/mistakes_test.py $<TARGET_FILE:raftarium>)
+add_test(NAME cores.tinykv
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/tinykv_test.py)
+set_tests_properties(cores.tinykv PROPERTIES SKIP_RETURN_CODE 77)
 add_test(NAME cores.trace
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/trace_test.py $<TARGET_FILE:raftarium>)
 set_tests_properties(cores.trace PROPERTIES SKIP_RETURN_CODE 77)

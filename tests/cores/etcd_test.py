@@ -37,6 +37,10 @@ class Etcd(CoreCase):
     def test_refusals(self) -> None:
         self.check_refusals()
 
+    def test_core_check_accuses_it_of_nothing(self) -> None:
+        run = subprocess.run([RAFTARIUM, "core", "check", *self.command], stdout=subprocess.PIPE, text=True)
+        self.assertRegex(run.stdout, r"\n(\d+) of \1 behaviours hold\n$")
+
     def test_ten_thousand_writes_in_the_program(self) -> None:
         """Five nodes, their disks and all checks, in the program itself."""
         history = f"{self.folder.name}/history.jsonl"

@@ -1,5 +1,6 @@
 raftarium_library(core_check COLD
   behaviour.cc
+  causes.cc
   play.cc
   ${CMAKE_CURRENT_BINARY_DIR}/scenarios.cc)
 target_link_libraries(core_check PUBLIC session own)

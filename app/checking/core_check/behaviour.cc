@@ -1,6 +1,31 @@
 #include "app/checking/core_check/behaviour.h"
 
+#include <algorithm>
+#include <sstream>
+#include <utility>
+
 namespace core_check {
+namespace {
+
+// Returns the names in the scenario's second line, and all that those behaviours build on.
+std::vector<std::string> bases_of(const Behaviour& behaviour,
+                                  const std::vector<Behaviour>& earlier) {
+  constexpr std::string_view kMark = "Builds on: ";
+  const std::string_view line = comment(behaviour, 2);
+  std::vector<std::string> bases;
+  if (!line.starts_with(kMark)) return bases;
+  std::istringstream names{std::string(line.substr(kMark.size()))};
+  for (std::string name; names >> name;) {
+    bases.push_back(name);
+    for (const Behaviour& basis : earlier) {
+      if (basis.name != name) continue;
+      bases.insert(bases.end(), basis.builds_on.begin(), basis.builds_on.end());
+    }
+  }
+  return bases;
+}
+
+}  // namespace
 
 std::string_view comment(const Behaviour& behaviour, std::uint64_t line) {
   std::string_view rest = behaviour.scenario;
@@ -22,8 +47,11 @@ std::vector<Behaviour> all(Course course) {
     const std::size_t colon = head.find(": ");
     behaviour.part = head.substr(0, colon);
     behaviour.title = head.substr(colon + 2);
+    behaviour.builds_on = bases_of(behaviour, out);
     out.push_back(std::move(behaviour));
   }
+  std::stable_sort(out.begin(), out.end(),
+                   [](const Behaviour& a, const Behaviour& b) { return a.part < b.part; });
   return out;
 }
 

@@ -3,8 +3,9 @@
 // compiled into the program.
 //
 // The first line of a file names the part of the lab that asks for the behaviour, and gives a
-// title. The comment after an `until`, `never` or `expect` is the message that the user sees if
-// that line fails.
+// title. The second line may name earlier behaviours, as in "# Builds on: write one-vote". The
+// comment after an `until`, `never` or `expect` is the message that the user sees if that line
+// fails. If a correct core may fail the line, its comment begins with "not checked: ".
 #pragma once
 
 #include <cstdint>
@@ -19,6 +20,8 @@ struct Behaviour {
   std::string name;   // a short name such as "one-vote"; its recording has this name too
   std::string part;   // the part of the lab, such as "2AA"
   std::string title;  // states the rule, such as "a node votes once in a term"
+  // The names of earlier behaviours that the scenario needs, directly or through others.
+  std::vector<std::string> builds_on;
   std::string_view scenario;
 };
 

@@ -1,6 +1,8 @@
 #include "app/checking/core_check/play.h"
 
 #include <algorithm>
+#include <string_view>
+#include <utility>
 
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/parser.h"
@@ -9,6 +11,8 @@
 
 namespace core_check {
 namespace {
+
+constexpr std::string_view kNotChecked = "not checked: ";
 
 struct Trouble {
   std::string why;
@@ -65,6 +69,7 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
   Watcher watcher;
   session.set_listener(&watcher);
   std::optional<Trouble> failed;
+  Outcome out;
   for (const scenario::Statement& statement : script.statements) {
     const Status done = session.execute(statement);
     if (done) continue;
@@ -72,20 +77,26 @@ Result<Outcome> play(const Behaviour& behaviour, const std::string& command,
     const std::string_view why = comment(behaviour, statement.place.line);
     failed =
         Trouble{why.empty() ? done.error().message : std::string(why), session.position().events};
-    if (!watcher.refusal.empty()) failed->why = watcher.refusal + "; " + failed->why;
+    out.checked = !why.starts_with(kNotChecked);
+    out.cause = watcher.refusal.empty() ? failed->why : watcher.refusal;
+    if (out.checked && !watcher.refusal.empty()) failed->why = watcher.refusal + "; " + failed->why;
     break;
   }
   (void)session::conclude(session, behaviour.name);
   session.set_listener(nullptr);
 
   std::optional<Trouble> trouble = watcher.first;
-  if (const auto violated = earlier_violation(session, trouble)) {
-    trouble = violated;
+  const std::optional<Trouble> violated = earlier_violation(session, trouble);
+  if (violated) trouble = violated;
+  if (trouble) {
+    out.cause = trouble->why;
     // The property says what broke, and the scenario's comment says where to look.
-    if (failed) trouble->why += "; " + failed->why;
+    if (violated && failed && out.checked) trouble->why += "; " + failed->why;
+    out.breaks_rule = true;
+    out.checked = true;
+  } else {
+    trouble = failed;
   }
-  if (!trouble) trouble = failed;
-  Outcome out;
   out.holds = !trouble;
   out.answers = std::any_of(program->steps().begin(), program->steps().end(),
                             [](const own::Step& step) { return step.number > 1; });

@@ -13,11 +13,16 @@ namespace core_check {
 
 struct Outcome {
   bool holds = false;
+  // False if the core did nothing wrong, but never came into the situation that the behaviour is
+  // about. The behaviour then neither holds nor fails.
+  bool checked = true;
   // Describes the first problem: a node halted, the core differed from the reference core, or a
   // property was violated. If none of these happened, it describes the failed expectation. It is
   // empty if the behaviour holds.
   std::string why;
-  std::uint64_t event = 0;  // the event at which that happened
+  std::string cause;         // the part of `why` that does not depend on the behaviour, if any
+  bool breaks_rule = false;  // the core took a wrong step; otherwise something did not happen
+  std::uint64_t event = 0;   // the event at which that happened
   // True if the program answered any request after the first. If not, every behaviour will fail.
   bool answers = false;
   std::optional<session::Session> session;  // positioned where the run stopped

@@ -1,6 +1,11 @@
 // raftarium core check: tests a user's own Raft program against the rules of Raft.
+#include <cstddef>
 #include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
 
+#include "app/checking/core_check/causes.h"
 #include "app/checking/core_check/play.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
@@ -14,26 +19,59 @@ namespace {
 using core_check::Behaviour;
 using core_check::Outcome;
 
-std::string json_line(const Behaviour& behaviour, const Outcome& outcome,
-                      const std::string& recording) {
-  return "{\"name\":" + session::json_string(behaviour.name) +
-         ",\"part\":" + session::json_string(behaviour.part) +
+// What became of one behaviour.
+struct Row {
+  const Behaviour& behaviour;
+  const Outcome& outcome;
+  std::optional<std::string> stopped_by;  // an earlier behaviour whose failure explains this one
+  std::string recording;
+
+  bool fails() const { return !outcome.holds && outcome.checked && !stopped_by; }
+};
+
+std::string json_line(const Row& row) {
+  const Outcome& outcome = row.outcome;
+  const std::string why =
+      row.stopped_by ? "not checked: first mend what fails in " + *row.stopped_by : outcome.why;
+  return "{\"name\":" + session::json_string(row.behaviour.name) +
+         ",\"part\":" + session::json_string(row.behaviour.part) +
          ",\"holds\":" + (outcome.holds ? "true" : "false") +
-         ",\"text\":" + session::json_string(behaviour.title) +
-         ",\"why\":" + json_or_null(outcome.why) +
+         ",\"text\":" + session::json_string(row.behaviour.title) +
+         ",\"why\":" + json_or_null(why) +
          ",\"event\":" + (outcome.holds ? "null" : std::to_string(outcome.event)) +
-         ",\"recording\":" + json_or_null(recording) + "}";
+         ",\"recording\":" + json_or_null(row.recording) +
+         (outcome.holds || row.fails() ? "}" : ",\"checked\":false}");
 }
 
-std::string plain_line(const Behaviour& behaviour, const Outcome& outcome,
-                       const std::string& recording) {
-  std::string out = (outcome.holds ? "holds  " : "FAILS  ") + behaviour.part;
-  out.append(behaviour.part.size() < 5 ? 5 - behaviour.part.size() : 1, ' ');
-  out += behaviour.title;
-  if (outcome.holds) return out;
-  out += ": " + outcome.why;
-  if (recording.empty()) return out;
-  return out + "; see it: raftarium " + recording + " --at event:" + std::to_string(outcome.event);
+std::string plain_line(const Row& row) {
+  const std::string& part = row.behaviour.part;
+  std::string out = row.fails() ? "FAILS  " : "?      ";
+  if (row.outcome.holds) out = "holds  ";
+  out += part;
+  out.append(part.size() < 5 ? 5 - part.size() : 1, ' ');
+  out += row.behaviour.title;
+  if (row.outcome.holds) return out;
+  if (row.stopped_by) return out + ": not checked";
+  out += ": " + row.outcome.why;
+  if (row.recording.empty()) return out;
+  return out + "; see it: raftarium " + row.recording +
+         " --at event:" + std::to_string(row.outcome.event);
+}
+
+struct Counts {
+  std::size_t hold = 0;
+  std::size_t fail = 0;
+  std::size_t unchecked = 0;
+};
+
+std::string summary(const Counts& counts) {
+  std::string out = std::to_string(counts.hold) + " of " +
+                    std::to_string(counts.hold + counts.fail + counts.unchecked) +
+                    " behaviours hold";
+  if (counts.unchecked > 0)
+    out += ", and " + std::to_string(counts.unchecked) + " could not be checked";
+  if (counts.fail > 0) out += "; begin with the first that fails, since others build on it";
+  return out;
 }
 
 }  // namespace
@@ -57,10 +95,11 @@ Result<Exit> core_check_command(const Arguments& arguments) {
     std::erase_if(behaviours, [&part](const Behaviour& one) { return one.part != *part; });
     if (behaviours.empty()) {
       return fail(Exit::kUsage, lab ? "with --lab, --part expects 3A, 3B, 3C or 3D"
-                                    : "--part expects 2AA, 2AB, 2AC or 3A");
+                                    : "--part expects 2AA, 2AB, 2AC, 2C or 3A");
     }
   }
-  std::size_t failures = 0;
+  Counts counts;
+  core_check::Causes causes;
   for (std::size_t i = 0; i < behaviours.size() && !interrupt.came(); ++i) {
     const Behaviour& behaviour = behaviours[i];
     progress.show(std::to_string(i + 1) + " of " + std::to_string(behaviours.size()) + ": " +
@@ -74,24 +113,21 @@ Result<Exit> core_check_command(const Arguments& arguments) {
       return fail(Exit::kFile, "'" + command + "' does not answer as a core: " + outcome->why +
                                    "; a copy of skeleton.py does (docs/own-core.md)");
     }
-    std::string recording;
-    if (!outcome->holds) {
-      ++failures;
-      if (!folder.empty()) {
-        recording = (std::filesystem::path(folder) / (behaviour.name + ".raftrec")).string();
-        const Status saved = outcome->session->save(recording);
-        if (!saved) return fail(Exit::kFile, saved.error());
-      }
+    Row row{behaviour, *outcome, causes.add(behaviour, *outcome), {}};
+    if (outcome->holds) {
+      ++counts.hold;
+    } else {
+      ++(row.fails() ? counts.fail : counts.unchecked);
     }
-    print_line_now((json ? json_line : plain_line)(behaviour, *outcome, recording));
+    if (row.fails() && !folder.empty()) {
+      row.recording = (std::filesystem::path(folder) / (behaviour.name + ".raftrec")).string();
+      const Status saved = outcome->session->save(row.recording);
+      if (!saved) return fail(Exit::kFile, saved.error());
+    }
+    print_line_now((json ? json_line : plain_line)(row));
   }
-  if (!json && !interrupt.came()) {
-    print_line(
-        std::to_string(behaviours.size() - failures) + " of " + std::to_string(behaviours.size()) +
-        " behaviours hold" +
-        (failures == 0 ? "" : "; begin with the first that fails, since others build on it"));
-  }
-  return failures == 0 ? Exit::kOk : Exit::kViolated;
+  if (!json && !interrupt.came()) print_line(summary(counts));
+  return counts.fail == 0 ? Exit::kOk : Exit::kViolated;
 }
 
 }  // namespace cli

@@ -177,7 +177,7 @@ constexpr std::array kShrinkOptions = {
 
 constexpr std::array kCoreCheckOptions = {
     OptionSpec{"--lab", "", "only what the labs of MIT's 6.5840 ask for"},
-    OptionSpec{"--part", "P", "only this part: 2AA, 2AB, 2AC or 3A; with --lab, 3A to 3D"},
+    OptionSpec{"--part", "P", "only this part: 2AA, 2AB, 2AC, 2C or 3A; with --lab, 3A to 3D"},
     OptionSpec{"--out", "DIR", "put a recording of each behaviour that fails there"},
     OptionSpec{"--json", "", "print a line of JSON per behaviour"},
 };

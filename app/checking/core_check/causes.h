@@ -1,0 +1,26 @@
+// Remembers why behaviours failed, so that `core check` reports each cause once.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "app/checking/core_check/behaviour.h"
+#include "app/checking/core_check/play.h"
+
+namespace core_check {
+
+class Causes {
+ public:
+  // Takes the outcomes in the order of their behaviours. If an earlier failure explains this one,
+  // returns the name of that earlier behaviour. This behaviour then counts as not checked.
+  std::optional<std::string> add(const Behaviour& behaviour, const Outcome& outcome);
+
+ private:
+  // Both give the name of the behaviour whose failure was reported.
+  std::map<std::string, std::string, std::less<>> by_cause_;
+  std::map<std::string, std::string, std::less<>> by_behaviour_;
+};
+
+}  // namespace core_check

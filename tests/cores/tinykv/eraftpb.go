@@ -1,0 +1,18 @@
+// Package eraftpb has the few names of the lab's messages that assets/cores/tinykv.go uses.
+package eraftpb
+
+type (
+	HardState  struct{ Term uint64 }
+	ConfState  struct{ Nodes []uint64 }
+	ConfChange struct{}
+	Entry      struct{}
+	Message    struct{}
+	Snapshot   struct {
+		Data     []byte
+		Metadata *SnapshotMetadata
+	}
+	SnapshotMetadata struct {
+		ConfState *ConfState
+		Index     uint64
+	}
+)
