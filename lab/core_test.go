@@ -72,6 +72,41 @@ func TestCoreCheckNamesEachMistake(t *testing.T) {
 	}
 }
 
+// Each edit of minilab's raft.go acts only if MISTAKE has its name.
+var lateAndSnapshotEdits = strings.NewReplacer(
+	"|| rf.currentTerm != args.Term ||", `|| rf.currentTerm != args.Term && mistake != "old-vote" ||`,
+	"case !answered || !rf.leadsIn(term):", `case !answered || !rf.leadsIn(term) && (mistake != "old-reply" || rf.state != leader):`,
+	"\tlastTerm := rf.termAt(", "\tif mistake == \"refusal-resets\" {\nrf.heard = time.Now()\n}\nlastTerm := rf.termAt(",
+	"= term, -1, follower\n", "= term, -1, follower\nif mistake == \"new-term-resets\" {\nrf.heard = time.Now()\n}\n",
+	"args.LastIncludedIndex > rf.commitIndex {", `mistake != "no-install" && (args.LastIncludedIndex > rf.commitIndex || mistake == "any-snapshot") {`,
+	"\t\trf.trim(args.LastIncludedIndex,", "if mistake == \"drops-all\" || mistake == \"any-snapshot\" {\nrf.log = rf.log[:1]\n}\nrf.trim(args.LastIncludedIndex,",
+	"&& rf.termAt(index) == term {", `&& (rf.termAt(index) == term || mistake == "keeps-conflict") {`,
+	"\tfree := rf.votedFor", "fresh = fresh || len(rf.log) == 1 && mistake == \"empty-log-votes\"\nfree := rf.votedFor",
+)
+
+func TestCoreCheckNamesLateRepliesTimersAndSnapshots(t *testing.T) {
+	core := coreOf(copyOfMinilab(t, func(_, text string) string { return lateAndSnapshotEdits.Replace(text) }))
+	for _, c := range []struct{ mistake, part, title string }{
+		{"old-vote", "3A", "a vote from an older term"},
+		{"old-reply", "3B", "an acknowledgement from an older term"},
+		{"refusal-resets", "3B", "a refused vote request"},
+		{"no-install", "3D", "a follower gets a snapshot"},
+		{"any-snapshot", "3D", "a late copy of a snapshot"},
+		{"drops-all", "3D", "a snapshot that matches"},
+		{"keeps-conflict", "3D", "a snapshot that conflicts"},
+		{"empty-log-votes", "3D", "in an election, a snapshot counts"},
+	} {
+		t.Setenv("MISTAKE", c.mistake)
+		if output, err := raftarium(t, "core", "check", "--lab", "--part", c.part, core); err == nil || !strings.Contains(output, "FAILS  "+c.part+"   "+c.title) {
+			t.Errorf("%s: want a failure of %q in:\n%s", c.mistake, c.title, output)
+		}
+	}
+	t.Setenv("MISTAKE", "new-term-resets") // no mistake: etcd does the same
+	if output, err := raftarium(t, "core", "check", "--lab", core); err != nil || strings.Contains(output, "not checked") {
+		t.Error(output)
+	}
+}
+
 func TestACampaignSparesCorrectCodeAndFindsAMistake(t *testing.T) {
 	if output, err := raftarium(t, "fuzz", "--seeds", "1..6", "--core", minilabCore()); err != nil {
 		t.Error(output)

@@ -43,9 +43,13 @@ func (p *player) environment(seed int, recorded bool) []string {
 	if recorded {
 		env = append(env, "LAB_RECORD=1")
 	}
-	if !p.real {
+	// A goroutine's labels hold its LabLife. Go 1.27 would read them as texts for each stack trace, and crash.
+	const noLabels = "tracebacklabels=0"
+	if p.real {
+		env = append(env, "GODEBUG="+strings.TrimPrefix(os.Getenv("GODEBUG")+","+noLabels, ","))
+	} else {
 		// The memory limit matters only if the clock stands still, so that the run never collects its garbage.
-		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=2GiB", "GODEBUG=asyncpreemptoff=1,gcstoptheworld=1")
+		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=2GiB", "GODEBUG=asyncpreemptoff=1,gcstoptheworld=1,"+noLabels)
 	}
 	return env
 }

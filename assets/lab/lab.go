@@ -1804,9 +1804,13 @@ func (p *player) environment(seed int, recorded bool) []string {
 	if recorded {
 		env = append(env, "LAB_RECORD=1")
 	}
-	if !p.real {
+	// A goroutine's labels hold its LabLife. Go 1.27 would read them as texts for each stack trace, and crash.
+	const noLabels = "tracebacklabels=0"
+	if p.real {
+		env = append(env, "GODEBUG="+strings.TrimPrefix(os.Getenv("GODEBUG")+","+noLabels, ","))
+	} else {
 		// The memory limit matters only if the clock stands still, so that the run never collects its garbage.
-		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=2GiB", "GODEBUG=asyncpreemptoff=1,gcstoptheworld=1")
+		env = append(env, fmt.Sprint("LAB_SEED=", seed), "GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=2GiB", "GODEBUG=asyncpreemptoff=1,gcstoptheworld=1,"+noLabels)
 	}
 	return env
 }
@@ -3244,7 +3248,8 @@ type network struct {
 	calls   uint64 // the id of the latest call; each life of a server begins elsewhere
 	waiting map[uint64]chan []byte
 	outbox  []message
-	shift   int // 1 if the student calls the first entry 0
+	skipped time.Duration // time that does not count towards rpcTimeout; see campaign
+	shift   int           // 1 if the student calls the first entry 0
 
 	vote, leader inTerm
 	asked        int            // the last term in which it asked for votes
@@ -3279,12 +3284,17 @@ func (s *server) send(to int, method string, args, reply any) bool {
 	defer delete(s.waiting, id)
 	timeout := time.NewTimer(rpcTimeout)
 	defer timeout.Stop()
-	select {
-	case answer := <-back:
-		labrpc.Unmarshall(answer, reply)
-		return true
-	case <-timeout.C:
-		return false
+	for skipped := s.skipped; ; skipped = s.skipped {
+		select {
+		case answer := <-back:
+			labrpc.Unmarshall(answer, reply)
+			return true
+		case <-timeout.C:
+			if s.skipped == skipped {
+				return false
+			}
+			timeout.Reset(s.skipped - skipped)
+		}
 	}
 }
 
@@ -4019,11 +4029,18 @@ func (s *server) propose(data []byte) {
 	s.finish(func() bool { return !taken || len(s.entriesAfter(index-1)) > 0 })
 }
 
-// The labs have no call for this, so the server's clock runs until its timeout.
+// The labs have no call for this, so the server's clock runs until its timeout. No time passes in
+// the network meanwhile, so open calls still get their replies. But a server may wait for those calls
+// before its next election, so they do fail if it takes long.
 func (s *server) campaign() {
-	if s.leadsIn == 0 {
-		await(10*time.Second, func() bool { return len(s.outbox) > 0 })
+	if s.leadsIn != 0 {
+		return
 	}
+	asks := func() bool { return len(s.outbox) > 0 }
+	for end := s.skipped + 2*time.Second; s.skipped < end && !asks(); {
+		s.skipped += await(time.Millisecond, asks)
+	}
+	await(8*time.Second, asks)
 }
 
 func (s *server) compact(at position) {
@@ -5302,7 +5319,7 @@ func init() {
 	_ = syscall.Close(1)
 	_, _ = syscall.Dup(2) // takes the lowest free number, which is 1
 	for name, value := range map[string]string{"LAB_ANSWERS": strconv.Itoa(answers), "LAB_SEED": "1", "LAB_LIMIT": "", "LAB_RECORD": "",
-		"GOMAXPROCS": "1", "GOGC": "off", "GOMEMLIMIT": "1GiB", "GODEBUG": "asyncpreemptoff=1,gcstoptheworld=1,randautoseed=1"} {
+		"GOMAXPROCS": "1", "GOGC": "off", "GOMEMLIMIT": "1GiB", "GODEBUG": "asyncpreemptoff=1,gcstoptheworld=1,randautoseed=1,tracebacklabels=0"} {
 		_ = os.Setenv(name, value)
 	}
 	log.Fatal(syscall.Exec(program, os.Args, os.Environ()))

@@ -17,7 +17,8 @@ type network struct {
 	calls   uint64 // the id of the latest call; each life of a server begins elsewhere
 	waiting map[uint64]chan []byte
 	outbox  []message
-	shift   int // 1 if the student calls the first entry 0
+	skipped time.Duration // time that does not count towards rpcTimeout; see campaign
+	shift   int           // 1 if the student calls the first entry 0
 
 	vote, leader inTerm
 	asked        int            // the last term in which it asked for votes
@@ -52,12 +53,17 @@ func (s *server) send(to int, method string, args, reply any) bool {
 	defer delete(s.waiting, id)
 	timeout := time.NewTimer(rpcTimeout)
 	defer timeout.Stop()
-	select {
-	case answer := <-back:
-		labrpc.Unmarshall(answer, reply)
-		return true
-	case <-timeout.C:
-		return false
+	for skipped := s.skipped; ; skipped = s.skipped {
+		select {
+		case answer := <-back:
+			labrpc.Unmarshall(answer, reply)
+			return true
+		case <-timeout.C:
+			if s.skipped == skipped {
+				return false
+			}
+			timeout.Reset(s.skipped - skipped)
+		}
 	}
 }
 

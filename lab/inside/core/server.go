@@ -168,11 +168,18 @@ func (s *server) propose(data []byte) {
 	s.finish(func() bool { return !taken || len(s.entriesAfter(index-1)) > 0 })
 }
 
-// The labs have no call for this, so the server's clock runs until its timeout.
+// The labs have no call for this, so the server's clock runs until its timeout. No time passes in
+// the network meanwhile, so open calls still get their replies. But a server may wait for those calls
+// before its next election, so they do fail if it takes long.
 func (s *server) campaign() {
-	if s.leadsIn == 0 {
-		await(10*time.Second, func() bool { return len(s.outbox) > 0 })
+	if s.leadsIn != 0 {
+		return
 	}
+	asks := func() bool { return len(s.outbox) > 0 }
+	for end := s.skipped + 2*time.Second; s.skipped < end && !asks(); {
+		s.skipped += await(time.Millisecond, asks)
+	}
+	await(8*time.Second, asks)
 }
 
 func (s *server) compact(at position) {

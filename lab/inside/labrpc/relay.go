@@ -121,7 +121,7 @@ func init() {
 	_ = syscall.Close(1)
 	_, _ = syscall.Dup(2) // takes the lowest free number, which is 1
 	for name, value := range map[string]string{"LAB_ANSWERS": strconv.Itoa(answers), "LAB_SEED": "1", "LAB_LIMIT": "", "LAB_RECORD": "",
-		"GOMAXPROCS": "1", "GOGC": "off", "GOMEMLIMIT": "1GiB", "GODEBUG": "asyncpreemptoff=1,gcstoptheworld=1,randautoseed=1"} {
+		"GOMAXPROCS": "1", "GOGC": "off", "GOMEMLIMIT": "1GiB", "GODEBUG": "asyncpreemptoff=1,gcstoptheworld=1,randautoseed=1,tracebacklabels=0"} {
 		_ = os.Setenv(name, value)
 	}
 	log.Fatal(syscall.Exec(program, os.Args, os.Environ()))
