@@ -8,6 +8,12 @@ namespace {
 // Removes what differs between two runs with the same mistake: a quoted answer, and the numbers of
 // nodes, terms, entries and calls. A line number, as in "log.go:41" or "line 41", stays.
 std::string without_details(std::string_view cause) {
+  // A program that ended is known by its last lines. The call and its earlier prints vary.
+  for (const std::string_view mark : {"it printed: ", " … "}) {
+    const std::size_t at = cause.find(mark);
+    if (at == std::string_view::npos) break;
+    cause.remove_prefix(at + mark.size());
+  }
   std::string out;
   bool in_line_number = false;
   for (const char c : cause.substr(0, cause.find(": {"))) {
