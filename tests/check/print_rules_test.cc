@@ -47,13 +47,13 @@ TEST(PrintRules, PrintedLinesBecomeATrace) {
             R"({"tick":12e-1,"node":1,"kind":"role","term":3,"role":"leader",)"
             R"("reason":"[0012] s1 leads 3"})"
             "\n\n"
-            R"({"tick":20e-1,"node":1,"kind":"append","term":3,"entries":[[4,2,"xyz"]],)"
+            R"({"tick":20e-1,"node":1,"kind":"append","term":null,"entries":[[4,2,"xyz"]],)"
             R"("reason":"[20] s1 appends 4/2 xyz"})"
             "\n"
-            R"({"tick":21e-1,"node":1,"kind":"send","term":3,"reject":false,"to":2,)"
+            R"({"tick":21e-1,"node":1,"kind":"send","term":null,"reject":false,"to":2,)"
             R"("type":"vote-reply","reason":"[21] s1 says no"})"
             "\n\n"
-            R"({"tick":23e-1,"node":1,"kind":"note","term":3,"reason":"[23] s1 hums"})"
+            R"({"tick":23e-1,"node":1,"kind":"note","term":null,"reason":"[23] s1 hums"})"
             "\n");
 }
 
@@ -144,7 +144,7 @@ TEST(PrintRules, TheTestsOfTheLabsAreRunsOfTheirOwn) {
   EXPECT_EQ(runs[1].name, "TestFigure82C");
   EXPECT_EQ(runs[0].records[1].kind, "start");
   EXPECT_EQ(runs[0].records[8].kind, "restart");
-  EXPECT_EQ(runs[0].records[8].term, raft::Term{3});
+  EXPECT_TRUE(runs[0].records[8].term_unknown);
   EXPECT_EQ(runs[0].records[9].role, "follower");
   EXPECT_EQ(runs[0].records[7].commit, raft::Index{4});
   for (const auto& run : runs) EXPECT_EQ(broken_in(check::check_trace(run.records)), Names{});

@@ -2,6 +2,7 @@
 
 The scenarios of this kind are in tests/scenarios, where each is a test.
 """
+import json
 import os
 import pty
 import subprocess
@@ -144,6 +145,193 @@ class Logs(Case):
         rules = "line : ^节点.(?<node>\\d)\n" \
                 "start : (?i)START last[:：](?<last>-?[[:digit:]]+) vote[:：](?<vote>-?\\d+) term[:：](?<term>-?\\d+)\n"
         self.assertIn("1 of 1 printed lines are events", self.printed(0, rules, a="节点＃1 start last：-1 vote：-1 term：-1\n"))
+
+
+def line(node, term, kind, **fields):
+    return {"node": node, "term": term, "kind": kind, **fields}
+
+
+def role(node, term, word):
+    return line(node, term, "role", role=word)
+
+
+def vote(node, term, candidate):
+    return line(node, term, "vote", candidate=candidate, granted=True)
+
+
+def starts(*nodes, term=5):
+    return [line(node, term, "start", last=term) for node in nodes]
+
+
+class TraceCase(Case):
+    def traced(self, exit_code, *lines):
+        """Checks the trace, and the same after --out has written it again."""
+        text = "".join(json.dumps({"tick": 10 * i, **one}) + "\n" for i, one in enumerate(lines))
+        said = self.ends(exit_code, "view", "--check", self.write("a.jsonl", text), "--out", self.path("b.jsonl"))
+        if "run 2 of" not in said:
+            self.ends(exit_code, "view", "--check", self.path("b.jsonl"))
+        return said
+
+
+class UnknownValues(TraceCase):
+    BROKER = FAULTS / "logs" / "broker.log"
+    START = FAULTS / "logs" / "broker-start.rules"
+    RULES = "line : ^s(?<node>\\d)\nstart : starts\nterm : enters (?<term>\\d+)\n" \
+            "role : is (?<role>\\w+)(?: in (?<term>\\d+))?\n" \
+            "send type=vote : asks s(?<to>\\d) in (?<message_term>\\d+)\n" \
+            "receive type=vote : hears s(?<from>\\d) in (?<term>\\d+)\n" \
+            "vote granted=true : votes s(?<candidate>\\d)(?: in (?<term>\\d+))?\n" \
+            "apply : applies (?<entry>\\d+) (?<content>\\w+)\n"
+
+    def log(self, exit_code, lines):
+        return self.printed(exit_code, self.RULES, a=lines.replace("; ", "\n") + "\n")
+
+    def test_a_start_without_a_term_is_no_fall(self):
+        self.assertIn("\nchecked: election-safety", self.ends(0, "view", "--check", "--rules", self.START, self.BROKER))
+        self.assertIn("fell from 3 to 1", self.log(4, "s1 is leader in 3; s1 starts; s1 is follower in 1"))
+
+    def test_no_rule_gives_a_term(self):
+        said = self.ends(2, "view", "--check", "--rules", FAULTS / "logs" / "broker-roles.rules", self.BROKER)
+        self.assertIn("nothing was checked: no rule gives a term: add (?<term>", said)
+        self.assertNotIn("violated", said)
+        self.assertNotIn("\nchecked", said)
+
+    def test_a_leader_has_the_term_of_its_candidacy(self):
+        twice = self.write("a.log", self.BROKER.read_text().replace("term:2", "term:1"))
+        self.assertIn("term 1 has two leaders", self.ends(4, "view", "--check", "--rules", self.START, twice))
+        for won in ("is candidate; s2 asks s3 in 1", "enters 1; s2 is candidate"):
+            with self.subTest(won):
+                self.assertIn("term 1 has two leaders", self.log(4, f"s1 is leader in 1; s2 {won}; s2 is leader"))
+
+    def test_an_old_term_is_not_that_of_a_new_election(self):
+        said = self.log(0, "s1 is leader in 1; s2 is follower in 1; s2 is candidate; s2 is leader")
+        self.assertIn("not checked: election-safety: line 4 gives no term", said)
+        self.assertIn("not checked: vote-once: line 2 gives no term", self.log(0, "s1 votes s2 in 1; s1 votes s3"))
+        self.log(4, "s1 votes s2 in 1; s1 hears s3 in 1; s1 votes s3")
+
+    def test_an_entry_has_not_the_term_of_its_node(self):
+        first = "s1 is leader in 1; s1 applies 1 a; s2 is follower in 2; "
+        self.log(0, first + "s2 applies 1 a")
+        self.assertIn("violated: state-machine-safety", self.log(4, first + "s2 applies 1 b"))
+
+    def test_content_that_is_left_out(self):
+        for kind in ("append", "apply"):
+            with self.subTest(kind):
+                some = [line(1, 1, kind, entries=[[1, 1]]), line(2, 1, kind, entries=[[1, 1, "a"]])]
+                self.traced(0, *some)
+                self.traced(4, *some, line(3, 1, kind, entries=[[1, 1, "b"]]))
+
+    def test_a_log_that_is_not_listed(self):
+        commits = [role(1, 4, "leader"), line(1, 4, "append", entries=[[7, 4, "a"]]), line(1, 4, "commit", commit=7)]
+        self.traced(0, *commits, line(2, 4, "restart", last=7), role(2, 5, "leader"))
+        self.traced(0, *commits, line(2, 4, "append", last=7), role(2, 5, "leader"))
+        self.assertIn("lacks entry 7", self.traced(4, *commits, line(2, 4, "restart", last=6), role(2, 5, "leader")))
+
+    def test_a_disk_that_is_not_shown(self):
+        def acknowledges(index):
+            return line(2, 5, "send", type="append-reply", to=1, index=index)
+        other = line(1, 5, "durable", last=5)
+        self.traced(0, other, *starts(2), acknowledges(5))
+        self.traced(0, other, acknowledges(5))
+        appends = line(2, 5, "append", entries=[[6, 5, "a"]])
+        self.traced(0, *starts(2), appends, line(2, 5, "durable"), acknowledges(6))
+        self.traced(4, other, *starts(2), appends, acknowledges(6))
+        self.traced(4, other, appends, acknowledges(6))
+
+    def test_an_applied_index_that_a_restart_leaves_out(self):
+        first = [line(1, 2, "restart", applied=5), line(1, 2, "crash")]
+        self.traced(0, *first, line(1, 2, "restart"))
+        self.traced(4, *first, line(1, 2, "restart", applied=4))
+
+    def test_null_is_an_unknown_term(self):
+        self.assertIn("no line gives a term", self.traced(2, role(1, None, "leader"), role(2, None, "leader")))
+        self.assertIn("write null if it is unknown", self.ends(
+            2, "view", "--check", self.write("a.jsonl", '{"tick":1,"node":1,"kind":"crash"}\n')))
+
+
+class EarlyCandidates(TraceCase):
+    EARLY = [vote(2, 1, 1), role(2, 1, "candidate")]
+
+    def test_the_next_line_raises_the_term(self):
+        self.ends(0, "view", "--check", FAULTS / "traces" / "candidate_before_term.jsonl")
+        for then in ([line(2, 2, "term")], [role(3, 1, "follower"), line(2, 1, "note"), role(2, 2, "leader")],
+                     [line(2, 1, "send", type="vote", to=3, message_term=2)], [role(2, 2, "candidate")],
+                     [line(2, 2, "term"), vote(3, 2, 2), role(3, 2, "candidate")]):
+            with self.subTest(then):
+                self.traced(0, *self.EARLY, *then)
+
+    def test_a_candidate_that_acts_in_the_old_term(self):
+        for act in (vote(2, 1, 2), role(2, 1, "leader"), line(2, 1, "send", type="vote", to=3)):
+            with self.subTest(act):
+                self.assertIn("violated: vote-once", self.traced(4, *self.EARLY, act, line(2, 2, "term")))
+        self.printed(4, UnknownValues.RULES, a="s2 votes s1 in 1\ns2 is candidate in 1\ns2 asks s3 in 1\n")
+
+
+class SeveralRuns(TraceCase):
+    FIRST = [*starts(1, 2, 3), role(1, 6, "leader"), role(2, 6, "follower"), role(3, 6, "follower")]
+
+    def test_nodes_start_again_as_they_first_did(self):
+        self.assertIn("run 2 of 2", self.ends(0, "view", "--check", FAULTS / "traces" / "two_tests_from_term_5.jsonl"))
+        self.assertIn("run 3 of 3", self.traced(0, *self.FIRST * 3))
+        self.assertIn("run 2 of 2", self.traced(0, *self.FIRST[3:], *starts(3, 1, 2), role(2, 6, "leader")))
+        self.assertIn("run 2 of 2", self.traced(0, *self.FIRST[3:], *starts(1, 2, 3, term=0), role(2, 6, "leader")))
+        self.assertIn("term 6 has two leaders", self.traced(4, *self.FIRST * 2, role(2, 6, "leader")))
+
+    def test_a_lost_state_is_no_new_run(self):
+        for then in (starts(2),
+                     [*starts(2), role(2, 6, "follower"), *starts(3)],
+                     [*starts(2, 3), role(2, 7, "follower"), role(1, 7, "leader")],
+                     [line(node, 5, "restart", last=5) for node in (1, 2, 3)],
+                     starts(1, 2, 3, term=4)):
+            with self.subTest(then):
+                self.assertIn("the term of n2 fell from 6", self.traced(4, *self.FIRST, *then))
+
+
+class EtcdLogs(Case):
+    LOGS = [FAULTS / "logs" / "etcd-json-1.log", FAULTS / "logs" / "etcd-json-2.log"]
+    FORMATS = ('{{"level":"info","ts":"2026-03-02T09:00:{:02}.100+0800","logger":"raft","msg":"{}"}}',
+               '{{"level":"info","ts":17724420{:02}.25,"msg":"{}"}}',
+               "2026-03-02T09:00:{:02}.100Z\tinfo\traft\tv3/raft.go:77\t{}",
+               "raft2026/03/02 09:00:{:02} INFO: {}",
+               "2026-03-02 09:00:{:02}.000100 I | raft: {}",
+               "Mar 02 09:00:{:02} host etcd[71]: {}")
+    A, B, C = "1a2b3c4d5e6f7081", "9f8e7d6c5b4a3921", "1234567890123456"
+    NEW = "newRaft {} [peers: [], term: {}, commit: 0, applied: 0, lastindex: 0, lastterm: 0]"
+    CAST = "{} [logterm: 1, index: 3, vote: 0] cast {} for {} [logterm: 1, index: 3] at term 2"
+
+    def etcd(self, exit_code, form, *messages):
+        text = "".join(form.format(i, message) + "\n" for i, message in enumerate(messages))
+        return self.ends(exit_code, "view", "--check", "--rules", "etcd", self.write("a.log", text))
+
+    def test_json(self):
+        self.assertIn("term 3 has two leaders", self.ends(4, "view", "--check", "--rules", "etcd", *self.LOGS))
+
+    def test_each_format(self):
+        a, b, c = self.A, self.B, self.C
+        run = ["starting the server", f"{b} became follower at term 0", self.NEW.format(b, 0),
+               f"{a} became candidate at term 2", f"{b} became follower at term 2", self.CAST.format(b, "MsgVote", a),
+               f"{a} became leader at term 2", f"raft.node: {c} elected leader {a} at term 2",
+               self.CAST.format(b, "MsgPreVote", c), f"{b} became follower at term 2", self.NEW.format(b, 2)]
+        for form in self.FORMATS:
+            with self.subTest(form):
+                said = self.etcd(0, form, *run)
+                self.assertIn("10 of 11 printed lines are events", said)
+                self.assertIn("shown are those since the first line", said)
+                self.assertIn("violated: vote-once", self.etcd(4, form, *run, self.CAST.format(b, "MsgVote", c)))
+                self.assertIn("fell from 2 to 0", self.etcd(4, form, *run, *run[1:3]))
+
+    def test_an_id_in_decimal_is_the_same_server(self):
+        traced = f'"name":"BecomeLeader","nid":"{int(self.A, 16)}","state":{{"term":2,"vote":"0","commit":0}},' \
+                 '"role":"StateLeader","log":3'
+        self.assertIn("2 of 2 printed", self.etcd(0, self.FORMATS[1], f"{self.A} became leader at term 2", traced))
+
+    def test_a_log_without_rules_gets_a_hint(self):
+        lab = FAULTS / "logs" / "lab-default-logger.log"
+        self.assertIn("view --rules etcd", self.ends(2, "view", "--check", *self.LOGS))
+        self.assertIn("view --rules etcd", self.ends(2, "view", "--check", "--rules", "dslogs", *self.LOGS))
+        self.assertIn("view --rules etcd", self.ends(2, "check", self.LOGS[0]))
+        self.assertIn("view --rules dslogs", self.ends(2, "view", "--check", lab))
+        self.assertIn("needs --rules FILE", self.ends(2, "view", "--check", FAULTS / "logs" / "broker.log"))
 
 
 class Runs(Case):

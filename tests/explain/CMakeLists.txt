@@ -4,6 +4,7 @@ raftarium_test(explain_tests
   pace_test.cc
   printed_log_test.cc
   story_test.cc
+  trace_unknown_test.cc
   truth_test.cc
   wire_fields_test.cc
   LIBS explain raft_wire protobuf::libprotobuf)

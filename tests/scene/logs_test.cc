@@ -23,6 +23,22 @@ TEST(Cells, TellHowSafeAnEntryIs) {
   EXPECT_EQ(state(1, 17), CellState::kMissing);
 }
 
+TEST(Cells, AnEntryOfUnknownTermMayBeCommitted) {
+  class Untold final : public sim::LogView {
+   public:
+    raft::EntryPtr entry(raft::Index /*index*/) const override { return nullptr; }
+  };
+  const Untold log;
+  sim::NodeView node;
+  node.log = &log;
+  node.last = {6};
+  node.commit = {5};
+  node.unknown.disk = node.unknown.durable = true;
+  EXPECT_EQ(cell_view(node, 5, nullptr).state, CellState::kCommitted);
+  EXPECT_EQ(cell_view(node, 6, nullptr).state, CellState::kHeld);
+  EXPECT_EQ(term_text(cell_view(node, 5, nullptr).term), "?");
+}
+
 TEST(Cells, SeeWhatTheLeaderWillOverwrite) {
   Sample sample;
   const SampleLog other(1, {1, 1, 1, 1, 2, 2, 9});

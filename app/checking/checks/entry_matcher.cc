@@ -16,9 +16,11 @@ void EntryMatcher::seen(const sim::Fact& fact, const NodeLog& log, bool unknown_
   const bool has_previous =
       before.value == 0 || log.has(before) || (!unknown_base && before == log.base());
   Term previous = has_previous ? log.term_at(before) : kUnknown;
+  if (before.value > 0 && previous.value == 0) previous = kUnknown;
   for (const raft::EntryPtr& entry : fact.entries) {
-    match(fact, entry, previous, findings);
-    previous = entry->term;
+    const bool has_term = entry->term.value > 0;
+    if (has_term) match(fact, entry, previous, findings);
+    previous = has_term ? entry->term : kUnknown;
   }
 }
 
@@ -47,7 +49,14 @@ void EntryMatcher::match(const sim::Fact& fact, const raft::EntryPtr& entry, Ter
   const bool same_content = same_entry(found->entry, entry);
   const bool same_previous =
       previous == kUnknown || found->previous == kUnknown || found->previous == previous;
-  if (same_content && same_previous) return;
+  if (same_content && same_previous) {
+    // Compare later copies with one whose content is known.
+    const bool better = found->entry->data == kUnknownContent && entry->data != kUnknownContent;
+    if (better && found == first_.find(entry->index.value)) {
+      first_.at(entry->index.value) = {entry, previous, source_of(fact)};
+    }
+    return;
+  }
   const Known& before = *found;
   const auto holder = [this](NodeId node) {
     return property_ == Property::kDiskLogMatching ? phrase("the disk of {1}", node)

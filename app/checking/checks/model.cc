@@ -12,17 +12,23 @@ FactNote note_of(const Source& source, words::Phrase text) {
 }
 
 words::Phrase entry_name(Index index, Term term) {
+  if (term.value == 0) return words::phrase("entry {1}", index);
   return words::phrase("entry {1} (term {2})", index, term);
 }
 
 FactNote holds_note(NodeId node, const NodeLog& log, Index index) {
+  if (log.term_at(index).value == 0) {
+    return note_of(log.source(index), words::phrase("{1} holds entry {2}", node, index));
+  }
   return note_of(log.source(index),
                  words::phrase("{1} holds entry {2} (term {3})", node, index, log.term_at(index)));
 }
 
 bool same_entry(const raft::EntryPtr& a, const raft::EntryPtr& b) {
   if (a == b) return true;  // logs of one process share their entries
-  return a->term == b->term && a->type == b->type && a->data == b->data;
+  if (!may_be_same(a->term, b->term)) return false;
+  return (a->type == b->type && a->data == b->data) || a->data == kUnknownContent ||
+         b->data == kUnknownContent;
 }
 
 // ---------------------------------------------------------------- NodeLog
@@ -33,7 +39,7 @@ Term NodeLog::term_at(Index index) const {
 }
 
 bool NodeLog::holds(Index index, Term term) const {
-  return index < base_ || (index <= last() && term_at(index) == term);
+  return index < base_ || (index <= last() && may_be_same(term_at(index), term));
 }
 
 void NodeLog::append(raft::EntryPtr entry, const Source& source) {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <string_view>
 
 #include "app/checking/checks/violation.h"
 #include "app/simulation/cluster/chunked.h"
@@ -32,7 +33,14 @@ FactNote note_of(const Source& source, words::Phrase text);
 // Returns a text such as "entry 5 (term 2)".
 words::Phrase entry_name(Index index, Term term);
 
-// Returns true if term, type and content are equal. The index is not compared.
+// Stands for the content of an entry that a trace shows without it.
+inline constexpr std::string_view kUnknownContent = "\xff unknown content";
+
+// No entry has term 0, so that stands for a term that a trace does not give.
+inline bool may_be_same(Term a, Term b) { return a == b || a.value == 0 || b.value == 0; }
+
+// Returns true if term, type and content are equal, as far as they are known. The index is not
+// compared.
 bool same_entry(const raft::EntryPtr& a, const raft::EntryPtr& b);
 
 // A log and its base. The base is the index and term before the first entry: (0, 0), or the last
@@ -45,7 +53,7 @@ class NodeLog {
   // Returns 0 if the index is after the last entry or before the base.
   Term term_at(Index index) const;
   // Returns true if the log has an entry with this index and term, or if a snapshot covers the
-  // index.
+  // index. An unknown term matches any.
   bool holds(Index index, Term term) const;
   // REQUIRES for at() and source(): has(index).
   const raft::EntryPtr& at(Index index) const { return cells_[place(index)].entry; }

@@ -19,13 +19,14 @@ void each_member(Record& record, std::uint64_t& file_number, Codec& codec) {
          commit, applied, last, candidate, granted, pre_vote, entries, from_index, index,
          entry_term, leader_commit, message, type, from, to, reject, message_term, stored_term,
          stored_vote, config, holders, counted, first_server, source, of_tester, bookmark, cuts,
-         group, json, term_guessed, indexes_shifted, plain_names] = record;
+         group, json, term_guessed, term_unknown, indexes_shifted, plain_names] = record;
   const auto members = [&codec](auto&... all) { (codec.member(all), ...); };
   members(line, file_number, file_line, at.millis, node.value, kind, known, term.value, id, cause,
           event, reason, role, vote, commit, applied, last, candidate, granted, pre_vote, entries,
           from_index, index, entry_term, leader_commit, message, type, from, to, reject,
           message_term, stored_term, stored_vote, config, holders, counted, first_server, source,
-          of_tester, bookmark, cuts, group, json, term_guessed, indexes_shifted, plain_names);
+          of_tester, bookmark, cuts, group, json, term_guessed, term_unknown, indexes_shifted,
+          plain_names);
 }
 
 // Hands the parts of a value that has several, or that wraps a number, to the codec.
@@ -34,7 +35,7 @@ void each_part(Value& value, Codec& codec) {
   using Plain = std::remove_const_t<Value>;
   const auto parts = [&codec](auto&... all) { (codec.value(all), ...); };
   if constexpr (std::same_as<Plain, TraceEntry>) {
-    parts(value.index, value.term, value.text);
+    parts(value.index, value.term, value.text, value.text_unknown);
   } else if constexpr (std::same_as<Plain, sim::Endpoint>) {
     parts(value.node, value.client);
   } else if constexpr (std::same_as<Plain, raft::ConfState>) {

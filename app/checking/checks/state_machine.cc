@@ -137,6 +137,9 @@ void StateMachineChecks::applied(const sim::Fact& fact, const NodeModel& model,
     const Applied* first = applied_.find(entry->index.value);
     if (first == nullptr) {
       remember(entry, source_of(fact));
+    } else if (first->entry->data == kUnknownContent && entry->data != kUnknownContent &&
+               same_entry(first->entry, entry)) {
+      remember(entry, source_of(fact));  // compare later copies with one whose content is known
     } else if (!same_entry(first->entry, entry) && !node.diverged) {
       node.diverged = true;
       const words::Phrase what = entry_name(entry->index, entry->term);

@@ -20,15 +20,16 @@ namespace check {
 // A log entry in a trace. `text` is its content, or a hash of the content.
 struct TraceEntry {
   raft::Index index;
-  raft::Term term;
+  raft::Term term;  // 0: unknown
   std::string text;
+  bool text_unknown = false;
   bool operator==(const TraceEntry&) const = default;
 };
 
 // Links that are cut, each from one node to another.
 using TraceCuts = std::vector<std::pair<raft::NodeId, raft::NodeId>>;
 
-// One line of a trace. Only line, at, node, kind and term are always set.
+// One line of a trace. Only line, at, node and kind are always set.
 struct TraceRecord {
   std::uint64_t line = 0;  // the line number; with several files, the position in the merged trace
   std::shared_ptr<const std::string> file;  // the file's name; null if the trace has only one file
@@ -73,7 +74,8 @@ struct TraceRecord {
   std::optional<TraceCuts> cuts;              // from a tester: all links that are cut from now on
   std::string group;                          // the cluster, if one trace has several
   std::string json;                           // the original line
-  bool term_guessed = false;     // the printed line had no reliable term; `term` may be old
+  bool term_guessed = false;     // `term` is the last known one, and the node may have left it
+  bool term_unknown = false;     // no line gives the node's term; `term` is 0 and means nothing
   bool indexes_shifted = false;  // the indexes are one higher than in `json`
   bool plain_names = false;      // the field names were converted by with_plain_names()
 };
@@ -83,6 +85,10 @@ std::optional<std::uint64_t> first_server_of(const std::vector<TraceRecord>& tra
 
 // Returns "line 7", or "n2.jsonl line 7" if the trace has several files.
 std::string place_of(const TraceRecord& record);
+
+inline bool is_term_certain(const TraceRecord& record) {
+  return !record.term_guessed && !record.term_unknown;
+}
 
 // Returns true if the line shows its node as candidate or leader. Such a node has voted for itself
 // in that term.

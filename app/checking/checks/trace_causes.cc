@@ -33,7 +33,7 @@ void TraceCauses::look(const TraceRecord& record, const sim::Fact& fact) {
   logs_.look(record, fact, model_);
   holders_.look(record, fact);
   old_leaders_.look(record, fact);
-  if (record.role == "leader") leads_[fact.node] = fact.term;
+  if (record.role == "leader" && is_term_certain(record)) leads_[fact.node] = fact.term;
   switch (fact.kind) {
     case FactKind::kStart:
     case FactKind::kRestart:
@@ -68,6 +68,7 @@ void TraceCauses::finish() {
 
 // Records where a candidate's log ends. The log does not change while it is a candidate.
 void TraceCauses::see_candidacy(const TraceRecord& record, const sim::Fact& fact) {
+  if (!is_term_certain(record) && !record.message_term) return;
   if (record.known == FactKind::kSend && record.index && record.entry_term) {
     const Term term = record.message_term.value_or(fact.term);
     candidates_[fact.node] = {term, {*record.entry_term, *record.index}};
@@ -103,7 +104,7 @@ void TraceCauses::forget_unstored_votes(const sim::Fact& restart) {
 
 void TraceCauses::see_vote(const TraceRecord& record, const sim::Fact& fact) {
   const NodeId candidate = fact.core.peer;
-  if (!fact.core.granted || record.pre_vote == true) return;
+  if (!fact.core.granted || record.pre_vote == true || !is_term_certain(record)) return;
   if (!seen_.any_vote_reply) votes_[fact.node] = fact;
   if (candidate == fact.node) return;
   const auto asked = candidates_.find(candidate);
@@ -138,7 +139,7 @@ void TraceCauses::settle_vote(const sim::Fact& fact) {
 void TraceCauses::see_restart(const TraceRecord& record, const sim::Fact& fact) {
   const NodeModel& node = model_.node(fact.node);
   if (!record.vote || *record.vote != raft::kNoNode || node.durable_vote == raft::kNoNode) return;
-  if (node.durable_term != fact.term) return;
+  if (!is_term_certain(record) || node.durable_term != fact.term) return;
   findings_.add(Property::kMonotonic, fact,
                 phrase("{1} over a restart, though it was on its disk",
                        phrase("the vote of {1} for {2} in term {3} is gone", fact.node,
@@ -156,6 +157,7 @@ void TraceCauses::see_commit(const sim::Fact& fact) {
   const auto leads = leads_.find(fact.node);
   if (fact.role != Role::kLeader || leads == leads_.end() || leads->second != fact.term) return;
   const Term term = node.log.term_at(fact.commit);
+  if (term.value == 0) return;
   if (!node.log.has(fact.commit) || term >= fact.term || fact.commit <= node.commit) return;
   Violation violation = violation_at(
       Property::kLeaderCompleteness, fact,

@@ -20,6 +20,15 @@ using sim::FactKind;
 // The content of an entry that changes the members begins with "conf-change".
 bool changes_members(const std::string& text) { return text.starts_with("conf-change"); }
 
+raft::EntryPtr entry_from(const TraceEntry& entry) {
+  raft::Entry made;
+  made.index = entry.index;
+  made.term = entry.term;
+  made.data = entry.text_unknown ? std::string(kUnknownContent) : entry.text;
+  if (changes_members(entry.text)) made.type = raft::EntryType::kConfChangeV2;
+  return std::make_shared<const raft::Entry>(std::move(made));
+}
+
 std::optional<Role> role_of(std::string_view word) {
   if (word == "pre-candidate") return Role::kPreCandidate;
   if (word == "candidate") return Role::kCandidate;
@@ -38,8 +47,13 @@ class Adapter {
   void take(const TraceRecord& record) {
     if (!record.known || record.node == raft::kNoNode) return;
     see_whether_it_runs(record);
-    sim::Fact fact = base(record);
     Node& node = nodes_[record.node];
+    if (!std::exchange(node.seen, true) && !is_start(*record.known) && record.term.value > 1) {
+      node.midway = record.term;
+    }
+    if (is_start(*record.known) && !record.applied) forget_stored_applied(record);
+    sim::Fact fact = base(record);
+    if (shows_longer_log(record) && !is_start(fact.kind)) extend_log(fact, *record.last);
     switch (*record.known) {
       case FactKind::kCrash:
         // A crash loses a vote that was only in memory.
@@ -78,9 +92,10 @@ class Adapter {
         break;
       case FactKind::kSend:
         fact.content = message(record, fact);
+        if (fact.content) excuse_unknown_disk(fact);
         break;
       case FactKind::kNote:
-        if (!record.counted) break;
+        if (!record.counted || !is_term_certain(record)) break;
         fact.has_core = true;
         fact.core.kind = raft::EventKind::kVoteCounted;
         fact.core.granted = true;
@@ -95,6 +110,11 @@ class Adapter {
     }
     causes_.look(record, fact);
     hand_over(fact);
+    if (is_start(fact.kind) && shows_longer_log(record)) {
+      extend_log(fact, *record.last);
+      node.stored_last = node.last;
+      suppose_stored(fact);
+    }
     // If the trace has no durable lines, assume that every change is stored at once.
     const bool changes = fact.kind == FactKind::kVote || fact.kind == FactKind::kTerm ||
                          fact.kind == FactKind::kRole || fact.kind == FactKind::kAppend ||
@@ -117,7 +137,84 @@ class Adapter {
     bool applies = false;                  // it has had an apply line since it started
     std::optional<Index> checked_applied;  // the applied index that the checks last saw
     std::string crash_line;                // where it crashed, such as "line 7"; empty if up
+    bool seen = false;                     // it has had a line
+    bool voted = false;                    // it has had a line that grants a vote
+    bool log_shown = false;                // a line has said where its log begins or ends
+    // If the trace begins in the middle of a run, the term of the node's first line. It is reset
+    // when a line shows the disk.
+    std::optional<Term> midway;
   };
+
+  // Returns true if the line's `last` proves entries that no line shows. Other lines may state the
+  // `last` of an append line that is still to come.
+  bool shows_longer_log(const TraceRecord& record) {
+    Node& node = nodes_[record.node];
+    const FactKind kind = *record.known;
+    const bool lists_entries = kind == FactKind::kAppend && !record.entries.empty();
+    const bool proves = is_start(kind) || kind == FactKind::kAppend || !node.log_shown;
+    if (lists_entries || kind == FactKind::kSnapshot || is_start(kind)) node.log_shown = true;
+    if (!record.last || lists_entries || kind == FactKind::kSnapshot ||
+        kind == FactKind::kDurable) {
+      return false;
+    }
+    return proves && *record.last > checkers_.model().node(record.node).log.last();
+  }
+
+  // Adds entries of unknown term and content to the node's log, up to `last`.
+  void extend_log(const sim::Fact& fact, Index last) {
+    constexpr std::uint64_t kMostAdded = 64;
+    const Index known = checkers_.model().node(fact.node).log.last();
+    sim::Fact more = fact;
+    more.entries.clear();
+    more.last = last;
+    // A snapshot also stands for unknown entries, but it hides the known ones.
+    if (known.value == 0 || last.value - known.value > kMostAdded) {
+      more.kind = FactKind::kSnapshot;
+      more.core.index = last;
+      more.core.term = {};
+    } else {
+      more.kind = FactKind::kAppend;
+      for (Index index = known; index < last;) {
+        index = raft::next_index(index);
+        more.entries.push_back(entry_from({index, {}, {}, true}));
+      }
+    }
+    nodes_[fact.node].last = last;
+    hand_over(more);
+  }
+
+  // A start line without `applied` does not say that the applied index fell to 0.
+  void forget_stored_applied(const TraceRecord& start) {
+    const NodeModel& before = checkers_.model().node(start.node);
+    if (before.durable_applied.value == 0) return;
+    sim::Fact stored;
+    stored.id = before.durable_source.fact;
+    stored.at = before.durable_source.at;
+    stored.node = start.node;
+    stored.kind = FactKind::kDurable;
+    stored.term = before.term;
+    stored.commit = before.commit;
+    stored.applied = before.applied;
+    stored.durable_term = before.durable_term;
+    stored.durable_vote = before.durable_vote;
+    checkers_.on_fact(stored);
+  }
+
+  // If a trace begins in the middle of a run, a reply may rest on a write before its first line.
+  void excuse_unknown_disk(sim::Fact& reply) {
+    const Node& node = nodes_[reply.node];
+    if (!seen_.durable || !node.midway || reply.content->term > *node.midway) return;
+    if (reply.content->type == raft::MessageType::kVoteReply) {
+      if (reply.content->reject || node.voted) return;
+      sim::Fact vote = reply;
+      vote.term = reply.content->term;
+      vote.core.peer = reply.content->to;
+      checkers_.count_vote(vote);
+    } else if (checkers_.model().node(reply.node).log.has(reply.content->index)) {
+      return;
+    }
+    reply.content = nullptr;
+  }
 
   void remark(const TraceRecord& record, const std::string& text) {
     if (report_.remarks.size() < 100) report_.remarks.push_back(place_of(record) + ": " + text);
@@ -161,10 +258,17 @@ class Adapter {
   }
 
   void take_state(const TraceRecord& record, Node& node) {
-    if (record.term != node.term && !record.vote) node.vote = raft::kNoNode;
+    // Without a term, assume the best: the node is still in its last one, or in that of its disk.
+    Term term = record.term;
+    if (record.term_unknown) {
+      term = is_start(*record.known) ? checkers_.model().node(record.node).durable_term : node.term;
+    }
+    const bool certain = is_term_certain(record);
+    if (term != node.term && !(record.vote && certain)) node.vote = raft::kNoNode;
     if (record.known == FactKind::kVote && record.candidate && record.granted == true &&
-        record.pre_vote != true) {
+        record.pre_vote != true && certain) {
       node.vote = *record.candidate;
+      node.voted = true;
     }
     if (implies_own_vote(record)) node.vote = record.node;
     if (record.role) {
@@ -175,12 +279,13 @@ class Adapter {
       }
     }
     // Some programs do not report that a leader steps down. In a later term it is a follower until
-    // it wins again.
-    if (!record.role && record.term > node.term && node.role == Role::kLeader) {
+    // it wins again. The checks cannot use a leader whose term is unknown, either.
+    if ((record.role ? !certain : term > node.term || record.term_unknown) &&
+        node.role == Role::kLeader) {
       node.role = Role::kFollower;
     }
-    node.term = record.term;
-    node.vote = record.vote.value_or(node.vote);
+    node.term = term;
+    if (certain) node.vote = record.vote.value_or(node.vote);
     node.commit = record.commit.value_or(node.commit);
     node.applied = record.applied.value_or(node.applied);
   }
@@ -195,6 +300,7 @@ class Adapter {
       node.applied = {};
       node.applies = false;
       node.snapshot = {};
+      node.midway.reset();
       if (seen_.durable) node.last = node.stored_last;
     }
     sim::Fact fact;
@@ -206,8 +312,9 @@ class Adapter {
     fact.event = record.event.value_or(record.line);
     fact.at = record.at;
     fact.term = node.term;
-    fact.role = node.role;
-    fact.core.role = node.role;
+    // A leader that may be in a later term may have stepped down.
+    fact.role = node.role == Role::kLeader && record.term_guessed ? Role::kFollower : node.role;
+    fact.core.role = fact.role;
     fact.core.term = node.term;
     fact.core.granted = record.granted.value_or(false);
     if (fact.kind == FactKind::kVote) {
@@ -224,12 +331,7 @@ class Adapter {
     fact.last = record.last.value_or(Index{UINT64_MAX / 2});
     for (const TraceEntry& entry : record.entries) {
       if (fact.kind == FactKind::kSend) break;  // the entries in a message are not added to any log
-      raft::Entry made;
-      made.index = entry.index;
-      made.term = entry.term;
-      made.data = entry.text;
-      if (changes_members(entry.text)) made.type = raft::EntryType::kConfChangeV2;
-      fact.entries.push_back(std::make_shared<const raft::Entry>(std::move(made)));
+      fact.entries.push_back(entry_from(entry));
     }
     if (!fact.entries.empty()) {
       fact.core.index = fact.entries.front()->index;
@@ -292,7 +394,8 @@ class Adapter {
 
   void make_durable(const TraceRecord& record, sim::Fact& fact) {
     Node& node = nodes_[record.node];
-    fact.core.index = record.last.value_or(Index{});
+    fact.core.index = record.last.value_or(std::max(node.last, node.stored_last));
+    node.midway.reset();
     fact.durable_term = record.stored_term.value_or(fact.term);
     fact.durable_vote = record.stored_vote.value_or(fact.vote);
     if (record.stored_term && *record.stored_term != fact.term && !record.stored_vote) {
@@ -305,6 +408,7 @@ class Adapter {
   std::shared_ptr<const raft::Message> message(const TraceRecord& record, const sim::Fact& fact) {
     const bool vote = sends(record, "vote-reply");
     if (!vote && !(sends(record, "append-reply") && record.index)) return nullptr;
+    if (!is_term_certain(record) && !record.message_term) return nullptr;
     // Skip the reply if the trace says that these entries were stored but never shows them
     // appended.
     const Node& node = nodes_[record.node];
@@ -347,8 +451,11 @@ TraceReport check_lines(const Look& look) {
   look([&](const TraceRecord& record) { adapter.take(record); });
   report.violations = adapter.finish();
   say_what_was_checked(seen, report);
-  if (seen.commit || !seen.server) return report;
-  report.remarks.emplace_back("no line has 'commit': of monotonic, terms alone were checked");
+  if (seen.server && !seen.term) {
+    report.remarks.emplace_back("no line gives a term: nothing that depends on terms was checked");
+  } else if (seen.server && !seen.commit) {
+    report.remarks.emplace_back("no line has 'commit': of monotonic, terms alone were checked");
+  }
   return report;
 }
 
@@ -356,7 +463,7 @@ TraceReport check_lines(const Look& look) {
 
 bool implies_own_vote(const TraceRecord& record) {
   // Only role lines count, because another line may show the new term with the old role.
-  return record.known == sim::FactKind::kRole && !record.term_guessed && record.term.value > 0 &&
+  return record.known == sim::FactKind::kRole && is_term_certain(record) && record.term.value > 0 &&
          (record.role == "candidate" || record.role == "leader");
 }
 

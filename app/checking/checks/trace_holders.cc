@@ -20,6 +20,8 @@ void TraceHolders::look(const TraceRecord& record, const sim::Fact& fact) {
   switch (fact.kind) {
     case FactKind::kAppend:
     case FactKind::kTruncate:
+      // The node may be in a later term, in which its acknowledgements no longer bind it.
+      if (!is_term_certain(record)) promises_.erase(fact.node);
       return see_removal(fact);
     case FactKind::kSnapshot:
       return;  // the snapshot may hold the removed entry
@@ -42,7 +44,7 @@ void TraceHolders::finish() {
 
 void TraceHolders::see_answer(const TraceRecord& record, const sim::Fact& fact) {
   if (record.type != "append-reply" || !record.index || record.reject == true) return;
-  if (record.message_term.value_or(fact.term) != fact.term) return;
+  if (!is_term_certain(record) || record.message_term.value_or(fact.term) != fact.term) return;
   if (!model_.node(fact.node).log.has(*record.index)) return;
   Promise& known = promises_[fact.node];
   if (known.term == fact.term && known.index >= *record.index) return;

@@ -20,7 +20,10 @@ bool acknowledges(const TraceRecord& reply) {
 }  // namespace
 
 TraceOldLeaders::TraceOldLeaders(const Seen& seen, CheckerSet& checkers)
-    : model_(checkers.model()), findings_(checkers.findings()), leaderships_(seen.leaderships) {}
+    : model_(checkers.model()),
+      findings_(checkers.findings()),
+      leaderships_(seen.leaderships),
+      knows_leaders_(seen.termless_leader.empty()) {}
 
 void TraceOldLeaders::look(const TraceRecord& record, const sim::Fact& fact) {
   const NodeModel& node = model_.node(fact.node);
@@ -31,6 +34,7 @@ void TraceOldLeaders::look(const TraceRecord& record, const sim::Fact& fact) {
     last_led_[fact.node] = std::max(last_led_[fact.node], *term);
   }
   if (is_start(fact.kind)) requests_.erase(fact.node);
+  if (!is_term_certain(record) || !knows_leaders_) return;
   if (fact.kind == FactKind::kReceive && is_leaders_request(record.type)) see_request(record, fact);
   const bool replies = record.type == "append-reply" || record.type == "heartbeat-reply";
   if (fact.kind == FactKind::kSend && replies) see_reply(record, fact);

@@ -46,6 +46,7 @@ class TraceOldLeaders {
   Findings& findings_;
   const std::set<std::pair<NodeId, Term>>&
       leaderships_;                  // every leader and term in the whole trace
+  bool knows_leaders_;               // each leader's term is known
   std::map<NodeId, Term> last_led_;  // the last term that each node has led so far
   std::map<NodeId, std::map<NodeId, Requests>> requests_;  // by follower, then by leader
   // For each node and term, the highest last index that the node's log had up to that term.

@@ -23,15 +23,34 @@ bool is_leaders_request(std::string_view type) {
 }
 
 std::optional<raft::Term> term_led(const TraceRecord& record) {
-  if (record.known == FactKind::kRole && record.role == "leader") return record.term;
+  const auto term = is_term_certain(record) ? std::optional(record.term) : std::nullopt;
+  if (record.known == FactKind::kRole && record.role == "leader") return term;
   if (record.known != FactKind::kSend || !is_leaders_request(record.type)) return std::nullopt;
-  return record.message_term.value_or(record.term);
+  return record.message_term ? record.message_term : term;
+}
+
+void Seen::add_missing_terms(const TraceRecord& record) {
+  const auto keep = [&record](std::string& first, bool lacks) {
+    if (lacks && first.empty()) first = place_of(record);
+  };
+  keep(termless_entry, record.known == FactKind::kAppend && !record.entries.empty() &&
+                           record.entries.back().term.value == 0);
+  if (is_term_certain(record)) {
+    term = term || (record.known && record.node != raft::kNoNode);
+    return;
+  }
+  keep(termless_leader, record.known == FactKind::kRole && record.role == "leader");
+  keep(termless_vote,
+       record.known == FactKind::kVote && record.granted == true && record.pre_vote != true);
+  keep(termless_durable, record.known == FactKind::kDurable && !record.stored_term);
 }
 
 void Seen::add(const TraceRecord& record) {
+  add_missing_terms(record);
   leader = leader || (record.known == FactKind::kRole && record.role == "leader");
   append = append || (record.known == FactKind::kAppend && !record.entries.empty());
-  apply = apply || (record.known == FactKind::kApply && !record.entries.empty());
+  apply = apply || (record.known == FactKind::kApply && !record.entries.empty() &&
+                    (record.entries.back().term.value > 0 || !record.entries.back().text_unknown));
   commit = commit || record.commit.has_value();
   vote = vote ||
          (record.known == FactKind::kVote && record.candidate && record.granted.has_value() &&
@@ -80,7 +99,9 @@ std::array<Requirement, kProperties> requirements(const Seen& seen) {
   add(Property::kLeaderCompleteness, seen.leader && seen.append && seen.leader_commit,
       phrase("it needs role lines, append lines with entries, and commit lines with 'commit'"));
   add(Property::kStateMachineSafety, seen.apply, phrase("it needs apply lines with entries"));
-  add(Property::kMonotonic, seen.server, phrase("it needs a line of a server, of a known kind"));
+  add(Property::kMonotonic, seen.server && (seen.term || seen.commit),
+      seen.server ? phrase("no line gives a term or a commit index")
+                  : phrase("it needs a line of a server, of a known kind"));
   add(Property::kVoteOnce, seen.vote,
       phrase("it needs vote lines with 'candidate' and 'granted', or the field 'vote'"));
   add(Property::kDurableBeforeAck, seen.durable && (seen.append_reply || seen.vote_reply),
@@ -94,6 +115,28 @@ std::array<Requirement, kProperties> requirements(const Seen& seen) {
       phrase("no line of kind start, restart or config says who the voters are"));
   add(Property::kLinearizability, false, phrase("it is checked on a history (raftarium check)"));
   add(Property::kLiveness, false, phrase("links and delays are not in a trace"));
+  // The checks leave out lines without a term, so they cannot vouch for the whole trace.
+  const auto doubt = [&all](Property property, const std::string& place, const words::Phrase& why) {
+    Requirement& one = all[static_cast<std::uint8_t>(property)];
+    if (one.met && !place.empty()) one = {false, why};
+  };
+  const auto no_term = [](const std::string& place) {
+    return phrase("{1} gives no term, and earlier lines do not prove one; print 'term' there",
+                  place);
+  };
+  for (const Property property :
+       {Property::kElectionSafety, Property::kLeaderAppendOnly, Property::kLeaderCompleteness}) {
+    doubt(property, seen.termless_leader, no_term(seen.termless_leader));
+  }
+  doubt(Property::kVoteOnce, seen.termless_vote, no_term(seen.termless_vote));
+  doubt(Property::kDurableBeforeAck, seen.termless_durable, no_term(seen.termless_durable));
+  for (const Property property : {Property::kLogMatching, Property::kLeaderCompleteness}) {
+    doubt(
+        property, seen.termless_entry,
+        phrase(
+            "{1} gives no term for its entry; print it in 'entries', or as 'entry_term' in a rule",
+            seen.termless_entry));
+  }
   return all;
 }
 
@@ -102,7 +145,8 @@ std::array<Requirement, kProperties> requirements(const Seen& seen) {
 void say_what_was_checked(const Seen& seen, TraceReport& report) {
   // Without durable lines we only assume what the disks hold, which proves no violation.
   std::erase_if(report.violations, [&](const Violation& violation) {
-    return !seen.durable && violation.property == Property::kDurableBeforeAck;
+    return (!seen.durable || !seen.termless_durable.empty()) &&
+           violation.property == Property::kDurableBeforeAck;
   });
   const auto needed = requirements(seen);
   for (std::uint8_t i = 0; i < kProperties; ++i) {

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -22,12 +23,18 @@ struct Seen {
   bool append_has_index = false;  // an append states the index before its entries
   bool any_vote_reply = false;    // a send line of a vote-reply, even without a receiver
   bool several_files = false;
+  bool term = false;  // some line of a server has a certain term
+  // The first line of each sort whose term is uncertain, such as "line 7". Empty if there is none.
+  std::string termless_leader, termless_vote, termless_durable, termless_entry;
   std::optional<std::uint64_t> first_server;
   // The nodes that each node sends appends or vote requests to.
   std::map<raft::NodeId, std::set<raft::NodeId>> peers;
   std::set<std::pair<raft::NodeId, raft::Term>> leaderships;
 
   void add(const TraceRecord& record);
+
+ private:
+  void add_missing_terms(const TraceRecord& record);
 };
 
 // Returns true if the line sends a message of this type and names the receiver.

@@ -28,6 +28,7 @@ raftarium_library(readers
   trace_record.cc
   trace_runs.cc
   trace_split.cc
+  trace_terms.cc
   trace_write.cc
 )
 target_link_libraries(readers PUBLIC check PRIVATE characters nlohmann_json::nlohmann_json ${re2})

@@ -35,6 +35,8 @@ struct PrintRules {
 
 // Returns the built-in rules "dslogs" or "etcd", or nullopt for any other name.
 std::optional<std::string_view> ready_rules(std::string_view name);
+// Returns the names of the built-in rules that find a server's event in this printed log.
+std::vector<std::string_view> ready_rules_for(std::string_view printed);
 // Errors: kInvalidArgument, "line N: …".
 Result<PrintRules> read_print_rules(std::string_view text);
 

@@ -1,5 +1,7 @@
 // Applies rules to printed lines, and writes the lines of a trace.
 #include <algorithm>
+#include <charconv>
+#include <set>
 #include <utility>
 
 #include "app/checking/readers/clock_time.h"
@@ -50,6 +52,14 @@ std::string plain_number(std::string_view digits) {
   return (digits[first] == '.' ? "0" : "") + std::string(digits.substr(first));
 }
 
+// etcd prints the same id in decimal and in hexadecimal. Returns an empty text for any other word.
+std::string decimal_of(std::string_view hexadecimal) {
+  std::uint64_t number = 0;
+  const char* end = hexadecimal.data() + hexadecimal.size();
+  const auto read = std::from_chars(hexadecimal.data(), end, number, 16);
+  return read.ec == std::errc() && read.ptr == end ? std::to_string(number) : "";
+}
+
 // Returns nullopt if the pattern does not match.
 std::optional<Values> values_of(const PrintRule& rule, std::string_view text) {
   const auto caught = rule.pattern.find(text);
@@ -87,12 +97,19 @@ class Printer {
   // Returns true if some field was read as a server's name, although every line comes from a server
   // with a number. That name is then probably an ordinary word.
   bool took_stray_word() const { return other_is_named_ && !own_is_named_; }
+  // Returns true if a name turned out to be a long number of a later line, in hexadecimal.
+  bool took_number_for_name() const {
+    return std::any_of(words_.begin(), words_.end(), [&](const std::string& word) {
+      return servers_.contains(decimal_of(word));
+    });
+  }
   PrintedTrace take_trace() { return std::move(out_); }
   LongNumbers take_servers() { return std::move(servers_); }
 
  private:
   struct Server {
-    std::string term;      // its last printed term in this run; empty until it prints a line
+    bool printed = false;  // it has had a line in this run
+    std::string term;      // its last printed term; empty if there is none
     std::string voted_in;  // the last term in which it granted a vote to another server
   };
 
@@ -193,17 +210,21 @@ class Printer {
     const bool has_term = term != values.end();
     // A server prints its start message again after every crash. If `run` lines separate the runs,
     // treat each further start within a run as a restart.
-    if (kind == "start" && out_.titles > 0 && !server.term.empty() && !has_term) kind = "restart";
-    if (server.term.empty() || kind == "start") server = {"0", ""};
+    if (kind == "start" && out_.titles > 0 && server.printed && !has_term) kind = "restart";
+    if (kind == "start") server = {};
+    server.printed = true;
     if (has_term) server.term = json(FieldForm::kTerm, term->second);
     std::string& out = out_.text;
     out += "{\"tick\":" + tick_ + ",\"node\":" + json(FieldForm::kNode, node->second) +
-           ",\"kind\":\"" + kind + "\",\"term\":" + server.term;
-    if (kind == "role" && !is_sure_of_term(server, values)) out += ",\"term_guessed\":true";
+           ",\"kind\":\"" + kind + "\",\"term\":" +
+           (has_term           ? server.term
+            : kind == kRunKind ? "0"
+                               : "null");
+    if (kind == "role" && has_term && may_be_early(server, values)) out += ",\"term_guessed\":true";
     if (kind == "vote" && values.contains("candidate") && values["candidate"] != node->second) {
       server.voted_in = server.term;
     }
-    add_entry(values, server.term);
+    add_entry(values);
     for (const auto& [name, value] : values) {
       if (name == "tick" || name == "node" || name == "term") continue;
       const FieldForm form = form_of(name, kind);
@@ -222,10 +243,10 @@ class Printer {
 
   // Many programs print "starts an election" before they raise the term. So distrust a candidate's
   // printed term if it has already voted for another server in that term.
-  static bool is_sure_of_term(const Server& server, const Values& values) {
+  static bool may_be_early(const Server& server, const Values& values) {
     const auto role = values.find("role");
     const bool candidate = role != values.end() && role_word(role->second) == "candidate";
-    return values.contains("term") && !(candidate && server.voted_in == server.term);
+    return candidate && server.voted_in == server.term;
   }
 
   // The first time in a file sets the format. A line whose time has another format gets the time of
@@ -243,13 +264,13 @@ class Printer {
     }
   }
 
-  void add_entry(Values& values, const std::string& term) {
+  void add_entry(Values& values) {
     const auto entry = values.find("entry");
     if (entry == values.end()) return;
     const auto own = values.find("entry_term");
     out_.text += ",\"entries\":[[" + json(FieldForm::kIndex, entry->second) + ',' +
-                 (own == values.end() ? term : json(FieldForm::kTerm, own->second)) + ',' +
-                 json_text(values["content"]) + "]]";
+                 (own == values.end() ? "null" : json(FieldForm::kTerm, own->second)) +
+                 (values.contains("content") ? ',' + json_text(values["content"]) : "") + "]]";
     values.erase("entry");
     values.erase("entry_term");
     values.erase("content");
@@ -289,6 +310,10 @@ class Printer {
   // appearance.
   std::string server(const std::string& name) {
     if (!is_digits(name)) {
+      if (const auto same = servers_.find(decimal_of(name)); same != servers_.end()) {
+        return std::to_string(same->second);
+      }
+      words_.insert(name);
       other_is_named_ = true;
       return json_text(name);
     }
@@ -321,6 +346,7 @@ class Printer {
   bool has_tick_ = false;
   std::optional<sim::Duration> tick_form_;  // the clock's period; nullopt: times are plain numbers
   std::map<std::pair<std::string, std::string>, Server> known_;  // by group and name
+  std::set<std::string> words_;  // the servers' names that are no numbers
   bool own_is_named_ = false;
   bool other_is_named_ = false;
 };
@@ -331,12 +357,16 @@ Result<PrintedTrace> trace_of_print(const PrintRules& rules, std::string_view pr
                                     LongNumbers& servers, std::string_view name) {
   // Only the whole file shows whether servers have names. Assume that they do, and read it again if
   // they do not.
-  for (bool names = true;; names = false) {
+  for (bool names = true;;) {
     Printer printer(rules, servers, names);
     RAFT_TRY(printer.read(printed, name));
-    if (names && printer.took_stray_word()) continue;
+    if (names && printer.took_stray_word()) {
+      names = false;
+      continue;
+    }
+    const bool again = printer.took_number_for_name();
     servers = printer.take_servers();
-    return printer.take_trace();
+    if (!again) return printer.take_trace();
   }
 }
 

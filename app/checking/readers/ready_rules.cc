@@ -44,10 +44,27 @@ apply : \b[Aa]ppl(?:y|ied|ying)\b.*\b[Ii]ndex ?\[\d+, (?<applied>(?<commit>\d+))
 )RULES";
 
 constexpr std::string_view kEtcd =
-    R"RULES(# etcd: what etcd's raft writes for its TLA+ model when it is built with the tag with_tla.
-line : "ts":(?<tick>\d+\.\d+)
+    R"RULES(# etcd: etcd's own logs, as JSON or text, and what its raft writes when it is built with the tag with_tla.
+line : "ts\\?":\\?"?(?<tick>\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[-+][\d:]+)?|\d+\.\d+)
+line : (?<tick>\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[-+]\d\d:?\d\d)?)
+line : ^(?<tick>[A-Z][a-z]{2} +\d\d? \d\d:\d\d:\d\d(?:\.\d+)?)\s
 line : "nid":"(?<node>\d+)","state":\{"term":(?<term>\d+),"vote":"(?<vote>\d+)","commit":(?<commit>\d+)\},"role":"State(?<role>\w+)","log":(?<last>\d+)
+line : \b(?<node>[0-9a-f]{1,16}) (?:became |is starting a new election|\[(?:logterm|term)[: ]|(?:has )?received |(?:elected|changed|lost) leader|stepped down|switched to configuration)
 
+# etcd's own logs. They show elections, but no entries.
+# A new node prints this just before newRaft, which is its start.
+note : \bbecame follower at term 0\b
+start role=follower : \bnewRaft (?<node>[0-9a-f]{1,16}) \[peers: \[[^\]]*\], term: (?<term>0),
+restart role=follower : \bnewRaft (?<node>[0-9a-f]{1,16}) \[peers: \[[^\]]*\], term: (?<term>\d+),
+role : \b[0-9a-f]{1,16} became (?<role>follower|pre-candidate|candidate|leader) at term (?<term>\d+)
+vote granted=true : \] (?:cast MsgVote|voted) for (?<candidate>[0-9a-f]{1,16}) \[.*\] at term (?<term>\d+)
+vote granted=true pre_vote=true : \] cast MsgPreVote for (?<candidate>[0-9a-f]{1,16}) \[.*\] at term (?<term>\d+)
+vote granted=false : \] rejected (?:MsgVote|vote) from (?<candidate>[0-9a-f]{1,16}) \[.*\] at term (?<term>\d+)
+vote granted=false pre_vote=true : \] rejected MsgPreVote from (?<candidate>[0-9a-f]{1,16}) \[.*\] at term (?<term>\d+)
+send type=vote : \[logterm: (?<entry_term>\d+), index: (?<index>\d+)\] sent (?:MsgVote|vote) request to (?<to>[0-9a-f]{1,16}) at term (?<term>\d+)
+note : \b[0-9a-f]{1,16} (?:is starting a new election|(?:elected|changed|lost) leader [ \w]+) at term (?<term>\d+)
+
+# The trace for the TLA+ model.
 start : "name":"InitState"
 role : "name":"Become(?:Follower|PreCandidate|Candidate|Leader)"
 append : "name":"Replicate"
@@ -76,6 +93,18 @@ std::optional<std::string_view> ready_rules(std::string_view name) {
   if (name == "dslogs") return kDslogs;
   if (name == "etcd") return kEtcd;
   return std::nullopt;
+}
+
+std::vector<std::string_view> ready_rules_for(std::string_view printed) {
+  std::vector<std::string_view> names;
+  for (const std::string_view name : {"dslogs", "etcd"}) {
+    const auto rules = read_print_rules(ready_rules(name).value_or(""));
+    if (!rules) continue;
+    LongNumbers servers;
+    const auto trace = trace_of_print(*rules, printed, servers);
+    if (trace && trace->events + trace->words > trace->titles) names.push_back(name);
+  }
+  return names;
 }
 
 }  // namespace check

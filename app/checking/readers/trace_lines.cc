@@ -69,7 +69,8 @@ bool is_too_high(raft::NodeId id) {
 TraceEntry entry_0(const JsonValue& item) {
   TraceEntry entry;
   if (const auto term = item.items[1].number("term")) entry.term.value = *term;
-  if (item.items.size() == 3) entry.text = item.items[2].text;
+  entry.text_unknown = item.items.size() < 3 || item.items[2].is(Kind::kNull);
+  if (!entry.text_unknown) entry.text = item.items[2].text;
   return entry;
 }
 
@@ -190,13 +191,15 @@ class Fields {
         if (out.empty()) out.push_back(entry_0(item));
         continue;
       }
-      const auto term = item.items[1].number("term");
+      const auto term = item.items[1].is(Kind::kNull) ? Result<std::uint64_t>(std::uint64_t{0})
+                                                      : item.items[1].number("term");
       if (!index || !term) {
         return fail(
             {error.code, error.message + ", found " + shown_value(item.items[index ? 1 : 0])});
       }
       TraceEntry entry{{*index}, {*term}, {}};
-      if (item.items.size() == 3) {
+      entry.text_unknown = item.items.size() < 3 || item.items[2].is(Kind::kNull);
+      if (!entry.text_unknown) {
         const JsonValue& content = item.items[2];
         if (!content.is(Kind::kText) && !content.is(Kind::kNumber)) return fail(error);
         entry.text = content.text;
@@ -332,7 +335,14 @@ Status read_record(const MemberIndex& object, TraceClock& clock, ServerNames& na
                                         " is a name"};
   }
   RAFT_TRY_ASSIGN(record.kind, object["kind"].bytes("kind"));
-  RAFT_TRY_ASSIGN(record.term.value, object["term"].number("term"));
+  record.term_unknown = object["term"].is(Kind::kNull);
+  if (!record.term_unknown) {
+    const auto term = object["term"].number("term");
+    if (!term && object["term"].is(Kind::kAbsent)) {
+      return Error{term.error().code, term.error().message + " (write null if it is unknown)"};
+    }
+    RAFT_TRY_ASSIGN(record.term.value, term);
+  }
   if (record.kind == kRunKind && object["reason"].is(Kind::kText)) {
     RAFT_TRY_ASSIGN(record.reason, object["reason"].bytes("reason"));
   }

@@ -88,9 +88,11 @@ void set_member(JsonValue& object, std::string_view name, const std::vector<Trac
   if (entries.empty()) return;
   JsonValue list{Kind::kList, {}, {}, {}};
   for (const TraceEntry& entry : entries) {
-    const JsonValue content{Kind::kText, entry.text, {}, {}};
-    list.items.push_back(
-        {Kind::kList, {}, {number(entry.index.value), number(entry.term.value), content}, {}});
+    const JsonValue term =
+        entry.term.value == 0 ? JsonValue{Kind::kNull, {}, {}, {}} : number(entry.term.value);
+    JsonValue item{Kind::kList, {}, {number(entry.index.value), term}, {}};
+    if (!entry.text_unknown) item.items.push_back({Kind::kText, entry.text, {}, {}});
+    list.items.push_back(std::move(item));
   }
   set_member(object, name, std::move(list));
 }
@@ -123,6 +125,11 @@ std::string write_record(const TraceRecord& record) {
   set_member(line, "node", number(record.node.value));
   if (record.cuts) set_member(line, "cuts", list_of(*record.cuts));
   if (!record.known) return json_of(line);
+  if (line["term"].is(Kind::kNull) && !record.term_unknown) {
+    // Mark even a certain term, so that a later reader draws the same conclusions from the line.
+    set_member(line, "term", number(record.term.value));
+    set_member(line, "term_guessed", {Kind::kTrue, {}, {}, {}});
+  }
   set_member(line, "vote", record.vote);
   set_member(line, "candidate", record.candidate);
   set_member(line, "counted", record.counted);

@@ -160,7 +160,8 @@ Result<std::vector<PackedRun>> TraceReader::finish() && {
   for (PackedRun& run : runs) {
     if (!wall_clock.empty() || &run != &runs.front()) begin_at_first_line(run.records);
     number_messages(run.records);
-    run.remarks = remarks;
+    settle_terms(run.records);
+    run.remarks.insert(run.remarks.begin(), remarks.begin(), remarks.end());
   }
   for (std::string& remark : of_files) runs.back().remarks.push_back(std::move(remark));
   return runs;

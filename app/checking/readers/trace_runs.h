@@ -40,6 +40,8 @@ class TraceReader {
   void begin_file(std::string name) { files_.push_back({std::move(name), {}}); }
   // Takes the next part of that file. Each part but the last must end with a line.
   Status add(std::string_view part);
+  // Returns true if the current file has had a valid line.
+  bool has_lines() const { return !files_.empty() && !files_.back().lines.records.empty(); }
   // Returns the runs in order. Each has at least one line.
   Result<std::vector<PackedRun>> finish() &&;
 

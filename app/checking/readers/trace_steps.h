@@ -18,10 +18,14 @@ Result<std::vector<std::string>> number_from_1(std::vector<TraceFile>& files,
 // A test often prints several clusters one after the other.
 // Returns the runs in the order in which they begin. Each `group` is a separate cluster. A new run
 // begins at a line of kind `run`. It also begins when at least half of the known nodes, and at
-// least two, start again in term 0 while the others print nothing more. (A node that restarts from
-// its disk has a higher term.) A killed server may print a little longer; its lines belong to the
+// least two, start again in term 0 or as they first did, while the others take no further part. A
+// killed server may print a little longer; its lines belong to the
 // previous run until it starts again.
 std::vector<PackedRun> split_runs(PackedTrace records);
+
+// Gives a term to each line that has none, as far as the other lines prove it. Marks the terms that
+// stay uncertain (TraceRecord::term_guessed and term_unknown).
+void settle_terms(PackedTrace& run);
 
 // Gives each message a number that is unique in the run. If each server numbers its own messages, a
 // message is identified by sender and number. A receive line without a number is matched with the

@@ -6,6 +6,7 @@
 #include "app/checking/readers/jepsen_history.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
+#include "app/front_ends/cli/printed_files.h"
 #include "app/simulation/session/recording.h"
 #include "app/simulation/session/state_json.h"
 #include "app/support/characters/meant.h"
@@ -42,6 +43,9 @@ Result<Exit> check_command(const Arguments& arguments) {
                   or_file_error(files::read_text_file(file, session::kMaxFileBytes)));
   auto history = check::read_history(text);
   if (!history) {
+    if (const std::string rules = ready_rules_hint(text); !rules.empty()) {
+      return fail(Exit::kFile, file + " is no history, but " + rules);
+    }
     return fail(Exit::kFile,
                 file + ": " + history.error().message +
                     "; a history has an operation a line, as docs/trace-your-own.md says");

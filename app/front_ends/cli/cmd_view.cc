@@ -46,7 +46,8 @@ Exit show(const check::PackedRun& run, const std::string& name) {
 
 std::string nothing_to_check(const std::vector<std::string>& names) {
   return names.front() + (names.size() > 1 ? " and the other files" : "") +
-         ": nothing was checked: no line is an event of a server, as docs/trace-your-own.md "
+         ": nothing was checked: no line is an event of a server with a term, as "
+         "docs/trace-your-own.md "
          "describes them";
 }
 
@@ -71,13 +72,26 @@ Status add_part(check::TraceReader& reader, std::string_view part) {
   return added ? added : no_trace(added.error());
 }
 
+// For a file whose first line is no line of a trace. `part` is its beginning.
+Error maybe_printed(const Error& error, const std::string& name, std::string_view part) {
+  std::string hint = ready_rules_hint(part);
+  if (hint.empty()) hint = ready_rules_hint_for_file(name);
+  if (!hint.empty()) return {error.code, name + " is no trace, but " + hint};
+  return {error.code, no_trace(error).message +
+                          "; a printed log needs --rules FILE, and the ready rules (dslogs, etcd) "
+                          "do not match this one"};
+}
+
 Status stream_files(const std::vector<std::string>& names, check::TraceReader& reader) {
   std::uint64_t left = session::kMaxFileBytes;
   for (const std::string& name : names) {
     reader.begin_file(name);
     RAFT_TRY(files::read_text_in_parts(name, left, [&](std::string_view part) {
       left -= std::min<std::uint64_t>(left, part.size());
-      return add_part(reader, part);
+      const Status added = reader.add(part);
+      if (added) return added;
+      return Status(reader.has_lines() ? no_trace(added.error())
+                                       : maybe_printed(added.error(), name, part));
     }));
   }
   return ok();

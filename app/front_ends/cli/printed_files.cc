@@ -1,5 +1,7 @@
 #include "app/front_ends/cli/printed_files.h"
 
+#include <algorithm>
+
 #include "app/checking/readers/print_rules.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/simulation/session/recording.h"
@@ -69,7 +71,47 @@ std::string why_nothing(const std::string& name, const Totals& totals, const std
          " match a rule, but no `line` or `file` rule finds their 'node'";
 }
 
+bool gives_terms(const check::PrintRule& rule) {
+  const auto& names = rule.pattern.names();
+  return std::find(names.begin(), names.end(), "term") != names.end() ||
+         std::any_of(rule.fields.begin(), rule.fields.end(),
+                     [](const auto& field) { return field.first == "term"; });
+}
+
+// Returns an empty text if a rule that has matched gives a term.
+std::string missing_term(const std::string& name, const check::PrintRules& rules,
+                         const Totals& totals) {
+  std::string unused;
+  for (std::size_t i = 0; i < totals.used.size(); ++i) {
+    if (!gives_terms(rules.rules[i])) continue;
+    if (totals.used[i]) return "";
+    if (unused.empty()) unused = std::to_string(rules.rules[i].line);
+  }
+  const std::string text = "no rule gives a term";
+  if (!unused.empty()) {
+    return text + ": those of " + name + " that capture one, as in line " + unused +
+           ", match nothing";
+  }
+  return text + ": add (?<term>\\d+) to the patterns in " + name + " where the log prints one";
+}
+
 }  // namespace
+
+std::string ready_rules_hint(std::string_view printed) {
+  std::string hint;
+  for (const std::string_view name : check::ready_rules_for(printed)) {
+    hint += (hint.empty() ? "ready rules match this printed log: use raftarium view --rules "
+                          : " or --rules ") +
+            std::string(name);
+  }
+  return hint;
+}
+
+std::string ready_rules_hint_for_file(const std::string& name) {
+  if (files::is_stream(name)) return "";
+  const auto text = files::read_text_file(name, session::kMaxFileBytes);
+  return text ? ready_rules_hint(*text) : "";
+}
 
 Result<std::string> rules_text(const std::string& name) {
   if (const auto ready = check::ready_rules(name)) return std::string(*ready);
@@ -84,11 +126,15 @@ Result<RulesOutcome> apply_rules(const std::string& name, std::vector<check::Tra
   RulesOutcome outcome;
   Totals totals;
   check::LongNumbers servers;
+  std::string hint;
   for (check::TraceText& file : files) {
     RAFT_TRY_ASSIGN(auto printed,
                     or_file_error(check::trace_of_print(rules, file.text, servers, file.name),
                                   file.name + ": "));
     totals.add(printed);
+    if (hint.empty() && totals.events + totals.words == totals.titles) {
+      hint = ready_rules_hint(file.text);
+    }
     file.text = std::move(printed.text);
     for (const check::UnreadValue& unread : printed.unread) {
       outcome.remarks.push_back(unread_text(unread, file.name, name));
@@ -98,7 +144,15 @@ Result<RulesOutcome> apply_rules(const std::string& name, std::vector<check::Tra
   const std::string any_unread = outcome.remarks.empty() ? "" : outcome.remarks.front();
   outcome.why_nothing =
       why_nothing(name, totals, outcome.unread.empty() ? any_unread : outcome.unread);
-  if (totals.events + totals.words == totals.titles) return file_error(outcome.why_nothing);
+  if (totals.events + totals.words == totals.titles) {
+    return file_error(outcome.why_nothing + (hint.empty() ? "" : "; " + hint));
+  }
+  if (const std::string missing = missing_term(name, rules, totals); !missing.empty()) {
+    outcome.remarks.push_back(missing);
+    if (any_unread.empty() && totals.events > totals.titles) {
+      outcome.why_nothing = "nothing was checked: " + missing;
+    }
+  }
   outcome.remarks.insert(outcome.remarks.begin(), summary(name, rules, totals, servers));
   return outcome;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "app/checking/readers/trace_runs.h"
@@ -10,6 +11,11 @@ namespace cli {
 
 // Returns the built-in rules with this name, or else the text of the file.
 Result<std::string> rules_text(const std::string& name);
+
+// Says which ready rules can read this printed log. Returns an empty text if none can.
+std::string ready_rules_hint(std::string_view printed);
+// The same for a file. A pipe gives an empty text, because it can be read only once.
+std::string ready_rules_hint_for_file(const std::string& name);
 
 struct RulesOutcome {
   std::vector<std::string> remarks;

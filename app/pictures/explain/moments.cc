@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring.h"
 #include "app/support/words/difference.h"
 #include "app/support/words/tr.h"
@@ -22,7 +23,7 @@ MomentWords moment_words(const session::Milestone& moment) {
   const std::string name = scene::node_label(moment.node);
   switch (moment.kind) {
     case MilestoneKind::kLeader:
-      return {tr("{1} leads term {2}", name, moment.term.value), ""};
+      return {tr("{1} leads term {2}", name, scene::term_text(moment.term)), ""};
     case MilestoneKind::kCut:
       return {tr("The network is cut"), moment.text};
     case MilestoneKind::kHeal:

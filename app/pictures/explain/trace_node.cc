@@ -64,8 +64,8 @@ void TraceLog::clear() {
 }
 
 void TraceNode::take(const check::TraceRecord& record) {
-  heard_of = true;
   if (!record.known) {
+    has_term = has_term || !record.term_unknown;
     term = std::max(term, record.term);
     return;
   }
@@ -77,6 +77,8 @@ void TraceNode::take(const check::TraceRecord& record) {
     vote.reset();
     commit.reset();
     applied.reset();
+    has_term = has_term || !record.term_unknown;
+    term = std::max(term, record.term);
     if (durable) log.cut_from(*durable + 1);
     if (durable) last = durable;
     return;
@@ -95,6 +97,7 @@ void TraceNode::take(const check::TraceRecord& record) {
   if (record.term != term && !record.vote) vote.reset();
   if (record.term != term) answered.clear();
   term = record.term;
+  has_term = !record.term_unknown;
   if (kind == FactKind::kReceive && record.type == "vote-reply" && record.from &&
       record.reject != true && record.message_term.value_or(term) == term) {
     answered.insert(record.from->node);
@@ -159,7 +162,7 @@ sim::NodeView TraceNode::view(raft::NodeId id) {
   out.log = &log;
   static const kv::Rows no_rows;
   out.rows = &no_rows;
-  out.unknown.term = !heard_of;
+  out.unknown.term = !has_term;
   out.unknown.role = !role;
   out.unknown.vote = !vote;
   out.unknown.leader = true;
@@ -175,8 +178,8 @@ Knowledge TraceNode::knowledge(raft::NodeId id) {
   Knowledge out{view(id), std::nullopt};
   out.node.log = nullptr;
   if (const raft::EntryPtr entry = log.entry(out.node.last)) {
-    out.last_term = entry->term;
-  } else if (snapshot_index > 0 && out.node.last.value == snapshot_index) {
+    if (entry->term.value > 0) out.last_term = entry->term;
+  } else if (snapshot_term.value > 0 && out.node.last.value == snapshot_index) {
     out.last_term = snapshot_term;
   }
   return out;

@@ -35,7 +35,7 @@ class TraceLog final : public sim::LogView {
 
 struct TraceNode {
   sim::NodeState state = sim::NodeState::kUp;
-  bool heard_of = false;  // the trace has had a line about this node
+  bool has_term = false;  // the trace has given `term`, and no election has outdated it
   raft::Term term;
   std::optional<sim::RoleName> role;
   sim::Instant role_since;

@@ -46,6 +46,7 @@ std::optional<raft::Message> content_of(const TraceRecord& sent, const sim::Mess
   } else {
     return std::nullopt;
   }
+  if (!sent.message_term && !check::is_term_certain(sent)) return std::nullopt;
   const bool leads = flight.type == "append" || flight.type == "heartbeat";
   if (leads && !sent.leader_commit) return std::nullopt;
   if (flight.type != "heartbeat" && !(sent.index && sent.entry_term)) return std::nullopt;
@@ -125,7 +126,7 @@ sim::Fact TraceRun::State::fact_of(std::size_t place) const {
   if (fact.kind == FactKind::kTruncate) fact.core.index = record.from_index.value_or(raft::Index{});
   if (fact.kind == FactKind::kSnapshot) {
     fact.core.index = record.index.value_or(raft::Index{});
-    fact.core.term = record.entry_term.value_or(record.term);
+    fact.core.term = record.entry_term.value_or(raft::Term{});
   }
   if (!is_about_message(fact.kind)) return fact;
   fact.message = record.message.value_or(0);
@@ -279,6 +280,7 @@ void TraceRun::State::keep_facts() {
 std::uint64_t TraceRun::State::votes_arrived(raft::NodeId leader) const {
   const TraceNode& elected = nodes.at(leader);
   std::uint64_t votes = 1;  // the leader's own vote
+  if (!elected.has_term) return votes;
   for (const auto& [id, voter] : nodes) {
     const bool arrived = !vote_replies_arrive || elected.answered.contains(id);
     if (id != leader && arrived && voter.term == elected.term && voter.vote == leader) ++votes;
@@ -301,7 +303,11 @@ void TraceRun::State::build_view() {
     if (runs) out.commit = std::max(out.commit, made.commit);
     if (!runs || made.role != sim::RoleName::kLeader) continue;
     const sim::NodeView* before = out.node(out.leader);
-    if (before == nullptr || before->term < made.term) out.leader = id;
+    // If a term is unknown, the leader that was elected later counts.
+    const bool newer = before == nullptr || (before->unknown.term || made.unknown.term
+                                                 ? before->role_since < made.role_since
+                                                 : before->term < made.term);
+    if (newer) out.leader = id;
   }
   if (const auto later = cuts.lower_bound(done); later != cuts.begin()) {
     for (const auto& [from, to] : *std::prev(later)->second) {

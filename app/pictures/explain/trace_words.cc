@@ -26,8 +26,13 @@ Phrase name(const sim::Endpoint& end) {
 }
 
 Phrase role(const TraceRecord& record) {
-  if (record.role == "leader") return phrase("leads term {1}", record.term);
-  if (record.role == "candidate") return phrase("asks for votes in term {1}", record.term);
+  const bool certain = check::is_term_certain(record);
+  if (record.role == "leader") {
+    return certain ? phrase("leads term {1}", record.term) : phrase("leads an unknown term");
+  }
+  if (record.role == "candidate") {
+    return certain ? phrase("asks for votes in term {1}", record.term) : phrase("asks for votes");
+  }
   return phrase("is {1}", record.role ? Phrase::of_key(record.role->substr(0, kLongestWord))
                                       : phrase("in a role that is not told"));
 }
@@ -78,7 +83,8 @@ Phrase own_deed(const TraceRecord& record) {
     case FactKind::kRestart:
       return phrase("restarts");
     case FactKind::kTerm:
-      return phrase("is in term {1}", record.term);
+      return check::is_term_certain(record) ? phrase("is in term {1}", record.term)
+                                            : phrase("is in an unknown term");
     case FactKind::kRole:
       return role(record);
     case FactKind::kVote:

@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 
+#include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring_parts.h"
 #include "app/support/words/tr.h"
 
@@ -268,8 +269,8 @@ std::string ruler_words(const sim::ClusterView& view, const Island& island, bool
   const sim::NodeView* leader = leader_among(view, island.nodes);
   if (leader == nullptr) return tr(majority ? "nobody leads yet" : "nobody can be elected");
   const std::string name = node_label(leader->id);
-  return majority ? tr("{1} leads term {2}", name, leader->term.value)
-                  : tr("{1} still leads term {2}", name, leader->term.value);
+  return majority ? tr("{1} leads term {2}", name, term_text(leader->term))
+                  : tr("{1} still leads term {2}", name, term_text(leader->term));
 }
 
 // Draws the voters that are up on this island, then a dividing line, then the other voters.

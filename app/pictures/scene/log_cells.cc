@@ -71,7 +71,7 @@ void find_conflict(const sim::NodeView& node, raft::Index index, const sim::Node
   // Past the end of the leader's log there is nothing to compare the entry with.
   if (index < leader->first || index > leader->last) return;
   const raft::EntryPtr theirs = leader->log->entry(index);
-  if (theirs == nullptr || theirs->term == cell.term) return;
+  if (theirs == nullptr || theirs->term.value == 0 || theirs->term == cell.term) return;
   cell.state = CellState::kConflict;
   cell.doomed = leader->commit >= index;
 }
@@ -89,9 +89,11 @@ CellView cell_view(const sim::NodeView& node, std::uint64_t index, const sim::No
             node.snapshot_term};
   if (index > node.last.value || node.log == nullptr) return {};
   const raft::EntryPtr entry = node.log->entry({index});
-  if (entry == nullptr) return {node.unknown.disk ? CellState::kHeld : CellState::kMissing, {}};
-  CellView cell{CellState::kDurable, entry->term};
-  if (node.foretells && index > node.commit.value) find_conflict(node, {index}, leader, cell);
+  // A trace may show that a log has an entry, but not its term.
+  if (entry == nullptr && !node.unknown.disk) return {};
+  CellView cell{CellState::kDurable, entry == nullptr ? raft::Term{} : entry->term};
+  if (node.foretells && index > node.commit.value && cell.term.value > 0)
+    find_conflict(node, {index}, leader, cell);
   if (cell.state == CellState::kConflict) return cell;
   if (node.unknown.durable || node.unknown.commit.is_covered()) {
     cell.state = CellState::kHeld;
@@ -121,7 +123,7 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
     return;
   }
   const Color c = pen.t.term(cell.term);
-  std::string number = std::to_string(cell.term.value);
+  std::string number = term_text(cell.term);
   if (number.size() > 2) size *= number.size() > 3 ? 0.6f : 0.75f;
   if (number.size() == 2 && box.w < 24) size *= 0.85f;
   const float base = mid_y + size * 0.36f;
@@ -141,7 +143,6 @@ void draw_cell(const Pen& pen, Box box, CellView cell, float size) {
     case CellState::kHeld:
       outline.width *= 0.6f;
       list.rect(inner, r, outline.with_fill(pen.t.panel));
-      if (cell.term.value == 0) number = "?";
       break;
     case CellState::kConflict: {
       list.rect(inner, r, outline.with_fill(tinge(c, pen.t.panel)));
@@ -190,7 +191,7 @@ void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term 
   }
   const Style plain{.size = size, .color = pen.t.ink2};
   const Style mono{.size = size, .color = pen.t.ink, .face = Face::kMono, .weight = 700};
-  const std::string number = std::to_string(index.value), of = std::to_string(term.value);
+  const std::string number = std::to_string(index.value), of = term_text(term);
   const std::string to = tr(tight ? "to" : "snapshot to") + " ", behind = " · " + tr("term") + " ";
   const std::vector<Run> runs = {{to, plain}, {number, mono}, {behind, plain}, {of, mono}};
   float wide = 46;
@@ -210,6 +211,10 @@ std::string short_count(std::uint64_t value) {
 std::string figure_text(std::uint64_t value, sim::Untold untold) {
   if (untold.is_covered()) return "?";
   return untold ? "–" : std::to_string(value);
+}
+
+std::string term_text(raft::Term term) {
+  return term.value == 0 ? "?" : std::to_string(term.value);
 }
 
 void draw_covered(const Pen& pen, Box box) {

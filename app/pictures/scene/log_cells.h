@@ -33,6 +33,9 @@ void draw_snapshot_block(const Pen& pen, Box box, raft::Index index, raft::Term 
                          bool tight);
 // Returns the number as text, a dash if a trace omits it, or a question mark if a lesson hides it.
 std::string figure_text(std::uint64_t value, sim::Untold untold);
+// Returns the term of an entry or a leader as text. Neither can have term 0, so that means unknown
+// and gives a question mark.
+std::string term_text(raft::Term term);
 // Abbreviates a number, such as 10k or 1M. Below a billion, it needs at most four characters.
 std::string short_count(std::uint64_t value);
 // Draws a hatched box in place of something that a lesson hides.

@@ -139,7 +139,9 @@ void draw_story_card(const RingContext& c, const sim::NodeView& node) {
   std::string title = role_label(node) + change_label(c, node.id), second;
   const bool leads = node.role == RoleName::kLeader && node.state == NodeState::kUp;
   if (leads) {
-    title = tr("leader of term {1}", node.term.value) + change_label(c, node.id);
+    const bool termless = node.unknown.term && !node.unknown.term.is_covered();
+    title = termless ? tr("leader, term unknown") : tr("leader of term {1}", node.term.value);
+    title += change_label(c, node.id);
     const raft::ConfState* members = c.view.members();
     const bool told = members != nullptr && !members->voters.empty();
     const std::size_t of = told ? members->voters.size() : c.view.nodes.size();

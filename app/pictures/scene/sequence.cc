@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "app/pictures/scene/fact_sign.h"
+#include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/support/words/tr.h"
 
@@ -502,7 +503,7 @@ class Picture {
     switch (fact.kind) {
       case FactKind::kRole:
         r = leads ? 11 : 7;
-        if (leads) words = tr("leads term {1}", fact.term.value);
+        if (leads) words = tr("leads term {1}", term_text(fact.term));
         if (fact.core.role == raft::Role::kFollower) r = 5;
         if (fact.core.role == raft::Role::kCandidate) words = tr("asks for votes");
         break;

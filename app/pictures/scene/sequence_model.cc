@@ -129,6 +129,9 @@ void SequenceModel::take(const sim::Fact& fact) {
       break;
     case FactKind::kRole:
       now.role = fact.core.role;
+      // A trace may not give the term of an election. The node's previous term is over all the
+      // same.
+      if (fact.term.value == 0) now.term = {};
       break;
     default:
       // Older facts may have been dropped, so take the role from the first one that is kept.

@@ -196,7 +196,7 @@ Color StoryDrawing::ground(Box box, raft::Term term, Safety safety) {
 void StoryDrawing::card(Box box, raft::Term term, StoryLabel& label, Safety safety) {
   const Color c = t.term(term), ink = ground(box, term, safety);
   const bool filled = safety == Safety::kCommitted;
-  const std::string number = std::to_string(term.value);
+  const std::string number = term_text(term);
   // In a low card, the text keeps its size for as long as it fits.
   const float least = std::min(13.0F, box.h - 6),
               size = std::min(13.0F, std::max(least - 1, box.h * 0.45F));

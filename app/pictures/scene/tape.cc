@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/term_mark.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
@@ -211,7 +212,7 @@ void draw_bands(const Pen& pen, const TapeInput& input, const TapeScale& scale, 
     pen.list.rect({from, y, w, kLaneHeight}, std::min(4.0f, w / 2), paint);
     hatch_term(pen, {from, y, w, kLaneHeight}, band.term, TermGround::kFilled);
     if (w < 20) continue;
-    const std::string number = std::to_string(band.term.value);
+    const std::string number = term_text(band.term);
     const Style style{.size = 13, .color = pen.t.on_term(band.term), .weight = 600};
     for (const std::string& label : {tr("term {1} · {2}", number, words::short_name(band.leader)),
                                      tr("term {1}", number), number}) {

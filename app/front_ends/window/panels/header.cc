@@ -29,8 +29,16 @@ struct Headline {
 };
 std::vector<Headline> status_of(const PanelContext& c) {
   const bool several = scene::leadership_of(c.view) == scene::Leadership::kSeveral;
+  // A leader whose term is unknown may be in a higher one than any that a trace has given.
+  const auto lacks_term = [](const sim::NodeView& node) {
+    return node.unknown.term && !node.unknown.term.is_covered();
+  };
+  const sim::NodeView* leader = c.view.node(c.view.leader);
+  const bool termless = leader != nullptr
+                            ? lacks_term(*leader)
+                            : std::all_of(c.view.nodes.begin(), c.view.nodes.end(), lacks_term);
   std::vector<Headline> facts = {
-      {tr("term"), std::to_string(c.view.term.value), true},
+      {tr("term"), scene::figure_text(c.view.term.value, termless), !termless},
       {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text()}};
   // Leaders of older terms that have not yet heard of the new one.
   const std::string also = scene::leader_names(c.view, c.view.leader);

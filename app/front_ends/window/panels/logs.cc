@@ -92,8 +92,8 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
     open_menu_on(c.state, scene::Target::of_node(holder));
     c.state.menu_entry = {{index}, cell.term};
   }
-  const std::string where =
-      tr("Entry {1} · term {2} on {3}", index, cell.term.value, scene::node_label(node->id));
+  const std::string where = tr("Entry {1} · term {2} on {3}", index, scene::term_text(cell.term),
+                               scene::node_label(node->id));
   Tip tip{where, "", "§5.3"};
   if (cell.state == scene::CellState::kMissing) return;
   const bool gives_away = cell.state == scene::CellState::kConflict &&

@@ -9,6 +9,7 @@
 #include "app/front_ends/window/state/changes.h"
 #include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/drift.h"
+#include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 
@@ -34,8 +35,8 @@ Tip tip_of(const sim::ClusterView& view, const scene::Target& target) {
       const sim::NodeView* node = view.node(target.node);
       if (node == nullptr) return {};
       const std::string name = scene::node_label(node->id);
-      std::string what =
-          tr("{1}, {2} of term {3}", name, scene::role_label(*node), node->term.value);
+      std::string what = tr("{1}, {2} of term {3}", name, scene::role_label(*node),
+                            scene::figure_text(node->term.value, node->unknown.term));
       if (node->state == sim::NodeState::kDown)
         what = tr("{1} is down: only its disk remains", name);
       if (node->state == sim::NodeState::kHalted)

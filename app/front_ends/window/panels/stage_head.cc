@@ -47,7 +47,7 @@ float draw_verdict(PanelContext& c, Surface& s) {
     const scene::Box box{right - w - 30, y, w + 38, 28};
     const Touch touch = s.touch("verdict", box);
     if (touch.hovered) s.list().rect(box, 6, {.fill = t.select});
-    if (checks.broken == 0 && !checks.checking && !checks.covered)
+    if (checks.broken == 0 && checks.held > 0 && !checks.checking && !checks.covered)
       scene::draw_icon(s.pen(), scene::Icon::kCheck, right - w - 14, y + 14, t.ink2);
     if (checks.broken > 0)
       scene::draw_warning(s.pen(), right - w - 14, y + 15, 0.85f, t.danger, false);

@@ -4,17 +4,20 @@
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/explain/causes.h"
+#include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/ring.h"
 
 namespace ui {
 namespace {
 
-std::vector<Figure> fact_figures(const sim::Fact& fact) {
+// In the facts of a trace, term 0 also stands for an unknown term.
+std::vector<Figure> fact_figures(const sim::Fact& fact, bool traced) {
   std::vector<Figure> figures = {{tr("event"), scene::grouped(fact.event)},
                                  {tr("tick"), sim::screen_text(fact.at)}};
   if (fact.node != raft::kNoNode) {
     figures.push_back({tr("node"), scene::node_label(fact.node)});
-    figures.push_back({tr("its term"), std::to_string(fact.term.value)});
+    figures.push_back(
+        {tr("its term"), scene::figure_text(fact.term.value, traced && fact.term.value == 0)});
   } else if (fact.message != 0) {
     figures.push_back({tr("message"), "m" + std::to_string(fact.message)});
   }
@@ -65,7 +68,7 @@ void draw_fact_inspector(PanelContext& c, Column& page) {
     beside.text(words.reason.text(), type.soft);
     beside.line({piece::fill(), piece::text(words.rule, type.faint)});
   });
-  draw_figures(c, page, fact_figures(*fact));
+  draw_figures(c, page, fact_figures(*fact, c.run.lines().has_value()));
   page.rule();
   if (fact->message != 0) draw_knowledge(c, page, fact->message);
   auto causes = c.run.causes_of(fact->id, kMostCauses);

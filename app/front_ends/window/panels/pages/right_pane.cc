@@ -56,7 +56,7 @@ void draw_folded_inspector(PanelContext& c, const scene::Box& box) {
   const Type& type = column.type();
   Pieces pieces{drawing::folded_arrow(), piece::text(tr("Inspector"), type.soft)};
   if (const sim::NodeView* node = c.view.node(c.state.selected.node)) {
-    pieces = {drawing::folded_arrow(), drawing::term_badge(node->term),
+    pieces = {drawing::folded_arrow(), drawing::term_badge(node->term, node->unknown.term),
               piece::label(scene::node_label(node->id), type.subtitle),
               piece::text(node_summary(*node), type.soft)};
   }

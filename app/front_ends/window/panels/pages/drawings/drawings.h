@@ -15,7 +15,7 @@ struct VotePips;
 namespace ui::drawing {
 
 // --- Signs (signs.cc) are small symbols. The large versions go beside a page's title.
-Piece term_badge(raft::Term term);
+Piece term_badge(raft::Term term, sim::Untold untold = {});
 Piece large_term_badge(const sim::NodeView& node);
 // The term badge, or a dashed circle if the node is down.
 Piece node_sign(const sim::NodeView& node);

@@ -68,9 +68,9 @@ void draw_moment_sign(const Pen& pen, const session::Milestone& moment, float x,
 
 }  // namespace
 
-Piece term_badge(raft::Term term) {
-  return centred(kSign, [term](const Pen& pen, float x, float y) {
-    scene::draw_term_badge(pen, x, y, 9, term);
+Piece term_badge(raft::Term term, sim::Untold untold) {
+  return centred(kSign, [term, untold](const Pen& pen, float x, float y) {
+    scene::draw_term_badge(pen, x, y, 9, term, untold);
   });
 }
 
@@ -81,7 +81,7 @@ Piece large_term_badge(const sim::NodeView& node) {
 }
 
 Piece node_sign(const sim::NodeView& node) {
-  if (node.state != sim::NodeState::kDown) return term_badge(node.term);
+  if (node.state != sim::NodeState::kDown) return term_badge(node.term, node.unknown.term);
   return centred(kSign, [](const Pen& pen, float x, float y) {
     pen.list.circle(x, y, 8.5f, pen.dashed(pen.t.control, 1.6f, 3, 2.4f));
   });
