@@ -277,6 +277,13 @@ class SeveralRuns(TraceCase):
         self.assertIn("run 2 of 2", self.traced(0, *self.FIRST[3:], *starts(1, 2, 3, term=0), role(2, 6, "leader")))
         self.assertIn("term 6 has two leaders", self.traced(4, *self.FIRST * 2, role(2, 6, "leader")))
 
+    def test_a_rolling_restart_without_terms_is_one_run(self):
+        def restarts(*nodes):
+            return [one for node in nodes for one in (line(node, None, "start"), line(3, None, "note"))]
+        first = [*restarts(1, 2, 3), role(1, 1, "leader")]
+        self.assertNotIn("run 2", self.traced(0, *first, *restarts(1, 2, 3), role(2, 2, "leader")))
+        self.assertIn("run 2 of 2", self.traced(0, *first, *restarts(1, 2, 3), role(2, 1, "leader")))
+
     def test_a_lost_state_is_no_new_run(self):
         for then in (starts(2),
                      [*starts(2), role(2, 6, "follower"), *starts(3)],

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -104,6 +105,15 @@ class Splitter {
     if (starts) node.started_in = record.term;
     if (works_with_others(record, node.started_in)) node.joint.push_back(place);
     node.highest = std::max(node.highest, record.term);
+    if (record.term.value > 0) {
+      if (record.term <= highest_) {
+        for (const std::size_t start : awaiting_term_) terms_go_on_.erase(start);
+      }
+      awaiting_term_.clear();
+    } else if (starts && record.term_unknown && highest_.value > 0) {
+      awaiting_term_.push_back(place);
+      terms_go_on_.insert(place);
+    }
     highest_ = std::max(highest_, record.term);
     // What a program prints before its first start is no sign of an earlier cluster.
     const bool prelude =
@@ -162,6 +172,8 @@ class Splitter {
       again += until < size_;
       together += until < joined;
     }
+    // In a rolling restart, the other nodes keep printing and the terms do not begin again.
+    if (late > 0 && terms_go_on_.contains(at)) return false;
     return together >= 2 && 2 * again >= there;
   }
 
@@ -184,6 +196,9 @@ class Splitter {
   bool titled_ = false;   // a line is of the kind `run`
   std::map<raft::NodeId, NodeLines> nodes_;
   raft::Term highest_;
+  // The starts without a term, unless the next term that a line gives is an old one.
+  std::set<std::size_t> terms_go_on_;
+  Places awaiting_term_;    // those of them that no line with a term has followed yet
   std::size_t first_ = 0;   // the first line of the current run
   std::size_t starts_ = 0;  // the number of starts examined so far
   bool begun_ = false;      // the current run has a line with a term above 0

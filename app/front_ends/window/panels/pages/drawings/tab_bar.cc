@@ -36,7 +36,7 @@ void draw_check_mark(const PanelContext& c, Surface& s, float x, float y) {
     scene::draw_warning(s.pen(), x + 14, y, 0.8f, t.danger, alarm);
     s.list().text(x + 25, y + 5, broken_count(c.checks),
                   colored(kBrokenCount, alarm ? t.danger : t.ink2));
-  } else if (c.checks.checking || c.checks.covered) {
+  } else if (c.checks.checking || c.checks.covered || c.checks.held == 0) {
     s.list().circle(x + 13, y, 4.5f, s.pen().dotted(t.ink3, 1.6f, 3.5f));
   } else {
     scene::draw_icon(s.pen(), scene::Icon::kCheck, x + 13, y, t.ink2, 0.9f);
