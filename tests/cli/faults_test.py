@@ -238,6 +238,13 @@ class UnknownValues(TraceCase):
         self.traced(4, other, *starts(2), appends, acknowledges(6))
         self.traced(4, other, appends, acknowledges(6))
 
+    def test_a_correct_run_may_be_cut_anywhere(self):
+        self.ends(0, "run", FAULTS.parent.parent / "assets" / "demo.scenario", "--trace", self.path("all.jsonl"))
+        lines = Path(self.path("all.jsonl")).read_text().splitlines(keepends=True)
+        for first in range(4, len(lines) - 20, 27):
+            with self.subTest(first):
+                self.ends(0, "view", "--check", self.write("a.jsonl", "".join(lines[first:])))
+
     def test_an_applied_index_that_a_restart_leaves_out(self):
         first = [line(1, 2, "restart", applied=5), line(1, 2, "crash")]
         self.traced(0, *first, line(1, 2, "restart"))

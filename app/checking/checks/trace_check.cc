@@ -48,8 +48,9 @@ class Adapter {
     if (!record.known || record.node == raft::kNoNode) return;
     see_whether_it_runs(record);
     Node& node = nodes_[record.node];
-    if (!std::exchange(node.seen, true) && !is_start(*record.known) && record.term.value > 1) {
-      node.midway = record.term;
+    if (!std::exchange(node.seen, true) && !is_start(*record.known)) {
+      node.past_unknown = past_unknown_ = true;
+      if (record.term.value > 1) node.midway = record.term;
     }
     if (is_start(*record.known) && !record.applied) forget_stored_applied(record);
     sim::Fact fact = base(record);
@@ -122,9 +123,14 @@ class Adapter {
     if (!seen_.durable && changes) suppose_stored(fact);
   }
 
-  const std::vector<Violation>& finish() {
+  std::vector<Violation> finish() {
     causes_.finish();
-    return checkers_.violations();
+    std::vector<Violation> found = checkers_.violations();
+    // A client may have asked before the trace begins.
+    std::erase_if(found, [this](const Violation& violation) {
+      return past_unknown_ && violation.property == Property::kOneOutcome;
+    });
+    return found;
   }
 
  private:
@@ -138,6 +144,8 @@ class Adapter {
     std::optional<Index> checked_applied;  // the applied index that the checks last saw
     std::string crash_line;                // where it crashed, such as "line 7"; empty if up
     bool seen = false;                     // it has had a line
+    bool past_unknown = false;             // its first line is no start
+    bool disk_shown = false;               // it has had a durable line
     bool voted = false;                    // it has had a line that grants a vote
     bool log_shown = false;                // a line has said where its log begins or ends
     // If the trace begins in the middle of a run, the term of the node's first line. It is reset
@@ -396,6 +404,7 @@ class Adapter {
     Node& node = nodes_[record.node];
     fact.core.index = record.last.value_or(std::max(node.last, node.stored_last));
     node.midway.reset();
+    node.disk_shown = true;
     fact.durable_term = record.stored_term.value_or(fact.term);
     fact.durable_vote = record.stored_vote.value_or(fact.vote);
     if (record.stored_term && *record.stored_term != fact.term && !record.stored_vote) {
@@ -413,6 +422,11 @@ class Adapter {
     // appended.
     const Node& node = nodes_[record.node];
     if (!vote && *record.index > node.last && *record.index <= node.stored_last) return nullptr;
+    // Entries from before the trace's first line may be on the disk.
+    if (!vote && node.past_unknown && !checkers_.model().node(record.node).log.has(*record.index) &&
+        (!node.disk_shown || *record.index <= node.stored_last)) {
+      return nullptr;
+    }
     raft::Message reply;
     reply.type = vote ? raft::MessageType::kVoteReply : raft::MessageType::kAppendReply;
     reply.from = record.node;
@@ -438,6 +452,7 @@ class Adapter {
   CheckerSet checkers_;
   TraceCauses causes_;
   ByNode<Node> nodes_;
+  bool past_unknown_ = false;  // some node's first line is no start
 };
 
 // look(each) must call `each` with every line, in order.
