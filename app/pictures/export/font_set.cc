@@ -19,10 +19,14 @@ struct Glyph {
   float advance = 0;  // in ems
 };
 
+// Cairo's caches can use a face after its FontSet is gone, so Cairo frees it. Each face has a
+// library of its own, and freeing that frees the face.
+const cairo_user_data_key_t kLibraryKey{};
+void free_library(void* library) { FT_Done_FreeType(static_cast<FT_Library>(library)); }
+
 }  // namespace
 
 struct FontSet::Faces {
-  FT_Library library = nullptr;
   std::array<FT_Face, kFaceFiles.size() + 1> ft{};
   std::array<cairo_font_face_t*, kFaceFiles.size() + 1> cairo{};
   mutable std::array<std::unordered_map<char32_t, Glyph>, kFaceFiles.size() + 1> known;
@@ -53,25 +57,31 @@ FontSet::~FontSet() {
   for (cairo_font_face_t* face : faces_->cairo) {
     if (face != nullptr) cairo_font_face_destroy(face);
   }
-  // Cairo's caches still refer to the faces, so clear them before freeing the faces.
-  cairo_debug_reset_static_data();
-  for (const FT_Face face : faces_->ft) {
-    if (face != nullptr) FT_Done_Face(face);
-  }
-  if (faces_->library != nullptr) FT_Done_FreeType(faces_->library);
 }
 
 Result<std::unique_ptr<FontSet>> FontSet::load() {
   std::unique_ptr<FontSet> out(new FontSet);
   Faces& faces = *out->faces_;
-  if (FT_Init_FreeType(&faces.library) != 0)
-    return Error{Code::kCorruption, "the font library cannot be started"};
   const auto open = [&](std::size_t i, const FaceFile& face) -> Status {
     RAFT_TRY_ASSIGN(const FontData* const font, font_for(face));
-    if (FT_New_Face(faces.library, font->path.c_str(), font->index, &faces.ft[i]) != 0)
+    const Error no_library{Code::kCorruption, "the font library cannot be started"};
+    FT_Library library = nullptr;
+    if (FT_Init_FreeType(&library) != 0) return no_library;
+    FT_Face read = nullptr;
+    if (FT_New_Face(library, font->path.c_str(), font->index, &read) != 0) {
+      free_library(library);
       return Error{Code::kCorruption,
                    "font " + font->path + " cannot be read; reinstall the package " + face.package};
-    faces.cairo[i] = cairo_ft_font_face_create_for_ft_face(faces.ft[i], FT_LOAD_NO_HINTING);
+    }
+    cairo_font_face_t* const made = cairo_ft_font_face_create_for_ft_face(read, FT_LOAD_NO_HINTING);
+    if (cairo_font_face_set_user_data(made, &kLibraryKey, library, free_library) !=
+        CAIRO_STATUS_SUCCESS) {
+      cairo_font_face_destroy(made);
+      free_library(library);
+      return no_library;
+    }
+    faces.ft[i] = read;
+    faces.cairo[i] = made;
     return ok();
   };
   for (std::size_t i = 0; i < kFaceFiles.size(); ++i) RAFT_TRY(open(i, kFaceFiles[i]));
