@@ -7,6 +7,8 @@
 #include <cmath>
 #include <cstdio>
 #include <string>
+#include <thread>
+#include <utility>
 
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/clipboard.h"
@@ -163,11 +165,35 @@ void follow_caret(ImVec2& told, float pixels_per_unit) {
                         static_cast<int>(now.y + kBelow * pixels_per_unit));
 }
 
+// Waiting for the screen paces the frames. But a window that is minimised or covered may wait for
+// ever, as under Wayland, and would stop the room and the wall. So a clock paces them in a lecture.
+class FramePace {
+ public:
+  // REQUIRES: the main window's OpenGL context is current.
+  void follow(const UiState::Presenter& presenter) {
+    const bool by_clock = presenter.room || presenter.wall;
+    if (std::exchange(by_clock_, by_clock) != by_clock) glfwSwapInterval(by_clock ? 0 : 1);
+  }
+  bool by_clock() const { return by_clock_; }
+  void wait() {
+    constexpr std::chrono::microseconds kFrame{16'667};
+    if (by_clock_) std::this_thread::sleep_until(last_ + kFrame);
+    last_ = std::chrono::steady_clock::now();
+  }
+
+ private:
+  bool by_clock_ = false;
+  std::chrono::steady_clock::time_point last_;
+};
+
 int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper) {
   Keyboard& keyboard = listener.keyboard;
   GlFrame frame(app);
   Cursors cursors;
   ImVec2 caret;
+  ImVec2 pixels = pixels_of(window);
+  FramePace pace;
+  pace.follow(app.state().presenter);
   SecondWindow second(window, app, listen_for_keys);
   app.set_display(
       [&](const Waiting& waiting) { return show_waiting(window, listener, frame, waiting); });
@@ -185,6 +211,7 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
       continue;
     }
     x_keyboard::set_typing(is_typing(app.state()) || keyboard.leads_to_text());
+    pace.wait();
     const std::uint64_t before_wait = listener.heard;
     const std::optional<double> rest = frame.rest(keyboard);
     if (rest && *rest == 0) {
@@ -203,7 +230,11 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
     if (listener.heard != before_wait) frame.heard();
     int width = 0, height = 0;
     glfwGetWindowSize(window, &width, &height);
-    if (width <= 0 || height <= 0 || glfwGetWindowAttrib(window, GLFW_ICONIFIED) == GLFW_TRUE) {
+    const bool seen =
+        width > 0 && height > 0 && glfwGetWindowAttrib(window, GLFW_ICONIFIED) == GLFW_FALSE;
+    if (seen) {
+      pixels = pixels_of(window);
+    } else if (!pace.by_clock()) {
       glfwWaitEventsTimeout(0.2);
       continue;
     }
@@ -216,15 +247,16 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
       named = now;
     }
     follow_scale(window, app);
-    const Status drawn = frame.draw(keyboard, listener.pointer, pixels_of(window),
-                                    std::clamp(now - before, 0.0, 0.25));
+    const Status drawn =
+        frame.draw(keyboard, listener.pointer, pixels, std::clamp(now - before, 0.0, 0.25));
     if (!drawn) return fail(drawn.error().message);
     cursors.follow(window);
     follow_caret(caret, app.gui().k);
     before = now;
-    glfwSwapBuffers(window);
+    pace.follow(app.state().presenter);
+    if (seen) glfwSwapBuffers(window);
     second.draw(frame);
-    keeper.note(app, width, height);
+    if (seen) keeper.note(app, width, height);
   }
   app.set_display({});
   keeper.write(app);

@@ -5,6 +5,7 @@
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/gl_frame.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
+#include "app/front_ends/window/platform/opengl.h"
 
 namespace ui {
 namespace {
@@ -50,7 +51,7 @@ void SecondWindow::open() {
     const GLFWvidmode* const mode = glfwGetVideoMode(screen);
     glfwSetWindowMonitor(window_, screen, 0, 0, mode->width, mode->height, mode->refreshRate);
   }
-  // The first window already waits for vsync. A second wait would halve the frame rate.
+  // If this window waited for the screen, covering it would stop the first window too.
   glfwMakeContextCurrent(window_);
   glfwSwapInterval(0);
   glfwMakeContextCurrent(first_);
@@ -74,6 +75,8 @@ void SecondWindow::follow() {
 void SecondWindow::draw(GlFrame& frame) {
   const UiState::Presenter& presenter = app_.state().presenter;
   if (window_ == nullptr || presenter.frozen || presenter.size.x <= 0) return;
+  // The first context may have uploaded textures, and has not swapped if its window is minimised.
+  glFlush();
   glfwMakeContextCurrent(window_);
   frame.draw_wall();
   glfwSwapBuffers(window_);

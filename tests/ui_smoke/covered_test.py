@@ -1,0 +1,52 @@
+#!/usr/bin/env python3
+"""Under Wayland, a covered window keeps its room going: covered_test.py PROGRAM [FOLDER_FOR_FAILURES].
+
+Weston's kiosk shell shows only the newest window, and gives the others no frames. Ends with 77 without Weston, or where GLFW has no Wayland.
+"""
+
+import contextlib
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+from wayland_test import SEAT, SKIPPED
+from window import Display, Window, environment_in, glfw_is_3_3, scratch, take_steps
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "room"))
+from rooms import Phone, Room, until  # noqa: E402
+
+
+def the_room_goes_on(window, room, open_cover):
+    window.wait_for("the room", lambda dump: "The room is open" in dump["notice"] or dump["frame"] > 10)
+    with contextlib.closing(open_cover()) as cover:
+        cover.wait_for("the cover to be shown", lambda dump: dump["frame"] > 10)
+        first = window.dump()["frame"]
+        window.wait_for("frames under the cover", lambda dump: dump["frame"] > first + 20)
+        phone = Phone(room)
+        phone.wait(lambda state, before=phone.state["picture"]: state["picture"] > before + 1)
+
+
+def main(program, failures):
+    if glfw_is_3_3() or not shutil.which("weston"):
+        print("skipped: it needs Weston, and GLFW 3.4 or later")
+        return SKIPPED
+    with Display() as display, scratch() as folder, scratch() as other, contextlib.closing(Room(program)) as room:
+        more = {"XDG_RUNTIME_DIR": folder, "WAYLAND_DISPLAY": "wayland-test", "XDG_SESSION_TYPE": "wayland"}
+        subprocess.run(["cc", "-shared", "-fPIC", "-x", "c", "-", "-o", f"{folder}/seat.so"], input=SEAT, text=True, check=True)
+        command = ["weston", "--backend=headless-backend.so", "--shell=kiosk-shell.so", "--socket=wayland-test", f"--modules={folder}/seat.so"]
+        with subprocess.Popen(command, env={**environment_in(display, folder), "XDG_RUNTIME_DIR": folder},
+                              stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as weston:
+            try:
+                until((Path(folder) / "wayland-test").exists)
+                window = Window("env", ["-u", "DISPLAY", program, "--room", f"{room.address}desk#{room.key}"], display, folder, more)
+
+                def open_cover():
+                    return Window("env", ["-u", "DISPLAY", program], display, other, more)
+                return take_steps(window, {"covered": lambda one: the_room_goes_on(one, room, open_cover)}, failures)
+            finally:
+                weston.terminate()
+
+
+if __name__ == "__main__":
+    sys.exit(main(str(Path(sys.argv[1]).resolve()), sys.argv[2] if len(sys.argv) > 2 else "smoke-failure"))
