@@ -1,7 +1,9 @@
 """A lecture in a room without a window, over real sockets: lecture_test.py PROGRAM."""
 
 import csv
+import itertools
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -124,6 +126,60 @@ class Lecture(unittest.TestCase):
         replayed = subprocess.run([PROGRAM, "replay", link, "--state"], capture_output=True, text=True, check=True)
         self.assertIn('"candidate"', replayed.stdout)
         self.assertEqual(room.ask("/r/aaaaaaaaa")[0], 404)
+
+    def test_figure_8_goes_on_from_its_step_after_each_game(self):
+        self.maxDiff = None
+        with tempfile.TemporaryDirectory() as folder:
+            shutil.copy(ROOT / "lessons/10-figure-8.md", folder)
+            Path(folder, "a.playlist").write_text("title: T\n1 10-figure-8.md\n")
+            calm, room = (Room(PROGRAM, f"{folder}/a.playlist") for _ in range(2))
+            self.addCleanup(calm.close)
+            self.addCleanup(room.close)
+
+        marks = itertools.count()
+
+        def shown(one):
+            """The wall's words, without those about the room."""
+            return re.sub(rf"127\S+ {one.code}|\d+ of \d+ have voted", "", one.wall())
+
+        def obey(one, order):
+            """An unknown order leaves a notice, which shows that the order before it is done."""
+            mark = f"mark {next(marks)}"
+            one.order(order)
+            one.order(mark)
+            until(lambda: mark in one.desk()["notes"])
+
+        obey(calm, "next")
+        obey(room, "next")
+        for game, end in (("gremlins", "gremlins"), ("hand-over", "next"), ("gremlins", "back")) * 3:
+            if "have voted" not in room.wall():
+                phone = Phone(room)
+                room.order(game)
+                phone.wait(lambda state: state["slide"]["game"])
+                if game == "hand-over":
+                    phone.act("take over")
+                phone.wait(lambda _, one=phone: one.offers())
+                self.assertEqual(phone.act(next(line for line in phone.offers() if line.startswith("crash"))), 200)
+                phone.wait(lambda state, done=phone.state["slide"]["acts_done"]: state["slide"]["acts_done"] > done)
+                obey(room, end)
+                self.assertEqual(shown(room), shown(calm))
+            obey(calm, "next")
+            obey(room, "next")
+            self.assertEqual(shown(room), shown(calm))
+
+    def test_without_the_browser_edition_the_phones_get_the_small_page(self):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "a.playlist").write_text("title: T\n1 Hello\n")
+            room = Room(shutil.copy(PROGRAM, folder), f"{folder}/a.playlist")
+            self.addCleanup(lambda: self.assertEqual(room.close(), 0))
+            self.assertFalse(room.desk()["has_program"], "a copy of the program must not find the browser edition")
+            ann, homes = Phone(room), {""}
+            for _ in range(2):
+                room.order("home 60")
+                home = ann.wait(lambda state: state["home"] not in homes)["home"]
+                homes.add(home)
+                self.assertIn("Content-Security-Policy", room.ask("/" + home)[1])
+                until(lambda name=home: name in room.wall())
 
 
 class Commands(unittest.TestCase):

@@ -25,13 +25,15 @@ def until(holds: Callable[[], Any]) -> Any:
 
 class Room:
     def __init__(self, program: str | Path, *words: str, port: int = 0, key: str = "") -> None:
+        """With --address among the words, give the port."""
         self.process = subprocess.Popen([program, "room", *words, "--listen", f"127.0.0.1:{port}"], stdout=subprocess.PIPE, text=True,
                                         env={**os.environ, "RAFTARIUM_ROOM_KEY": key})
         assert self.process.stdout
         printed = self.process.stdout.readline() + self.process.stdout.readline()
-        found = re.search(r"at (http://127.0.0.1:(\d+)/) with the code (\d{4})\..*desk#(\w+)", printed, re.S)
+        found = re.search(r"at (\S+/) with the code (\d{4})\..*desk#(\w+)", printed, re.S)
         assert found, printed
-        self.address, self.port, self.code, self.key = found[1], int(found[2]), found[3], found[4]
+        self.address, self.code, self.key = found.groups()
+        self.port = port or int(self.address.rstrip("/").rpartition(":")[2])
 
     def close(self) -> int:
         if self.process.poll() is None:

@@ -1,11 +1,13 @@
 // The window with a room: its own on loopback, and one elsewhere that fails.
 #include <gtest/gtest.h>
 
+#include <array>
 #include <thread>
 
 #include "app/classroom/network/server.h"
 #include "app/front_ends/window/platform/png.h"
 #include "app/support/files/whole_file.h"
+#include "app/teaching/lesson/play.h"
 #include "tests/room/ask_room.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
@@ -124,6 +126,69 @@ TEST_F(RoomInWindow, GremlinsInALessonLeaveItsNextStepsAsTheyWere) {
   EXPECT_EQ(h.app().guide().lesson()->error, "");
   EXPECT_EQ(h.view().node({3})->role, sim::RoleName::kCandidate);
   EXPECT_TRUE(h.view().requests.empty());
+}
+
+TEST_F(RoomInWindow, FigureEightReturnsToItsStepHoweverAGameEnds) {
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/10-figure-8.md")));
+  connect("127.0.0.1:0");
+  h.key(key::kPageDown);
+  const LessonRun& run = *h.app().guide().lesson();
+  const std::array<int, 4> ends = {'Z', key::kPageDown, key::kPageUp, key::kLeft};
+  for (std::size_t point = 0; !run.finished(); ++point) {
+    const lesson::Moment before = lesson::moment_of(h.session());
+    const std::size_t step = run.walk().step(), parts = run.walk().shown_parts();
+    h.key('Z');
+    ASSERT_EQ(host().game() == nullptr, run.walk().asked() != nullptr) << point;
+    if (host().game() != nullptr) {
+      ASSERT_TRUE(h.session().act(sim::Crash{{1}}));
+      for (int i = 0; i < 20; ++i) h.app().frame(0.1);
+      h.key(ends[point % ends.size()]);
+      ASSERT_TRUE(until([&] { return host().game() == nullptr; }));
+    }
+    ASSERT_EQ(lesson::moment_of(h.session()), before) << point;
+    ASSERT_EQ(std::pair(run.walk().step(), run.walk().shown_parts()), std::pair(step, parts));
+    picture("after-game-" + std::to_string(point));
+    h.key(key::kPageDown);
+    ASSERT_EQ(run.error, "") << point;
+  }
+}
+
+TEST_F(RoomInWindow, AGameDoesNotDoALessonsTaskOrTouchTheNextLesson) {
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/01-first-election.md")));
+  connect("127.0.0.1:0");
+  h.app().guide().pass_until([](const auto& walk) { return walk.waits() == lesson::Waits::kGoal; });
+  h.frame(2);
+  const lesson::Walkthrough& walk = h.app().guide().lesson()->walk();
+  ASSERT_EQ(walk.waits(), lesson::Waits::kGoal);
+  h.key('O');
+  if (const lesson::Commands* answer = walk.shown_step().by_hand()) {
+    ASSERT_TRUE(lesson::play(h.session(), *answer));
+  }
+  ASSERT_TRUE(lesson::reach(h.session(), *walk.shown_step().goal()));
+  h.frame(2);
+  h.key('O');
+  EXPECT_EQ(walk.waits(), lesson::Waits::kGoal);
+  h.key('Z');
+  ASSERT_TRUE(h.app().open_file(in_source_tree("lessons/10-figure-8.md")));
+  const std::uint64_t work = h.session().work();
+  h.app().classroom().put_away();
+  EXPECT_EQ(host().game(), nullptr);
+  EXPECT_EQ(h.session().work(), work);
+}
+
+TEST_F(RoomInWindow, TheDialogCancelsARunThatIsOnItsWayHome) {
+  connect("127.0.0.1:0");
+  h.session().tick(sim::ticks(20000));
+  h.app().perform(Action::kRoom);
+  h.frame(3);
+  if (host().report()->has_program) GTEST_SKIP() << "with the browser edition, no page is made";
+  ASSERT_TRUE(h.click("room.home:60"));
+  h.frame(3);
+  EXPECT_TRUE(h.state().notice.starts_with("Preparing the run")) << h.state().notice;
+  picture("preparing");
+  ASSERT_TRUE(h.click("room.cancel_home"));
+  h.frame(2);
+  EXPECT_EQ(host().home_progress() + h.state().notice, "");
 }
 
 TEST_F(RoomInWindow, TheLectureGoesOnWhileARoomElsewhereIsGoneAndFindsItAgain) {

@@ -1,8 +1,10 @@
 raftarium_library(host COLD
+  detour.cc
   games.cc
   host.cc
   line.cc
   offers.cc
+  packing.cc
   polls.cc
   write_ledger.cc
 )

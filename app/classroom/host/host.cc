@@ -1,5 +1,6 @@
 #include "app/classroom/host/host.h"
 
+#include <algorithm>
 #include <cmath>
 #include <random>
 #include <utility>
@@ -8,9 +9,7 @@
 #include "app/classroom/room/wire.h"
 #include "app/pictures/explain/sentences.h"
 #include "app/pictures/explain/story_picture.h"
-#include "app/pictures/export/page.h"
 #include "app/pictures/export/svg.h"
-#include "app/simulation/session/link.h"
 #include "app/support/words/tr.h"
 
 namespace host {
@@ -20,6 +19,8 @@ using words::tr;
 
 // In seconds. A hall's network could not carry a moving picture to every phone.
 constexpr double kWordEvery = 0.1, kRetryEvery = 1, kPictureEvery = 0.5;
+constexpr double kRefusedPictureEvery = 10;
+constexpr std::uint64_t kMostSouvenirTries = 3;
 
 room::Picture picture_of(const sim::ClusterView& view, bool low) {
   const scene::Box box{0, 0, 350, low ? 220.0F : 320.0F};
@@ -49,15 +50,6 @@ room::Picture picture_of(const sim::ClusterView& view, bool low) {
   return picture;
 }
 
-// Returns a page that plays the run without the program.
-Result<std::string> page_of(const session::Session& session) {
-  RAFT_TRY_ASSIGN(session::Session copy, session::Session::replay(session.recording()));
-  exporter::Options options;
-  options.at = session::AtPosition{session.position()};
-  RAFT_TRY_ASSIGN(const exporter::Range range, exporter::find_range(copy, options, {}));
-  return exporter::page(copy, options, range, {});
-}
-
 }  // namespace
 
 Host::Host(std::unique_ptr<Line> line)
@@ -65,12 +57,22 @@ Host::Host(std::unique_ptr<Line> line)
 
 Host::~Host() { line_->send_last(room::to_json(room::Word{.close = true})); }
 
+void Host::drop_game(session::Session& session) {
+  game_.reset();
+  screen_ = Screen::kLecture;
+  if (!detour_) return;
+  if (const Status back = detour_->end(session); !back) problem_ = back.error().message;
+  detour_.reset();
+  ++detours_;
+}
+
 bool Host::play(session::Session& session, std::uint64_t run, double seconds) {
   const bool replaced = std::exchange(run_, run) != run;
+  if (replaced) detour_.reset();
   // If the lecturer has gone elsewhere, the game's repairs do not belong there.
-  if (game_ && (replaced || session::is_before(session.position(), played_to_))) {
-    game_.reset();
-    screen_ = Screen::kLecture;
+  if (game_ && (replaced || session::is_before(session.position(), played_to_) ||
+                (detour_ && !detour_->is_open(session)))) {
+    drop_game(session);
     return true;
   }
   if (!game_ || game_->over()) return false;
@@ -91,7 +93,7 @@ room::Slide Host::slide_of(const Shown& shown) {
                     .language = std::string(words::language_name(words::language())),
                     .title = shown.title,
                     .acts_done = acts_done_,
-                    .home = screen_ == Screen::kHome};
+                    .home = screen() == Screen::kHome};
   if (game_) {
     slide.game = game_->for_phones(shown.view);
   } else if (!slide.home) {
@@ -106,7 +108,30 @@ room::Slide Host::slide_of(const Shown& shown) {
   } else {
     slide.picture = sent_.picture;
   }
+  if (without_pictures_ > 0) slide.picture.light = slide.picture.dark = "";
   return slide;
+}
+
+// A proxy may refuse a large word, or hang up on it. Sending that word again and again would cut
+// the lecturer off. Returns true if the error is explained, so that the line counts as working.
+bool Host::leave_out_what_failed(const Error& error) {
+  const bool too_large = error.code == kTooLarge;
+  if (sent_souvenir_) {
+    if (souvenir_ && (too_large || ++souvenir_tries_ == kMostSouvenirTries)) {
+      souvenir_.reset();
+      problem_ =
+          tr("The run did not reach the room: {1}. Let its proxy take requests of 4 MiB, or "
+             "save the run as a file",
+             error.message);
+    }
+    return too_large;
+  }
+  if (!too_large || !sent_picture_) return false;
+  without_pictures_ = kRefusedPictureEvery;
+  if (!std::exchange(pictures_refused_, true))
+    problem_ = tr("The phones get no pictures: {1}. Let the room's proxy take requests of 4 MiB",
+                  error.message);
+  return true;
 }
 
 // Returns true if the room has said something new.
@@ -114,28 +139,90 @@ bool Host::listen() {
   const std::optional<Result<std::string>> answer = waiting_ ? line_->receive() : std::nullopt;
   if (!answer) return false;
   waiting_ = false;
+  if (!*answer && leave_out_what_failed(answer->error())) {
+    sent_ = {};
+    return true;
+  }
   Result<room::Report> report =
       *answer ? room::from_json<room::Report>(**answer) : Result<room::Report>(answer->error());
   const std::string trouble = report ? "" : report.error().message;
   const bool changed = std::exchange(trouble_, trouble) != trouble;
   if (!report) return changed;
   if (report->lecture == name_) polls_.count(*report);
-  if (report->souvenir == souvenirs_) souvenir_.reset();
+  if (souvenir_ && report->lecture == name_ && report->souvenir == souvenir_->id) {
+    souvenir_.reset();
+    home_waits_ = true;
+  }
   return std::exchange(report_, *report) != *report || changed;
+}
+
+// Returns the id of the question on which the class is voting, or 0.
+std::uint64_t Host::open_vote() const {
+  const Poll* poll = polls_.shown();
+  return poll != nullptr && poll->question.stand == room::Stand::kOpen ? poll->question.id : 0;
+}
+
+// Returns true if the run to take home has come further.
+bool Host::follow_home() {
+  if (home_waits_ && !game_ && (open_vote() == 0 || open_vote() == vote_before_home_)) {
+    home_waits_ = false;
+    screen_ = Screen::kHome;
+    return true;
+  }
+  if (!packing_) return false;
+  const std::uint64_t before = packing_->percent();
+  std::optional<Result<room::Souvenir>> packed = packing_->poll();
+  if (!packed) return packing_->percent() != before;
+  packing_.reset();
+  if (*packed) {
+    souvenir_ = **std::move(packed);
+    souvenir_tries_ = 0;
+  } else {
+    problem_ = packed->error().message;
+  }
+  return true;
+}
+
+std::string Host::home_progress() const {
+  if (packing_) return tr("Preparing the run to take home: {1} %", packing_->percent());
+  if (souvenir_) return tr("Sending the run to the room…");
+  return home_waits_ ? tr("The run is ready. Its code comes after the vote or the game") : "";
+}
+
+bool Host::cancel_home() {
+  const bool on_its_way = packing_ || souvenir_ || home_waits_;
+  packing_.reset();
+  souvenir_.reset();
+  home_waits_ = false;
+  return on_its_way;
+}
+
+bool Host::choose_address(const std::string& address) {
+  if (!report_ || !report_->addresses) return false;
+  const std::vector<std::string>& all = *report_->addresses;
+  if (std::find(all.begin(), all.end(), address) == all.end()) return false;
+  address_ = address;
+  return true;
 }
 
 bool Host::show(const Shown& shown, double seconds) {
   polls_.follow(shown.lesson, shown.title, shown.question);
   since_word_ += seconds;
   since_picture_ += seconds;
-  const bool heard = listen();
+  without_pictures_ = std::max(0.0, without_pictures_ - seconds);
+  bool heard = listen();
+  heard = follow_home() || heard;
   if (waiting_ || since_word_ < (trouble_.empty() ? kWordEvery : kRetryEvery)) return heard;
-  room::Word word{.slide = slide_of(shown), .souvenir = souvenir_};
+  room::Word word{.slide = slide_of(shown), .address = address_};
+  // After a failure, a small word first shows whether the room is there.
+  if (report() != nullptr) word.souvenir = souvenir_;
   if (report() != nullptr && report_->lecture == name_ && *word.slide == sent_) {
     word.slide.reset();
   } else {
     sent_ = *word.slide;
   }
+  sent_souvenir_ = word.souvenir.has_value();
+  sent_picture_ = word.slide && !word.slide->picture.light.empty();
   line_->send(room::to_json(word));
   waiting_ = true;
   since_word_ = 0;
@@ -151,8 +238,7 @@ Screen Host::screen() const {
 bool Host::put_away(session::Session& session) {
   const bool had_wall = screen() != Screen::kLecture;
   if (game_) game_->end(session);
-  game_.reset();
-  screen_ = Screen::kLecture;
+  drop_game(session);
   return had_wall;
 }
 
@@ -165,9 +251,7 @@ void Host::switch_code(session::Session& session) {
 std::string Host::why_no_game() const {
   if (game_) return "";
   if (report() == nullptr) return tr("The room does not answer");
-  const Poll* poll = polls_.shown();
-  const bool votes = poll != nullptr && poll->question.stand == room::Stand::kOpen;
-  return votes ? tr("The class is voting. Page Down closes the vote") : "";
+  return open_vote() != 0 ? tr("The class is voting. Page Down closes the vote") : "";
 }
 
 std::string Host::why_no_second_vote() const {
@@ -181,12 +265,16 @@ Status Host::vote_again(session::Session& session) {
   return ok();
 }
 
-Status Host::switch_game(room::GameKind kind, session::Session& session) {
+Status Host::switch_game(room::GameKind kind, session::Session& session, bool in_lesson) {
   if (std::string why = why_no_game(); !why.empty())
     return Error{Code::kUnavailable, std::move(why)};
   const bool ends = plays(kind);
   put_away(session);
   if (ends) return ok();
+  if (in_lesson || session::is_before(session.position(), session.tip())) {
+    const char* const name = kind == room::GameKind::kGremlins ? "gremlins" : "hand-over";
+    RAFT_TRY_ASSIGN(detour_, Detour::begin(session, name));
+  }
   game_.emplace(kind, ++games_, session);
   played_to_ = session.position();
   screen_ = Screen::kGame;
@@ -199,22 +287,17 @@ Status Host::give_home(session::Session& session, std::uint64_t minutes,
   if (!program.empty() && !room::is_page_address(program))
     return Error{Code::kInvalidArgument,
                  tr("The page's address in the settings must begin with https:// or http://")};
+  const room::Souvenir souvenir{
+      .id = souvenirs_ + 1, .program = program.substr(0, program.find('#')), .minutes = minutes};
+  // This comes before put_away(), so that the class can take its game home.
+  RAFT_TRY_ASSIGN(Packing packing,
+                  Packing::start(session, souvenir, program.empty() && !report()->has_program));
   put_away(session);
-  RAFT_TRY(session::check_for_link(session.recording()));
-  room::Souvenir souvenir{.id = souvenirs_ + 1,
-                          .run = session::link_fragment(session.recording(), session.position()),
-                          .program = program.substr(0, program.find('#')),
-                          .minutes = minutes};
-  if (program.empty() && !report()->has_program) {
-    RAFT_TRY_ASSIGN(souvenir.page, page_of(session));
-  }
-  if (souvenir.run.size() + souvenir.page.size() > room::kMostSouvenirBytes)
-    return Error{Code::kInvalidArgument,
-                 tr("This run is too long for the room: save it as a file")};
-  souvenir_ = std::move(souvenir);
+  cancel_home();
+  packing_.emplace(std::move(packing));
   ++souvenirs_;
   home_minutes_ = minutes;
-  screen_ = Screen::kHome;
+  vote_before_home_ = open_vote();
   return ok();
 }
 

@@ -26,10 +26,10 @@ Result<RoomAddress> parse_room_address(const std::string& text) {
 }
 
 Result<std::string> body_or_complaint(long status, std::string body) {
-  constexpr long kOk = 200;
+  constexpr long kOk = 200, kContentTooLarge = 413;
   if (status == kOk) return body;
   const Result<room::Complaint> complaint = room::from_json<room::Complaint>(body);
-  return Error{Code::kUnavailable,
+  return Error{status == kContentTooLarge ? kTooLarge : Code::kUnavailable,
                complaint ? complaint->error : tr("the address answers with HTTP {1}", status)};
 }
 

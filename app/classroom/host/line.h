@@ -8,6 +8,9 @@
 
 namespace host {
 
+// The code of an error that says: the room, or a proxy before it, takes no word of that size.
+inline constexpr Code kTooLarge = Code::kIo;
+
 class Line {
  public:
   virtual ~Line() = default;
@@ -26,7 +29,8 @@ struct RoomAddress {
 };
 // Errors: kInvalidArgument, with an example.
 Result<RoomAddress> parse_room_address(const std::string& text);
-// Returns the body of an HTTP answer, or the room's complaint as an error.
+// Returns the body of an HTTP answer, or the room's complaint as an error. Its code is kTooLarge
+// for the status 413.
 Result<std::string> body_or_complaint(long status, std::string body);
 
 }  // namespace host

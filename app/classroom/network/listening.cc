@@ -14,6 +14,7 @@
 #include <cerrno>
 #include <cstring>
 #include <memory>
+#include <string_view>
 
 #include "app/classroom/room/limits.h"
 #include "app/simulation/scenario/cursor.h"
@@ -53,11 +54,20 @@ std::uint16_t port_of(int socket) {
                                            : reinterpret_cast<sockaddr_in*>(&bound)->sin_port);
 }
 
+bool is_real_device(const OwnAddress& address) {
+  constexpr std::array<std::string_view, 14> kVirtual = {
+      "docker", "br-", "veth", "virbr", "vbox", "vmnet",     "lxc",
+      "lxd",    "tun", "utun", "tap",   "wg",   "tailscale", "podman"};
+  return std::none_of(kVirtual.begin(), kVirtual.end(),
+                      [&](std::string_view start) { return address.device.starts_with(start); });
+}
+
 }  // namespace
 
-std::string own_ip_address() {
+std::vector<OwnAddress> own_ip_addresses() {
+  std::vector<OwnAddress> all;
   ifaddrs* list = nullptr;
-  if (::getifaddrs(&list) != 0) return "127.0.0.1";
+  if (::getifaddrs(&list) != 0) list = nullptr;
   const std::unique_ptr<ifaddrs, void (*)(ifaddrs*)> owner(list, ::freeifaddrs);
   for (const ifaddrs* one = list; one != nullptr; one = one->ifa_next) {
     const bool usable = (one->ifa_flags & IFF_RUNNING) != 0 && (one->ifa_flags & IFF_LOOPBACK) == 0;
@@ -65,9 +75,11 @@ std::string own_ip_address() {
     std::array<char, INET_ADDRSTRLEN> text{};
     ::inet_ntop(AF_INET, &reinterpret_cast<const sockaddr_in*>(one->ifa_addr)->sin_addr,
                 text.data(), text.size());
-    return text.data();
+    all.push_back({text.data(), one->ifa_name});
   }
-  return "127.0.0.1";
+  std::stable_partition(all.begin(), all.end(), is_real_device);
+  if (all.empty()) all.push_back({"127.0.0.1", "lo"});
+  return all;
 }
 
 Result<Listening> listen_on(const std::string& where) {
@@ -101,10 +113,11 @@ Result<Listening> listen_on(const std::string& where) {
       ::bind(socket.get(), found->ai_addr, found->ai_addrlen) != 0 ||
       ::listen(socket.get(), SOMAXCONN) != 0)
     return refused(std::strerror(errno));
-  const std::string reached = host == "0.0.0.0" || host == "[::]" ? own_ip_address() : host;
-  const std::string address =
-      "http://" + reached + ":" + std::to_string(port_of(socket.get())) + "/";
-  return Listening{std::move(socket), address, own_names(host)};
+  const bool everywhere = host == "0.0.0.0" || host == "[::]";
+  std::vector<std::string> addresses;
+  for (const OwnAddress& own : everywhere ? own_ip_addresses() : std::vector{OwnAddress{host, ""}})
+    addresses.push_back("http://" + own.ip + ":" + std::to_string(port_of(socket.get())) + "/");
+  return Listening{std::move(socket), addresses.front(), own_names(host), addresses};
 }
 
 }  // namespace network

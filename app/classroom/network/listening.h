@@ -12,15 +12,20 @@ namespace network {
 
 struct Listening {
   files::Descriptor socket;
-  std::string address;             // such as "http://127.0.0.1:7080/"
-  std::vector<std::string> names;  // this computer's names, in lower case
+  std::string address;                 // such as "http://127.0.0.1:7080/"
+  std::vector<std::string> names;      // this computer's names, in lower case
+  std::vector<std::string> addresses;  // all that lead to the socket; `address` is the first
 };
 
 // `where` is HOST:PORT. Port 0 picks a free one. Errors: kInvalidArgument, or kIo if the system
 // refuses.
 Result<Listening> listen_on(const std::string& where);
 
-// Returns this computer's IP address in its network, or 127.0.0.1 if it has none.
-std::string own_ip_address();
+struct OwnAddress {
+  std::string ip, device;  // such as "192.168.1.5" and "wlan0"
+};
+// Returns this computer's IPv4 addresses, or only 127.0.0.1 if it has none. Those of containers,
+// virtual machines and VPNs come last, because phones seldom reach them.
+std::vector<OwnAddress> own_ip_addresses();
 
 }  // namespace network

@@ -76,7 +76,7 @@ std::string value_of(MHD_Connection* connection, MHD_ValueKind kind, const char*
   return value == nullptr ? "" : value;
 }
 
-room::HttpRequest request_of(MHD_Connection* connection, const char* method, const char* path) {
+room::HttpRequest request_of(MHD_Connection* connection, const char* method, std::string path) {
   const auto header = [connection](const char* name) {
     return value_of(connection, MHD_HEADER_KIND, name);
   };
@@ -84,7 +84,7 @@ room::HttpRequest request_of(MHD_Connection* connection, const char* method, con
   constexpr std::string_view kBearer = "Bearer ";
   const std::string secret = header("Authorization");
   return {.method = method,
-          .path = path,
+          .path = std::move(path),
           .host = header("Host"),
           .origin = header("Origin"),
           .fetch_site = header("Sec-Fetch-Site"),
@@ -108,6 +108,7 @@ MHD_Result send(Exchange& exchange, const room::HttpResponse& answer) {
   add(response, "Referrer-Policy", "same-origin");
   add(response, "Cache-Control", "no-store");
   if (answer.deflated) add(response, "Content-Encoding", "deflate");
+  if (!answer.location.empty()) add(response, "Location", answer.location.c_str());
   const MHD_Result queued = MHD(queue_response)(exchange.connection, answer.status, response);
   MHD(destroy_response)(response);
   return queued;
@@ -160,7 +161,8 @@ class MicroServer final : public Server {
     const std::lock_guard lock(server.turn_);
     if (*own == nullptr) {
       auto exchange = std::make_unique<Exchange>(
-          Exchange{connection, request_of(connection, method, path), seconds_now()});
+          Exchange{connection, request_of(connection, method, server.routes_.own_path(path)),
+                   seconds_now()});
       *own = exchange.release();
       return server.begin(*static_cast<Exchange*>(*own));
     }
@@ -283,9 +285,13 @@ Result<std::shared_ptr<Server>> Server::start(const Options& options) {
   room::Site site = room_site(options.plays);
   site.names = std::move(listening.names);
   const std::string address = options.address.empty() ? listening.address : options.address;
-  const room::Room::Setup setup{address + (address.ends_with('/') ? "" : "/"),
-                                options.key.empty() ? new_key() : options.key,
-                                site.files.contains("/program"), secret_number, qr_of};
+  const room::Room::Setup setup{
+      address + (address.ends_with('/') ? "" : "/"),
+      options.key.empty() ? new_key() : options.key,
+      site.files.contains("/program"),
+      secret_number,
+      qr_of,
+      options.address.empty() ? listening.addresses : std::vector<std::string>{}};
   auto server = std::make_shared<MicroServer>(setup, std::move(site));
   if (!server->serve(listening.socket))
     return Error{Code::kIo, tr("the room's server cannot be started")};

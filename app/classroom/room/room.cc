@@ -61,6 +61,15 @@ void Room::pass(double now) {
   if (std::exchange(away_, away) != away) ++version_;
 }
 
+void Room::move_to(const std::string& chosen) {
+  const std::vector<std::string>& all = addresses();
+  if (chosen == address() || std::find(all.begin(), all.end(), chosen) == all.end()) return;
+  setup_.address = chosen;
+  qr_ = setup_.qr(address() + "#" + pass_);
+  for (Kept& one : kept_) one.qr = setup_.qr(address_of(one));
+  ++version_;
+}
+
 void Room::show(Slide slide) {
   if (slide == slide_) return;
   const bool new_lecture = slide.lecture != slide_.lecture;
@@ -98,6 +107,7 @@ void Room::keep(Souvenir souvenir, double now) {
 Report Room::hear(Word word, double now) {
   heard_ = now;
   pass(now);
+  if (word.address) move_to(*word.address);
   if (word.slide) show(*std::move(word.slide));
   if (word.souvenir) keep(*std::move(word.souvenir), now);
   if (word.close) begin_again();
@@ -109,6 +119,7 @@ Report Room::hear(Word word, double now) {
     report.second = count(true);
   }
   if (slide_.game) report.game = slide_.game->id;
+  if (addresses().size() > 1) report.addresses = addresses();
   report.acts = acts_;
   report.steered = steered();
   report.has_program = setup_.has_program;

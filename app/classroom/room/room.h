@@ -61,10 +61,12 @@ class Room {
     bool has_program = false;
     std::function<std::uint64_t()> random;  // nobody may be able to predict it
     std::function<Qr(const std::string&)> qr;
+    std::vector<std::string> addresses{};  // the lecturer may choose `address` among these
   };
   explicit Room(Setup setup);
 
   const std::string& address() const { return setup_.address; }
+  const std::vector<std::string>& addresses() const { return setup_.addresses; }
   const std::string& code() const { return code_; }
   bool is_key(std::string_view key) const;
   // Changes whenever all phones should look again.
@@ -116,6 +118,7 @@ class Room {
  private:
   std::string secret(std::size_t letters) const;
   void begin_again();
+  void move_to(const std::string& chosen);
   void show(Slide slide);
   void keep(Souvenir souvenir, double now);
   bool is_taken(const Offer& offer) const;

@@ -66,9 +66,17 @@ std::string lowered(std::string text) {
   return text;
 }
 
-// "https://example.org:8/a/" gives "https://example.org:8".
+// "https://example.org:8/a/" gives "/a/".
+std::string path_of(const std::string& address) {
+  return address.substr(std::min(address.find('/', address.find("//") + 2), address.size()));
+}
+
+// "https://example.org:8/a/" gives "https://example.org:8". Browsers leave out the usual port.
 std::string origin_of(const std::string& address) {
-  return lowered(address.substr(0, address.find('/', address.find("//") + 2)));
+  std::string origin = lowered(address.substr(0, address.size() - path_of(address).size()));
+  if (origin.ends_with(origin.starts_with("https:") ? ":443" : ":80"))
+    origin.resize(origin.rfind(':'));
+  return origin;
 }
 
 std::string without_port(const std::string& host) {
@@ -116,6 +124,15 @@ Routes::Routes(Room::Setup setup, Site site) : site_(std::move(site)), room_(std
   show_desk({});
 }
 
+std::string Routes::own_path(std::string path) const {
+  if (path.starts_with("//")) path.erase(0, 1);
+  const std::string front = path_of(room_.address());
+  const bool is_run =
+      path.starts_with(kSouvenirs) && room_.kept(path.substr(kSouvenirs.size())) != nullptr;
+  if (front.size() > 1 && path.starts_with(front) && !is_run) path.erase(0, front.size() - 1);
+  return path;
+}
+
 // A page from elsewhere names its origin. If its owner has pointed its name at our IP address, the
 // origin looks right, but the name in Host is not ours.
 bool Routes::is_ours(const HttpRequest& request) const {
@@ -136,7 +153,9 @@ std::optional<HttpResponse> Routes::refuse(const HttpRequest& request, std::uint
                                            double now) {
   room_.pass(now);
   if (!is_ours(request))
-    return complaint(403, "this room answers only its own pages, at " + room_.address());
+    return complaint(403, "this room answers only its own pages, at " + room_.address() +
+                              "; behind a proxy, pass on the header Host, and start the room with "
+                              "--address and the address that phones open");
   const Route& route = route_of(request.path);
   if (request.method != route.method)
     return complaint(405, "this address takes only " + std::string(route.method));
@@ -164,7 +183,13 @@ HttpResponse Routes::answer(const HttpRequest& request, double now) {
   if (request.path == "/join") return join(request, now);
   if (request.path.starts_with(kSouvenirs)) return souvenir(request.path.substr(kSouvenirs.size()));
   const auto file = site_.files.find(request.path);
-  return file == site_.files.end() ? complaint(404, "the room has no such page") : file->second;
+  if (file != site_.files.end()) return file->second;
+  if (request.path + "/" != path_of(room_.address()))
+    return complaint(404, "the room has no such page");
+  // Without the final slash, a browser would look for the page's script in the wrong folder.
+  HttpResponse moved = complaint(307, "the room is at " + room_.address());
+  moved.location = request.path + "/";
+  return moved;
 }
 
 HttpResponse Routes::join(const HttpRequest& request, double now) {

@@ -31,6 +31,7 @@ struct HttpResponse {
   std::shared_ptr<const std::string> body{};
   std::string policy{};  // Content-Security-Policy; empty: the strictest
   bool deflated = false;
+  std::string location{};  // for a redirection
 };
 
 // What a room serves besides its state.
@@ -47,6 +48,9 @@ class Routes {
  public:
   Routes(Room::Setup setup, Site site);
 
+  // Returns the path within the room, for HttpRequest::path. A proxy may leave the path of the
+  // room's address in front of it, or double the first slash.
+  std::string own_path(std::string path) const;
   // Call when the headers are there. Returns the refusal, if the body need not even be read.
   std::optional<HttpResponse> refuse(const HttpRequest& request, std::uint64_t length, double now);
   // True if the request waits for news, and there is none. REQUIRES: refuse() has let it pass.

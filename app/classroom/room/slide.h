@@ -83,6 +83,7 @@ struct Word {
   std::optional<Slide> slide{};
   std::optional<Souvenir> souvenir{};
   bool close = false;
+  std::optional<std::string> address{};  // one of Report::addresses, for the QR code
 };
 
 // The rows of a QR code, without its margin. '1' is dark.
@@ -108,6 +109,7 @@ struct Report {
   std::uint64_t souvenir = 0;
   std::string souvenir_address{};
   Qr souvenir_qr{};
+  std::optional<std::vector<std::string>> addresses{};  // if several lead to the room
   bool operator==(const Report&) const = default;
 };
 

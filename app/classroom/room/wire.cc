@@ -35,7 +35,7 @@ template <class F> void fields(F& f, Souvenir& m) {
   f("id", m.id)("run", m.run)("program", m.program)("page", m.page)("minutes", m.minutes);
 }
 template <class F> void fields(F& f, Word& m) {
-  f("slide", m.slide)("souvenir", m.souvenir)("close", m.close);
+  f("slide", m.slide)("souvenir", m.souvenir)("close", m.close)("address", m.address);
 }
 template <class F> void fields(F& f, Act& m) { f("number", m.number)("line", m.line); }
 template <class F> void fields(F& f, Report& m) {
@@ -43,7 +43,7 @@ template <class F> void fields(F& f, Report& m) {
    ("question", m.question)("first", m.first)("second", m.second)
    ("game", m.game)("acts", m.acts)
    ("steered", m.steered)("has_program", m.has_program)("souvenir", m.souvenir)
-   ("souvenir_address", m.souvenir_address)("souvenir_qr", m.souvenir_qr);
+   ("souvenir_address", m.souvenir_address)("souvenir_qr", m.souvenir_qr)("addresses", m.addresses);
 }
 template <class F> void fields(F& f, Knock& m) { f("code", m.code); }
 template <class F> void fields(F& f, Vote& m) {

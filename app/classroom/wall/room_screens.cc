@@ -31,11 +31,11 @@ void draw_qr(const scene::Pen& pen, const Box& square, const room::Qr& qr) {
   }
 }
 
+// The final slash stays: without it, a room below a path shows a blank page.
 std::string to_type(std::string address) {
   for (const std::string_view scheme : {"http://", "https://"}) {
     if (address.starts_with(scheme)) address.erase(0, scheme.size());
   }
-  if (address.ends_with('/')) address.pop_back();
   return address;
 }
 

@@ -84,11 +84,18 @@ Result<Exit> room_command(const Arguments& arguments) {
                   network::Server::start({*listen, arguments.value("--address").value_or(""),
                                           key == nullptr ? "" : key, talk.has_value()}));
   std::string code;
-  server->with_routes([&](room::Routes& routes, double /*now*/) { code = routes.room().code(); });
+  std::vector<std::string> addresses;
+  server->with_routes([&](room::Routes& routes, double /*now*/) {
+    code = routes.room().code();
+    addresses = routes.room().addresses();
+  });
   const std::string lecturer = server->address() + "desk#" + server->key();
   print_line("The room is open at " + server->address() + " with the code " + code +
              ". Ctrl+C closes it.");
   print_line("For the lecturer alone: " + lecturer);
+  for (std::size_t i = 1; i < addresses.size(); ++i)
+    print_line("It is also open at " + addresses[i] +
+               " (your notes can put that address into the QR code).");
   print_line_now(
       talk ? "Open that in a browser. It has your notes, and opens the window for the class."
            : "Open that in a browser, or run: raftarium --room '" + lecturer + "'");

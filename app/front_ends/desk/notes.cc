@@ -59,11 +59,21 @@ std::string script_html(const Talk& talk) {
   return html;
 }
 
+std::string addresses_html(const room::Report* report) {
+  if (report == nullptr || !report->addresses) return "";
+  std::string buttons;
+  for (const std::string& address : *report->addresses)
+    buttons += order_button("address " + address, address, address != report->address);
+  return text_in("h2", "", tr("The address in the QR code")) + orders_html(buttons);
+}
+
 std::string room_html(const host::Host& host) {
   const bool free = host.why_no_game().empty();
   std::string homes;
   for (const host::HomeTime& time : host::kHomeTimes)
     homes += order_button("home " + std::to_string(time.minutes), tr(time.label));
+  const std::string progress = host.home_progress();
+  if (!progress.empty()) homes = order_button("cancel-home", tr("Cancel"));
   const std::uint64_t phones = host.report() == nullptr ? 0 : host.report()->phones;
   return text_in("h2", "", tr("Phones: {1}", phones)) +
          orders_html(
@@ -78,8 +88,10 @@ std::string room_html(const host::Host& host) {
                           tr(host.plays(room::GameKind::kSteering) ? "Take it back" : "Hand over"),
                           free) +
              order_button("tallies", tr("Save the tallies…"), host.polls().has_votes())) +
-         text_in("h2", "", tr("Let them take the run home. The room keeps it for")) +
-         orders_html(homes);
+         text_in("h2", "",
+                 progress.empty() ? tr("Let them take the run home. The room keeps it for")
+                                  : progress) +
+         orders_html(homes) + addresses_html(host.report());
 }
 
 std::string scenes_html(const Talk& talk) {

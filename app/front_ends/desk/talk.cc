@@ -92,9 +92,18 @@ Status Talk::carry_out(const std::string& order, host::Host& host) {
   }
   if (const auto minutes = number_after("home ", order))
     return host.give_home(session(), *minutes, setup_.program);
+  if (order == "cancel-home") {
+    host.cancel_home();
+    return ok();
+  }
+  if (constexpr std::string_view kAddress = "address ";
+      order.starts_with(kAddress) && host.choose_address(order.substr(kAddress.size())))
+    return ok();
   if (order == "again") return host.vote_again(session());
-  if (order == "gremlins") return host.switch_game(room::GameKind::kGremlins, session());
-  if (order == "hand-over") return host.switch_game(room::GameKind::kSteering, session());
+  const bool in_lesson = walk() != nullptr;
+  if (order == "gremlins") return host.switch_game(room::GameKind::kGremlins, session(), in_lesson);
+  if (order == "hand-over")
+    return host.switch_game(room::GameKind::kSteering, session(), in_lesson);
   if (order != "code") return Error{Code::kInvalidArgument, "there is no order '" + order + "'"};
   host.switch_code(session());
   return ok();
@@ -114,16 +123,12 @@ bool Talk::pass(host::Host& host, double seconds) {
   const std::uint64_t before = minutes();
   if (begun_) seconds_ += seconds;
   const bool played = host.play(session(), runs_, seconds);
-  // A phone that steers may have done the lesson's task.
-  if (played && open_.walk != nullptr) {
-    if (const Status looked = open_.walk->look(session()); !looked)
-      notice_ = looked.error().message;
-  }
   const bool has_lesson = walk() != nullptr;
   const bool heard = host.show(
       {covers().seen(session().view()), has_lesson ? walk()->lesson().title : playlist().title,
        has_lesson ? walk()->lesson().file : "", question()},
       seconds);
+  if (std::string problem = host.take_problem(); !problem.empty()) notice_ = std::move(problem);
   return played || heard || minutes() != before;
 }
 

@@ -15,7 +15,8 @@ namespace {
 using lesson::Coverable;
 
 void draw_cluster(const scene::Pen& pen, const wall::Layout& layout, Talk& talk,
-                  const sim::ClusterView& view, const std::vector<scene::GoneEntry>& gone) {
+                  const sim::ClusterView& view, const std::vector<scene::GoneEntry>& gone,
+                  bool in_game) {
   const session::Session& session = talk.session();
   scene::RingInput ring;
   ring.stage = wall::ring_box(layout.stage);
@@ -28,7 +29,8 @@ void draw_cluster(const scene::Pen& pen, const wall::Layout& layout, Talk& talk,
   logs.small = true;
   logs.foretells = !talk.covers().hides(Coverable::kForecast);
   logs.gone = gone;
-  if (const lesson::Focus* focus = talk.walk() == nullptr ? nullptr : talk.walk()->focus()) {
+  if (const lesson::Focus* focus =
+          in_game || talk.walk() == nullptr ? nullptr : talk.walk()->focus()) {
     for (const lesson::FocusItem& item : focus->items) {
       if (item.kind == lesson::FocusKind::kLog) logs.pointed.push_back(item.index);
     }
@@ -56,7 +58,7 @@ void draw_lecture(const scene::Pen& pen, const scene::Box& all, Talk& talk,
   gone.update(talk.session().facts(), view, talk.session().milestones());
   const wall::Layout layout = wall::layout_of(
       all.w, all.h, wall::wishes_of(view, gone.list(), walk, &host, !broken.empty()));
-  draw_cluster(pen, layout, talk, view, gone.list());
+  draw_cluster(pen, layout, talk, view, gone.list(), host.game() != nullptr);
   wall::draw_head(pen, layout.head, walk != nullptr ? walk->lesson().title : talk.playlist().title,
                   walk);
   wall::Words words = words_of(talk);

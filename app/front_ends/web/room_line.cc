@@ -56,5 +56,6 @@ Result<std::unique_ptr<host::Line>> open_room_line(const std::string& where) {
 }
 
 std::string usual_room() { return ""; }
+std::vector<RoomPlace> room_places() { return {}; }
 
 }  // namespace ui

@@ -7,6 +7,8 @@ const narrow = matchMedia('(max-aspect-ratio: 29/20)');
 /** @type {DeskState | null} */
 let desk = null;
 let shownNotes = '';
+// A click is lost if its button is replaced while the mouse button is down.
+let pressed = false;
 
 const showWaiting = () => {
   const program = make('a', { class: 'primary', href: 'program#room=' + lecturersKey }, tr('Lecture from this browser'));
@@ -27,7 +29,7 @@ const showDesk = () => {
   // The room's own program wrote these, and has escaped all texts.
   byId('wall').innerHTML = isWall && narrow.matches ? desk.narrow_wall : desk.wall;
   byId('wall').setAttribute('aria-label', desk.said);
-  if (desk.notes === shownNotes) return;
+  if (pressed || desk.notes === shownNotes) return;
   const focused = document.activeElement?.getAttribute('data-order');
   byId('notes').innerHTML = shownNotes = desk.notes;
   /** @type {HTMLElement | null} */ (byId('notes').querySelector(`[data-order="${focused}"]`))?.focus();
@@ -50,7 +52,7 @@ const startDesk = async () => {
   sessionStorage.setItem('raftarium.key', lecturersKey);
   history.replaceState(null, '', location.pathname);
   /** @type {Record<string, string>} */
-  const orders = { PageDown: 'next', PageUp: 'back', j: 'code', q: 'again', z: 'gremlins', o: 'hand-over' };
+  const orders = { PageDown: 'next', PageUp: 'back', j: 'code', q: 'again', z: 'gremlins', o: 'hand-over', Escape: 'cancel-home' };
   addEventListener('keydown', (event) => {
     if (!orders[event.key] || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
@@ -60,6 +62,13 @@ const startDesk = async () => {
     const button = event.target instanceof Element ? event.target.closest('[data-order]:not([aria-disabled])') : null;
     if (button) give(button.getAttribute('data-order') ?? '');
   });
+  addEventListener('pointerdown', (event) => { pressed = event.button === 0; });
+  for (const end of ['pointerup', 'pointercancel', 'blur']) {
+    addEventListener(end, () => setTimeout(() => {
+      pressed = false;
+      showDesk();
+    }));
+  }
   addEventListener('hashchange', () => location.reload());
   narrow.addEventListener('change', showDesk);
   for (let seen = ''; ;) {

@@ -63,7 +63,7 @@ const showDoor = () => {
 
 /** @param {PhoneState} now */
 const showJoined = (now) => {
-  const address = make('code', {}, now.address.replace(/^https?:\/\/|\/$/g, ''));
+  const address = make('code', {}, now.address.replace(/^https?:\/\//, ''));
   showWords(tr('You are in. Look at the front.'), tr('The next question appears here by itself.'),
     make('div', { class: 'card door' }, make('span', {}, tr('For your neighbour'), address), make('b', {}, now.code)));
   return '';

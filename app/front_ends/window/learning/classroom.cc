@@ -20,9 +20,12 @@ Classroom::Classroom(session::Session& session, UiState& state, Playback& playba
     : session_(session), state_(state), playback_(playback), guide_(guide), lecture_(lecture) {}
 
 Status Classroom::open(const std::string& where) {
+  if (host_ != nullptr && host_->choose_address(where)) return ok();
   RAFT_TRY_ASSIGN(std::unique_ptr<host::Line> line,
                   open_room_line(std::string(characters::unquoted(characters::shown_part(where)))));
+  put_away();
   host_ = std::make_unique<host::Host>(std::move(line));
+  detours_ = 0;
   state_.presenter.room = true;
   told_.clear();
   present(ok());
@@ -41,8 +44,36 @@ void Classroom::close() {
 void Classroom::play(double seconds) {
   if (host_ == nullptr || session_.seeking()) return;
   if (host_->play(session_, playback_.runs(), seconds)) state_.stale = true;
+  follow_host();
+  if (LessonRun* run = guide_.lesson(); run != nullptr && plays()) run->away = true;
   // A game has its own pace.
   if (host_->game() != nullptr && !host_->game()->over()) state_.playing = false;
+}
+
+// Another action of this frame may have replaced the run, or left the game.
+void Classroom::catch_up() { host_->play(session_, playback_.runs(), 0); }
+
+void Classroom::follow_host() {
+  if (std::exchange(detours_, host_->detours()) != host_->detours()) {
+    playback_.stand();
+    playback_.arrive();
+    state_.playing = false;
+    state_.stale = true;
+  }
+  if (std::string problem = host_->take_problem(); !problem.empty()) {
+    if (state_.dialog.open == Dialog::kRoom) state_.dialog.error = problem;
+    state_.notice = std::move(problem);
+  }
+}
+
+void Classroom::tell_home_progress() {
+  const std::string progress = host_->home_progress();
+  const std::string before = std::exchange(home_told_, progress);
+  if (progress == before) return;
+  if (!progress.empty() || state_.notice == before) state_.notice = progress;
+  // The code must not close a dialog that the lecturer has opened meanwhile.
+  const bool free = state_.dialog.open == Dialog::kNone || state_.dialog.open == Dialog::kRoom;
+  if (host_->screen() == host::Screen::kHome && free) present(ok());
 }
 
 void Classroom::show(double seconds) {
@@ -57,12 +88,15 @@ void Classroom::show(double seconds) {
   }
   if (!host_->show(shown, seconds)) return;
   state_.stale = true;
+  tell_home_progress();
   const room::Report* report = host_->report();
   const std::string news =
       report != nullptr
           ? tr("The room is open at {1}", report->address)
           : tr("The room does not answer: {1}. The lecture goes on without it", host_->trouble());
+  // A problem comes after the news, which would hide it.
   if (std::exchange(told_, news) != news) state_.notice = news;
+  follow_host();
 }
 
 std::string Classroom::why_closed() const { return host_ == nullptr ? tr("No room is open") : ""; }
@@ -91,27 +125,59 @@ void Classroom::present(const Status& done) {
   if (!state_.presenter.wall) state_.demo.on = true;
 }
 
+bool Classroom::put_away() {
+  if (host_ == nullptr) return false;
+  catch_up();
+  const bool had_wall = host_->put_away(session_);
+  follow_host();
+  return had_wall;
+}
+
 void Classroom::switch_code() {
   if (host_ == nullptr) return;
+  catch_up();
   host_->switch_code(session_);
   present(ok());
+  follow_host();
 }
 
 void Classroom::vote_again() {
-  if (host_ != nullptr) present(host_->vote_again(session_));
+  if (host_ == nullptr) return;
+  catch_up();
+  present(host_->vote_again(session_));
+  follow_host();
 }
 
 void Classroom::switch_game(room::GameKind kind) {
   if (host_ == nullptr) return;
   playback_.make_way();
-  present(host_->switch_game(kind, session_));
+  playback_.stand();
+  catch_up();
+  present(host_->switch_game(kind, session_, guide_.lesson() != nullptr));
+  follow_host();
 }
 
+// The room's dialog stays open, and shows the progress.
 void Classroom::give_home(std::uint64_t minutes) {
   if (host_ == nullptr) return;
+  if (minutes == 0) {
+    cancel_home();
+    return;
+  }
+  catch_up();
   const std::string why = playback_.run().why_not(Needs::kSaving);
-  present(why.empty() ? host_->give_home(session_, minutes, state_.page_address)
-                      : Error{Code::kUnavailable, why});
+  const Status begun = why.empty() ? host_->give_home(session_, minutes, state_.page_address)
+                                   : Error{Code::kUnavailable, why};
+  if (!begun) return present(begun);
+  state_.dialog.error.clear();
+  tell_home_progress();
+  follow_host();
+}
+
+bool Classroom::cancel_home() {
+  if (host_ == nullptr || !host_->cancel_home()) return false;
+  tell_home_progress();
+  return true;
 }
 
 bool Classroom::has_tallies() const {

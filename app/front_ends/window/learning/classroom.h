@@ -1,6 +1,7 @@
 // The window's room for phones. It connects host::Host to the shown run and the open lesson.
 #pragma once
 
+#include <cstdint>
 #include <memory>
 #include <string>
 
@@ -19,12 +20,15 @@ class Classroom {
   Classroom(session::Session& session, UiState& state, Playback& playback, Guide& guide,
             const Lecture& lecture);
 
-  // `where` is HOST:PORT on this computer, or the lecturer's address of a room elsewhere. On an
-  // error nothing changes.
+  // `where` is HOST:PORT on this computer, or the lecturer's address of a room elsewhere. If it is
+  // another address of the open room, the QR code gets that address. On an error nothing changes.
   Status open(const std::string& where);
   void close();
   // Null while no room is open.
   const host::Host* host() const { return host_.get(); }
+
+  // The lesson must not look for its goal while the class plays.
+  bool plays() const { return host_ != nullptr && host_->game() != nullptr; }
 
   // Call once per frame: play() before the guide looks at the run, and show() after it.
   void play(double seconds);
@@ -38,9 +42,12 @@ class Classroom {
   void switch_code();
   void vote_again();
   void switch_game(room::GameKind kind);
+  // 0 minutes: the same as cancel_home().
   void give_home(std::uint64_t minutes);
+  // Returns false if no run was on its way to the phones.
+  bool cancel_home();
   // Returns false if the room had put nothing on the wall.
-  bool put_away() { return host_ != nullptr && host_->put_away(session_); }
+  bool put_away();
 
   // The tallies can still be saved after the room has closed.
   bool has_tallies() const;
@@ -48,6 +55,9 @@ class Classroom {
 
  private:
   void present(const Status& done);
+  void catch_up();
+  void follow_host();
+  void tell_home_progress();
 
   session::Session& session_;
   UiState& state_;
@@ -56,7 +66,9 @@ class Classroom {
   const Lecture& lecture_;
   std::unique_ptr<host::Host> host_;
   host::Polls last_polls_;
-  std::string told_;  // the last notice about the connection
+  std::string told_;           // the last notice about the connection
+  std::string home_told_;      // the last notice about a run to take home
+  std::uint64_t detours_ = 0;  // Host::detours() at the last look
 };
 
 }  // namespace ui

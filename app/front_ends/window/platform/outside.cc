@@ -43,6 +43,13 @@ Result<std::unique_ptr<host::Line>> open_room_line(const std::string& where) {
   return network::local_line(std::move(server));
 }
 
-std::string usual_room() { return network::own_ip_address() + ":7080"; }
+std::vector<RoomPlace> room_places() {
+  std::vector<RoomPlace> places;
+  for (const network::OwnAddress& own : network::own_ip_addresses())
+    places.push_back({own.ip + ":7080", own.device});
+  return places;
+}
+
+std::string usual_room() { return room_places().front().where; }
 
 }  // namespace ui

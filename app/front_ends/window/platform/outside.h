@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "raft/result.h"
 
@@ -46,5 +47,10 @@ void show_lesson_pages();
 Result<std::unique_ptr<host::Line>> open_room_line(const std::string& where);
 // Returns what to propose for `where`.
 std::string usual_room();
+// Returns a `where` for each of this computer's addresses, with the name of its network device.
+struct RoomPlace {
+  std::string where, device;
+};
+std::vector<RoomPlace> room_places();
 
 }  // namespace ui
