@@ -151,7 +151,7 @@ void App::frame(double seconds) {
   if (!dialog_stops_time(state_.dialog)) playback_.pass(seconds);
   playback_.follow();
   classroom_.play(seconds);
-  guide_.follow();
+  if (!classroom_.plays()) guide_.follow();
   lecture_.follow();
   classroom_.show(seconds);
   puzzling_.follow();
