@@ -24,9 +24,9 @@ def until(holds: Callable[[], Any]) -> Any:
 
 
 class Room:
-    def __init__(self, program: str | Path, *words: str, port: int = 0, key: str = "") -> None:
+    def __init__(self, program: str | Path, *words: str, port: int = 0, key: str = "", host: str = "127.0.0.1") -> None:
         """With --address among the words, give the port."""
-        self.process = subprocess.Popen([program, "room", *words, "--listen", f"127.0.0.1:{port}"], stdout=subprocess.PIPE, text=True,
+        self.process = subprocess.Popen([program, "room", *words, "--listen", f"{host}:{port}"], stdout=subprocess.PIPE, text=True,
                                         env={**os.environ, "RAFTARIUM_ROOM_KEY": key})
         assert self.process.stdout
         printed = self.process.stdout.readline() + self.process.stdout.readline()
