@@ -1,17 +1,19 @@
 #!/usr/bin/env python3
 """Under Wayland, a covered window keeps its room going: covered_test.py PROGRAM [FOLDER_FOR_FAILURES].
 
-Weston's kiosk shell shows only the newest window, and gives the others no frames. Ends with 77 without Weston, or where GLFW has no Wayland.
+A compositor may give a covered window no frames, but Weston 10 still does. So the test also checks that the window asks for none.
+Ends with 77 without Weston, or where GLFW has no Wayland.
 """
 
 import contextlib
+import re
 import shutil
 import subprocess
 import sys
 from pathlib import Path
 
 from wayland_test import SEAT, SKIPPED
-from window import Display, Window, environment_in, glfw_is_3_3, scratch, take_steps
+from window import Display, Failure, Window, environment_in, glfw_is_3_3, scratch, take_steps
 
 sys.path.append(str(Path(__file__).resolve().parents[1] / "room"))
 from rooms import Phone, Room, until  # noqa: E402
@@ -25,6 +27,10 @@ def the_room_goes_on(window, room, open_cover):
         window.wait_for("frames under the cover", lambda dump: dump["frame"] > first + 20)
         phone = Phone(room)
         phone.wait(lambda state, before=phone.state["picture"]: state["picture"] > before + 1)
+    said = (window.folder / "messages.txt").read_text(encoding="utf-8")
+    shown, asked = (len(re.findall(rf"wl_surface[@#]\d+\.{request}\(", said)) for request in ("commit", "frame"))
+    if shown < 20 or asked > shown / 10:
+        raise Failure(f"the window waited for the compositor in {asked} of {shown} frames")
 
 
 def main(program, failures):
@@ -32,7 +38,7 @@ def main(program, failures):
         print("skipped: it needs Weston, and GLFW 3.4 or later")
         return SKIPPED
     with Display() as display, scratch() as folder, scratch() as other, contextlib.closing(Room(program)) as room:
-        more = {"XDG_RUNTIME_DIR": folder, "WAYLAND_DISPLAY": "wayland-test", "XDG_SESSION_TYPE": "wayland"}
+        more = {"XDG_RUNTIME_DIR": folder, "WAYLAND_DISPLAY": "wayland-test", "XDG_SESSION_TYPE": "wayland", "WAYLAND_DEBUG": "client"}
         subprocess.run(["cc", "-shared", "-fPIC", "-x", "c", "-", "-o", f"{folder}/seat.so"], input=SEAT, text=True, check=True)
         command = ["weston", "--backend=headless-backend.so", "--shell=kiosk-shell.so", "--socket=wayland-test", f"--modules={folder}/seat.so"]
         with subprocess.Popen(command, env={**environment_in(display, folder), "XDG_RUNTIME_DIR": folder},
