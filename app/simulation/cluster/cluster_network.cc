@@ -128,21 +128,21 @@ bool Cluster::State::leave_now(std::uint64_t id) {
 // Sends the messages that waited for the disk. A message's cause is the kDurable fact of its write.
 // If the message only waited for an older write, its cause is the message that it answers.
 void Cluster::State::send_synced(NodeSlot& slot) {
-  for (kv::SyncedMessage& synced : slot.server->take_synced_messages()) {
+  for (kv::SyncedMessage& waited : slot.server->take_synced_messages()) {
     // If a full disk delayed the write, the cause is stored under a later Ready round.
-    const auto write = slot.round_causes.lower_bound(synced.round);
+    const auto write = slot.round_causes.lower_bound(waited.round);
     RAFT_ASSERT(write != slot.round_causes.end());
-    if (!has_node(synced.message.to)) {
+    if (!has_node(waited.message.to)) {
       // Only a user's program can address a node that does not exist.
       return halt(slot,
-                  "its program sends a message to " + raft::node_name(synced.message.to) +
+                  "its program sends a message to " + raft::node_name(waited.message.to) +
                       ", which does not exist, in its answer to " + slot.server->raft().last_call(),
                   true);
     }
-    InFlight flight = flight_of(slot.id, std::move(synced.message), write->second);
-    const auto from = synced.round <= slot.last_asks_round ? messages.begin() : messages.end();
+    InFlight flight = flight_of(slot.id, std::move(waited.message), write->second);
+    const auto from = waited.round <= slot.last_asks_round ? messages.begin() : messages.end();
     const auto shown = std::find_if(from, messages.end(), [&](const auto& entry) {
-      return entry.second.unwritten_round == synced.round && entry.second.from == flight.from &&
+      return entry.second.unwritten_round == waited.round && entry.second.from == flight.from &&
              entry.second.to == flight.to;
     });
     if (shown != messages.end()) {
