@@ -20,6 +20,7 @@ void add_readings(Harness& h, Shown& shown) {
   Run& run = h.app().playback().run();
   Readings& readings = h.app().playback().readings();
   readings.sequence.update(run.facts());
+  readings.sequence.add_stopped_nodes(run.view());
   for (const scene::Arrow& arrow : readings.sequence.arrows())
     shown["arrows"].push_back(joined(arrow.send, arrow.end, arrow.sent.millis, arrow.ended.millis));
   for (const auto& mark : readings.sequence.marks())

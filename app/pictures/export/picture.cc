@@ -157,6 +157,7 @@ void Picture::draw_view(session::Session& session, const scene::Box& box) {
 void Picture::draw_sequence(session::Session& session, const scene::Box& box) {
   const sim::ClusterView& view = session.view();
   sequence_.update(session.facts());
+  sequence_.add_stopped_nodes(view);
   const scene::TimeAxis axis(sequence_, view.position.at, true);
   scene::SequenceInput input;
   input.stage = box;

@@ -106,6 +106,11 @@ void SequenceModel::take(const sim::Fact& fact) {
   if (fact.node.value == 0) return;
 
   std::vector<LineState>& line = lines_[fact.node];
+  // The node has stopped before the oldest fact, and now continues.
+  if (line.empty() && fact.kind == FactKind::kRestart)
+    line.push_back({first_, fact.term, fact.role, sim::NodeState::kDown});
+  if (line.empty() && fact.kind == FactKind::kResume)
+    line.push_back({first_, fact.term, fact.role, sim::NodeState::kPaused});
   LineState now = line.empty() ? LineState{} : line.back();
   now.from = fact.at;
   now.term = std::max(now.term, fact.term);
@@ -150,7 +155,6 @@ void SequenceModel::take(const sim::Fact& fact) {
 
 void SequenceModel::forget(const std::deque<sim::Fact>& facts) {
   const std::uint64_t front = facts.front().id;
-  first_ = facts.front().at;
   for (; arrows_old_ < arrows_.size() && arrows_[arrows_old_].send < front; ++arrows_old_)
     flying_.erase(arrows_[arrows_old_].message);
   if (2 * arrows_old_ > arrows_.size()) {
@@ -173,9 +177,21 @@ void SequenceModel::forget(const std::deque<sim::Fact>& facts) {
 void SequenceModel::update(const std::deque<sim::Fact>& facts) {
   if (facts.empty() || facts.back().id < last_ || facts.front().id > last_ + 1) *this = {};
   if (facts.empty()) return;
+  first_ = facts.front().at;
   for (auto fact = fact_after(facts, last_); fact != facts.end(); ++fact) take(*fact);
   last_ = facts.back().id;
   forget(facts);
+}
+
+void SequenceModel::add_stopped_nodes(const sim::ClusterView& view) {
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.state == sim::NodeState::kUp) continue;
+    // A message that is lost at a stopped node may have started a line, as if the node ran.
+    std::vector<LineState>& line = lines_[node.id];
+    if (!line.empty() && line.back().state != sim::NodeState::kUp) continue;
+    const bool leads = node.role == sim::RoleName::kLeader;
+    line = {{first_, node.term, leads ? raft::Role::kLeader : raft::Role::kFollower, node.state}};
+  }
 }
 
 TimeAxis::TimeAxis(const SequenceModel& model, sim::Instant now, bool fold) {

@@ -13,6 +13,7 @@
 #include "app/pictures/scene/glyphs.h"
 #include "app/pictures/scene/ring.h"
 #include "app/simulation/cluster/fact.h"
+#include "app/simulation/cluster/view.h"
 
 namespace scene {
 
@@ -54,6 +55,8 @@ class SequenceModel {
  public:
   // Adds the new facts, and forgets those that `facts` no longer holds. Starts over after a rewind.
   void update(const std::deque<sim::Fact>& facts);
+  // Call after update(). Adds the line of each node that has not run since before the oldest fact.
+  void add_stopped_nodes(const sim::ClusterView& view);
 
   const std::map<NodeId, std::vector<LineState>>& lines() const { return lines_; }
   std::span<const Arrow> arrows() const {  // sorted by send time

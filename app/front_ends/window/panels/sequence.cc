@@ -105,6 +105,7 @@ void draw_sequence(PanelContext& c, Surface& s, const scene::Box& box,
                    std::vector<scene::HitRegion>& hits) {
   SequenceState& state = c.state.sequence;
   c.sequence.update(c.run.facts());
+  c.sequence.add_stopped_nodes(c.view);
   const scene::TimeAxis axis(c.sequence, c.view.position.at, state.fold);
   scene::SequenceInput input;
   input.stage = box;
