@@ -47,6 +47,8 @@ PARTS = [
     # Five processes of Python as the nodes' cores, with every check on.
     Part("own core", 120, ["build/release/raftarium", "run", "tests/cores/ten_thousand_writes.scenario",
                            "--core", "python3 assets/cores/raft.py", "--json"], ["build release"]),
+    Part("python 3.9", 60, ["tests/cores/oldest_python.sh", "build/release/raftarium"], ["build release"],
+         excuses=[NO_MICROMAMBA]),
     Part("lab", 120, ["scripts/lab", "build/release/raftarium"], ["build release"], excuses=[NO_MICROMAMBA]),
     Part("campaign", 120, ["scripts/campaign"], ["build release"]),
     Part("schedules", 60, ["scripts/schedules", "--most", "1000000"], ["build release"]),

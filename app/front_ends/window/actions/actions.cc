@@ -286,7 +286,7 @@ void escape(App& app) {
   } else if (state.dialog.open != Dialog::kNone) {
     give_up_choosing(state);
     app.files().stay();
-  } else if (app.playback().cancel_seek()) {
+  } else if (app.playback().cancel_seek() || app.classroom().cancel_home()) {
     return;
   } else if (state.console.active) {
     state.console.text.clear();
