@@ -92,5 +92,23 @@ TEST(FalseAnswerKey, TheRunDecidesTheVerdictAndWhatIsHandedIn) {
   }
 }
 
+TEST(FalseAnswerKey, TheRunDecidesInARoom) {
+  Harness h(started(), 1280, 720);
+  ASSERT_TRUE(h.app().open_file(in_source_tree("tests/faults/false-answer.md")));
+  ASSERT_TRUE(h.app().classroom().open("127.0.0.1:0"));
+  h.state().demo.on = true;
+  h.frame(3);
+  for (int i = 0; i < 3 && !h.app().guide().lesson()->finished(); ++i) h.key(key::kPageDown);
+  const auto asked = h.app().classroom().host()->polls().for_phones();
+  ASSERT_TRUE(asked);
+  EXPECT_EQ(asked->right, std::vector<std::uint64_t>{1});
+  EXPECT_NE(asked->reason.find("The answer key contradicts"), std::string::npos);
+  const std::vector<Fonts::Drawn> texts = h.drawn();
+  EXPECT_TRUE(std::any_of(texts.begin(), texts.end(), [](const Fonts::Drawn& one) {
+    return one.text.find("contradicts") != std::string::npos;
+  }));
+  keep_picture_of(h, "false-answer-wall");
+}
+
 }  // namespace
 }  // namespace ui

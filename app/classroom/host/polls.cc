@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "app/teaching/lesson/verdict.h"
+
 namespace host {
 namespace {
 
@@ -30,6 +32,8 @@ void describe(const lesson::Predict& predict, room::Question& question) {
     }
     question.answers.push_back(lesson::plain(choice.text));
   }
+  if (const std::string remark = lesson::contradiction(predict); !remark.empty())
+    question.reason += (question.reason.empty() ? "" : " ") + remark;
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include "app/classroom/wall/sheet.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/verdict.h"
 
 namespace wall {
 namespace {
@@ -148,6 +149,10 @@ class WordsWriter {
       sheet_.text(choice.text, sized(1, 600));
       sheet_.gap(0.2F * fit_.size);
       sheet_.text(choice.comment, sized(0.84F));
+    }
+    if (const auto remark = lesson::contradiction(*words_.question.predict); !remark.empty()) {
+      sheet_.gap(0.3F * fit_.size);
+      sheet_.text(remark, sized(0.76F, 600));
     }
     const Votes votes = votes_of(words_);
     if (!votes.rounds.empty()) write_results(votes);
