@@ -14,6 +14,7 @@ std::string without_details(std::string_view cause) {
     if (at == std::string_view::npos) break;
     cause.remove_prefix(at + mark.size());
   }
+  cause = cause.substr(0, cause.find(", called from"));  // one wrong line may have many callers
   std::string out;
   bool in_line_number = false;
   for (const char c : cause.substr(0, cause.find(": {"))) {
