@@ -7,7 +7,7 @@ import sys
 from rooms import Phone, Room, until
 
 NETWORK = """ip link set lo up && ip link add wlan0 type veth peer name docker0 && ip link set wlan0 up && ip link set docker0 up &&
-    ip address add 172.17.0.1/16 dev docker0 && ip address add 192.168.1.5/24 dev wlan0 && exec "$@" """
+    ip address add 192.0.2.1/32 dev docker0 && ip address add 192.0.2.5/24 dev wlan0 && exec "$@" """
 INSIDE = ["unshare", "--map-root-user", "--net", "sh", "-c", NETWORK, "sh"]
 
 
@@ -15,12 +15,12 @@ def the_lecturer_chooses(program):
     until(lambda: subprocess.check_output(["ip", "link"], text=True).count("state UP") == 2)
     room = Room(program, "lecture", host="0.0.0.0")
     try:
-        assert room.address == f"http://192.168.1.5:{room.port}/", "a container's address must not come first"
-        other = f"http://172.17.0.1:{room.port}/"
+        assert room.address == f"http://192.0.2.5:{room.port}/", "a container's address must not come first"
+        other = f"http://192.0.2.1:{room.port}/"
         phone = Phone(room)
         until(lambda: f'data-order="address {other}"' in room.desk()["notes"])
         room.order("address " + other)
-        until(lambda: f"172.17.0.1:{room.port}/" in room.wall())
+        until(lambda: f"192.0.2.1:{room.port}/" in room.wall())
         phone.wait(lambda state: state["address"] == other)
     finally:
         room.close()

@@ -24,11 +24,11 @@ struct Proxy {
   std::size_t limit = SIZE_MAX;
   bool hangs_up = false;
   std::uint64_t dice = 0;
-  room::Room room{{.address = "http://10.0.0.1:1/",
+  room::Room room{{.address = "http://192.0.2.1:1/",
                    .key = "key",
                    .random = [this] { return ++dice; },
                    .qr = [](const std::string& text) { return room::Qr{text}; },
-                   .addresses = {"http://10.0.0.1:1/", "http://10.0.0.2:1/"}}};
+                   .addresses = {"http://192.0.2.1:1/", "http://192.0.2.2:1/"}}};
 };
 
 class ProxyLine final : public Line {
@@ -206,9 +206,9 @@ TEST_F(Hosting, AProxyThatRefusesPicturesStillCarriesVotes) {
 
 TEST_F(Hosting, TheLecturerChoosesTheAddressInTheQrCode) {
   EXPECT_FALSE(host.choose_address("http://example.org/"));
-  ASSERT_TRUE(host.choose_address("http://10.0.0.2:1/"));
+  ASSERT_TRUE(host.choose_address("http://192.0.2.2:1/"));
   pass();
-  EXPECT_TRUE(host.report()->qr.front().starts_with("http://10.0.0.2:1/#"));
+  EXPECT_TRUE(host.report()->qr.front().starts_with("http://192.0.2.2:1/#"));
   EXPECT_EQ(host.report()->phones, 1U);
 }
 

@@ -6,7 +6,8 @@ from sources import Problem, files, read
 
 # Whose pages the project's texts may name.
 KNOWN_HOSTS = {
-    "localhost", "127.0.0.1", "example.com", "example.org",
+    "localhost", "127.0.0.1", "example.com", "example.org", "raft.example.org",
+    "192.0.2.1", "192.0.2.2", "192.0.2.5",  # reserved for examples (RFC 5737)
     "www.w3.org", "www.gnu.org", "www.apache.org", "creativecommons.org", "opensource.org", "scripts.sil.org",
     "openfontlicense.org", "spdx.org",
     "raft.github.io", "github.com", "doi.org", "web.stanford.edu", "www.usenix.org", "dl.acm.org", "arxiv.org",
@@ -17,7 +18,7 @@ URL = re.compile(r"\b(?:https?|ftp|git|ssh|wss?)://(?:[^/@\s\"'<>]*@)?([A-Za-z0-
 FORBIDDEN = [
     (re.compile(r"(?<![\w.$}~-])/(?:home|Users|root|work|workspace|mnt|scratch)/[\w.-]+"), "a path of one machine"),
     (re.compile(r"\b[A-Z]:\\\\?Users\\"), "a path of one machine"),
-    (re.compile(r"(?<![\w.-])(?!127\.0\.0\.1|0\.0\.0\.0)(?:\d{1,3}\.){3}\d{1,3}(?![\w.-])"), "an address"),
+    (re.compile(r"(?<![\w.-])(?!127\.0\.0\.1|0\.0\.0\.0|192\.0\.2\.)(?:\d{1,3}\.){3}\d{1,3}(?![\w.-])"), "an address"),
     (re.compile(r"(?i)\b(?:artifactory|nexus|devpi|verdaccio|goproxy|pypi|registry|mirror|proxy)[\w-]*\.(?:[\w-]+\.)*[a-z]{2,}\b(?=[:/])"),
      "a package registry"),
     (re.compile(r"\b[\w-]+\.(?:internal|local|corp|lan|intra)\b(?=[:/])"), "a host of one network"),

@@ -22,7 +22,7 @@ struct Listening {
 Result<Listening> listen_on(const std::string& where);
 
 struct OwnAddress {
-  std::string ip, device;  // such as "192.168.1.5" and "wlan0"
+  std::string ip, device;  // a device has a name such as "wlan0"
 };
 // Returns this computer's IPv4 addresses, or only 127.0.0.1 if it has none. Those of containers,
 // virtual machines and VPNs come last, because phones seldom reach them.
