@@ -1,6 +1,7 @@
 // The window of facts keeps most of them in another form: what comes out must be what went in.
 #include "app/simulation/session/fact_window.h"
 
+#include <algorithm>
 #include <deque>
 #include <tuple>
 
@@ -116,7 +117,15 @@ TEST(FactWindow, IsTheSameAfterAnySeek) {
   for (int i = 0; i < 30 && !HasFailure(); ++i) {
     const auto& [at, facts] = moments[rng.below(moments.size())];
     ASSERT_TRUE(opened->seek(rng.below(2) == 0 ? Target{AtPosition{at}} : Target{AtTick{at.at}}));
-    if (rng.below(4) != 0) expect_same(opened->facts(), facts);
+    if (rng.below(4) == 0) continue;
+    // A replay makes its own messages and entries, so their addresses differ.
+    const auto same = [](const sim::Fact& a, const sim::Fact& b) {
+      return std::tie(a.id, a.cause, a.event, a.at, a.node, a.kind, a.message, a.term) ==
+             std::tie(b.id, b.cause, b.event, b.at, b.node, b.kind, b.message, b.term);
+    };
+    const std::deque<sim::Fact>& found = opened->facts();
+    EXPECT_TRUE(std::equal(found.begin(), found.end(), facts.begin(), facts.end(), same))
+        << found.size() << " facts instead of " << facts.size() << " at event " << at.events;
   }
 }
 

@@ -112,7 +112,7 @@ class RandomUser {
       done_ += "tape " + sim::short_text({at.millis}) + ", ";
       app.playback().go_to(session::AtTick{at});
     } else if (kind == 3) {
-      const auto& line =
+      const std::string line =
           one_of<std::string>({"put x 1", "get x", "tick 7", "say \"look\"", "heal"});
       done_ += "'" + line + "', ";
       app.commands().run({line});
@@ -137,8 +137,11 @@ class RandomUser {
   }
 
   std::string stray_text() {
-    const sim::Position now = h_.app().view().position;
-    if (h_.state().told.event > now.events) return "the caption is about a later event";
+    // A trace numbers its events itself.
+    const Run& run = h_.app().playback().run();
+    const std::uint64_t own = run.lines() && !run.facts().empty() ? run.facts().back().event : 0;
+    if (h_.state().told.event > std::max(h_.app().view().position.events, own))
+      return "the caption is about a later event";
     const LessonRun* lesson = h_.app().guide().lesson();
     const host::Host* host = h_.app().classroom().host();
     if (lesson == nullptr || lesson->moves || lesson->movement || !lesson->error.empty()) return "";

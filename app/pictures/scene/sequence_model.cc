@@ -112,7 +112,10 @@ void SequenceModel::take(const sim::Fact& fact) {
   if (line.empty() && fact.kind == FactKind::kResume)
     line.push_back({first_, fact.term, fact.role, sim::NodeState::kPaused});
   LineState now = line.empty() ? LineState{} : line.back();
-  now.from = fact.at;
+  // If older facts were dropped, a node that only sends or receives was in this state before.
+  const bool as_before = line.empty() && first_.millis > 0 && fact.term.value > 0 &&
+                         (fact.kind == FactKind::kSend || fact.kind == FactKind::kReceive);
+  now.from = as_before ? first_ : fact.at;
   now.term = std::max(now.term, fact.term);
   switch (fact.kind) {
     case FactKind::kCrash:
@@ -170,7 +173,9 @@ void SequenceModel::forget(const std::deque<sim::Fact>& facts) {
     // Drop old states, but keep the one that is current at the oldest remaining fact.
     auto keep = std::find_if(line.begin(), line.end(),
                              [&](const LineState& state) { return state.from > first_; });
-    if (keep != line.begin()) line.erase(line.begin(), keep - 1);
+    if (keep == line.begin()) continue;
+    line.erase(line.begin(), keep - 1);
+    line.front().from = first_;
   }
 }
 

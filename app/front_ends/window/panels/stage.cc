@@ -216,7 +216,10 @@ void draw_stage(PanelContext& c) {
   tell_answer(c, told);
   if (state.stepped == c.view.position && told.event != c.view.position.events)
     told = c.run.told_of_event(c.view.position.events);
-  if (!told.what.empty()) state.told = std::move(told);
+  // A caption goes when its fact does, because a jump to this moment would not find it either.
+  const auto& facts = c.run.facts();
+  const bool forgotten = !facts.empty() && state.told.event < facts.front().event;
+  if (!told.what.empty() || forgotten) state.told = std::move(told);
   const bool roomy = c.layout.beside || c.layout.stacked;
   if (!roomy && state.stage_view == StageView::kBoth) {
     state.stage_view = StageView::kSequence;

@@ -247,7 +247,11 @@ void Playback::go_to(const session::Target& target) {
   halt();
   if (const Status begun = run().go_to(target); !begun) return show_error(state_, begun);
   state_.stale = true;
-  go_on_seeking();
+  if (!trace_) return go_on_seeking();
+  // A trace is there at once. Its facts keep their ids, so the selection stays.
+  const scene::Target selected = state_.selected;
+  arrive();
+  state_.selected = selected;
 }
 
 void Playback::go_to_next(session::Landmark kind, const char* none) {

@@ -349,6 +349,7 @@ int menu(Gui& gui, const char* id, ImVec2 at, const std::string& title,
         row = kMargin + (title.empty() ? 6.0f : 36.0f);
         left += column_width;
       }
+      if (item.name.empty() && i % grid.per_column == 0) continue;
       if (item.name.empty()) {
         s.list().line({left + 12, row + 5}, {left + column_width - 12, row + 5},
                       {.stroke = t.divider, .width = 1});
