@@ -42,6 +42,13 @@ class WalkthroughTest : public testing::Test {
   Walkthrough walk_;
 };
 
+TEST_F(WalkthroughTest, TheNextStepDoesNotRepeatTheUsersCommands) {
+  ASSERT_TRUE(walk_.begin(session_));
+  type("crash n1");
+  ASSERT_TRUE(walk_.next(session_));
+  EXPECT_EQ(session_.view().node({1})->state, sim::NodeState::kUp);
+}
+
 TEST_F(WalkthroughTest, PlaysStepByStep) {
   ASSERT_TRUE(walk_.begin(session_));
   EXPECT_EQ(walk_.waits(), Waits::kNothing);

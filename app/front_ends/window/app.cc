@@ -209,6 +209,7 @@ void App::draw_panels() {
   // If the continuous check has found a linearizability violation, mark it in the history view.
   if (state_.stage_view == StageView::kHistory && !state_.history_check && run.found_unordered())
     check_history(session_, state_);
+  playback_.notice_jump();
   playback_.lay_tape();
   if (state_.demo.on || state_.presenter.wall) playback_.tell_demo();
   const explain::ChecksView checks = run.checks(state_.history_check);

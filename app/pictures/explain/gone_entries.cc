@@ -31,6 +31,19 @@ void GoneEntries::take(raft::NodeId node, std::uint64_t first, bool crash,
   }
 }
 
+// After a disk fault, the disk no longer shows what the crash alone has lost.
+void GoneEntries::forget_crash(raft::NodeId node) {
+  crashed_.erase(node);
+  for (std::size_t i = list_.size(); i-- > 0;) {
+    if (list_[i].node == node && list_[i].crash) drop(i);
+  }
+}
+
+void GoneEntries::drop(std::size_t place) {
+  list_.erase(list_.begin() + static_cast<std::ptrdiff_t>(place));
+  when_.erase(when_.begin() + static_cast<std::ptrdiff_t>(place));
+}
+
 void GoneEntries::see(const sim::Fact& fact) {
   const sim::Position at{fact.at, fact.event};
   switch (fact.kind) {
@@ -44,6 +57,9 @@ void GoneEntries::see(const sim::Fact& fact) {
       return;
     case sim::FactKind::kCrash:
       crashed_[fact.node] = at;
+      return;
+    case sim::FactKind::kCommand:
+      if (std::holds_alternative<sim::DiskFault>(fact.detail)) forget_crash(fact.node);
       return;
     case sim::FactKind::kStart:
     case sim::FactKind::kRestart:
@@ -85,9 +101,7 @@ void GoneEntries::update(const std::deque<sim::Fact>& facts, const sim::ClusterV
       over = session::is_moment(moment->kind) && moment->at.at.millis > at.at.millis + kTogether &&
              moment->at.events < view.position.events;
     }
-    if (!over) continue;
-    list_.erase(list_.begin() + static_cast<std::ptrdiff_t>(i));
-    when_.erase(when_.begin() + static_cast<std::ptrdiff_t>(i));
+    if (over) drop(i);
   }
 }
 

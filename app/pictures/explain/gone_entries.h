@@ -22,6 +22,8 @@ class GoneEntries {
 
  private:
   using Tail = std::map<std::uint64_t, raft::EntryPtr>;
+  void forget_crash(raft::NodeId node);
+  void drop(std::size_t place);
   void see(const sim::Fact& fact);
   void take(raft::NodeId node, std::uint64_t first, bool crash, const sim::Position& at);
 

@@ -19,6 +19,15 @@ bool same_parts(const Step& one, const Step& other) {
                     [](const Part& a, const Part& b) { return a.index() == b.index(); });
 }
 
+// The user may have acted after the lesson's position. Passing time there would repeat those
+// commands, so the lesson continues on a branch without them.
+Status leave_later_commands(session::Session& session) {
+  const auto& commands = session.branch(session.active_branch()).commands;
+  if (commands.empty() || commands.back().at.events < session.position().events) return ok();
+  RAFT_TRY(session.fork());
+  return ok();
+}
+
 }  // namespace
 
 const Part* decides(const Step& step, const Predict& predict) {
@@ -95,6 +104,7 @@ const Focus* Walkthrough::focus() const {
 }
 
 Status Walkthrough::play_block(session::Session& session, const Commands& commands) {
+  RAFT_TRY(leave_later_commands(session));
   if (on_block) on_block(&commands);
   const Status played = play(session, commands);
   if (on_block) on_block(nullptr);
@@ -177,6 +187,7 @@ Status Walkthrough::look(session::Session& session) {
 Status Walkthrough::show(session::Session& session) {
   if (waits_ != Waits::kGoal) return ok();
   RAFT_TRY(return_to(session));
+  RAFT_TRY(leave_later_commands(session));
   if (const Commands* answer = shown_step().by_hand()) RAFT_TRY(play_block(session, *answer));
   RAFT_TRY(reach(session, *shown_step().goal()));
   progress().reached = true;

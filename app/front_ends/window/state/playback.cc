@@ -304,19 +304,32 @@ void Playback::go_on_seeking() {
   }
 }
 
-void Playback::arrive() {
-  readings_.changes.forget();
+void Playback::forget_past() {
   readings_.events = {};
   readings_.tape = {};
   readings_.sequence = {};
   readings_.figures = {};
   readings_.gone = {};
   readings_.printed = {};
+  state_.told = {};
+}
+
+void Playback::notice_jump() {
+  const session::Branch& branch = session_.branch(session_.active_branch());
+  Drawn now{branch.name, branch.fork ? branch.fork->at : sim::Position{}, session_.position()};
+  if (now.branch != drawn_.branch || now.fork != drawn_.fork ||
+      session::is_before(now.at, drawn_.at))
+    forget_past();
+  drawn_ = std::move(now);
+}
+
+void Playback::arrive() {
+  forget_past();
+  readings_.changes.forget();
   readings_.drift = {};
   backlog_ = 0;
   state_.sequence.lit.clear();
   state_.sequence.shown = 0;
-  state_.told = {};
   state_.stepped.reset();
   // A selected node still exists after a jump, but a message or a fact may not.
   if (state_.selected.kind != scene::Target::Kind::kNode) state_.selected = {};

@@ -86,6 +86,9 @@ class Playback {
   bool cancel_seek();
   // Drops the data cached from earlier frames. Call it after a jump in time.
   void arrive();
+  // Call before each frame is drawn. Drops what was derived from another past, whoever has moved
+  // the session back or to another branch.
+  void notice_jump();
   void bookmark();
   // Adds the predicate as a breakpoint, and starts playing.
   Status stop_when(const std::string& predicate);
@@ -105,6 +108,7 @@ class Playback {
  private:
   // Stops time and clears the notice, before a step or a jump.
   void halt();
+  void forget_past();
   void ask_for_program();
   void go_on_seeking();
   void walk(double seconds);
@@ -118,6 +122,12 @@ class Playback {
   std::unique_ptr<Run> trace_;
   Readings readings_;
   std::uint64_t runs_ = 0;
+  // Where the session was in the last frame. A deleted branch's name may be used again.
+  struct Drawn {
+    std::string branch;
+    sim::Position fork, at;
+  };
+  Drawn drawn_;
   // The stretch of time that walk_to_next() plays: the last ticks before a landmark.
   struct Walk {
     sim::Position to;
