@@ -1,4 +1,6 @@
+#include "app/support/files/whole_file.h"
 #include "tests/session/session_test.h"
+#include "tests/source_tree.h"
 
 namespace session {
 namespace {
@@ -110,6 +112,22 @@ TEST(Replay, CanBeCancelled) {
   ASSERT_FALSE(session.has_value());
   EXPECT_EQ(session.error().code, Code::kUnavailable);
   EXPECT_EQ(calls, 2u);
+}
+
+// After the demo's last partition, n1 replaces an entry. A crash may then bring the old one back.
+TEST(Replay, SavingInTheMiddleOfARunChangesNoLaterDigest) {
+  Session run = finished_run(*files::read_file(in_source_tree("assets/demo.scenario"), 1 << 20));
+  const std::uint64_t end = run.position().events;
+  ASSERT_TRUE(run.seek(AtBookmark{"the network heals"}));
+  const sim::Position healed = run.position();
+  for (std::uint64_t crash_at = end - 20; crash_at < end; ++crash_at) {
+    ASSERT_TRUE(run.open_branch(0, AtPosition{healed}));
+    ASSERT_TRUE(run.fork());
+    while (run.position().events < crash_at && run.step_event()) (void)run.recording();
+    ASSERT_TRUE(run.act(sim::Crash{{1}}));
+    const Result<Session> again = Session::replay(run.recording());
+    ASSERT_TRUE(again) << again.error().message;
+  }
 }
 
 }  // namespace

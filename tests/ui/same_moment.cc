@@ -75,7 +75,7 @@ Shown contents_of(Harness& h) {
   Shown shown;
   const sim::Position at = h.session().position();
   shown["state"] = {joined(at.events, at.at.millis) +
-                    h.session().cluster().fingerprint().digest.text()};
+                    h.session().cluster().clone().digest().text()};
   for (const sim::Fact& fact : h.session().facts())
     shown["facts"].push_back(joined(fact.id, fact.cause, fact.at.millis, fact.node.value));
   add_readings(h, shown);

@@ -192,7 +192,7 @@ Status Comparison::look(const More& more) {
     const bool goes_a = a.in_past() && a.step_event();
     const bool goes_b = b.in_past() && b.step_event();
     const bool parted = goes_a != goes_b || a.position() != b.position() ||
-                        a.cluster().digest() != b.cluster().digest();
+                        a.cluster().clone().digest() != b.cluster().clone().digest();
     const std::uint64_t event = std::max(a.position().events, b.position().events);
     looked_ = parted || (!goes_a && !goes_b) || event > fork_.events + kMostLooked;
     if (!looked_) continue;

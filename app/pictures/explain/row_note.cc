@@ -24,7 +24,9 @@ std::string named_or_counted(const std::vector<raft::EntryPtr>& entries) {
 std::size_t holders(const sim::ClusterView& view, const raft::Entry& entry) {
   std::size_t count = 0;
   for (const sim::NodeView& node : view.nodes) {
-    if (node.log == nullptr || entry.index > node.durable || entry.index < node.first) continue;
+    // A node that could not start shows no log, whatever its disk had before.
+    const raft::Index end = std::min(node.durable, node.last);
+    if (node.log == nullptr || entry.index > end || entry.index < node.first) continue;
     const raft::EntryPtr held = node.log->entry(entry.index);
     count += held != nullptr && held->term == entry.term ? 1 : 0;
   }

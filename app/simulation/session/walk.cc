@@ -4,6 +4,17 @@
 #include "app/simulation/session/position_text.h"
 
 namespace session {
+namespace {
+
+// A log's digest comes from a cache, which can keep a replaced entry. Recorded digests depend on
+// that, so a run and its replay must fill the cache at the same moments. Any other digest, such as
+// that of a branch's end, is therefore taken from a copy. A run on plain files has no copies.
+sim::Fingerprint extra_fingerprint(const sim::Cluster& cluster) {
+  return cluster.config().disk_directory.empty() ? cluster.clone().fingerprint()
+                                                 : cluster.fingerprint();
+}
+
+}  // namespace
 
 Walk::Walk(RecordLog& log, Line line, std::unique_ptr<World> world)
     : log_(&log), line_(std::move(line)), world_(std::move(world)) {
@@ -119,18 +130,18 @@ void Walk::pass_digest_instants(sim::Instant at) {
   }
 }
 
-DigestMark Walk::digest_here() const {
-  const sim::Fingerprint now = cluster().fingerprint();
+DigestMark Walk::digest_here(bool at_end) const {
+  const sim::Fingerprint now = at_end ? extra_fingerprint(cluster()) : cluster().fingerprint();
   return {position(), now.digest, now.parts};
 }
 
 void Walk::end_here(Branch& branch) const {
-  branch.end = digest_here();
+  branch.end = digest_here(true);
   branch.reached = {};
 }
 
 void Walk::compare_digest(const DigestMark& recorded, bool at_end) {
-  const DigestMark now = digest_here();
+  const DigestMark now = digest_here(at_end);
   if (recorded.at == now.at && recorded.digest == now.digest) {
     agreed_ = now.at;
     return;
@@ -144,7 +155,7 @@ void Walk::compare_digest(const DigestMark& recorded, bool at_end) {
 void Walk::note_digest() {
   if (digest_ < line_.digests()) return compare_digest(line_.digest(digest_++), false);
   // Record a new digest. Either the recorded run has ended, or the file lacks this digest.
-  log_->add(line_.branch(), digest_here());
+  log_->add(line_.branch(), digest_here(false));
   digest_ = line_.digests();
 }
 

@@ -52,7 +52,7 @@ class Walk {
   const RecordedCommand* next_command() const;
   void repeat(const RecordedCommand& recorded);
   void pass_digest_instants(sim::Instant at);
-  DigestMark digest_here() const;
+  DigestMark digest_here(bool at_end) const;
   void compare_digest(const DigestMark& recorded, bool at_end);
   void note_digest();
   void note_command();
