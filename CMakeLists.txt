@@ -13,11 +13,12 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 option(RAFTARIUM_TESTS "Build the tests" ON)
 option(RAFTARIUM_UI "Build the window" ON)
 option(RAFTARIUM_SANITIZE "Build with ASan and UBSan; with clang++ the fuzzers, too" OFF)
-option(RAFTARIUM_BUNDLES "In a unity build without tests, compile several folders as one file" OFF)
+option(RAFTARIUM_BUNDLES "In a unity build, compile several folders as one file" OFF)
 option(RAFTARIUM_WERROR "Stop at warnings, as developers and CI do" OFF)
 
 # Paths count from the root of the tree and the state of a precompiled header is taken as it is, so
-# that every clone and every folder of a build finds what another one compiled.
+# that every clone and every folder of a build finds what another one compiled. So the presets dev and
+# release share their objects, as long as their options differ only in -Werror.
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM)
   set(CMAKE_C_COMPILER_LAUNCHER
@@ -25,6 +26,8 @@ if(CCACHE_PROGRAM)
       CCACHE_SLOPPINESS=pch_defines,time_macros ${CMAKE_SOURCE_DIR}/cmake/compile)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_C_COMPILER_LAUNCHER})
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>)
+  # A unity build includes its sources by their whole paths, which __FILE__ would put into the objects.
+  add_compile_options(-fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=)
 endif()
 
 # Links in half the time; the linker of the compiler does where it is not there.
@@ -111,13 +114,13 @@ add_subdirectory(storage)
 add_subdirectory(app)
 if(EMSCRIPTEN)
   set_target_properties(raft kv storage sim PROPERTIES HOT ON)
-  # A lesson's page may load 2 MB, and seldom needs these.
+  # The page seldom needs these, so their size counts more than their speed.
   foreach(library exporter own re2 readers)
     target_compile_options(${library} PRIVATE -Oz)
   endforeach()
   return()
 endif()
-if(RAFTARIUM_BUNDLES AND CMAKE_UNITY_BUILD AND NOT RAFTARIUM_TESTS)
+if(RAFTARIUM_BUNDLES AND CMAKE_UNITY_BUILD)
   include(cmake/bundles.cmake)
 endif()
 

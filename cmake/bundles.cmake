@@ -1,5 +1,5 @@
-# A user's first build compiles several folders of `app` as one file, a bundle. Each file less saves reading the standard
-# library's headers and optimising its templates once more. `raft`, `kv` and `storage` stay libraries.
+# The presets release, dev and asan compile several folders of `app` as one file, a bundle. Each file less saves reading the
+# standard library's headers and optimising its templates once more. `raft`, `kv` and `storage` stay libraries.
 
 # How hard a bundle is optimised. The simulation needs all of -O2: WARM would slow it by an eighth.
 set(options_HOT)
@@ -64,4 +64,5 @@ bundle(simulation_bundle HOT characters sim check session explore bench readers/
 bundle(pictures_bundle WARM words readers scene explain exporter ui/widgets)
 bundle(window_bundle COLD ui ui_window wall)
 # The linker keeps the first copy of a template that it finds, so the hot bundle comes first.
-target_link_libraries(raftarium PRIVATE simulation_bundle pictures_bundle window_bundle cold_bundle)
+set(RAFTARIUM_BUNDLE_TARGETS simulation_bundle pictures_bundle window_bundle cold_bundle)
+target_link_libraries(raftarium PRIVATE ${RAFTARIUM_BUNDLE_TARGETS})

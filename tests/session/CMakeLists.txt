@@ -31,12 +31,8 @@ add_test(NAME session.second_reader
           ${PROJECT_SOURCE_DIR}/tests/scenarios/leader_crash.scenario)
 
 # Jumps about in random runs (scripts/jumps), and a session that is made to be killed.
-add_executable(session_jumps jumps.cc)
-add_executable(journal_driver journal_driver.cc)
-foreach(tool session_jumps journal_driver)
-  target_include_directories(${tool} PRIVATE ${PROJECT_SOURCE_DIR})
-  target_link_libraries(${tool} PRIVATE session raftarium_warnings)
-endforeach()
+raftarium_tool(session_jumps jumps.cc LIBS session)
+raftarium_tool(journal_driver journal_driver.cc LIBS session)
 add_test(NAME session.kill
   COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/kill_test.py
           $<TARGET_FILE:raftarium> $<TARGET_FILE:journal_driver> 2 1)

@@ -51,9 +51,9 @@ raftarium_test(ui_test
   LIBS ui network session sim)
 
 # Pictures of the window at a moment of a scenario, for looking at: ui_shots SCENARIO OUT.png [WxH] [SCALE] [THEME].
-add_executable(ui_shots shots.cc harness.cc)
-target_include_directories(ui_shots PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(ui_shots PRIVATE ui session sim raftarium_warnings)
+raftarium_tool(ui_shots shots.cc harness.cc LIBS ui session sim)
+target_compile_options(ui_shots PRIVATE -O0)
+set_target_properties(ui_shots PROPERTIES EXCLUDE_FROM_ALL ${RAFTARIUM_SANITIZE})
 
 # What lies between features. scripts/night runs the seeded tests for longer.
 raftarium_test(ui_together_test
