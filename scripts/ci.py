@@ -12,8 +12,11 @@ from parts import NO_MICROMAMBA, Excuse, Part, build, shell, tests
 
 LIMIT_MINUTES = 60
 
-HAS_HISTORY = "git cat-file -e '35ada65^{commit}'"
+HAS_HISTORY = "git cat-file -e '77d239d^{commit}'"
 NO_HISTORY = Excuse("", "this checkout lacks the history that says which lines are new", HAS_HISTORY)
+
+# A change must not fail for a fault that it did not make. So CI's seeds are fixed, and scripts/night tries others.
+FIXED_SEED = {"RC_PARAMS": "seed=1"}
 
 # The smoke test drives the real window: once is enough, and Mesa's own leaks are none of ours.
 # The tests of the tree read sources, which no compiler changes.
@@ -32,12 +35,12 @@ PARTS = [
                         "$(grep -d skip -lE '^#!.*bash' scripts/* .ci/* tests/*/*.sh)"]),
     Part("workflows", 20, ["tests/tidy/workflows.sh"], excuses=[NO_MICROMAMBA]),
     Part("build dev", 420, build("dev")),
-    tests("dev", 300),
-    Part("kills", 90, ["scripts/kills", "20"], ["build dev"]),
+    tests("dev", 300, environment=FIXED_SEED),
+    Part("kills", 90, ["scripts/kills", "20", "1"], ["build dev"]),
     Part("crash points", 60, ["scripts/crash-points", "4"], ["build dev"]),
     Part("kill files", 60, ["scripts/kill-files", "3"], ["build dev"]),
     Part("kill runs", 60, ["scripts/kill-runs", "20"], ["build dev"]),
-    Part("kill window", 60, ["scripts/kill-window", "5"], ["build dev"]),
+    Part("kill window", 60, ["scripts/kill-window", "5", "1"], ["build dev"]),
     Part("build release", 210, ["scripts/build"]),
     # It comes first, because it links its two programs side by side.
     Part("npm", 600, ["scripts/npm-test"], ["build dev"]),
@@ -50,17 +53,18 @@ PARTS = [
     Part("python 3.9", 60, ["tests/cores/oldest_python.sh", "build/release/raftarium"], ["build release"],
          excuses=[NO_MICROMAMBA]),
     Part("lab", 120, ["scripts/lab", "build/release/raftarium"], ["build release"], excuses=[NO_MICROMAMBA]),
-    Part("campaign", 120, ["scripts/campaign"], ["build release"]),
+    Part("campaign", 120, ["scripts/campaign", "--from", "1"], ["build release"]),
     Part("schedules", 60, ["scripts/schedules", "--most", "1000000"], ["build release"]),
     Part("lint", 120, shell(f"{HAS_HISTORY} || exit {parts.SKIPPED}; scripts/lint"), beside=True, excuses=[NO_HISTORY]),
     Part("alone", 120, ["scripts/alone"], beside=True, excuses=[NO_HISTORY]),
     # The tests under clang++ and the sanitizers in one build.
     Part("build asan", 540, build("asan", "all", "fuzzers"), beside=True),
     tests("asan", 480, *ONCE, "--exclude-regex", "|".join(SLOW_UNDER_SANITIZERS),
-          environment={"UBSAN_OPTIONS": "print_stacktrace=1", "RAFTARIUM_SEEDS": "1"},
+          environment={**FIXED_SEED, "UBSAN_OPTIONS": "print_stacktrace=1", "RAFTARIUM_SEEDS": "1"},
           excuses=[Excuse(r"^limits\.", "the sanitizers need more memory than this test allows")]),
     Part("fuzz", 100, ["scripts/fuzz", "6", "scenario_text", "recording_bytes", "recording_edits", "trace", "history",
-                       "database_bytes", "database_rows", "core_messages"], ["build asan"]),
+                       "database_bytes", "database_rows", "core_messages"], ["build asan"],
+         environment={"RAFTARIUM_FUZZ_SEED": "1"}),
     Part("digests", 120, ["scripts/digests", "--seeds", "1", "build/release/raftarium", "build/asan/raftarium"],
          ["build release", "build asan"]),
     Part("seeds", 150, ["scripts/seeds", "--compare", "2", "build/release/raftarium", "build/asan/raftarium"],

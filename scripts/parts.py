@@ -17,7 +17,7 @@ import xml.etree.ElementTree
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Sequence
+from typing import IO, Sequence
 
 ROOT = Path(__file__).resolve().parent.parent
 SKIPPED = 77
@@ -67,6 +67,7 @@ class Outcome:
     failed: int = 0
     skipped: list[str] = field(default_factory=list)  # each with its reason
     seconds: float = 0
+    cpu_seconds: float = 0
 
     def add_skip(self, name: str, excuses: Sequence[Excuse]) -> None:
         reason = next((excuse.reason for excuse in excuses if excuse.covers(name)), None)
@@ -91,7 +92,8 @@ def tests(preset: str, budget: int, *arguments: str, environment: dict[str, str]
     junit = ROOT / "build" / preset / "junit.xml"
     # Of a long output keep the end, where Python's unittest counts its skipped tests.
     command = ["ctest", "--test-dir", f"build/{preset}", "-j", str(os.cpu_count()), "--output-on-failure",
-               "--output-junit", str(junit), "--test-output-truncation", "head", "--no-tests=error", *arguments]
+               "--output-junit", str(junit), "--test-output-truncation", "head", "--no-tests=error",
+               "--timeout", "900", *arguments]
     return Part(f"tests {preset}", budget, command, [f"build {preset}"], junit, environment or {},
                 excuses=(*TEST_EXCUSES, *excuses))
 
@@ -129,42 +131,55 @@ def judge(part: Part, status: int) -> Outcome:
     return outcome
 
 
-def execute_beside(part: Part) -> tuple[int, bytes]:
-    """(exit code, output)"""
+@dataclass
+class Exit:
+    status: int
+    cpu_seconds: float  # with those of the children that the command waited for
+    output: bytes = b""
+
+
+def execute(part: Part, prefix: Sequence[str] = (), output: IO[bytes] | None = None) -> Exit:
+    with subprocess.Popen([*prefix, *part.command], cwd=ROOT, env={**os.environ, **part.environment},
+                          stdin=subprocess.DEVNULL, stdout=output, stderr=output) as process:
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+    return Exit(process.returncode, usage.ru_utime + usage.ru_stime)
+
+
+def execute_beside(part: Part) -> Exit:
     with tempfile.TemporaryFile() as output:
-        status = subprocess.run(["nice", "-n", "19", *part.command], cwd=ROOT, env={**os.environ, **part.environment},
-                                stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT, check=False).returncode
+        ended = execute(part, ["nice", "-n", "19"], output)
         output.seek(0)
-        return status, output.read()
+        ended.output = output.read()
+    return ended
 
 
-def run(part: Part, started: Future[tuple[int, bytes]] | None) -> Outcome:
+def run(part: Part, started: Future[Exit] | None) -> Outcome:
     print(f"\n=== {part.name}: budget {part.budget} s", flush=True)
     if part.junit:
         part.junit.unlink(missing_ok=True)
     start = time.monotonic()
-    if started:
-        status, output = started.result()
-        print(output.decode(errors="replace"), end="", flush=True)
-    else:
-        status = subprocess.run(part.command, cwd=ROOT, env={**os.environ, **part.environment},
-                                stdin=subprocess.DEVNULL, check=False).returncode
-    outcome = judge(part, status)
+    ended = started.result() if started else execute(part)
+    print(ended.output.decode(errors="replace"), end="", flush=True)
+    outcome = judge(part, ended.status)
     outcome.seconds = time.monotonic() - start
+    outcome.cpu_seconds = ended.cpu_seconds
+    print(f"=== {part.name}: {outcome.failed} failed, {outcome.seconds:.0f} s, {outcome.cpu_seconds:.0f} s of CPU", flush=True)
     return outcome
 
 
 def print_table(rows: Sequence[tuple[Part, Outcome]], limit: int) -> None:
     def row(name: str, outcome: Outcome, budget: int) -> None:
         late = "  over its budget" if outcome.seconds > budget else ""
-        print(f"{name:<16}{outcome.passed:>8}{outcome.failed:>8}{len(outcome.skipped):>9}{outcome.seconds:>9.0f}{budget:>8}{late}")
+        print(f"{name:<16}{outcome.passed:>8}{outcome.failed:>8}{len(outcome.skipped):>9}"
+              f"{outcome.cpu_seconds:>8.0f}{outcome.seconds:>9.0f}{budget:>8}{late}")
 
-    print(f"\n{'part':<16}{'passed':>8}{'failed':>8}{'skipped':>9}{'seconds':>9}{'budget':>8}")
+    print(f"\n{'part':<16}{'passed':>8}{'failed':>8}{'skipped':>9}{'CPU':>8}{'seconds':>9}{'budget':>8}")
     total = Outcome()
     for part, outcome in rows:
         row(part.name, outcome, part.budget)
         total = Outcome(total.passed + outcome.passed, total.failed + outcome.failed, total.skipped + outcome.skipped,
-                        total.seconds + outcome.seconds)
+                        total.seconds + outcome.seconds, total.cpu_seconds + outcome.cpu_seconds)
     row("all", total, limit)
     for skip in total.skipped:
         print(f"skipped: {skip}")

@@ -11,7 +11,7 @@ from itertools import groupby
 from pathlib import Path
 from typing import Iterator
 
-BASE = "35ada65f8b07787222335cf99fe5d0f275aec064"
+BASE = "77d239dd9dbaa2de532f695aeeee8cb023bfe4f5"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 
