@@ -177,7 +177,8 @@ class Reports(HaltCase):
 
     @unittest.skipUnless(shutil.which("go"), "needs Go")
     def test_a_go_panic_names_the_students_line(self):
-        for name, text in {"go.mod": "module example.org/course\n\ngo 1.19\n", "main.go": GO_MAIN, "log/log.go": GO_LOG, "raft/raft.go": GO_RAFT}.items():
+        sources = {"go.mod": "module example.org/course\n\ngo 1.19\n", "main.go": GO_MAIN, "log/log.go": GO_LOG, "raft/raft.go": GO_RAFT}
+        for name, text in sources.items():
             os.makedirs(os.path.dirname(self.path(name)), exist_ok=True)
             self.write(name, text)
         subprocess.run(["go", "build", "-buildvcs=false", "-o", "core", "."], cwd=self.folder.name, check=True)

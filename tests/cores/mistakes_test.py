@@ -47,11 +47,12 @@ class CoreCheck(unittest.TestCase):
         self.fails("2C", "self.log[behind:]", "self.log[behind - 1:]", "compaction", "")
 
     def test_an_old_snapshot_is_installed(self) -> None:
-        self.fails("2C", IS_NEW, "        if index < self.commit:\n            self.snapshot, self.installed = m['snapshot'], True\n        else:\n            self.commit = index\n",
-                   "old-snapshot", "though it has committed up to")
+        self.fails("2C", IS_NEW, "        if index < self.commit:\n            self.snapshot, self.installed = m['snapshot'], True\n"
+                   "        else:\n            self.commit = index\n", "old-snapshot", "though it has committed up to")
 
     def test_a_snapshot_is_compared_with_the_last_snapshot(self) -> None:
-        self.fails("2C", IS_NEW, "        if self.first <= index < self.commit:\n            self.installed, self.snapshot = True, m['snapshot']\n" + IS_NEW,
+        self.fails("2C", IS_NEW, "        if self.first <= index < self.commit:\n"
+                   "            self.installed, self.snapshot = True, m['snapshot']\n" + IS_NEW,
                    "applied-snapshot", "though it has committed up to")
 
     def test_a_matching_snapshot_drops_the_log(self) -> None:
@@ -83,7 +84,8 @@ class CoreCheck(unittest.TestCase):
                    "refusal-keeps-timer", "not when you refuse one")
 
     def test_one_cause_is_reported_once(self) -> None:
-        for right, wrong in (("        self.vote = self.id\n", "        self.vote = self.idd\n"), ("            self.become_leader()\n", "            pass\n")):
+        for right, wrong in (("        self.vote = self.id\n", "        self.vote = self.idd\n"),
+                             ("            self.become_leader()\n", "            pass\n")):
             run = self.run_check(right, wrong)
             self.assertEqual(run.returncode, 4)
             self.assertEqual(run.stdout.count("FAILS"), 1, run.stdout)

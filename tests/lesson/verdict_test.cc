@@ -32,7 +32,9 @@ std::string played(const Lesson& lesson, const std::string& input,
   return out;
 }
 
-bool has(const std::string& text, const std::string& part) { return text.find(part) != text.npos; }
+bool has(const std::string& text, const std::string& part) {
+  return text.find(part) != std::string::npos;
+}
 
 TEST(Verdict, TheTerminalFollowsTheRunAndNamesTheContradiction) {
   const std::string wrong = played(false_answer(), "A\n");

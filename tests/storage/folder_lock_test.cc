@@ -5,10 +5,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <string>
+#include <thread>
+#include <utility>
 
 namespace storage {
 namespace {
@@ -42,23 +45,18 @@ TEST_F(FolderLockTest, ASecondWriterAndWhoLooksAreRefusedAtOnce) {
 }
 
 TEST_F(FolderLockTest, AWriterWaitsForThoseWhoOnlyLook) {
-  const pid_t other = ::fork();
-  ASSERT_GE(other, 0);
-  if (other == 0) {
-    const auto looking = FolderLock::look(folder_);
-    std::filesystem::create_directory(folder_ + "/looks");
-    ::usleep(200'000);
-    std::filesystem::remove(folder_ + "/looks");
-    ::_exit(looking ? 0 : 1);
-  }
-  while (!std::filesystem::exists(folder_ + "/looks")) ::usleep(1000);
+  auto looking = FolderLock::look(folder_);
+  ASSERT_TRUE(looking);
   EXPECT_TRUE(FolderLock::look(folder_)) << "two may look";
-  const auto writer = FolderLock::hold(folder_);
-  EXPECT_TRUE(writer);
-  EXPECT_FALSE(std::filesystem::exists(folder_ + "/looks"));
-  int status = 0;
-  ::waitpid(other, &status, 0);
-  EXPECT_EQ(status, 0);
+  std::atomic<bool> released = false;
+  std::thread reader([&] {
+    const auto lock = std::move(looking);
+    ::usleep(100'000);  // the writer probably waits by then; the test also passes if it is late
+    released = true;
+  });
+  EXPECT_TRUE(FolderLock::hold(folder_));
+  EXPECT_TRUE(released);
+  reader.join();
 }
 
 TEST_F(FolderLockTest, WhoWasKilledLeavesItFree) {

@@ -177,17 +177,21 @@ TEST_F(RoomInWindow, AGameDoesNotDoALessonsTaskOrTouchTheNextLesson) {
 }
 
 TEST_F(RoomInWindow, TheDialogCancelsARunThatIsOnItsWayHome) {
-  connect("127.0.0.1:0");
-  h.session().tick(sim::ticks(20000));
+  const auto server = *network::Server::start({.listen = "127.0.0.1:0"});
+  connect(server->address() + "desk#" + server->key());
+  h.session().tick(sim::ticks(2000));
   h.app().perform(Action::kRoom);
   h.frame(3);
-  if (host().report()->has_program) GTEST_SKIP() << "with the browser edition, no page is made";
-  ASSERT_TRUE(h.click("room.home:60"));
-  h.frame(3);
-  EXPECT_TRUE(h.state().notice.starts_with("Preparing the run")) << h.state().notice;
-  picture("preparing");
-  ASSERT_TRUE(h.click("room.cancel_home"));
-  h.frame(2);
+  // The room cannot answer meanwhile, so the run stays on its way however soon it is prepared.
+  server->with_routes([&](room::Routes& /*routes*/, double /*now*/) {
+    ASSERT_TRUE(h.click("room.home:60"));
+    h.frame(3);
+    EXPECT_NE(host().home_progress(), "");
+    EXPECT_EQ(h.state().notice, host().home_progress());
+    picture("preparing");
+    ASSERT_TRUE(h.click("room.cancel_home"));
+    h.frame(2);
+  });
   EXPECT_EQ(host().home_progress() + h.state().notice, "");
 }
 
