@@ -78,10 +78,10 @@ struct AsksAgain {
   bool operator==(const AsksAgain&) const = default;
 };
 
-// A fact's extra data that does not come from the core. A kDrop fact has a Loss. The kRequest fact
-// that ends a request has an Ending. A kCrash may have DiskLost. A kCommand at a node has a
-// DiskFault. A kNote without `core` has a kv::Note. A client's kReceive has AsksAgain if the client
-// learns that its entry was replaced, and will repeat the request.
+// A fact's extra data that does not come from the core. A kDrop fact has a Loss, and the kRequest
+// fact that ends a request has an Ending. A kCommand at a node has a DiskFault. A kCrash may have
+// DiskLost. A kHalt has either one if it explains the halt. A kNote without `core` has a kv::Note.
+// A client's kReceive has AsksAgain if its entry was replaced, and it will repeat the request.
 using Detail = std::variant<std::monostate, Loss, Ending, DiskLost, DiskFault, kv::Note, AsksAgain>;
 
 struct Fact {
