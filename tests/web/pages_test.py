@@ -304,10 +304,15 @@ class Pages(Visit):
         self.user.press("Escape")
         self.assertEqual(self.user.get("document.querySelectorAll('.card[hidden]').length"), 0)
 
-    def test_a_lesson_loads_two_megabytes_at_most(self) -> None:
+    def test_a_lesson_does_not_load_the_window(self) -> None:
         self.visit(LESSON)
         paths = self.user.get("[location.pathname, ...performance.getEntriesByType('resource').map((entry) => new URL(entry.name).pathname)]")
-        self.assertLessEqual(sum(len(gzip.compress((PAGES / "site" / path[1:]).read_bytes(), 6)) for path in paths), 2_000_000, paths)
+        self.assertLessEqual(sum(len(gzip.compress((PAGES / "site" / path[1:]).read_bytes(), 6)) for path in paths), 1_400_000, paths)
+
+    def test_a_lessons_address_still_leads_to_any_other_page(self) -> None:
+        self.visit(LESSON)
+        self.user.browser.call("navigate", {"url": LESSON + "?page=puzzles/1"})
+        self.user.wait("location.pathname === '/index.html' && document.querySelector('.live #page.puzzle') !== null")
 
     def test_each_lesson_and_puzzle_has_its_pages_and_no_link_is_dead(self) -> None:
         site = PAGES / "site"

@@ -63,6 +63,10 @@ float text_width(const std::string& text, bool mono, int weight) {
   return page_text_width(text.c_str(), mono, weight);
 }
 
+void speak(const char* language) {
+  words::use_language(words::find_language(language).value_or(words::Language::kEnglish));
+}
+
 const char* answer(std::string text) {
   static std::string last;
   last = std::move(text);

@@ -34,6 +34,9 @@ void fill_screen(bool whole);
 // Moves the input method editor (IME) to the caret. `typing` is true if a text field has focus.
 void place_caret(bool typing, float x, float y, float height);
 
+// Switches to the language of a page, such as "zh". An unknown one gives English.
+void speak(const char* language);
+
 // Returns a text to the page, which must read it before its next call. A status becomes "" or its
 // error.
 const char* answer(std::string text);

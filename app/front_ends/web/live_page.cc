@@ -1,18 +1,15 @@
 // Runs the live part of a web page: a lesson, a puzzle, or the program on a phone. page/live.js
-// calls these functions. They also write the pages' HTML, for pack.py and for raftarium.html.
+// calls these functions.
 #include <emscripten.h>
 
 #include <map>
 #include <memory>
 #include <string>
 #include <tuple>
-#include <utility>
 
 #include "app/front_ends/pages/free_play.h"
-#include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/page.h"
 #include "app/front_ends/web/learning_store.h"
-#include "app/pictures/export/font_files.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/state_json.h"
@@ -41,10 +38,6 @@ struct LivePage {
 };
 std::unique_ptr<LivePage> live_page;
 
-void speak(const char* language) {
-  words::use_language(words::find_language(language).value_or(words::Language::kEnglish));
-}
-
 Status begin_page(const std::string& name, const std::string& source) {
   live_page = std::make_unique<LivePage>();
   LivePage& page = *live_page;
@@ -56,19 +49,6 @@ Status begin_page(const std::string& name, const std::string& source) {
                                                    page.measure, page.memory));
   }
   return ok();
-}
-
-Result<std::string> page_json(const std::string& name) {
-  RAFT_TRY_ASSIGN(const std::unique_ptr<scene::TextMeasure> measure, exporter::load_text_measure());
-  RAFT_TRY_ASSIGN(const pages::Page page, pages::page_named(name, *measure));
-  std::string json = "{\"name\":" + pages::json_quoted(page.name);
-  for (const auto& [field, text] : {std::pair{"file", pages::file_of(page.name)},
-                                    {"title", page.title},
-                                    {"description", page.description},
-                                    {"body", page.body},
-                                    {"preview", page.preview}})
-    json += "," + pages::json_quoted(field) + ":" + pages::json_quoted(text);
-  return json + "}";
 }
 
 }  // namespace
@@ -106,19 +86,14 @@ EMSCRIPTEN_KEEPALIVE const char* web_page_state() {
   return web::answer(session::state_json(live_page->live->session(), {}));
 }
 
-// Returns the names of all pages, separated by spaces.
-EMSCRIPTEN_KEEPALIVE const char* web_page_names() {
-  std::string names;
-  for (const std::string& name : pages::page_names()) names += (names.empty() ? "" : " ") + name;
-  return web::answer(names);
+// The window uses these two texts, too.
+EMSCRIPTEN_KEEPALIVE const char* web_cannot_keep_progress() {
+  return web::answer(
+      words::tr("This browser cannot store your progress, so it is lost when you close the page"));
 }
 
-// Returns the fields of a pages::Page and its `file` as JSON, or an object with a `problem`.
-EMSCRIPTEN_KEEPALIVE const char* web_page_written(const char* name, const char* language) {
-  web::speak(language);
-  const auto json = web::page_json(name);
-  return web::answer(json ? *json
-                          : "{\"problem\":" + pages::json_quoted(json.error().message) + "}");
+EMSCRIPTEN_KEEPALIVE const char* web_cannot_copy() {
+  return web::answer(words::tr("The browser did not allow copying. Try again"));
 }
 
 }  // extern "C"

@@ -375,15 +375,6 @@ EMSCRIPTEN_KEEPALIVE void web_cannot_keep() {
       words::tr("This browser cannot keep the run over a reload: save it as a file");
 }
 
-EMSCRIPTEN_KEEPALIVE const char* web_cannot_keep_progress() {
-  return web::answer(
-      words::tr("This browser cannot store your progress, so it is lost when you close the page"));
-}
-
-EMSCRIPTEN_KEEPALIVE const char* web_cannot_copy() {
-  return web::answer(words::tr("The browser did not allow copying. Try again"));
-}
-
 EMSCRIPTEN_KEEPALIVE void web_copied() {
   if (!window->if_copied.empty()) window->app.state().notice = std::exchange(window->if_copied, "");
 }

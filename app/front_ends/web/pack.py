@@ -140,11 +140,27 @@ def without_comments(script: str) -> str:
     return re.sub(r"^ *(//.*|/\*\*([^*]|\*(?!/))*\*/)\n", "", script, flags=re.MULTILINE)
 
 
-class Frame:
-    """Puts a page into page.html."""
+@dataclass
+class Program:
+    """What emscripten has built: WebAssembly, and the script that starts it."""
 
-    def __init__(self, engine: str, program_bytes: int, host: str) -> None:
-        self.engine, self.program_bytes, self.host = engine, program_bytes, host
+    file: str  # its name in the site
+    wasm: bytes
+    engine: str
+
+
+def read_program(built: Path, target: str, file: str) -> Program:
+    engine = (built / f"{target}.js").read_text(encoding="utf-8")
+    if "</script" in engine:
+        sys.exit(f"{target}.js would end the page's script")
+    return Program(file, (built / f"{target}.wasm").read_bytes(), engine)
+
+
+class Frame:
+    """Puts a page into page.html. The start page runs the whole program, and the other pages the smaller one."""
+
+    def __init__(self, whole: Program, live: Program, host: str) -> None:
+        self.whole, self.live, self.host = whole, live, host
         self.script = "".join(without_comments(text_of(f"{name}.js")) for name in SCRIPTS)
         self.style = "".join(text_of(f"{name}.css") for name in STYLES)
 
@@ -158,8 +174,10 @@ class Frame:
 
     def filled(self, page: Page, more: dict[str, str]) -> str:
         root = "../" * page.file.count("/")
+        program = self.whole if page.name == "start" else self.live
         texts = {
-            "language": page.language, "root": root, "host": html.escape(self.host), "bytes": str(self.program_bytes),
+            "language": page.language, "root": root, "host": html.escape(self.host),
+            "program": program.file, "bytes": str(len(program.wasm)),
             "style": self.style, "style-hash": hash_of(self.style).strip("'"), "about": self.about(page, root),
             "icon": base64.b64encode((ROOT / "assets/desktop/raftarium.svg").read_bytes()).decode(), "icons": text_of("icons.svg"),
             "body": page.body, "no-script": NO_SCRIPT[page.language], "connect": "'self'",
@@ -180,9 +198,9 @@ class Frame:
         return self.filled(english, {
             "body": f'{english.body}<template id="chinese">{chinese.body}</template>',
             "connect": "'none'" if parts else "'self'",
-            "script-sources": f"{hash_of(self.engine)} {hash_of(self.script)}",
+            "script-sources": f"{hash_of(self.whole.engine)} {hash_of(self.script)}",
             "scripts": "\n".join([f'<script type="text/plain" id="licences">{licences()}</script>', *inside,
-                                  f"<script>{self.engine}</script>", f"<script>{self.script}</script>"]),
+                                  f"<script>{self.whole.engine}</script>", f"<script>{self.script}</script>"]),
         })
 
 
@@ -195,8 +213,8 @@ def write_site(site: Path, frame: Frame, pages: list[Page], parts: dict[str, byt
     shutil.rmtree(site, ignore_errors=True)
     texts = {page.file: frame.filled(page, {}) for page in pages if page.name != "start"}
     texts["index.html"] = frame.program([page for page in pages if page.name == "start"], {})
-    texts["raftarium.js"] = f"// The licences are in index.html.\n{frame.engine}\n{frame.script}"
-    for name, content in {**parts, **{name: text.encode() for name, text in texts.items()}}.items():
+    texts["raftarium.js"] = f"// The licences are in index.html.\n{frame.live.engine}\n{frame.script}"
+    for name, content in {**parts, frame.live.file: frame.live.wasm, **{name: text.encode() for name, text in texts.items()}}.items():
         (site / name).parent.mkdir(parents=True, exist_ok=True)
         (site / name).write_bytes(content)
     (site / "previews").mkdir()
@@ -213,19 +231,16 @@ def lab_with(page: str) -> str:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("built", type=Path, help="the folder with raftarium_web.js and .wasm; the pages go there")
+    parser.add_argument("built", type=Path, help="the folder with the programs that emscripten has built; the pages go there")
     parser.add_argument("--address", default="", help="where the site will be, such as https://example.org/raft/")
     arguments = parser.parse_args()
     folder, host = arguments.built, arguments.address and arguments.address.rstrip("/") + "/"
     if host and not host.startswith(("https://", "http://")):
         parser.error("--address must begin with https:// or http://")
-    engine = (folder / "raftarium_web.js").read_text(encoding="utf-8")
-    if "</script" in engine:
-        sys.exit("raftarium_web.js would end the page's script")
+    frame = Frame(read_program(folder, "raftarium_web", "raftarium.wasm"), read_program(folder, "raftarium_live", "live.wasm"), host)
     files = {**fonts(), **lessons_and_puzzles()}
-    parts = {"raftarium.wasm": (folder / "raftarium_web.wasm").read_bytes(), "files.bin": packed(files), "fonts.bin": packed(page_fonts())}
+    parts = {frame.whole.file: frame.whole.wasm, "files.bin": packed(files), "fonts.bin": packed(page_fonts())}
     pages = written_pages(folder, files)
-    frame = Frame(engine, len(parts["raftarium.wasm"]), host)
     whole = frame.program([page for page in pages if page.name == "start"], parts)
     (folder / "raftarium.html").write_text(whole, encoding="utf-8")
     (folder / "lab.go").write_text(lab_with(whole), encoding="utf-8")

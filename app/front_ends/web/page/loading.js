@@ -1,6 +1,8 @@
 // Loads the program and its files, from inside the page or from the folder beside it.
 
 const isOneFile = document.getElementById('raftarium.wasm') !== null;
+// The site's lessons and puzzles load live.wasm, which has no window and writes no other pages.
+const programFile = document.documentElement.dataset.program ?? '';
 
 /** @type {Map<string, Response>} What came from the folder beside the page. */
 const beside = new Map();
@@ -104,7 +106,7 @@ const instantiate = async (response, imports) => (response.headers.get('Content-
   ? WebAssembly.instantiateStreaming(response, imports) : WebAssembly.instantiate(await response.arrayBuffer(), imports));
 
 const loadProgram = async () => {
-  const response = await part('raftarium.wasm');
+  const response = await part(programFile);
   if (!isOneFile) showProgress(response.clone()).catch(() => {});  // instantiate() reports the same failure
   program = await new Promise((done, failed) => {
     makeProgram({

@@ -117,6 +117,10 @@ const start = async () => {
   // A lesson's page that was exported with a run in it shows that run.
   const bringsRun = element('run').textContent !== '' && !element('page').classList.contains('start');
   const wished = wishes.get('page') ?? (bringsRun ? 'start' : null);
+  if (wished !== null && programFile !== 'raftarium.wasm') {
+    location.replace(`${document.documentElement.dataset.root}index.html${location.search}${location.hash}`);
+    return;
+  }
   const problem = wished === null ? '' : await turnTo(wished);
   if (problem) throw new Error(problem);
   const starts = element('page').classList.contains('start');
