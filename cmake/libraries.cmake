@@ -6,14 +6,6 @@ set(RAFTARIUM_SOURCES ${PROJECT_SOURCE_DIR}/build/sources CACHE PATH "Where scri
 
 option(RAFTARIUM_CXX_FROM_SOURCES "Compile RE2 and protobuf from RAFTARIUM_SOURCES, as another standard library needs" OFF)
 
-# need_package(NAME APT_PACKAGE arguments of find_package...)
-macro(need_package name apt_package cmake_package)
-  find_package(${cmake_package} ${ARGN} QUIET)
-  if(NOT ${cmake_package}_FOUND)
-    missing("${name}" ${apt_package})
-  endif()
-endmacro()
-
 # need_module(NAME APT_PACKAGE PREFIX modules of pkg-config...) makes the target PkgConfig::PREFIX.
 macro(need_module name apt_package prefix)
   if(PKG_CONFIG_FOUND)
@@ -42,10 +34,6 @@ need_module(libmicrohttpd libmicrohttpd-dev MICROHTTPD libmicrohttpd)
 need_module(libcurl libcurl4-openssl-dev CURL libcurl)
 if(PKG_CONFIG_FOUND AND NOT APPLE)
   pkg_check_modules(DBUS QUIET dbus-1)
-endif()
-# CMake 4.3 has renamed the target.
-if(SQLite3_FOUND AND NOT TARGET SQLite3::SQLite3)
-  add_library(SQLite3::SQLite3 ALIAS SQLite::SQLite3)
 endif()
 
 if(RAFTARIUM_CXX_FROM_SOURCES)

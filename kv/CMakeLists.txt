@@ -1,4 +1,4 @@
-raftarium_library(kv 
+raftarium_core_library(kv
   command.cc
   log_gc.cc
   past_state.cc
@@ -8,4 +8,4 @@ raftarium_library(kv
   snapshot.cc
   snapshot_sender.cc
   state_machine.cc)
-target_link_libraries(kv PUBLIC raft PRIVATE ZLIB::ZLIB)
+target_link_libraries(${library} PUBLIC Raftarium::raft PRIVATE ZLIB::ZLIB)

@@ -1,4 +1,4 @@
-raftarium_library(storage
+raftarium_core_library(storage
   cow_file.cc
   crc32c.cc
   database_check.cc
@@ -15,4 +15,4 @@ raftarium_library(storage
   sim_vfs.cc
   spares.cc
   sqlite.cc)
-target_link_libraries(storage PUBLIC kv raft PRIVATE SQLite3::SQLite3)
+target_link_libraries(${library} PUBLIC Raftarium::kv Raftarium::raft PRIVATE SQLite3::SQLite3)

@@ -22,7 +22,7 @@ install(DIRECTORY ${PROJECT_SOURCE_DIR}/lessons ${PROJECT_SOURCE_DIR}/puzzles DE
         FILES_MATCHING PATTERN "*.md" PATTERN "*.png" PATTERN "*.playlist")
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/assets/ ${PROJECT_SOURCE_DIR}/tests/scenarios/
         DESTINATION ${share}/raftarium/examples FILES_MATCHING
-        PATTERN "*.scenario" PATTERN "*.jsonl" PATTERN "*.go" PATTERN "*.py" PATTERN desktop EXCLUDE PATTERN commands EXCLUDE
+        PATTERN "*.scenario" PATTERN "*.jsonl" PATTERN "*.go" PATTERN "*.py" PATTERN desktop EXCLUDE PATTERN library EXCLUDE PATTERN commands EXCLUDE
         PATTERN predicates EXCLUDE PATTERN seeds EXCLUDE)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/ DESTINATION ${share}/doc/raftarium
         FILES_MATCHING PATTERN "*.md" PATTERN "*.png")
