@@ -13,13 +13,14 @@ import listed
 import literals
 import literature
 import manual
+import pasted
 import places
 import portable
 import steps
 import words
 
 CHECKS = {module.__name__: module.check for module in (layers, listed, determinism, portable, places, length, literals, words,
-                                                      steps, cited, links, literature, manual)}
+                                                      steps, cited, links, literature, manual, pasted)}
 ROOT = Path(__file__).resolve().parent.parent.parent
 
 

@@ -14,6 +14,7 @@ import listed
 import literals
 import literature
 import manual
+import pasted
 import places
 import portable
 import steps
@@ -114,6 +115,20 @@ class Links(TreeTest):
     def test_good_ones(self):
         self.assert_good(links, "docs/a.md", "# A\n[b](b.md), [state](b.md#what---state-is), [a](#a), `raft/raft.cc`, `raft/NAME.cc`\n"
                                              "`![what it shows](…)` [web](https://example.org/x)\n```\n[no](link)\n```\n")
+
+
+class Pasted(TreeTest):
+    def found(self, language, line):
+        return " ".join(self.messages(pasted, {"README.md": f"Text\n```{language}\n{line}\n```\n"}))
+
+    def test_an_explanation_is_a_comment(self):
+        self.assertEqual(self.found("sh", "scripts/run  # builds (slowly),  and opens\necho 'a  b'"), "")
+        self.assertEqual(self.found("sh", "scripts/run  builds it"), "README.md:3: begin the explanation with #")
+        self.assertIn("bash cannot read", self.found("sh", "scripts/run (slowly)"))
+
+    def test_commands_need_a_language(self):
+        self.assertIn("mark this block", self.found("", "raftarium run a.scenario"))
+        self.assertEqual(self.found("console", "$ raftarium run a\nFAILS  (one)") + self.found("", "put x 1"), "")
 
 
 class Manual(TreeTest):
