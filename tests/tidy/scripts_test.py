@@ -7,6 +7,8 @@ import importlib.machinery
 import importlib.util
 import io
 import os
+import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -121,6 +123,13 @@ class ContinuousIntegration(unittest.TestCase):
         for parts in (load("ci.py").PARTS, load("night.py").PARTS):
             for number, part in enumerate(parts):
                 self.assertLessEqual(set(part.needs), {earlier.name for earlier in parts[:number]}, part.name)
+
+    def test_the_workflows_jobs_run_every_part(self):
+        workflow = (SCRIPTS.parent / ".github/workflows/test.yml").read_text()
+        names = [name for line in re.findall(r"^ +parts: (?:>-\s+)?(.*)", workflow, re.M) for name in shlex.split(line)]
+        parts = load("ci.py").PARTS
+        self.assertEqual(self.ci.with_needs(parts, names), parts)
+        self.assertLessEqual(set(names), {part.name for part in parts})
 
     def test_a_source_is_compiled_without_the_precompiled_header(self):
         with tempfile.TemporaryDirectory() as folder:
