@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "kv/server.h"
+#include "raft/rules.h"
 
 namespace kv {
 namespace {
@@ -70,7 +71,8 @@ void Server::collect_log() {
   const raft::Index least{applied_.value - (count + 1) / 2};
   const raft::Index through = std::max(slowest, least);
   // Each compaction is an entry itself. To compact only those would go on for ever.
-  if (node_->rules() >= 7 && only_compactions(start, through)) return;
+  if (raft::rule::kIdleLogIsNotCompacted.in(node_->rules()) && only_compactions(start, through))
+    return;
   (void)compact(through);
 }
 

@@ -6,6 +6,7 @@
 
 #include "kv/built_in_core.h"
 #include "raft/assert.h"
+#include "raft/rules.h"
 
 namespace kv {
 
@@ -47,7 +48,7 @@ void Server::halt(std::string reason) {
 }
 
 void Server::tick() {
-  if (node_->rules() >= 7) watch_disk();
+  if (raft::rule::kStalledLeaderStepsDown.in(node_->rules())) watch_disk();
   node_->tick();
   maintenance_due_ = true;
   collect_log();
@@ -113,7 +114,8 @@ void Server::remember(Ticket ticket, const Command& command) {
   const raft::Index index = node_->last_index();
   // Model 5 refuses the requests that wait at this index or later, since this log has lost their
   // entries. That is wrong: another node may still have such an entry, and commit it as leader.
-  while (node_->rules() < 6 && !pending_.empty() && pending_.back().index >= index) {
+  while (!raft::rule::kOnlyHopelessRequestsAreRefused.in(node_->rules()) && !pending_.empty() &&
+         pending_.back().index >= index) {
     refuse_stale(pending_.back().ticket);
     pending_.pop_back();
   }
@@ -134,7 +136,8 @@ std::vector<Answer> Server::take_answers() { return std::exchange(answers_, {});
 // or a later one.
 bool Server::is_settled(const Pending& pending, raft::Index index, raft::Term term) const {
   // Model 5 compares only the index, so requests past the end of the new leader's log keep waiting.
-  if (node_->rules() < 6) return pending.index <= index;
+  if (!raft::rule::kOnlyHopelessRequestsAreRefused.in(node_->rules()))
+    return pending.index <= index;
   return std::pair(pending.term, pending.index) <= std::pair(term, index);
 }
 
@@ -155,7 +158,8 @@ void Server::answer(raft::Index index, raft::Term term, const Output& output) {
 // then its session has the result, and the request must not be refused.
 void Server::answer_unapplied(const Pending& pending) {
   const auto session = sessions().find(pending.client);
-  const bool done = node_->rules() >= 6 && !pending.reads && session != sessions().end() &&
+  const bool done = raft::rule::kOnlyHopelessRequestsAreRefused.in(node_->rules()) &&
+                    !pending.reads && session != sessions().end() &&
                     session->second.sequence == pending.sequence;
   if (!done) return refuse_stale(pending.ticket);
   const Result<Output> output = decode_output(session->second.result);
@@ -412,7 +416,9 @@ Result<std::optional<Applied>> Server::write_apply() {
   const Status written = store_->write_apply(unwritten_apply_->write);
   if (!written && written.error().code == Code::kUnavailable) {
     // In model 5, rows and sessions stay ahead of the applied index while the disk is full.
-    if (node_->rules() >= 6 && !std::exchange(unwritten_apply_->undone, true)) machine_.undo();
+    if (raft::rule::kFullDiskUndoesApply.in(node_->rules()) &&
+        !std::exchange(unwritten_apply_->undone, true))
+      machine_.undo();
     note_room();
     return std::optional<Applied>();
   }

@@ -5,6 +5,7 @@
 
 #include "kv/server.h"
 #include "raft/assert.h"
+#include "raft/rules.h"
 
 namespace kv {
 namespace {
@@ -73,7 +74,7 @@ void Server::report_transfers() {
 // model 5 it stays leader and retries forever.
 void Server::pump_transfers() {
   sender_.pump(options_.snapshot);
-  if (node_->rules() >= 6 && !sender_.damage().empty()) {
+  if (raft::rule::kUnreadableStateHalts.in(node_->rules()) && !sender_.damage().empty()) {
     halt("it cannot read its state for a snapshot: " + sender_.damage());
   }
 }
@@ -278,7 +279,9 @@ void Server::answer_covered(raft::Index index, raft::Term term) {
     const Pending pending = pending_.front();
     pending_.pop_front();
     // Model 5 refuses all of them, even those that have taken effect.
-    if (knows_outcome(pending, index) || node_->rules() < 6) answer_unapplied(pending);
+    if (knows_outcome(pending, index) ||
+        !raft::rule::kOnlyHopelessRequestsAreRefused.in(node_->rules()))
+      answer_unapplied(pending);
   }
 }
 

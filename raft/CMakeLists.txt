@@ -21,6 +21,7 @@ raftarium_core_library(raft
   raft_transfer.cc
   raw_node.cc
   read_index.cc
+  reports.cc
   status_json.cc
   stored_log.cc)
 

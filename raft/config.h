@@ -14,7 +14,7 @@ inline constexpr std::uint64_t kNoLimit = UINT64_MAX;
 
 // Config::rules is a version number for the behaviour of cores, servers and the simulation. A
 // recorded run keeps the version that it started with. So when a rule changes, the code keeps the
-// old behaviour for `rules < N`. Versions below kOldestRules behave like kOldestRules.
+// old behaviour, too (rules.h). Versions below kOldestRules behave like kOldestRules.
 inline constexpr std::uint64_t kOldestRules = 5;
 inline constexpr std::uint64_t kNewestRules = 7;
 

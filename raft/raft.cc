@@ -1,4 +1,5 @@
 #include "raft/raft.h"
+#include "raft/reports.h"
 
 #include <utility>
 
@@ -34,25 +35,15 @@ void Raft::reconfigure(const Config& config) {
   log_.set_apply_unstable(config_.apply_unstable);
 }
 
-void Raft::tell(const Event& event) const {
-  if (observer_ != nullptr) observer_->observe(event);
-}
-
-void Raft::note(Step step) const {
-  if (observer_ == nullptr) return;
-  step.core = this;
-  observer_->step(step);
-}
-
 // Stops this member; the others continue without it. Only a broken disk or a deliberate mistake
 // (mistakes.h) can cause this.
 void Raft::halt(const char* reason) {
   if (halted_ != nullptr) return;
   halted_ = reason;
-  tell({.kind = EventKind::kHalted, .reason = Reason::kInconsistent, .text = reason});
+  report().halted();
 }
 
-void Raft::send(Message message) {
+void Raft::send(Message&& message) {
   // A forwarded message keeps its original sender.
   if (message.from == kNoNode) message.from = config_.id;
   // Proposals and reads have no term, so the leader of any term may accept them.
@@ -62,15 +53,6 @@ void Raft::send(Message message) {
   }
   std::vector<Message>& outbox = outbox_of(message.type, message.to);
   outbox.push_back(std::move(message));
-}
-
-Message& Raft::post(MessageType type, NodeId to) {
-  Message& message = outbox_of(type, to).emplace_back();
-  message.type = type;
-  message.to = to;
-  message.from = config_.id;
-  message.term = term_;
-  return message;
 }
 
 // A message waits for the disk if it makes a promise that must survive a crash. docs/raft.md
@@ -179,41 +161,15 @@ Status Raft::campaign() {
   return hup(Reason::kAskedToCampaign, usual_campaign());
 }
 
-// Says why step() refuses the message. Its texts would slow step() down, so they stand apart.
-[[gnu::cold, gnu::noinline]] Status Raft::refusal_of(const Message& message) const {
-  if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
-  if (is_local(message.type)) {
-    return Error{Code::kInvalidArgument, std::string(core_name(message.type)) +
-                                             " is what a node tells itself, it cannot come from "
-                                             "another"};
-  }
-  if (is_strangers_reply(message)) {
-    return Error{Code::kNotFound, std::string(core_name(message.type)) + " came from node " +
-                                      std::to_string(message.from.value) +
-                                      ", which is not a member"};
-  }
-  return Error{Code::kInvalidArgument, std::string(core_name(message.type)) + " from node " +
-                                           std::to_string(message.from.value) + " " +
-                                           fault_of(message)};
-}
-
-bool Raft::is_strangers_reply(const Message& message) const {
-  return is_reply(message.type) && find_progress(progress_, message.from) == nullptr;
-}
-
 Status Raft::step(const Message& message) {
-  if (halted_ != nullptr || is_local(message.type) || is_strangers_reply(message) ||
-      fault_of(message) != nullptr) {
-    return refusal_of(message);
-  }
+  if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
+  RAFT_TRY(check_message(message));
   log_.follow_compaction();
   // Mistake: reset the timer on any message. Only the leader's messages and granted votes should.
   if (wrong(Mistake::kAnyMessageResetsTimer)) timer_.elapsed = 0;
-  if (message.term != term_ && !check_term(message))
-    return halted_ == nullptr ? ok() : refusal_of(message);
-  Status done = step_in_role(message);
-  if (done && halted_ != nullptr) done = refusal_of(message);
-  return done;
+  if (check_term(message)) RAFT_TRY(step_in_role(message));
+  if (halted_ != nullptr) return Error{Code::kCorruption, halted_};
+  return ok();
 }
 
 // With check-quorum, a member ignores vote requests for an election timeout after it hears from its
@@ -236,13 +192,7 @@ bool Raft::check_term(const Message& message) {
   const bool asks_for_vote =
       message.type == MessageType::kVote || message.type == MessageType::kPreVote;
   if (asks_for_vote && message.context != kCampaignTransfer && leader_lease_holds()) {
-    note({.kind = StepKind::kLeaseHolds,
-          .message = &message,
-          .number = config_.election_tick - timer_.elapsed});
-    tell({.kind = EventKind::kMessageIgnored,
-          .reason = Reason::kLeaseNotExpired,
-          .peer = message.from,
-          .term = message.term});
+    report().lease_blocks(message);
     return false;
   }
   // A pre-vote request, or a granted pre-vote, carries a future term that has not started yet.
@@ -252,7 +202,7 @@ bool Raft::check_term(const Message& message) {
   const bool from_leader = message.type == MessageType::kAppend ||
                            message.type == MessageType::kHeartbeat ||
                            message.type == MessageType::kSnapshot;
-  note({.kind = StepKind::kHigherTerm, .message = &message});
+  report().higher_term(message);
   become_follower(message.term, from_leader ? message.from : kNoNode, Reason::kHigherTermSeen,
                   message.from);
   return true;
@@ -260,12 +210,10 @@ bool Raft::check_term(const Message& message) {
 
 void Raft::handle_older_term(const Message& message) {
   // Mistakes: count a reply from an earlier term as if it were from this term.
-  if (wrong(Mistake::kStaleVoteCounts) && message.type == MessageType::kVoteReply) {
-    return handle_vote_reply(message);
-  }
-  if (wrong(Mistake::kStaleAppendReplyCounts) && message.type == MessageType::kAppendReply) {
-    return (void)step_in_role(message);
-  }
+  const bool vote = message.type == MessageType::kVoteReply;
+  const bool acknowledgement = message.type == MessageType::kAppendReply;
+  if (wrong(Mistake::kStaleVoteCounts) && vote) return handle_vote_reply(message);
+  if (wrong(Mistake::kStaleAppendReplyCounts) && acknowledgement) return handle_reply(message);
   const bool from_leader =
       message.type == MessageType::kAppend || message.type == MessageType::kHeartbeat;
   const bool request =
@@ -277,13 +225,7 @@ void Raft::handle_older_term(const Message& message) {
       (request && config_.answer_old_terms)) {
     return reject_older_term(message);
   }
-  note({.kind = StepKind::kLowerTermIgnored, .message = &message});
-  tell({.kind = EventKind::kMessageIgnored,
-        .reason = Reason::kTermOlder,
-        .peer = message.from,
-        .term = message.term,
-        .other_term = term_,
-        .request = request});
+  report().older_term_ignored(message, request);
 }
 
 // Refuses a request of an older term. The reply carries only this member's term. The requester may
@@ -292,14 +234,7 @@ void Raft::handle_older_term(const Message& message) {
 void Raft::reject_older_term(const Message& request) {
   const bool pre_vote = request.type == MessageType::kPreVote;
   const bool vote = pre_vote || request.type == MessageType::kVote;
-  if (vote) note({.kind = StepKind::kRejectedVote, .message = &request});
-  tell({.kind = vote ? EventKind::kVoteRefused : EventKind::kAppendRefused,
-        .reason = Reason::kTermOlder,
-        .peer = request.from,
-        .pre_vote = pre_vote,
-        .term = request.term,
-        .other_term = term_,
-        .request = true});
+  report().older_term_refused(request);
   const MessageType reply = pre_vote ? MessageType::kPreVoteReply
                             : vote   ? MessageType::kVoteReply
                                      : MessageType::kAppendReply;
@@ -325,55 +260,12 @@ Status Raft::step_in_role(const Message& message) {
     case MessageType::kAppend:
     case MessageType::kHeartbeat:
     case MessageType::kSnapshot:
-      if (role_ == Role::kLeader && message.type == MessageType::kSnapshot && config_.rules >= 6) {
-        // A follower has sent its snapshot to this leader, which never needs one.
-        tell({.kind = EventKind::kMessageIgnored,
-              .reason = Reason::kAlreadyCommitted,
-              .peer = message.from,
-              .term = message.snapshot->term,
-              .index = message.snapshot->index,
-              .other_term = term_,
-              .other_index = log_.committed()});
-        return ok();
-      }
-      if (role_ == Role::kLeader) {
-        // Only a broken disk or a mistake can cause two leaders in one term.
-        halt("another member claims to lead the same term");
-        return Error{Code::kCorruption, halted_};
-      }
-      follow(message);
-      if (message.type == MessageType::kAppend) {
-        handle_append(message);
-      } else if (message.type == MessageType::kHeartbeat) {
-        handle_heartbeat(message);
-      } else {
-        handle_snapshot(message);
-      }
+      handle_leaders_request(message);
       return ok();
     case MessageType::kAppendReply:
-    case MessageType::kHeartbeatReply: {
-      if (role_ != Role::kLeader) {
-        tell({.kind = EventKind::kMessageIgnored,
-              .reason = Reason::kStaleReply,
-              .peer = message.from,
-              .term = message.term,
-              .index = message.index,
-              .other_term = term_});
-        return ok();
-      }
-      Progress* member = find_progress(progress_, message.from);
-      if (member == nullptr) return ok();  // the leader has removed itself
-      Progress& peer = *member;
-      peer.recently_active = true;
-      if (message.type == MessageType::kHeartbeatReply) {
-        handle_heartbeat_reply(message, peer);
-      } else if (message.reject) {
-        handle_append_refusal(message, peer);
-      } else {
-        handle_append_reply(message, peer);
-      }
+    case MessageType::kHeartbeatReply:
+      handle_reply(message);
       return ok();
-    }
     case MessageType::kPropose:
       return handle_proposal(message);
     case MessageType::kTransferLeader:
@@ -382,7 +274,7 @@ Status Raft::step_in_role(const Message& message) {
     case MessageType::kTimeoutNow:
       // Only a follower acts on TimeoutNow. A candidate has already started an election.
       if (role_ != Role::kFollower) return ok();
-      note({.kind = StepKind::kTimeoutNowReceived, .message = &message});
+      report().timeout_now_received(message);
       // Skip the pre-vote, since the leader itself wants to be replaced.
       (void)hup(Reason::kAskedToCampaign, Campaign::kTransfer);
       return ok();

@@ -12,10 +12,12 @@
 //   raft_transfer.cc    handing leadership over, forgetting a leader
 //   raft_read.cc        reads without the log: ReadIndex and lease
 //   raft_ready.cc       building each Ready, and the caller's reports on it
+//   reports.cc          what the observer learns of all this
 #pragma once
 
 #include <algorithm>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -27,8 +29,11 @@
 #include "raft/raft_log.h"
 #include "raft/raw_node.h"
 #include "raft/read_index.h"
+#include "raft/rules.h"
 
 namespace raft {
+
+class Reports;
 
 class Raft {
  public:
@@ -89,6 +94,7 @@ class Raft {
 
  private:
   friend class ConductWriter;  // conduct.cc
+  friend class Reports;
   enum class Campaign { kPreElection, kElection, kTransfer };
 
   // A Ready that the caller has not yet reported as durable.
@@ -101,17 +107,12 @@ class Raft {
   // True if this deliberate mistake is switched on (mistakes.h).
   bool wrong(Mistake mistake) const { return config_.mistakes.has(mistake); }
 
+  Reports report() const;  // reports.h
+
   // --- raft.cc
-  // Hot paths call observed() before they build an event, since most cores have no observer.
-  bool observed() const { return observer_ != nullptr; }
-  void tell(const Event& event) const;
-  void note(Step step) const;
   void halt(const char* reason);
   // Queues a message. Fills in the sender and the term if they are missing.
-  void send(Message message);
-  // A faster send() for frequent messages: builds the message in the queue, with sender and term.
-  // The caller must fill in the rest before it queues another.
-  Message& post(MessageType type, NodeId to);
+  void send(Message&& message);
   std::vector<Message>& outbox_of(MessageType type, NodeId to);
   bool waits_for_sync(MessageType type) const;
   void reset_timer();
@@ -125,31 +126,40 @@ class Raft {
   Status step_in_role(const Message& message);
 
   // --- raft_check.cc
+  // Returns the error with which step() refuses the message, if it does.
+  Status check_message(const Message& message) const;
   const char* fault_of(const Message& message) const;
-  bool is_strangers_reply(const Message& message) const;
-  Status refusal_of(const Message& message) const;
 
   // --- raft_election.cc
   void reset(Term term, bool restart_timer = true);
-  std::uint16_t granted_votes() const;
   void set_role(Role role, Reason reason, NodeId because_of);
   Status hup(Reason reason, Campaign kind);
   Campaign usual_campaign() const {
     return config_.pre_vote ? Campaign::kPreElection : Campaign::kElection;
   }
   void start_campaign(Campaign kind, Reason reason);
-  void handle_vote_request(const Message& message);
+  void handle_vote_request(const Message& request);
+  bool is_free_to_vote(const Message& request) const;
+  void grant_vote(const Message& request);
+  void refuse_vote(const Message& request, Reason reason);
   void handle_vote_reply(const Message& message);
 
   // --- raft_follower.cc
+  void handle_leaders_request(const Message& request);
   void follow(const Message& message);
-  void handle_append(const Message& message);
-  void handle_heartbeat(const Message& message);
-  void refuse_append(const Message& message);
+  void handle_append(const Message& append);
+  std::span<const EntryPtr> new_entries(const Message& append) const;
+  void remove_conflict(const Entry& theirs, NodeId leader);
+  void append_from_leader(std::span<const EntryPtr> entries, NodeId leader);
+  void commit_from_leader(Index commit, NodeId leader);
+  void acknowledge(NodeId leader, Index index);
+  void accept_committed(const Message& append);
+  void refuse_append(const Message& append);
+  void roll_back_and_retry(const Message& append);
+  void cut_after(Index kept);
+  void handle_heartbeat(const Message& heartbeat);
   void handle_snapshot(const Message& message);
   bool restore(const Message& message);
-  void truncate_after(Index kept);
-  void commit_from_leader(Index commit, NodeId leader);
 
   // --- raft_leader.cc
   Status handle_proposal(const Message& message);
@@ -158,9 +168,12 @@ class Raft {
   Status may_propose();
   bool fits_uncommitted(std::uint64_t bytes) const;
   void append_own(EntryType type, std::string data);
+  void count_own_copy(Index index);
   void broadcast_heartbeat(std::uint64_t read);
   void check_quorum();
   bool maybe_commit();
+  bool hold_commit(Index majority, Reason reason);
+  void handle_reply(const Message& reply);
   void handle_append_reply(const Message& message, Progress& peer);
   void handle_append_refusal(const Message& message, Progress& peer);
   void handle_heartbeat_reply(const Message& message, Progress& peer);
@@ -203,7 +216,7 @@ class Raft {
   bool lease_from_answers() const { return config_.check_quorum && config_.lease_from_answers; }
   // True if each heartbeat reply of this node is a promise not to help elect another leader.
   bool owes_lease() const {
-    return config_.check_quorum && config_.lease_from_answers && config_.rules >= 6;
+    return lease_from_answers() && rule::kNewLeaderWaitsForLease.in(config_.rules);
   }
   std::uint64_t lease_owed() const;
   bool committed_in_own_term() const { return log_.term_or_zero(log_.committed()) == term_; }

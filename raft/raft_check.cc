@@ -1,6 +1,7 @@
 // Detects messages whose fields contradict each other: the sender is broken, or the message was
 // damaged. step() refuses them with an error and changes no state.
 #include <algorithm>
+#include <string>
 
 #include "raft/raft.h"
 
@@ -34,6 +35,22 @@ bool is_stretch_of_log(const Message& message) {
 }
 
 }  // namespace
+
+Status Raft::check_message(const Message& message) const {
+  const auto type = [&] { return std::string(core_name(message.type)); };
+  const auto sender = [&] { return "from node " + std::to_string(message.from.value); };
+  if (is_local(message.type)) {
+    return Error{Code::kInvalidArgument,
+                 type() + " is what a node tells itself, it cannot come from another"};
+  }
+  if (is_reply(message.type) && find_progress(progress_, message.from) == nullptr) {
+    return Error{Code::kNotFound, type() + " came " + sender() + ", which is not a member"};
+  }
+  if (const char* fault = fault_of(message)) {
+    return Error{Code::kInvalidArgument, type() + " " + sender() + " " + fault};
+  }
+  return ok();
+}
 
 // Returns what is wrong with the message, as the end of a sentence, or null if it is valid.
 const char* Raft::fault_of(const Message& message) const {

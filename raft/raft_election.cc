@@ -4,6 +4,7 @@
 
 #include "raft/assert.h"
 #include "raft/raft.h"
+#include "raft/reports.h"
 
 namespace raft {
 
@@ -41,23 +42,7 @@ void Raft::reset(Term term, bool restart_timer) {
 
 void Raft::set_role(Role role, Reason reason, NodeId because_of) {
   role_ = role;
-  Event event{.kind = EventKind::kRoleChanged,
-              .reason = reason,
-              .peer = because_of,
-              .role = role,
-              .leader = leader_,
-              .term = term_};
-  if (role == Role::kLeader) {
-    event.votes.granted = granted_votes();
-    event.votes.needed = static_cast<std::uint16_t>(majority_of(members_.voters.size()));
-  }
-  tell(event);
-}
-
-std::uint16_t Raft::granted_votes() const {
-  return static_cast<std::uint16_t>(std::count_if(
-      votes_.begin(), votes_.end(),
-      [this](const auto& vote) { return vote.second && is_voter(members_, vote.first); }));
+  report().role_changed(reason, because_of);
 }
 
 void Raft::become_follower(Term term, NodeId leader, Reason reason, NodeId because_of) {
@@ -69,13 +54,11 @@ void Raft::become_follower(Term term, NodeId leader, Reason reason, NodeId becau
   // A former leader has no election timer running, so its timer is always reset.
   reset(term, config_.any_term_resets_timer || before == Role::kLeader || leader != kNoNode);
   leader_ = leader;
-  if (new_term) {
-    tell({.kind = EventKind::kTermChanged, .reason = reason, .peer = because_of, .term = term});
-  }
+  if (new_term) report().term_changed(reason, because_of);
   if (before != Role::kFollower || leader_before != leader) {
     set_role(Role::kFollower, reason, because_of);
   }
-  note({.kind = StepKind::kBecameFollower});
+  report().became_follower();
 }
 
 // Thesis section 9.6: the node first asks whether it could win. Its term and vote do not change.
@@ -84,16 +67,16 @@ void Raft::become_pre_candidate(Reason reason) {
   votes_.clear();
   leader_ = kNoNode;
   set_role(Role::kPreCandidate, reason, kNoNode);
-  note({.kind = StepKind::kBecamePreCandidate});
+  report().became_pre_candidate();
 }
 
 void Raft::become_candidate(Reason reason) {
   RAFT_ASSERT(role_ != Role::kLeader);
   reset({term_.value + 1});
   vote_ = config_.id;
-  tell({.kind = EventKind::kTermChanged, .reason = reason, .term = term_});
+  report().term_changed(reason, kNoNode);
   set_role(Role::kCandidate, reason, kNoNode);
-  note({.kind = StepKind::kBecameCandidate});
+  report().became_candidate();
 }
 
 void Raft::become_leader() {
@@ -114,15 +97,14 @@ void Raft::become_leader() {
   // Append an empty entry. A leader counts replicas only for entries of its own term. Committing
   // this entry commits all earlier ones too (paper section 8, thesis section 6.4).
   append_own(EntryType::kNormal, {});
-  note({.kind = StepKind::kBecameLeader});
+  report().became_leader();
   broadcast_append();
 }
 
 Status Raft::hup(Reason reason, Campaign kind) {
   if (role_ == Role::kLeader) return ok();
   if (!promotable()) {
-    note({.kind = StepKind::kUnpromotable});
-    tell({.kind = EventKind::kMessageIgnored, .reason = Reason::kNotPromotable, .term = term_});
+    report().may_not_lead();
     const bool stalled = !may_lead_ && may_not_lead_because_ == Reason::kDiskStalled;
     return Error{Code::kUnavailable,
                  log_.damaged() ? "this node may not lead: its log is damaged"
@@ -131,10 +113,10 @@ Status Raft::hup(Reason reason, Campaign kind) {
                                 : "this node may not lead: it is no voter, or installs a snapshot"};
   }
   if (log_.has_unapplied_config_change()) {
-    tell({.kind = EventKind::kMessageIgnored, .reason = Reason::kPendingConfChange, .term = term_});
+    report().must_apply_change_first();
     return Error{Code::kUnavailable, "this node must apply a membership change first"};
   }
-  note({.kind = StepKind::kStartsElection});
+  report().election_starts();
   start_campaign(kind, reason);
   return ok();
 }
@@ -148,13 +130,16 @@ void Raft::start_campaign(Campaign kind, Reason reason) {
   }
   // A pre-vote request carries the term that the real election would have.
   const Term asked = pre ? Term{term_.value + 1} : term_;
+  // The node votes for itself with a message, so that the vote counts only once it is durable.
+  const Message own_vote{.type = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply,
+                         .from = config_.id,
+                         .term = asked};
   for (const NodeId id : voter_ids(members_)) {
     if (id == config_.id) {
-      // The node votes for itself with a message, so that the vote counts only once it is durable.
-      send({.type = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply,
-            .to = id,
-            .term = asked,
-            .context = read_context(pre || kind == Campaign::kTransfer ? 0 : lease_owed())});
+      Message vote = own_vote;
+      vote.to = id;
+      vote.context = read_context(pre || kind == Campaign::kTransfer ? 0 : lease_owed());
+      send(std::move(vote));
       continue;
     }
     Message request{.type = pre ? MessageType::kPreVote : MessageType::kVote,
@@ -163,13 +148,11 @@ void Raft::start_campaign(Campaign kind, Reason reason) {
                     .log_term = log_.last_term(),
                     .index = log_.last_index()};
     if (kind == Campaign::kTransfer) request.context = kCampaignTransfer;
-    note({.kind = StepKind::kSentVoteRequest, .message = &request});
+    report().vote_requested(request);
     send(std::move(request));
   }
   // Mistake: its own vote counts before it is durable.
-  if (wrong(Mistake::kOwnVoteNotDurable) && !pre) {
-    handle_vote_reply({.type = MessageType::kVoteReply, .from = config_.id, .term = asked});
-  }
+  if (wrong(Mistake::kOwnVoteNotDurable) && !pre) handle_vote_reply(own_vote);
 }
 
 // Returns the number of ticks left in the lease that this member's last heartbeat reply gave the
@@ -183,53 +166,51 @@ std::uint64_t Raft::lease_owed() const {
   return until - std::min(until, ticks_);
 }
 
-void Raft::handle_vote_request(const Message& message) {
-  const bool pre = message.type == MessageType::kPreVote;
-  Event event{.kind = EventKind::kVoteRefused,
-              .peer = message.from,
-              .pre_vote = pre,
-              .term = message.log_term,
-              .index = message.index,
-              .other_term = log_.last_term(),
-              .other_index = log_.last_index()};
-  // A node gives one vote per term, to the first candidate that asks (paper section 5.2). It gives
-  // none while it knows a leader.
-  const bool free_to_vote = vote_ == message.from || (vote_ == kNoNode && leader_ == kNoNode) ||
-                            (pre && message.term > term_) ||
-                            wrong(Mistake::kVoteTwice);  // mistake: vote for every candidate
-  // The candidate's log must hold every entry that may be committed (paper section 5.4.1).
-  const bool up_to_date = log_.is_up_to_date(message.index, message.log_term) ||
-                          wrong(Mistake::kVoteWithoutLogCheck);  // mistake: accept any log
-  const MessageType reply = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply;
-  if (free_to_vote && up_to_date) {
-    event.kind = EventKind::kVoteGranted;
-    event.reason = Reason::kLogUpToDate;
-    event.granted = true;
-    note({.kind = StepKind::kCastVote, .message = &message});
-    if (!pre) {
-      timer_.elapsed = 0;
-      if (!config_.any_term_resets_timer) reset_timer();
-      vote_ = message.from;
-    }
-    tell(event);
-    // In a transfer, the old leader has given up its lease, so the new one need not wait for it.
-    const bool owes = !pre && message.context != kCampaignTransfer;
-    send({.type = reply,
-          .to = message.from,
-          .term = message.term,
-          .context = read_context(owes ? lease_owed() : 0)});
-    return;
+// The receiver of figure 2's RequestVote. It also answers pre-votes.
+void Raft::handle_vote_request(const Message& request) {
+  // 1. check_term() has turned away a request of an older term.
+  // 2. Vote only if votedFor is null or this candidate (section 5.2),
+  bool free = is_free_to_vote(request);
+  if (wrong(Mistake::kVoteTwice)) free = true;
+  const Reason bound_by = vote_ != kNoNode ? Reason::kAlreadyVoted : Reason::kLeaderHeard;
+  if (!free) return refuse_vote(request, bound_by);
+  // and if the candidate's log is at least as up-to-date as this one (section 5.4.1).
+  bool up_to_date = log_.is_up_to_date(request.index, request.log_term);
+  if (wrong(Mistake::kVoteWithoutLogCheck)) up_to_date = true;
+  if (!up_to_date) return refuse_vote(request, Reason::kLogOlder);
+  grant_vote(request);
+}
+
+// A node gives one vote per term, and none while it knows a leader. A pre-vote for a later term
+// binds it to nothing.
+bool Raft::is_free_to_vote(const Message& request) const {
+  if (request.type == MessageType::kPreVote && request.term > term_) return true;
+  return vote_ == request.from || (vote_ == kNoNode && leader_ == kNoNode);
+}
+
+void Raft::grant_vote(const Message& request) {
+  const bool pre = request.type == MessageType::kPreVote;
+  report().about_to_vote(request);
+  if (!pre) {
+    vote_ = request.from;
+    timer_.elapsed = 0;
+    if (!config_.any_term_resets_timer) reset_timer();
   }
-  if (!free_to_vote) {
-    event.reason = vote_ != kNoNode ? Reason::kAlreadyVoted : Reason::kLeaderHeard;
-    event.voted_for = vote_;
-    event.leader = leader_;
-  } else {
-    event.reason = Reason::kLogOlder;
-  }
-  note({.kind = StepKind::kRejectedVote, .message = &message});
-  tell(event);
-  send({.type = reply, .to = message.from, .reject = true});
+  report().vote_granted(request);
+  // In a transfer, the old leader has given up its lease, so the new one need not wait for it.
+  const bool owes = !pre && request.context != kCampaignTransfer;
+  send({.type = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply,
+        .to = request.from,
+        .term = request.term,
+        .context = read_context(owes ? lease_owed() : 0)});
+}
+
+void Raft::refuse_vote(const Message& request, Reason reason) {
+  const bool pre = request.type == MessageType::kPreVote;
+  report().vote_refused(request, reason);
+  send({.type = pre ? MessageType::kPreVoteReply : MessageType::kVoteReply,
+        .to = request.from,
+        .reject = true});
 }
 
 void Raft::handle_vote_reply(const Message& message) {
@@ -237,13 +218,10 @@ void Raft::handle_vote_reply(const Message& message) {
   const bool taken_for_vote = wrong(Mistake::kPreVoteCounts) && role_ == Role::kCandidate;
   const bool pre = message.type == MessageType::kPreVoteReply && !taken_for_vote;
   if (role_ != (pre ? Role::kPreCandidate : Role::kCandidate)) {
-    tell({.kind = EventKind::kMessageIgnored,
-          .reason = Reason::kStaleReply,
-          .peer = message.from,
-          .term = message.term});
+    report().vote_reply_ignored(message);
     return;
   }
-  note({.kind = StepKind::kReceivedVoteReply, .message = &message});
+  report().vote_reply_received(message);
   const bool known = std::any_of(votes_.begin(), votes_.end(),
                                  [&](const auto& vote) { return vote.first == message.from; });
   if (!known) {
@@ -255,20 +233,7 @@ void Raft::handle_vote_reply(const Message& message) {
   if (const std::uint64_t owed = read_number(message.context); owed > 0 && !pre) {
     may_commit_at_ = std::max(may_commit_at_, ticks_ + std::min(owed, config_.election_tick) + 1);
   }
-  const std::uint16_t granted = granted_votes();
-  const auto refused = static_cast<std::uint16_t>(std::count_if(
-      votes_.begin(), votes_.end(),
-      [this](const auto& vote) { return !vote.second && is_voter(members_, vote.first); }));
-  note({.kind = StepKind::kCountedVotes,
-        .message = &message,
-        .number = granted,
-        .other_number = refused});
-  tell({.kind = EventKind::kVoteCounted,
-        .peer = message.from,
-        .granted = !message.reject,
-        .pre_vote = pre,
-        .votes = {.granted = granted, .refused = refused},
-        .term = term_});
+  report().vote_counted(message, pre);
   switch (vote_result(members_, votes_)) {
     case VoteResult::kWon:
       if (pre) {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "raft/raft.h"
+#include "raft/reports.h"
 
 namespace raft {
 
@@ -28,11 +29,7 @@ Status Raft::propose(EntryType type, std::string data) {
 }
 
 Status Raft::drop_proposal(Reason reason, const char* text) {
-  tell({.kind = EventKind::kProposalDropped,
-        .reason = reason,
-        .peer = leader_,
-        .role = role_,
-        .term = term_});
+  report().proposal_dropped(reason);
   return Error{Code::kUnavailable, text};
 }
 
@@ -86,7 +83,7 @@ Status Raft::handle_proposal(const Message& message) {
     return ok();
   }
   if (leader_ == kNoNode || role_ != Role::kFollower) {
-    note({.kind = StepKind::kNoLeaderForProposal});
+    report().no_leader_for_proposal();
     return drop_proposal(Reason::kNoLeader, "the proposal was dropped: no leader is known");
   }
   if (config_.disable_proposal_forwarding || message.from == leader_) {
@@ -104,21 +101,21 @@ void Raft::append_own(EntryType type, std::string data) {
   const Index index = next_index(log_.last_index());
   uncommitted_bytes_ += data.size();
   log_.push_back(std::make_shared<const Entry>(Entry{term_, index, type, std::move(data)}));
-  if (observed()) {
-    tell({.kind = EventKind::kAppended, .term = term_, .index = index, .other_index = index});
-  }
+  report().appended_own();
   // The leader sends itself one acknowledgement for all entries of the next write.
   if (to_self_.size() > to_self_taken_ && to_self_.back().type == MessageType::kAppendReply) {
     to_self_.back().index = index;
     to_self_.back().term = term_;
   } else {
-    post(MessageType::kAppendReply, config_.id).index = index;
+    acknowledge(config_.id, index);
   }
   // Mistake: count the leader's copy at once, although a crash can still lose it.
-  if (wrong(Mistake::kLeaderCountsUnsynced)) {
-    Progress* own = find_progress(progress_, config_.id);
-    if (own != nullptr && own->maybe_update(index)) maybe_commit();
-  }
+  if (wrong(Mistake::kLeaderCountsUnsynced)) count_own_copy(index);
+}
+
+void Raft::count_own_copy(Index index) {
+  Progress* own = find_progress(progress_, config_.id);
+  if (own != nullptr && own->maybe_update(index)) maybe_commit();
 }
 
 // Sends each follower a heartbeat. Its commit index is at most the follower's match index, since
@@ -132,9 +129,10 @@ void Raft::broadcast_heartbeat(std::uint64_t read) {
   for (auto& [id, peer] : progress_) {
     if (id == config_.id) continue;
     peer.sent_commit = std::min(peer.match, log_.committed());
-    Message& heartbeat = post(MessageType::kHeartbeat, id);
-    heartbeat.commit = peer.sent_commit;
-    heartbeat.context = context;
+    send({.type = MessageType::kHeartbeat,
+          .to = id,
+          .commit = peer.sent_commit,
+          .context = context});
   }
 }
 
@@ -142,11 +140,22 @@ void Raft::broadcast_heartbeat(std::uint64_t read) {
 // timeout, since it may have been replaced.
 void Raft::check_quorum() {
   const bool active = quorum_active(members_, progress_, config_.id);
-  if (!active) note({.kind = StepKind::kQuorumInactive});
+  if (!active) report().quorum_inactive();
   for (auto& [id, peer] : progress_) {
     if (id != config_.id) peer.recently_active = false;
   }
   if (!active) become_follower(term_, kNoNode, Reason::kQuorumLost, kNoNode);
+}
+
+// Handles a reply of the current term to an append or a heartbeat.
+void Raft::handle_reply(const Message& reply) {
+  if (role_ != Role::kLeader) return report().reply_ignored(reply);
+  Progress* peer = find_progress(progress_, reply.from);
+  if (peer == nullptr) return;  // the leader has removed itself
+  peer->recently_active = true;
+  if (reply.type == MessageType::kHeartbeatReply) return handle_heartbeat_reply(reply, *peer);
+  if (reply.reject) return handle_append_refusal(reply, *peer);
+  handle_append_reply(reply, *peer);
 }
 
 void Raft::handle_append_reply(const Message& message, Progress& peer) {
@@ -159,23 +168,10 @@ void Raft::handle_append_reply(const Message& message, Progress& peer) {
   const bool news = peer.maybe_update(acked);
   // Ignore a reply that does not raise the match index, unless it answers a probe.
   if (!news && !(peer.state == ProgressState::kProbe && peer.match == message.index)) {
-    if (observed() && message.from != config_.id) {
-      tell({.kind = EventKind::kMessageIgnored,
-            .reason = Reason::kStaleReply,
-            .peer = message.from,
-            .term = message.term,
-            .index = message.index,
-            .other_term = term_});
-    }
+    if (message.from != config_.id) report().reply_ignored(message);
     return;
   }
-  if (observed() && news && message.from != config_.id) {
-    tell({.kind = EventKind::kProgressChanged,
-          .peer = message.from,
-          .term = term_,
-          .index = peer.match,
-          .other_index = peer.next});
-  }
+  if (news && message.from != config_.id) report().match_raised(message.from, peer);
   switch (peer.state) {
     case ProgressState::kProbe:
       peer.become_replicate();
@@ -183,7 +179,7 @@ void Raft::handle_append_reply(const Message& message, Progress& peer) {
     case ProgressState::kSnapshot:
       // Resume appends once the follower needs no compacted entry, even if the snapshot was lost.
       if (next_index(peer.match) >= log_.first_index()) {
-        note({.kind = StepKind::kSnapshotRecovered, .peer = message.from, .progress = &peer});
+        report().snapshot_recovered(message.from, peer);
         peer.become_probe();
         peer.become_replicate();
       }
@@ -211,19 +207,14 @@ void Raft::handle_append_reply(const Message& message, Progress& peer) {
 }
 
 void Raft::handle_append_refusal(const Message& message, Progress& peer) {
-  note({.kind = StepKind::kRejectionReceived, .message = &message});
+  report().refusal_received(message);
   if (message.context == kLostEntries && message.reject_hint < peer.match) {
     // The follower's disk has lost entries that it had acknowledged. Stop counting them and send
     // them again. This is the only case in which match falls within a term.
     peer.match = message.reject_hint;
     peer.become_probe();
     if (config_.narrow_on_refusal) peer.window = 1;
-    tell({.kind = EventKind::kProgressLowered,
-          .reason = Reason::kEntriesLost,
-          .peer = message.from,
-          .term = term_,
-          .index = message.index,
-          .other_index = peer.next});
+    report().progress_lowered(message, peer, Reason::kEntriesLost);
     owe_append(message.from, peer, true);
     return;
   }
@@ -233,23 +224,15 @@ void Raft::handle_append_refusal(const Message& message, Progress& peer) {
     probe_at = log_.find_conflict_by_term(message.reject_hint, message.log_term).first;
   }
   if (!peer.maybe_decrease_to(message.index, probe_at)) {
-    tell({.kind = EventKind::kMessageIgnored,
-          .reason = Reason::kStaleReply,
-          .peer = message.from,
-          .term = message.term,
-          .index = message.index});
+    report().refusal_ignored(message);
     return;
   }
-  note({.kind = StepKind::kProgressDecreased, .peer = message.from, .progress = &peer});
+  report().next_lowered(message.from, peer);
   if (peer.state == ProgressState::kReplicate) {
     peer.become_probe();
     if (config_.narrow_on_refusal) peer.window = 1;
   }
-  tell({.kind = EventKind::kProgressLowered,
-        .peer = message.from,
-        .term = term_,
-        .index = message.index,
-        .other_index = peer.next});
+  report().progress_lowered(message, peer, Reason::kNone);
   owe_append(message.from, peer, true);
 }
 
@@ -261,52 +244,30 @@ void Raft::handle_heartbeat_reply(const Message& message, Progress& peer) {
   confirm_reads(message.from, read_number(message.context));
 }
 
-// Applies the commit rule. Returns true if the commit index moved.
+// Figure 2's last rule for leaders. Returns true if the commit index moved.
 bool Raft::maybe_commit() {
+  // If there is an N > commitIndex, and a majority of matchIndex[i] >= N,
   const Index majority = committed_index(members_, progress_);
   const Index before = log_.committed();
   if (majority <= before || !log_.knows_term(majority)) return false;
-  const auto tell_with_holders = [&](Event event) {
-    for (const auto& [id, peer] : progress_) {
-      if (peer.match >= majority && is_voter(members_, id)) event.members.push_back(id);
-    }
-    tell(event);
-  };
-  if (ticks_ < may_commit_at_) {
-    if (majority > held_) {
-      held_ = majority;
-      tell_with_holders({.kind = EventKind::kCommitHeld,
-                         .reason = Reason::kFormerLease,
-                         .term = term_,
-                         .index = majority,
-                         .other_index = before});
-    }
-    return false;
-  }
-  // A leader counts replicas only for entries of its own term; older ones become committed along
-  // with them (thesis section 3.6.2, paper section 5.4.2 and figure 8). Without this check an entry
-  // that a majority holds could still be overwritten.
-  if (log_.term_or_zero(majority) != term_ && !wrong(Mistake::kCommitOldTermByCount)) {
-    if (majority > held_) {
-      held_ = majority;
-      tell_with_holders({.kind = EventKind::kCommitHeld,
-                         .reason = Reason::kOldTermNotCounted,
-                         .term = log_.term_or_zero(majority),
-                         .index = majority,
-                         .other_term = term_,
-                         .other_index = before});
-    }
-    return false;
-  }
+  // (beyond figure 2: and the previous leader's lease has run out,)
+  if (ticks_ < may_commit_at_) return hold_commit(majority, Reason::kFormerLease);
+  // and log[N].term == currentTerm, because an older entry can still be replaced (figure 8),
+  bool own_term = log_.term_or_zero(majority) == term_;
+  if (wrong(Mistake::kCommitOldTermByCount)) own_term = true;
+  if (!own_term) return hold_commit(majority, Reason::kOldTermNotCounted);
+  // then set commitIndex = N. That commits all earlier entries, too.
   log_.commit_to(majority);
-  if (observed()) {
-    tell_with_holders({.kind = EventKind::kCommitAdvanced,
-                       .reason = Reason::kHeldByMajority,
-                       .term = log_.term_or_zero(majority),
-                       .index = majority,
-                       .other_index = before});
-  }
+  report().committed_by_majority(before);
   return true;
+}
+
+// Reports, once for each index, why an entry on a majority is not committed. Returns false.
+bool Raft::hold_commit(Index majority, Reason reason) {
+  if (majority <= held_) return false;
+  held_ = majority;
+  report().commit_held(majority, reason);
+  return false;
 }
 
 }  // namespace raft

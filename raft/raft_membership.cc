@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "raft/raft.h"
+#include "raft/reports.h"
 
 namespace raft {
 
@@ -45,18 +46,7 @@ bool Raft::refuse_change(const ConfChange& change, EntryType type) const {
     reason = Reason::kNotJoint;
   }
   if (why == nullptr || !config_.conf_change_validation) return false;
-  note({.kind = StepKind::kConfChangeIgnored,
-        .number = pending_change_.value,
-        .other_number = log_.applied().value,
-        .change = &change,
-        .flag = type == EntryType::kConfChange,
-        .text = why});
-  tell({.kind = EventKind::kProposalDropped,
-        .reason = reason,
-        .role = role_,
-        .term = term_,
-        .index = pending_change_,
-        .other_index = log_.applied()});
+  report().change_refused(change, type, reason, why);
   return true;
 }
 
@@ -71,11 +61,7 @@ Result<ConfState> Raft::apply_conf_change(const ConfChange& change) {
 ConfState Raft::switch_to(Membership membership) {
   members_ = std::move(membership.config);
   progress_ = std::move(membership.progress);
-  note({.kind = StepKind::kConfigSwitched});
-  tell({.kind = EventKind::kConfigChanged,
-        .term = term_,
-        .index = log_.applied(),
-        .members = members_.voters});
+  report().members_changed();
   if (role_ != Role::kLeader) return members_;
   const Progress* own = find_progress(progress_, config_.id);
   if (own == nullptr || own->is_learner) {
@@ -110,7 +96,7 @@ void Raft::leave_joint_if_due() {
                        .from = config_.id,
                        .entries = {std::make_shared<const Entry>(
                            Entry{{}, {}, EntryType::kConfChangeV2, {}})}})) {
-    note({.kind = StepKind::kAutoLeave});
+    report().left_joint();
   }
 }
 

@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "raft/raft.h"
+#include "raft/reports.h"
 
 namespace raft {
 
@@ -45,9 +46,10 @@ void Raft::start_read(Message request, ReadMode mode) {
   // Without check-quorum there is no lease, so a lease read is handled as a safe read.
   if (mode == ReadMode::kLease && config_.check_quorum) {
     // In a transfer, voters ignore the lease. So do not use it once a transfer has started.
-    const bool given_up = transferee_ != kNoNode || (lease_given_up_ && config_.rules >= 6);
+    const bool given_up =
+        transferee_ != kNoNode || (lease_given_up_ && rule::kTransferEndsLease.in(config_.rules));
     // Nodes tick at different times, so a follower's timeout may end up to one tick earlier.
-    const std::uint64_t now = config_.rules >= 6 ? ticks_ + 1 : ticks_;
+    const std::uint64_t now = rule::kLeaseEndsOneTickEarly.in(config_.rules) ? ticks_ + 1 : ticks_;
     const bool trusted =
         !config_.lease_from_answers ||
         (!given_up && lease_.holds(members_, config_.id, now, config_.election_tick));
@@ -65,11 +67,8 @@ void Raft::release_held_reads() {
 void Raft::confirm_reads(NodeId from, std::uint64_t number) {
   if (number == 0) return;
   // Mistake: count the lease from the reply's arrival, although the reply may have been delayed.
-  if (wrong(Mistake::kLeaseFromReply)) {
-    lease_.renewed(from, ticks_);
-  } else {
-    lease_.answered(number, from);
-  }
+  if (wrong(Mistake::kLeaseFromReply)) lease_.renewed(from, ticks_);
+  if (!wrong(Mistake::kLeaseFromReply)) lease_.answered(number, from);
   // Mistake: let a reply to an earlier heartbeat confirm the newest read.
   if (wrong(Mistake::kReadContextReused) && !reads_.empty()) number = reads_.newest();
   for (const ReadQueue::Read& read : reads_.acknowledge(members_, number, from)) {
@@ -78,7 +77,7 @@ void Raft::confirm_reads(NodeId from, std::uint64_t number) {
 }
 
 void Raft::answer_read(const Message& request, Index index) {
-  tell({.kind = EventKind::kReadConfirmed, .term = term_, .index = index});
+  report().read_confirmed(index);
   if (request.from == kNoNode || request.from == config_.id) {
     read_states_.push_back({index, request.entries.front()->data});
     return;

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "raft/raft.h"
+#include "raft/reports.h"
 
 namespace raft {
 
@@ -51,8 +52,7 @@ void Raft::ready(Ready& out) {
     stores_vote = out.must_sync && hard.vote != kNoNode;
     told_hard_state_ = hard;
   }
-  // Most Readies hold only messages, so each other part is asked for first.
-  if (!read_states_.empty()) out.read_states.swap(read_states_);
+  out.read_states.swap(read_states_);
   if (log_.has_next_write()) {
     out.snapshot = log_.take_next_snapshot();
     log_.take_next_entries(out.entries);
@@ -64,7 +64,7 @@ void Raft::ready(Ready& out) {
     if (wrong(Mistake::kPageLimitSkips)) log_.skip_committed();
   }
   out.messages.swap(messages_);
-  if (!messages_after_sync_.empty()) out.messages_after_sync.swap(messages_after_sync_);
+  out.messages_after_sync.swap(messages_after_sync_);
   // Set the log's end even if this Ready writes nothing. The core ignores reports from an older
   // term, so this Ready may have to cover the entries of an earlier one.
   const bool unstable = log_.has_unstable();
@@ -78,11 +78,7 @@ void Raft::ready(Ready& out) {
   // Most Readies leave nothing to do in persisted().
   const bool writes = unstable || stores_vote || out.snapshot != nullptr || term_ != durable_term_;
   if (!writes && outstanding_.empty() && to_self_.empty()) return;
-  // Filled in place: copying what was just written field by field stalls the processor.
-  Outstanding& write = outstanding_.emplace_back();
-  write.id = id;
-  write.to_self = to_self_.size() - to_self_taken_;
-  write.stores_vote = stores_vote;
+  outstanding_.push_back({id, to_self_.size() - to_self_taken_, stores_vote});
   to_self_taken_ = to_self_.size();
 }
 
@@ -94,22 +90,17 @@ void Raft::stable(const ReadyId& id) {
     const bool any_term = wrong(Mistake::kStableWithoutTerm);  // mistake: ignore the terms
     const Term last_term = any_term ? log_.term_or_zero(id.last_index) : id.last_term;
     if (id.term != term_ && !any_term) {
-      note({.kind = StepKind::kWriteOfOlderTerm, .term = id.term});
+      report().write_of_older_term(id);
     } else {
       switch (log_.stable_to(id.last_index, last_term)) {
         case RaftLog::Stable::kAdvanced:
-          if (observed()) {
-            tell({.kind = EventKind::kDurable, .term = term_, .index = log_.durable()});
-          }
+          report().durable();
           break;
         case RaftLog::Stable::kMissing:
-          note({.kind = StepKind::kUnstableMissing, .number = id.last_index.value});
+          report().write_missing(id);
           break;
         case RaftLog::Stable::kReplaced:
-          note({.kind = StepKind::kUnstableMismatch,
-                .term = id.last_term,
-                .other_term = log_.term_or_zero(id.last_index),
-                .number = id.last_index.value});
+          report().write_replaced(id);
           break;
       }
     }
@@ -132,9 +123,8 @@ void Raft::persisted(const ReadyId& id) {
     // This node could not send its vote or its vote requests until this write was durable. Reset
     // the election timer, so that the time spent on a slow disk does not count against the
     // election.
-    if (done.stores_vote && done.id.term == term_ && role_ != Role::kLeader && config_.rules >= 7) {
-      timer_.elapsed = 0;
-    }
+    const bool voted = done.stores_vote && done.id.term == term_ && role_ != Role::kLeader;
+    if (voted && rule::kStoredVoteResetsTimer.in(config_.rules)) timer_.elapsed = 0;
     // Handle the node's own votes and acknowledgements. Those of older terms are ignored.
     for (std::size_t i = 0; i < done.to_self; ++i) {
       // Move the message out first, since handling it may grow the list.

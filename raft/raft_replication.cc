@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "raft/raft.h"
+#include "raft/reports.h"
 
 namespace raft {
 
@@ -55,10 +56,11 @@ bool Raft::send_append(NodeId to, Progress& peer, bool even_if_empty) {
   if (!append_sendable(peer, even_if_empty)) return false;
   const Index previous = previous_index(peer.next);
   if (!log_.knows_term(previous)) return send_snapshot(to, peer);
-  Message& append = post(MessageType::kAppend, to);
-  append.log_term = log_.term_or_zero(previous);
-  append.index = previous;
-  append.commit = log_.committed();
+  Message append{.type = MessageType::kAppend,
+                 .to = to,
+                 .log_term = log_.term_or_zero(previous),
+                 .index = previous,
+                 .commit = log_.committed()};
   const bool may_carry =
       peer.state != ProgressState::kReplicate || !peer.inflights.full(inflight_limits(peer));
   if (may_carry && peer.next <= log_.last_index()) {
@@ -68,6 +70,7 @@ bool Raft::send_append(NodeId to, Progress& peer, bool even_if_empty) {
   for (const EntryPtr& entry : append.entries) bytes += entry->data.size();
   peer.sent_entries(append.entries.size(), bytes, inflight_limits(peer));
   peer.sent_commit = log_.committed();
+  send(std::move(append));
   return true;
 }
 
@@ -82,18 +85,9 @@ bool Raft::send_snapshot(NodeId to, Progress& peer) {
   }
   const Index index = (*snapshot)->index;
   if (next_index(index) < log_.first_index()) return false;  // too old: wait for a newer one
-  note({.kind = StepKind::kSnapshotSent,
-        .peer = to,
-        .progress = &peer,
-        .number = index.value,
-        .other_number = (*snapshot)->term.value});
+  report().about_to_send_snapshot(to, peer, **snapshot);
   peer.become_snapshot(index);
-  note({.kind = StepKind::kSnapshotPauses, .peer = to, .progress = &peer});
-  tell({.kind = EventKind::kSnapshotSent,
-        .reason = Reason::kLogCompacted,
-        .peer = to,
-        .term = term_,
-        .index = index});
+  report().snapshot_sent(to, peer, index);
   send({.type = MessageType::kSnapshot, .to = to, .snapshot = *std::move(snapshot)});
   return true;
 }
@@ -103,7 +97,7 @@ void Raft::report_unreachable(NodeId peer) {
   Progress* progress = find_progress(progress_, peer);
   if (halted_ != nullptr || role_ != Role::kLeader || progress == nullptr) return;
   if (progress->state == ProgressState::kReplicate) progress->become_probe();
-  note({.kind = StepKind::kUnreachable, .peer = peer, .progress = progress});
+  report().unreachable(peer, *progress);
 }
 
 void Raft::report_snapshot(NodeId peer, bool delivered) {

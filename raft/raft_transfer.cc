@@ -1,5 +1,6 @@
 // Handing leadership to another member (thesis section 3.10), and forgetting a leader.
 #include "raft/raft.h"
+#include "raft/reports.h"
 
 namespace raft {
 
@@ -19,33 +20,26 @@ void Raft::handle_transfer(NodeId to) {
   if (role_ != Role::kLeader) return;
   Progress* peer = find_progress(progress_, to);
   if (peer == nullptr || peer->is_learner) {
-    tell({.kind = EventKind::kMessageIgnored,
-          .reason = Reason::kNotPromotable,
-          .peer = to,
-          .term = term_});
+    report().transfer_refused(to, Reason::kNotPromotable);
     return;
   }
   if (ticks_ < may_commit_at_) {
     // Refuse while the previous leader's lease may still be valid. As leader, `to` would commit
     // without waiting for that lease to expire.
-    tell({.kind = EventKind::kMessageIgnored,
-          .reason = Reason::kFormerLease,
-          .peer = to,
-          .term = term_});
+    report().transfer_refused(to, Reason::kFormerLease);
     return;
   }
   if (transferee_ == to) return;
   abort_transfer(Reason::kTransferring);
   if (to == config_.id) return;
-  note({.kind = StepKind::kTransferStarts, .peer = to});
   // The transfer must finish within one election timeout.
   timer_.elapsed = 0;
   transferee_ = to;
   lease_.clear();
-  tell({.kind = EventKind::kTransferStarted, .peer = to, .term = term_});
+  report().transfer_started();
   if (peer->match == log_.last_index()) {
     send_timeout_now(to);
-    note({.kind = StepKind::kTimeoutNowAtOnce, .peer = to});
+    report().timeout_now_at_once();
   } else {
     // Let the target catch up first. handle_append_reply() then sends TimeoutNow.
     owe_append(to, *peer, true);
@@ -61,7 +55,7 @@ void Raft::abort_transfer(Reason reason) {
   if (transferee_ == kNoNode) return;
   const NodeId was = transferee_;
   transferee_ = kNoNode;
-  tell({.kind = EventKind::kTransferAborted, .reason = reason, .peer = was, .term = term_});
+  report().transfer_aborted(was, reason);
 }
 
 // After a follower forgets its leader, it may grant votes and pre-votes despite check-quorum's
@@ -71,11 +65,11 @@ Status Raft::forget_leader() {
   if (role_ != Role::kFollower) return ok();
   if (config_.read_mode == ReadMode::kLease) {
     // Refuse, since the leader may be answering reads from a lease that relies on this node.
-    note({.kind = StepKind::kForgetRefused});
+    report().forget_refused();
     return Error{Code::kUnavailable, "a leader is not forgotten while it may answer lease reads"};
   }
   if (leader_ == kNoNode) return ok();
-  note({.kind = StepKind::kForgetsLeader});
+  report().forgets_leader();
   leader_ = kNoNode;
   set_role(Role::kFollower, Reason::kNone, kNoNode);
   return ok();

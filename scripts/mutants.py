@@ -2,8 +2,8 @@
 """Puts bugs into copies of the core's files, one at a time, and sees that a test fails: scripts/mutants.py [NAME...].
 
 The bugs stand in tests/raft/mutants.txt. Of each only the changed file is compiled, into build/mutants; all else comes from
-build/dev, which must be up to date (ninja -C build/dev raft_tests raft_properties). First the tests written for the bug play,
-then, if they pass, all of the core's. Exit 1 if a bug survives."""
+build/daily, which must be up to date (cmake --build --preset daily --target raft_tests raft_properties). First the tests written
+for the bug play, then, if they pass, all of the core's. Exit 1 if a bug survives."""
 
 import pathlib
 import re
@@ -11,7 +11,7 @@ import subprocess
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
-DEV = ROOT / "build/dev"
+DEV = ROOT / "build/daily"  # it has an object for each source
 SCRATCH = ROOT / "build/mutants"
 LIST = ROOT / "tests/raft/mutants.txt"
 FLAGS = ["-O0", "-std=c++20", "-fPIC", f"-I{ROOT}"]

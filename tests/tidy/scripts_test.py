@@ -78,6 +78,12 @@ class Digests(unittest.TestCase):
             sys.argv = arguments
 
 
+class Mutants(unittest.TestCase):
+    def test_each_bug_fits_into_the_core(self):
+        for name, _, file, old, _, _ in load("mutants.py").mutants():
+            self.assertEqual((SCRIPTS.parent / file).read_text().count(old), 1, name)
+
+
 class ContinuousIntegration(unittest.TestCase):
     JUNIT = ('<testsuite><testcase name="a" status="run"/><testcase name="b" status="run"/>'
              '<testcase name="c" status="fail"><failure/></testcase></testsuite>')

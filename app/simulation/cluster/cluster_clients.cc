@@ -4,6 +4,7 @@
 
 #include "app/simulation/cluster/cluster_state.h"
 #include "raft/node_name.h"
+#include "raft/rules.h"
 
 namespace sim {
 namespace {
@@ -204,7 +205,8 @@ void Cluster::State::serve(NodeSlot& slot, const InFlight& message) {
   }
   // Also drop a copy of an attempt that is still open. The copy could take effect after the
   // original was refused. Model version 5 does not drop the copy.
-  if (!slot.open_tries.insert(attempt).second && config.rules >= 6) {
+  if (!slot.open_tries.insert(attempt).second &&
+      raft::rule::kCopiesOfRequestsAreDropped.in(config.rules)) {
     return lose(message, Loss::kCopyOfOpen);
   }
   const kv::Ticket ticket = slot.next_ticket++;
@@ -276,7 +278,8 @@ void Cluster::State::reply_arrived(Client& client, const InFlight& message) {
     record.answered = message.from.node;
     // An earlier attempt that timed out may have taken effect, so the outcome is unknown. Model
     // version 5 reports a refusal instead.
-    if (header_wrong && open.timeouts > 0 && config.rules >= 6) {
+    if (header_wrong && open.timeouts > 0 &&
+        raft::rule::kRefusalAfterTimeoutIsUnknown.in(config.rules)) {
       return finish(client, Outcome::kUnknown);
     }
     if (answer.error == kv::ErrorKind::kDropped) return finish(client, Outcome::kDropped);

@@ -5,6 +5,7 @@
 #include "app/simulation/cluster/cluster_state.h"
 #include "app/simulation/cluster/message_pattern.h"
 #include "raft/node_name.h"
+#include "raft/rules.h"
 
 namespace sim {
 namespace {
@@ -27,7 +28,7 @@ class Executor {
     // If the core refuses to campaign, it reports that as a fact. Only model version 5 treats the
     // refusal as an error, which ends the run.
     const Status done = slot.server->raft().campaign();
-    if (!done && state_.config.rules < 6) return done;
+    if (!done && !raft::rule::kRefusedCampaignIsNoError.in(state_.config.rules)) return done;
     state_.drain(slot);
     return ok();
   }

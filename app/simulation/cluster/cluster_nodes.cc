@@ -6,6 +6,7 @@
 #include "app/simulation/own_core/core.h"
 #include "raft/assert.h"
 #include "raft/node_name.h"
+#include "raft/rules.h"
 
 namespace sim {
 namespace {
@@ -83,9 +84,9 @@ raft::Config Cluster::State::core_config(const NodeSlot& slot) const {
   core.id = slot.id;
   core.rules = config.rules;
   // For these three settings, model version 5 behaves like etcd, including etcd's weaknesses.
-  core.requests_after_sync = config.rules >= 6;
-  core.any_term_resets_timer = config.rules < 6;
-  core.narrow_on_refusal = config.rules >= 6;
+  core.requests_after_sync = raft::rule::kVoteRequestsWaitForDisk.in(config.rules);
+  core.any_term_resets_timer = !raft::rule::kHigherTermKeepsTimer.in(config.rules);
+  core.narrow_on_refusal = raft::rule::kRefusalNarrowsWindow.in(config.rules);
   core.election_tick = options.election_tick;
   core.heartbeat_tick = options.heartbeat_tick;
   core.pre_vote = options.pre_vote;
@@ -517,7 +518,7 @@ void Cluster::State::stop(NodeSlot& slot) {
   slot.last_sync_due = {};
   // The open attempts may still take effect, so late copies of them must be dropped, not refused.
   // Model version 5 serves copies that arrive after a crash.
-  if (config.rules >= 6) {
+  if (raft::rule::kCopiesOfRequestsAreDropped.in(config.rules)) {
     for (const auto& [ticket, open] : slot.tickets) {
       slot.over.emplace(open.request, open.attempt);
     }

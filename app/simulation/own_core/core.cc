@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "raft/membership.h"
+#include "raft/rules.h"
 #include "raft/stored_log.h"
 
 namespace own {
@@ -44,7 +45,7 @@ std::unique_ptr<kv::Core> OwnCore::start(std::shared_ptr<Program> program, Votes
   core->log_.reset(store.first_index());
   for (const raft::EntryPtr& entry : *entries) core->log_.push_back(entry);
 
-  auto disk = config.rules >= 7 ? store.load_core_disk() : std::string();
+  auto disk = raft::rule::kOwnCoreHasDisk.in(config.rules) ? store.load_core_disk() : std::string();
   if (!disk) {
     core->halted_ = disk.error().message;
     return core;
