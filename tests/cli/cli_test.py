@@ -32,12 +32,19 @@ class CliTest(CliCase):
             self.assertEqual(told.exit, 0)
             self.assertIn("example\n  raftarium " + command, told.out)
 
+    def test_a_bare_number_is_a_tick(self):
+        self.check_cwd("run", LEADER_CRASH, "--record", "crash.raftrec")
+        bare, named, other = (self.run_cli("replay", self.path("crash.raftrec"), "--state", "--at", at) for at in ("19.5", "tick:19.5", "3"))
+        self.assertEqual((bare.exit, bare.out), (0, named.out))
+        self.assertNotEqual(bare.out, other.out)
+
     def test_examples_work(self):
         """Every example of a command that is built, in a folder that has what it names."""
         shutil.copy(LEADER_CRASH, self.path("leader_crash.scenario"))
         help_text = self.run_cli("--help").out
-        built = [line.split("   ")[0].strip() for line in
-                 help_text.split("commands\n")[1].split("\n\n")[0].splitlines()]
+        groups = [part.splitlines()[1:] for part in help_text.split("\n\n") if part.startswith("commands to ")]
+        built = [line.split("   ")[0].strip() for group in groups for line in group]
+        self.assertEqual((len(groups), len(built)), (5, 27))
         self.assertIn("disk check", built)
         self.check_cwd("run", "leader_crash.scenario", "--history", "history.jsonl", "--trace",
                        "trace.jsonl", "--record", "crash.raftrec")
@@ -112,9 +119,9 @@ class CliTest(CliCase):
         self.check(1, "--state was given twice", "run", LEADER_CRASH, "--state", "--state")
         self.check(1, "expected FILE.scenario, found 0 arguments", "run")
         self.check(1, "found 2 arguments", "run", "a", "b")
-        self.check(1, "is no position", "replay", "a", "--at", "5")
+        self.check(1, "is no position", "replay", "a", "--at", "soon")
         self.check(1, "--at needs a file to open", "--at", "end")
-        self.check(1, "is no position", LEADER_CRASH, "--at", "5")
+        self.check(1, "is no position", LEADER_CRASH, "--at", "soon")
         self.check(1, "lies past the end", LEADER_CRASH, "--at", "tick:99999")
         self.check(1, "there is no benchmark 'stor'", "bench", "stor")
         self.check(1, "--disk=files needs a folder", "run", LEADER_CRASH, "--disk=files")

@@ -45,6 +45,13 @@ class Lessons(CliCase):
         self.assertEqual(lines, [{"lesson": self.english, "ok": True, "errors": []},
                                  {"lesson": self.chinese, "ok": True, "errors": []}])
 
+    def test_a_lesson_is_checked_by_its_number(self):
+        for number in ("01", "1"):
+            result = self.run_cli("lesson", "check", number)
+            self.assertEqual(result.exit, 0, result.err)
+            self.assertIn("01-first-election.md", result.out)
+        self.check(2, "999", "lesson", "check", "999")
+
     def test_untrue_lessons(self):
         for piece, other, place in [
                 ("role n3 = leader", "role n3 = follower", ":36:22: the option 'One' is marked right"),
@@ -90,7 +97,7 @@ class Lessons(CliCase):
         os.mkdir(self.path("empty"))
         self.lesson_check(2, self.path("empty"))
         self.check(1, "did you mean --json", "lesson", "check", "--jso")
-        self.check(1, "expected list, check, play, hand-in or report", "lesson", "chek")
+        self.check(1, "expected list, play, check, hand-in or report", "lesson", "chek")
 
     def test_play(self):
         exit_code, out, err = self.play("\n\nb\n\n\n", self.english, "--text")

@@ -214,10 +214,12 @@ TEST(Session, StepsAndTicksGiveTheSameDigests) {
 
 TEST(Session, ParsesPositions) {
   EXPECT_EQ(std::get<AtTick>(*parse_target("tick:12.5")).at, sim::Instant{12500});
+  EXPECT_EQ(std::get<AtTick>(*parse_target("19")).at, sim::Instant{19000});
   EXPECT_EQ(std::get<AtEvent>(*parse_target("event:3")).event, 3u);
   EXPECT_EQ(std::get<AtBookmark>(*parse_target("bookmark:a: b")).text, "a: b");
   EXPECT_TRUE(std::holds_alternative<AtEnd>(*parse_target("end")));
-  for (const std::string_view bad : {"", "tick", "tick:", "tick:x", "event:-1", "bookmark:", "5"}) {
+  for (const std::string_view bad :
+       {"", "tick", "tick:", "tick:x", "event:-1", "bookmark:", "-5"}) {
     EXPECT_FALSE(parse_target(bad).has_value()) << bad;
   }
 }

@@ -189,6 +189,14 @@ void compare(Verdict& verdict, const std::set<std::string>& among) {
   }
 }
 
+// Returns the path of the lesson or puzzle that the user named. A number always means a lesson.
+Result<std::string> find_by_name(const std::string& name) {
+  const std::string folder = puzzle::puzzles_folder();
+  const std::string puzzle = folder + "/" + name + ".md";
+  if (!folder.empty() && !exists(name) && exists(puzzle)) return puzzle;
+  return lesson::find_lesson(name, lesson::lessons_folder());
+}
+
 Result<std::vector<std::string>> files_of(const std::vector<std::string>& words) {
   std::vector<std::string> out;
   std::vector<std::string> places = words;
@@ -201,7 +209,9 @@ Result<std::vector<std::string>> files_of(const std::vector<std::string>& words)
   for (const std::string& place : places) {
     std::error_code ignored;
     if (!fs::is_directory(place, ignored)) {
-      out.push_back(place);
+      // A word that names no lesson stays, and is reported as a missing file.
+      const Result<std::string> named = find_by_name(place);
+      out.push_back(named ? *named : place);
       continue;
     }
     RAFT_TRY_ASSIGN(const std::vector<std::string> found, lesson::lessons_in(place));
@@ -226,14 +236,6 @@ void print_verdict(const Verdict& verdict, bool json) {
   for (const std::string& note : verdict.notes) message("note: " + note);
   if (!json && !verdict.shortest.empty())
     print_line_now("```solution\n" + verdict.shortest + "```");
-}
-
-// Returns the path of the lesson or puzzle that the user named. A number always means a lesson.
-Result<std::string> find_to_play(const std::string& name) {
-  const std::string folder = puzzle::puzzles_folder();
-  const std::string puzzle = folder + "/" + name + ".md";
-  if (!folder.empty() && !exists(name) && exists(puzzle)) return puzzle;
-  return lesson::find_lesson(name, lesson::lessons_folder());
 }
 
 Exit play_puzzle(const std::string& path, const std::string& text, const std::string& language) {
@@ -297,7 +299,7 @@ Result<Exit> lesson_check_command(const Arguments& arguments) {
 }
 
 Result<Exit> lesson_play_command(const Arguments& arguments) {
-  const auto found = find_to_play(arguments.rest().front());
+  const auto found = find_by_name(arguments.rest().front());
   if (!found) {
     return fail(found.error().code == Code::kNotFound ? Exit::kUsage : Exit::kFile, found.error());
   }

@@ -87,7 +87,8 @@ std::string manual(std::string_view version) {
     out += ".PP\nExample:\n.RS\n.nf\n" + roff(command.example) + "\n.fi\n.RE\n";
   }
   out += ".SH OPTIONS\n";
-  append_man_option(out, {"--help", "", "Print help; behind a command, its own."});
+  append_man_option(
+      out, {"--help", "", "Print the help. After a command, print the help for that command."});
   append_man_option(out, {"--version", "", "Print the version and the model version."});
   out += ".SH \"EXIT STATUS\"\n";
   for (const auto& [code, meaning] : exit_codes()) {

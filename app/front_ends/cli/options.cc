@@ -7,53 +7,51 @@ namespace cli {
 namespace {
 
 constexpr std::array kWindowOptions = {
-    OptionSpec{"--at", "POS", "where to stand: tick:T, event:N, bookmark:TEXT or end"},
-    OptionSpec{
-        "--core", "CMD",
-        "the nodes run this program, your own Raft, instead of ours; a recording of one goes on"},
-    OptionSpec{
-        "--room", "ADDRESS",
-        "open a room for phones: HOST:PORT here, or the lecturer's address of `raftarium room`"},
+    OptionSpec{"--at", "POS", "open at this position: a tick, event:N, bookmark:TEXT or end"},
+    OptionSpec{"--core", "CMD",
+               "run this program, your own Raft, in each node; also continues its recordings"},
+    OptionSpec{"--room", "ADDRESS",
+               "open a room for phones at HOST:PORT, or use the lecturer's address that `raftarium "
+               "room` prints"},
 };
 
 constexpr std::array kRoomOptions = {
     OptionSpec{"--listen", "HOST:PORT", "where to listen; port 0 picks a free one"},
     OptionSpec{"--address", "URL",
-               "what phones open, if that is a proxy or another name of this computer"},
+               "the address for phones, if they come through a proxy or by another name"},
     OptionSpec{"--page", "URL",
-               "with a playlist: the page in which a run that is taken home opens"},
-    OptionSpec{"--language", "L", "with a playlist: en or zh"},
+               "with a playlist: the Raftarium page that opens the runs that students take home"},
+    OptionSpec{"--language", "L", "with a playlist: the language, en or zh"},
 };
 
 constexpr std::array kRunOptions = {
     OptionSpec{"--seed", "S", "use this seed instead of the file's"},
-    OptionSpec{"--record", "OUT.raftrec", "keep the run as a recording"},
-    OptionSpec{"--state", "", "print the state at the end as JSON, instead of the narration"},
-    OptionSpec{"--log-tail", "N", "with --state: the newest N entries of each log (default 1000)"},
-    OptionSpec{"--json", "", "print how the run ended as JSON, instead of the narration"},
-    OptionSpec{"--history", "OUT.jsonl", "write what the clients saw"},
-    OptionSpec{"--trace", "OUT.jsonl", "write every fact"},
+    OptionSpec{"--record", "OUT.raftrec", "save the run as a recording"},
+    OptionSpec{"--state", "", "print the final state as JSON, instead of the events"},
+    OptionSpec{"--log-tail", "N",
+               "with --state: print the last N entries of each log (default 1000)"},
+    OptionSpec{"--json", "", "print how the run ended as JSON, instead of the events"},
+    OptionSpec{"--history", "OUT.jsonl", "write the clients' requests and answers"},
+    OptionSpec{"--trace", "OUT.jsonl", "write everything that happens as a trace"},
     OptionSpec{"--disk", "files DIR",
                "keep the nodes' databases in a folder, as plain files with real syncs"},
-    OptionSpec{"--core", "CMD",
-               "the nodes run this program, your own Raft (docs/own-core.md), instead of ours"},
-    OptionSpec{"--onto", "OLD.raftrec",
-               "go on with this recording instead of a new run: at its end, or on a new branch"},
-    OptionSpec{"--at", "POS", "with --onto: from there: tick:T, event:N, bookmark:TEXT or end"},
+    OptionSpec{"--core", "CMD", "run this program, your own Raft, in each node (docs/own-core.md)"},
+    OptionSpec{"--onto", "OLD.raftrec", "continue this recording instead of starting a new run"},
+    OptionSpec{"--at", "POS",
+               "with --onto: start a branch at a tick, event:N, bookmark:TEXT or end"},
 };
 
 constexpr std::array kReplayOptions = {
-    OptionSpec{"--verify", "", "a missing tail is an error, too"},
-    OptionSpec{"--at", "POS", "stop there: tick:T, event:N, bookmark:TEXT or end (default)"},
-    OptionSpec{"--state", "", "print the state there as JSON"},
-    OptionSpec{"--log-tail", "N", "with --state: the newest N entries of each log (default 1000)"},
+    OptionSpec{"--verify", "", "check all branches, and fail if the end of the file is missing"},
+    OptionSpec{"--at", "POS", "stop at a tick, event:N, bookmark:TEXT or end (default)"},
+    OptionSpec{"--state", "", "print the state at that position as JSON"},
+    OptionSpec{"--log-tail", "N",
+               "with --state: print the last N entries of each log (default 1000)"},
     OptionSpec{"--json", "", "print how the replay ended as JSON"},
-    OptionSpec{"--branch", "NAME", "another branch than the active one"},
-    OptionSpec{"--find", "PREDICATE", "stop where it first holds, right behind that event"},
-    OptionSpec{
-        "--scenario", "OUT.scenario",
-        "write the whole branch as a scenario that does the same; OUT.md: as the beginning of "
-        "a lesson"},
+    OptionSpec{"--branch", "NAME", "replay this branch instead of the active one"},
+    OptionSpec{"--find", "PREDICATE", "stop after the first event that makes this true"},
+    OptionSpec{"--scenario", "OUT.scenario",
+               "write the branch as a scenario; if OUT ends in .md, as the draft of a lesson"},
 };
 
 constexpr std::array kBranchesOptions = {
@@ -62,9 +60,10 @@ constexpr std::array kBranchesOptions = {
 };
 
 constexpr std::array kLinkOptions = {
-    OptionSpec{"--at", "POS", "the moment it shows: tick:T, event:N, bookmark:TEXT or end"},
-    OptionSpec{"--page", "ADDRESS", "what stands before the '#' (default: as the settings say)"},
-    OptionSpec{"--say", "TEXT", "a sentence that says what to look at"},
+    OptionSpec{"--at", "POS", "open the link at a tick, event:N, bookmark:TEXT or end"},
+    OptionSpec{"--page", "ADDRESS",
+               "the Raftarium page that the link opens (default: the one in the settings)"},
+    OptionSpec{"--say", "TEXT", "add a sentence that says what to look at"},
 };
 
 constexpr std::array kDiffOptions = {
@@ -77,41 +76,41 @@ constexpr std::array kRecoverOptions = {
 };
 
 constexpr std::array kShotOptions = {
-    OptionSpec{
-        "--at", "POS",
-        "draw that moment: tick:T, event:N, bookmark:TEXT or end (default); of a lesson step:N"},
-    OptionSpec{"--size", "WxH", "pixels of the picture (default 1920x1080)"},
-    OptionSpec{"--scale", "X", "size of everything in it (default 1)"},
+    OptionSpec{"--at", "POS",
+               "draw a tick, event:N, bookmark:TEXT or end (default); for a lesson, step:N"},
+    OptionSpec{"--size", "WxH", "the picture's size in pixels (default 1920x1080)"},
+    OptionSpec{"--scale", "X", "enlarge texts and shapes by this factor (default 1)"},
     OptionSpec{"--theme", "T", "dark (default), light or projector"},
     OptionSpec{"--view", "V", "ring (default), sequence, both, history, demo or notes"},
-    OptionSpec{"--lang", "L", "language of the window: en (default) or zh"},
-    OptionSpec{"--core", "CMD", "of a scenario: the nodes run this program, your own Raft"},
+    OptionSpec{"--lang", "L", "the window's language: en (default) or zh"},
+    OptionSpec{"--core", "CMD", "for a scenario: run this program, your own Raft, in each node"},
 };
 
 constexpr std::array kCheckOptions = {
     OptionSpec{"--absent", "TEXT",
-               "what a get of an absent key answers instead of null, such as ''"},
-    OptionSpec{"--strict", "", "exit 5 if it cannot be decided, too"},
+               "the value that a read of a missing key returns, such as '' (default null)"},
+    OptionSpec{"--strict", "", "also exit with 5 if the check cannot decide"},
     OptionSpec{"--json", "", "print {\"linearizable\":true|false|null,\"key\":…}"},
 };
 
 constexpr std::array kInteractOptions = {
-    OptionSpec{"--trace", "", "print what the cores did as a trace, for view and its checks"},
+    OptionSpec{"--trace", "", "print what the cores did as a trace for `raftarium view`"},
 };
 
 constexpr std::array kViewOptions = {
-    OptionSpec{"--check", "", "open no window: check the properties and print a report"},
+    OptionSpec{"--check", "", "check the properties and print a report, without a window"},
     OptionSpec{"--rules", "FILE",
-               "read printed lines by these rules; ready ones: dslogs (MIT labs), etcd; without a "
-               "trace: print them"},
-    OptionSpec{"--run", "N", "of several runs the N-th (default: the last; with --check each)"},
+               "read a printed log with these rules, or with the built-in dslogs (MIT labs) or "
+               "etcd; without a log, print the rules"},
+    OptionSpec{"--run", "N",
+               "take the N-th run in the file (default: the last; with --check, all)"},
     OptionSpec{"--out", "OUT.jsonl",
-               "open no window: write the run as one trace, for shot and others"},
+               "write the run as one trace for other commands, without a window"},
 };
 
 constexpr std::array kExtractOptions = {
-    OptionSpec{"--node", "nX", "whose database"},
-    OptionSpec{"--at", "POS", "as it was there: tick:T, event:N, bookmark:TEXT or end (default)"},
+    OptionSpec{"--node", "nX", "the node whose database you want"},
+    OptionSpec{"--at", "POS", "take it at a tick, event:N, bookmark:TEXT or end (default)"},
     OptionSpec{"--json", "", "print {\"file\":…,\"bytes\":N}"},
 };
 
@@ -120,70 +119,77 @@ constexpr std::array kDiskCheckOptions = {
 };
 
 constexpr std::array kBootOptions = {
-    OptionSpec{"--state", "", "print the state at the end as JSON, instead of the narration"},
-    OptionSpec{"--log-tail", "N", "with --state: the newest N entries of each log (default 1000)"},
-    OptionSpec{"--json", "", "print how the run ended as JSON, instead of the narration"},
+    OptionSpec{"--state", "", "print the final state as JSON, instead of the events"},
+    OptionSpec{"--log-tail", "N",
+               "with --state: print the last N entries of each log (default 1000)"},
+    OptionSpec{"--json", "", "print how the run ended as JSON, instead of the events"},
     OptionSpec{"--ticks", "N", "stop after N ticks (default 200; 0: right after the boot)"},
-    OptionSpec{"--seed", "S", "the seed of all chance (default 1)"},
-    OptionSpec{"--record", "OUT.raftrec", "keep the run as a recording"},
-    OptionSpec{"--history", "OUT.jsonl", "write what the clients saw"},
-    OptionSpec{"--trace", "OUT.jsonl", "write every fact"},
+    OptionSpec{"--seed", "S", "the seed for all random choices (default 1)"},
+    OptionSpec{"--record", "OUT.raftrec", "save the run as a recording"},
+    OptionSpec{"--history", "OUT.jsonl", "write the clients' requests and answers"},
+    OptionSpec{"--trace", "OUT.jsonl", "write everything that happens as a trace"},
 };
 
 constexpr std::array kFuzzOptions = {
-    OptionSpec{"--seeds", "A..B", "which runs to make, from seed A to seed B"},
-    OptionSpec{"--ticks", "N", "how long each is under faults (default 2000; with --core 500)"},
-    OptionSpec{
-        "--profile", "P",
-        "which faults: calm, network, disk, clocks, membership, reads or all (default); each: "
-        "in turn, seed by seed"},
-    OptionSpec{"--mistake", "M", "with a classic mistake switched on from the start"},
-    OptionSpec{"--core", "CMD", "the nodes run this program, your own Raft"},
+    OptionSpec{"--seeds", "A..B", "play one run for each seed from A to B"},
+    OptionSpec{"--ticks", "N",
+               "inject faults for N ticks in each run (default 2000; with --core 500)"},
+    OptionSpec{"--profile", "P",
+               "the faults: calm, network, disk, clocks, membership, reads or all (default); each "
+               "takes the next profile for each seed"},
+    OptionSpec{"--mistake", "M", "switch on this classic mistake from the start"},
+    OptionSpec{"--core", "CMD", "run this program, your own Raft, in each node"},
     OptionSpec{"--keep-going", "", "do not stop at the first failure"},
-    OptionSpec{"--out", "DIR", "put recordings of failing runs there, as seed-N.raftrec"},
-    OptionSpec{"--jobs", "J", "processes at a time (default: one a core)"},
-    OptionSpec{"--shard", "I/N", "only every N-th seed, from the I-th on"},
-    OptionSpec{"--json", "", "print a line of JSON per failing seed, and one for all"},
+    OptionSpec{"--out", "DIR", "save each failing run in this folder, as seed-N.raftrec"},
+    OptionSpec{"--jobs", "J", "run J processes at once (default: one for each processor core)"},
+    OptionSpec{"--shard", "I/N", "play only every N-th seed, starting with the I-th"},
+    OptionSpec{"--json", "", "print a line of JSON for each failing seed, and a summary"},
 };
 
 constexpr std::array kExploreOptions = {
-    OptionSpec{"--nodes", "N", "1 to 5 (default 3)"},
-    OptionSpec{"--terms", "N", "the highest term that a campaign begins (default 2)"},
-    OptionSpec{"--campaigns", "N", "how many there are in all (default: what the terms allow)"},
+    OptionSpec{"--nodes", "N", "the number of nodes, 1 to 5 (default 3)"},
+    OptionSpec{"--terms", "N", "the highest term in which an election starts (default 2)"},
+    OptionSpec{"--campaigns", "N",
+               "the most elections that start (default: as many as the terms allow)"},
     OptionSpec{"--entries", "N",
-               "how long logs grow, the entries included with which leaders begin (default 2)"},
-    OptionSpec{"--crashes", "N", "each with a restart (default 3; with --mistake or --until 1)"},
-    OptionSpec{"--duplicates", "N", "messages that arrive twice (default 0)"},
-    OptionSpec{"--changes", "N", "a voter is removed, or comes back (default 0)"},
-    OptionSpec{"--transfers", "N", "a leader hands over (default 0)"},
-    OptionSpec{"--compactions", "N", "logs are compacted, and followers get snapshots (default 0)"},
-    OptionSpec{"--reads", "N", "a client asks a leader to read (default 0)"},
-    OptionSpec{"--pre-vote", "", "nodes ask before they campaign"},
-    OptionSpec{"--single-entries", "", "no append carries more than one entry"},
-    OptionSpec{"--mistake", "M", "with a classic mistake switched on"},
-    OptionSpec{"--until", "PREDICATE", "look for the shortest way to where it holds"},
-    OptionSpec{"--from", "FILE", "begin with this run; terms and entries count from there"},
-    OptionSpec{"--at", "POS", "with --from: at that moment: tick:T, event:N, bookmark:TEXT or end"},
-    OptionSpec{"--memory", "SIZE", "what the search may use, such as 500M (default 4G)"},
-    OptionSpec{"--jobs", "J", "threads (default: one a core)"},
+               "the most entries in a log, including each leader's no-op (default 2)"},
+    OptionSpec{"--crashes", "N",
+               "the most crashes, each with a restart (default 3; with --mistake or --until, 1)"},
+    OptionSpec{"--duplicates", "N", "the most messages that arrive twice (default 0)"},
+    OptionSpec{"--changes", "N",
+               "the most changes that remove a voter or add it again (default 0)"},
+    OptionSpec{"--transfers", "N", "the most leadership transfers (default 0)"},
+    OptionSpec{"--compactions", "N",
+               "the most compactions; followers then get snapshots (default 0)"},
+    OptionSpec{"--reads", "N", "the most reads by clients (default 0)"},
+    OptionSpec{"--pre-vote", "", "a node asks whether it could win before it starts an election"},
+    OptionSpec{"--single-entries", "", "send at most one entry in each append"},
+    OptionSpec{"--mistake", "M", "switch on this classic mistake"},
+    OptionSpec{"--until", "PREDICATE", "find the shortest schedule that makes this true"},
+    OptionSpec{"--from", "FILE",
+               "start from this run; the limits for terms and entries count from there"},
+    OptionSpec{"--at", "POS", "with --from: start at a tick, event:N, bookmark:TEXT or end"},
+    OptionSpec{"--memory", "SIZE", "the most memory to use, such as 500M (default 4G)"},
+    OptionSpec{"--jobs", "J", "use J threads (default: one for each processor core)"},
     OptionSpec{"--shard", "I/N", "search only part I of N, so that machines can share the work"},
-    OptionSpec{"--out", "OUT.scenario", "where to put the schedule that it finds"},
+    OptionSpec{"--out", "OUT.scenario", "save the schedule that is found as a scenario"},
     OptionSpec{"--json", "", "print one line of JSON instead of text"},
 };
 
 constexpr std::array kShrinkOptions = {
-    OptionSpec{"--out", "OUT.raftrec", "where to put it (default FILE.min.raftrec)"},
+    OptionSpec{"--out", "OUT.raftrec", "save the result here (default FILE.min.raftrec)"},
 };
 
 constexpr std::array kCoreCheckOptions = {
-    OptionSpec{"--lab", "", "only what the labs of MIT's 6.5840 ask for"},
-    OptionSpec{"--part", "P", "only this part: 2AA, 2AB, 2AC, 2C or 3A; with --lab, 3A to 3D"},
-    OptionSpec{"--out", "DIR", "put a recording of each behaviour that fails there"},
+    OptionSpec{"--lab", "", "check only what the labs of MIT's 6.5840 ask for"},
+    OptionSpec{"--part", "P",
+               "check only this part: 2AA, 2AB, 2AC, 2C or 3A; with --lab, 3A to 3D"},
+    OptionSpec{"--out", "DIR", "save a recording of each failing behaviour in this folder"},
     OptionSpec{"--json", "", "print a line of JSON per behaviour"},
 };
 
 constexpr std::array kLessonListOptions = {
-    OptionSpec{"--lang", "L", "en (default) or zh"},
+    OptionSpec{"--lang", "L", "the language: en (default) or zh"},
     OptionSpec{"--json", "", "print a line of JSON per lesson"},
 };
 
@@ -192,16 +198,17 @@ constexpr std::array kLessonCheckOptions = {
 };
 
 constexpr std::array kLessonPlayOptions = {
-    OptionSpec{"--text", "", "in the terminal, without a window"},
-    OptionSpec{"--lang", "L", "en (default) or zh; also of the window, for this time"},
+    OptionSpec{"--text", "", "play in the terminal, without a window"},
+    OptionSpec{"--lang", "L",
+               "the language of the lesson and, this time, of the window: en (default) or zh"},
 };
 
 constexpr std::array kLessonHandInOptions = {
-    OptionSpec{"--name", "TEXT", "who hands it in; without it the file names nobody"},
+    OptionSpec{"--name", "TEXT", "your name (optional)"},
 };
 
 constexpr std::array kLessonReportOptions = {
-    OptionSpec{"--lang", "L", "en (default) or zh: of the lessons' texts"},
+    OptionSpec{"--lang", "L", "the language of the questions: en (default) or zh"},
     OptionSpec{"--json", "", "print a line of JSON per question"},
 };
 
@@ -211,53 +218,78 @@ constexpr std::array kExportOptions = {
     OptionSpec{"--article", "OUT", "a lesson or puzzle as a page, with its live cluster"},
     OptionSpec{"--svg", "OUT", "a drawing of a moment"},
     OptionSpec{"--png", "OUT", "a picture of a moment"},
-    OptionSpec{"--pdf", "OUT", "a moment on a page to print"},
+    OptionSpec{"--pdf", "OUT", "a moment as a page for printing"},
     OptionSpec{"--gif", "OUT", "a film for any page (needs ffmpeg)"},
     OptionSpec{"--mp4", "OUT", "a film (needs ffmpeg)"},
     OptionSpec{"--json", "OUT", "commands, facts and the state at the end"},
-    OptionSpec{"--trace", "OUT", "every fact with its vector clock, a line each"},
-    OptionSpec{"--at", "POS", "which moment: tick:T, event:N, bookmark:TEXT or end (default)"},
-    OptionSpec{"--from", "POS", "where the part begins (default tick:0)"},
-    OptionSpec{"--to", "POS", "where it ends (default end)"},
+    OptionSpec{"--trace", "OUT", "a trace, with a vector clock in each line"},
+    OptionSpec{"--at", "POS",
+               "the moment to show: a tick, event:N, bookmark:TEXT or end (default)"},
+    OptionSpec{"--from", "POS", "begin at this position (default 0)"},
+    OptionSpec{"--to", "POS", "end at this position (default end)"},
     OptionSpec{"--short", "",
-               "of a film: only the last moments before --to, small and ten seconds at most"},
+               "make a small film of the last moments before --to, ten seconds at most"},
     OptionSpec{"--view", "V", "ring (default), sequence or logs"},
-    OptionSpec{"--size", "WxH", "pixels (default 1600x1000; --pdf A4 across, films 1280x720)"},
+    OptionSpec{
+        "--size", "WxH",
+        "the size in pixels (default 1600x1000; for films 1280x720; for --pdf A4 landscape)"},
     OptionSpec{"--theme", "T", "dark (default; --pdf light), light or projector"},
-    OptionSpec{"--fps", "N", "of a film: pictures a second (default 25)"},
-    OptionSpec{"--speed", "X", "of a film or page: ticks a second (default 1)"},
+    OptionSpec{"--fps", "N", "pictures per second in a film (default 25)"},
+    OptionSpec{"--speed", "X", "ticks per second in a film or page (default 1)"},
 };
 
 constexpr std::array kCommands = {
-    CommandSpec{"", "[FILE]", "open the window, on a scenario, a recording, a lesson or a trace",
+    CommandSpec{"", "[FILE]",
+                "open the window, optionally with a scenario, a recording, a lesson or a trace",
                 "raftarium leader_crash.scenario", kWindowOptions, 0, 1, window_command},
-    CommandSpec{"run", "FILE.scenario", "play a scenario and tell what happens",
+    CommandSpec{"run", "FILE.scenario", "play a scenario and print what happens",
                 "raftarium run leader_crash.scenario --record crash.raftrec", kRunOptions, 1, 1,
                 run_command},
-    CommandSpec{"replay", "FILE.raftrec", "play a recording again and compare it",
+    CommandSpec{"replay", "FILE.raftrec",
+                "play a recording again, and check that it ends in the same state",
                 "raftarium replay crash.raftrec --verify", kReplayOptions, 1, 1, replay_command},
-    CommandSpec{"shot", "FILE OUT.png", "draw the whole window without a display",
-                "raftarium shot crash.raftrec --at tick:30 --size 1280x800 crash.png", kShotOptions,
-                2, 2, shot_command},
     CommandSpec{"branches", "FILE.raftrec", "list the branches of a recording",
                 "raftarium branches crash.raftrec", kBranchesOptions, 1, 1, branches_command},
-    CommandSpec{"link", "FILE.raftrec", "make a run and a moment of it an address",
-                "raftarium link crash.raftrec --at tick:30", kLinkOptions, 1, 1, link_command},
     CommandSpec{"diff", "FILE.raftrec A B | FILE1.raftrec FILE2.raftrec",
-                "find the first difference of two runs", "raftarium diff one.raftrec two.raftrec",
-                kDiffOptions, 2, 3, diff_command},
-    CommandSpec{"view", "TRACE.jsonl...", "look at the trace of any implementation, or check it",
-                "raftarium view --check trace.jsonl", kViewOptions, 0, 1000, view_command},
-    CommandSpec{"fuzz", "--seeds A..B", "run many seeds with faults and check them",
-                "raftarium fuzz --seeds 1..100 --out failures", kFuzzOptions, 0, 0, fuzz_command},
-    CommandSpec{"explore", "", "try everything that can happen to a small cluster",
-                "raftarium explore --mistake ask-before-sync --out lost.scenario", kExploreOptions,
-                0, 0, explore_command},
-    CommandSpec{"shrink", "FILE.raftrec", "find the smallest run that still fails",
-                "raftarium shrink failed.raftrec", kShrinkOptions, 1, 1, shrink_command},
-    CommandSpec{"check", "FILE.jsonl", "check a history for linearizability",
-                "raftarium check history.jsonl", kCheckOptions, 1, 1, check_command},
-    CommandSpec{"core check", "CMD", "find out which rules of Raft your own core keeps",
+                "find the first difference between two runs",
+                "raftarium diff one.raftrec two.raftrec", kDiffOptions, 2, 3, diff_command},
+    CommandSpec{"recover", "", "list unsaved runs that can be recovered after a crash",
+                "raftarium recover", kRecoverOptions, 0, 0, recover_command},
+    CommandSpec{"link", "FILE.raftrec", "make a link that opens a run at a given moment",
+                "raftarium link crash.raftrec --at tick:30", kLinkOptions, 1, 1, link_command},
+    CommandSpec{"shot", "FILE OUT.png", "draw a picture of the window, without a display",
+                "raftarium shot crash.raftrec --at tick:30 --size 1280x800 crash.png", kShotOptions,
+                2, 2, shot_command},
+    CommandSpec{"export", "FILE.raftrec --FORMAT OUT | LESSON --article OUT",
+                "write a page, a picture, a film, or the run as data",
+                "raftarium export crash.raftrec --png crash.png --at tick:30", kExportOptions, 1, 1,
+                export_command},
+    CommandSpec{"lesson list", "", "list the lessons that come with the program",
+                "raftarium lesson list", kLessonListOptions, 0, 0, lesson_list_command},
+    CommandSpec{"lesson play", "NAME", "play a lesson, given by its number, name or path",
+                "raftarium lesson play 01 --text", kLessonPlayOptions, 1, 1, lesson_play_command},
+    CommandSpec{"lesson check", "[NAME|FILE|DIR...]",
+                "play lessons and puzzles, and check their claims and answers",
+                "raftarium lesson check 21-my-lesson.md", kLessonCheckOptions, 0, 10000,
+                lesson_check_command},
+    CommandSpec{"lesson hand-in", "OUT.json",
+                "write your answers so far to a file for your teacher",
+                "raftarium lesson hand-in --name Ana ana.json", kLessonHandInOptions, 1, 1,
+                lesson_hand_in_command},
+    CommandSpec{"lesson report", "FILE|DIR...", "summarise the answers that a class has handed in",
+                "raftarium lesson report handed-in", kLessonReportOptions, 1, 10000,
+                lesson_report_command},
+    CommandSpec{"room", "[PLAYLIST] --listen HOST:PORT", "let a class vote with its phones",
+                "raftarium room lecture --listen 0.0.0.0:7080", kRoomOptions, 0, 1, room_command},
+    CommandSpec{"example",
+                "[NAME [COPY]]",
+                "list the example files, or copy one into this folder",
+                "raftarium example skeleton.py",
+                {},
+                0,
+                2,
+                example_command},
+    CommandSpec{"core check", "CMD", "test your own core against Raft's rules",
                 "raftarium core check \"python3 my_raft.py\" --out failures", kCoreCheckOptions, 1,
                 100, core_check_command},
     CommandSpec{"lab",
@@ -269,48 +301,32 @@ constexpr std::array kCommands = {
                 1000,
                 lab_command,
                 true},
-    CommandSpec{"example",
-                "[NAME [COPY]]",
-                "list the example files, or copy one into this folder",
-                "raftarium example skeleton.py",
-                {},
-                0,
-                2,
-                example_command},
-    CommandSpec{"interact", "FILE", "play an interaction file with bare cores",
-                "raftarium interact probe.txt", kInteractOptions, 1, 1, interact_command},
-    CommandSpec{"lesson list", "", "list the lessons that come with the program",
-                "raftarium lesson list", kLessonListOptions, 0, 0, lesson_list_command},
-    CommandSpec{"lesson check", "[FILE|DIR...]", "find out whether all that lessons say is true",
-                "raftarium lesson check 21-my-lesson.md", kLessonCheckOptions, 0, 10000,
-                lesson_check_command},
-    CommandSpec{"lesson play", "NAME", "play a lesson: a path, its number or its name",
-                "raftarium lesson play 01 --text", kLessonPlayOptions, 1, 1, lesson_play_command},
-    CommandSpec{"lesson hand-in", "OUT.json", "write what you have answered so far, to hand it in",
-                "raftarium lesson hand-in --name Ana ana.json", kLessonHandInOptions, 1, 1,
-                lesson_hand_in_command},
-    CommandSpec{"lesson report", "FILE|DIR...", "sum up what a class has handed in",
-                "raftarium lesson report handed-in", kLessonReportOptions, 1, 10000,
-                lesson_report_command},
-    CommandSpec{"room", "[PLAYLIST] --listen HOST:PORT", "let a class vote with its phones",
-                "raftarium room lecture --listen 0.0.0.0:7080", kRoomOptions, 0, 1, room_command},
-    CommandSpec{"export", "FILE.raftrec --FORMAT OUT | LESSON --article OUT",
-                "write a page, a picture, a film, or the run as data",
-                "raftarium export crash.raftrec --png crash.png --at tick:30", kExportOptions, 1, 1,
-                export_command},
+    CommandSpec{"view", "TRACE.jsonl...",
+                "show or check the trace or log of any Raft implementation",
+                "raftarium view --check trace.jsonl", kViewOptions, 0, 1000, view_command},
+    CommandSpec{"check", "FILE.jsonl", "check a history for linearizability",
+                "raftarium check history.jsonl", kCheckOptions, 1, 1, check_command},
+    CommandSpec{"fuzz", "--seeds A..B", "play many runs with random faults, and check each",
+                "raftarium fuzz --seeds 1..100 --out failures", kFuzzOptions, 0, 0, fuzz_command},
+    CommandSpec{"shrink", "FILE.raftrec", "find the smallest run that still fails",
+                "raftarium shrink failed.raftrec", kShrinkOptions, 1, 1, shrink_command},
+    CommandSpec{"explore", "", "try every order of events in a small cluster",
+                "raftarium explore --mistake ask-before-sync --out lost.scenario", kExploreOptions,
+                0, 0, explore_command},
     CommandSpec{"disk extract", "FILE.raftrec --node nX OUT.sqlite",
-                "take the database of a node out of a recording",
+                "write a node's database at a moment of a recording",
                 "raftarium disk extract crash.raftrec --node n3 --at tick:30 n3.sqlite",
                 kExtractOptions, 2, 2, disk_extract_command},
     CommandSpec{"disk check", "FILE.sqlite", "check a node's database",
                 "raftarium disk check n3.sqlite", kDiskCheckOptions, 1, 1, disk_check_command},
-    CommandSpec{"disk boot", "DIR", "boot n1.sqlite, n2.sqlite, … until the nodes agree",
+    CommandSpec{"disk boot", "DIR",
+                "start nodes from n1.sqlite, n2.sqlite, … and run until they agree",
                 "raftarium disk boot databases --state", kBootOptions, 1, 1, disk_boot_command},
-    CommandSpec{"recover", "", "list sessions that a crash left behind", "raftarium recover",
-                kRecoverOptions, 0, 0, recover_command},
+    CommandSpec{"interact", "FILE", "play a test file in the language of etcd's interaction tests",
+                "raftarium interact probe.txt", kInteractOptions, 1, 1, interact_command},
     CommandSpec{"bench",
                 "[core|kv|storage|sim|answers|seek|ui]",
-                "measure, as JSON lines; without an argument all",
+                "run one benchmark or all of them, and print lines of JSON",
                 "raftarium bench storage",
                 {},
                 0,
@@ -318,20 +334,32 @@ constexpr std::array kCommands = {
                 bench_command},
 };
 
+// The help puts each title above the command that begins its group in kCommands.
+struct Group {
+  std::string_view first, title;
+};
+constexpr std::array kGroups = {
+    Group{"run", "play and share runs"},    Group{"lesson list", "learn and teach"},
+    Group{"example", "test your own Raft"}, Group{"fuzz", "find runs that fail"},
+    Group{"disk extract", "look inside"},
+};
+
 constexpr std::array<std::pair<Exit, std::string_view>, 9> kExitCodes = {{
     {Exit::kOk, "ok"},
-    {Exit::kUsage, "usage, or the text of a scenario"},
-    {Exit::kFile, "a file cannot be read or written, is damaged or newer; there is no display"},
-    {Exit::kReplay, "a replay differs"},
+    {Exit::kUsage, "wrong usage, or an error in the text of a scenario"},
+    {Exit::kFile,
+     "a file cannot be read or written, or is damaged or too new; or there is no display"},
+    {Exit::kReplay, "a replay differs from its recording"},
     {Exit::kViolated, "a property is violated"},
     {Exit::kNotLinearizable, "a history is not linearizable"},
-    {Exit::kNoProgress, "no progress: no leader, or no answer, though nothing stands in the way"},
+    {Exit::kNoProgress,
+     "no progress: no leader, no answer or a halted node, although no fault explains it"},
     {Exit::kFailed,
-     "an expectation or until failed, a trap was not sprung, a command cannot be done"},
-    {Exit::kIncomplete, "a search ended before it had tried everything, and has found nothing"},
+     "an expect or until failed, a planned crash never came, or a command was impossible"},
+    {Exit::kIncomplete, "a search found nothing, but stopped before it had tried everything"},
 }};
 
-constexpr OptionSpec kHelpOption{"--help", "", "print this"};
+constexpr OptionSpec kHelpOption{"--help", "", "print this help"};
 
 void append_padded(std::string& out, std::string_view text, std::size_t width) {
   out += text;
@@ -403,14 +431,16 @@ std::string general_help() {
   std::string out =
       "Raftarium: a cluster of Raft nodes in a glass tank\n\n"
       "usage: raftarium [FILE]             open the window\n"
-      "       raftarium COMMAND [...]      see raftarium COMMAND --help\n\n"
-      "commands\n";
+      "       raftarium COMMAND [...]      see raftarium COMMAND --help\n";
   for (const CommandSpec& command : kCommands) {
+    for (const Group& group : kGroups) {
+      if (group.first == command.name) out += "\ncommands to " + std::string(group.title) + "\n";
+    }
     if (!command.name.empty()) out += command_line(command);
   }
   out +=
       "\noptions\n"
-      "  --help                 print this\n"
+      "  --help                 print this help\n"
       "  --version              print the version and the model version\n\n"
       "exit codes\n";
   for (const auto& [code, meaning] : kExitCodes) {

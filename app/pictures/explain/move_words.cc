@@ -36,7 +36,8 @@ struct MoveWords {
     return tr("{1} hands over to {2}", node_label(view.leader), node_label(move.node));
   }
   std::string operator()(const sim::Compact& move) const {
-    return tr("{1} compacts its log", node_label(move.node));
+    return tr("{1} compacts its log",
+              node_label(move.node == raft::kNoNode ? view.leader : move.node));
   }
   std::string operator()(const sim::Change& move) const {
     const raft::ConfChangeSingle& change = move.change.changes.front();

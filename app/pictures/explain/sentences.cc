@@ -88,6 +88,7 @@ struct Label {
     return tr("Let {1} ask for votes", node_label(command.node));
   }
   std::string operator()(const sim::Compact& command) const {
+    if (command.node == raft::kNoNode) return tr("Compact the leader's log");
     return tr("Compact the log at {1}", node_label(command.node));
   }
   std::string operator()(const sim::Heal&) const { return tr("Restore all links"); }

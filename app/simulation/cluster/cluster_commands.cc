@@ -79,6 +79,10 @@ class Executor {
   }
 
   Status operator()(const Compact& command) {
+    if (command.node == raft::kNoNode) {
+      RAFT_TRY_ASSIGN(const NodeId leader, leader_that_runs());
+      return (*this)(Compact{leader, command.to});
+    }
     RAFT_TRY(check_runs(command.node));
     NodeSlot& slot = acting(command.node);
     RAFT_TRY_ASSIGN(const kv::ErrorKind refused, slot.server->compact({command.to}));

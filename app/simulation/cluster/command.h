@@ -118,7 +118,7 @@ struct ForgetLeader { NodeId node; bool operator==(const ForgetLeader&) const = 
 // node is created with an empty log and the initial members. `first_version` selects the simple
 // form: one change, without joint consensus.
 struct Change      { raft::ConfChange change; bool first_version = false; bool operator==(const Change&) const = default; };
-// The node proposes CompactLog. If `to` is 0, it compacts all applied entries but the last.
+// The node, or else the leader, proposes CompactLog. If `to` is 0, it compacts all applied entries but the last.
 struct Compact     { NodeId node; std::uint64_t to = 0; bool operator==(const Compact&) const = default; };
 struct Crash       { NodeId node; Lose lose = Lose::kUnsynced; CrashPoint at = CrashPoint::kNow; std::uint64_t nth = 0; bool operator==(const Crash&) const = default; };
 // Makes the node's oldest pending write durable, along with all disk writes before it.

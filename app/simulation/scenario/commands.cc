@@ -211,17 +211,18 @@ Step read_step(Cursor& c) {
 
 std::string print_step(const Step& step) { return std::to_string(step.items); }
 
-// compact n1, compact n1 to 12
+// compact, compact n1, compact to 12, compact n1 to 12
 sim::Compact read_compact(Cursor& c) {
   sim::Compact command;
-  command.node = c.node("the node that proposes it");
+  if (!c.at_end() && c.next_word() != "to") command.node = c.node("the node that proposes it");
   if (c.take("to")) command.to = c.number("the last index that is compacted,", 1, UINT64_MAX);
   return command;
 }
 
 std::string print_compact(const sim::Compact& command) {
-  return raft::node_name(command.node) +
-         (command.to == 0 ? "" : " to " + std::to_string(command.to));
+  std::string text = command.node == raft::kNoNode ? "" : raft::node_name(command.node);
+  if (command.to != 0) text += (text.empty() ? "to " : " to ") + std::to_string(command.to);
+  return text;
 }
 
 // clock n2 3/2
@@ -294,7 +295,7 @@ constexpr std::array kCommandTable = {
                about_node<sim::Transfer>("the node that shall lead")},
     CommandRow{{"forget-leader", "forget-leader nX", "lets a follower vote anew"},
                about_node<sim::ForgetLeader>("the node that shall forget its leader")},
-    CommandRow{{"compact", "compact nX [to INDEX]", "a leader proposes to shorten the log"},
+    CommandRow{{"compact", "compact [nX] [to INDEX]", "a leader proposes to shorten the log"},
                syntax_of<read_compact, print_compact>()},
     CommandRow{{"crash",
                 "crash nX [at=now|before-sync|after-sync|mid-apply|snapshot-chunk:K|io:N] "

@@ -13,6 +13,7 @@ Result<Target> parse_target(std::string_view text) {
   const std::string_view kind = text.substr(0, colon);
   const std::string_view value = colon == std::string_view::npos ? "" : text.substr(colon + 1);
   if (text == "end") return Target{AtEnd{}};
+  if (const auto at = scenario::to_duration(text)) return Target{AtTick{{at->millis}}};
   if (kind == "tick") {
     if (const auto at = scenario::to_duration(value)) return Target{AtTick{{at->millis}}};
   } else if (kind == "event") {
@@ -20,9 +21,10 @@ Result<Target> parse_target(std::string_view text) {
   } else if (kind == "bookmark" && !value.empty()) {
     return Target{AtBookmark{std::string(value)}};
   }
-  return Error{Code::kInvalidArgument, "'" + std::string(text) +
-                                           "' is no position: expected tick:T, event:N, "
-                                           "bookmark:TEXT or end"};
+  return Error{Code::kInvalidArgument,
+               "'" + std::string(text) +
+                   "' is no position: give a tick, or write tick:T, event:N, "
+                   "bookmark:TEXT or end"};
 }
 
 }  // namespace session

@@ -157,8 +157,9 @@ class MoveReader {
     return Step{MoveKind::kChange, view_.leader, change.node, {}};
   }
   Result<Step> operator()(const sim::Compact& command) const {
-    RAFT_TRY(leading(command.node));
-    return Step{MoveKind::kCompact, command.node, {}, {}};
+    const raft::NodeId node = command.node == raft::kNoNode ? view_.leader : command.node;
+    RAFT_TRY(leading(node));
+    return Step{MoveKind::kCompact, node, {}, {}};
   }
   Result<Step> operator()(const sim::Deliver& command) const {
     return message(MoveKind::kDeliver, command.message);
