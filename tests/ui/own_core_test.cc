@@ -244,6 +244,18 @@ TEST(OwnCore, WhoeverTakesLongCanBeGivenUp) {
   h.frame();
 }
 
+TEST(OwnCore, ItsPageStaysOpenWhenItDies) {
+  const std::string dies = "sh '" + in_source_tree("tests/ui/dying_core.sh") + "'";
+  Harness h(played("seed 1\n", dies));
+  h.frame(3);
+  ASSERT_EQ(h.state().lower_page, Page::kProgram);
+  h.app().commands().run({"campaign n1"});
+  h.frame(3);
+  ASSERT_EQ(h.state().unexpected_seen, 1U);
+  EXPECT_EQ(h.state().lower_page, Page::kProgram);
+  EXPECT_TRUE(h.enabled("core.again"));
+}
+
 TEST(OwnCore, NoWordsLieOverOthers) {
   if (!Fonts::find_han()) GTEST_SKIP() << Fonts::find_han().error().message;
   for (const auto& [width, height] : {std::pair{1024.0f, 768.0f}, std::pair{1920.0f, 1080.0f}}) {

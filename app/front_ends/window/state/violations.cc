@@ -62,7 +62,10 @@ void notice_violations(const explain::ChecksView& checks, bool elsewhere, UiStat
   const explain::CheckRow* first = checks.first_unexpected();
   if (checks.unexpected > state.unexpected_seen && first != nullptr) {
     if (state.unexpected_seen == 0) state.check_chosen = first->property;
-    if (!elsewhere) {
+    // If the user's core has halted, its own page has the error and the way to try again.
+    const bool explained =
+        state.lower_page == Page::kProgram && first->property == check::Property::kLiveness;
+    if (!elsewhere && !explained) {
       state.lower_page = Page::kChecks;
       state.inspector_folded = true;
     }
