@@ -189,7 +189,8 @@ class InChromium(Case):
         self.user.run("setTimeout(done, 1200)")
         self.assertIsNone(self.user.get(STATE))
         self.picture("waiting")
-        self.user.press("Escape")
+        # The other cores think next. On a busy machine, the waiting screen can then hold up the browser's frames.
+        self.user.press("Escape", until_drawn=False)
         until(lambda: len(t.cores()) < 5)
         (t.folder / "think").unlink()
         self.assertIn("nobody waited any longer", json.dumps(self.state_when(lambda state: "halted" in json.dumps(state))))

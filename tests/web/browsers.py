@@ -16,7 +16,9 @@ from typing import Any, Protocol
 
 CHROMIUM_WORDS = [
     "--headless=new", "--no-sandbox", "--disable-dev-shm-usage", "--disable-background-networking", "--disable-sync",
-    "--no-first-run", "--window-size=1440,987", "--use-angle=swiftshader", "--enable-unsafe-swiftshader", "--force-prefers-color-scheme=dark",
+    "--no-first-run", "--window-size=1440,987", "--enable-unsafe-swiftshader", "--force-prefers-color-scheme=dark",
+    # Mesa draws with half of SwiftShader's CPU time, but it needs a display.
+    *(["--use-angle=gl", "--ignore-gpu-blocklist"] if os.environ.get("DISPLAY") else ["--use-angle=swiftshader"]),
     "--force-prefers-reduced-motion",  # the steps of a lesson are there at once
 ]
 FIREFOX_SETTINGS = {
@@ -234,14 +236,15 @@ class User:
             {"type": "scroll", "x": x, "y": y - above, "deltaX": 0, "deltaY": by, "duration": 0}]})
         self.rest()
 
-    def press(self, keys: str) -> None:
+    def press(self, keys: str, until_drawn: bool = True) -> None:
         """"Control+s", "Enter", "a"."""
         names = ["+"] if keys == "+" else keys.split("+")
         codes = [KEYS.get(name, name) for name in names]
         self.act({"type": "key", "id": "keys", "actions": [
             *({"type": "keyDown", "value": code} for code in codes), {"type": "pause", "duration": 40},
             *({"type": "keyUp", "value": code} for code in reversed(codes))]})
-        self.rest()
+        if until_drawn:
+            self.rest()
 
     def type(self, text: str) -> None:
         steps = [{"type": step, "value": character} for character in text for step in ("keyDown", "keyUp")]
@@ -252,7 +255,12 @@ class User:
         """With a finger."""
         ratio = self.get("devicePixelRatio")
         x, y, w, h = (value / ratio for value in self.wait("raftarium.places()[arguments[0]]", widget))
-        self.press_at((x + w / 2, y + h / 2), "touch", milliseconds)
+        if self.browser.name != "chromium":
+            return self.press_at((x + w / 2, y + h / 2), "touch", milliseconds)
+        # The driver's finger would stay down until the page has drawn. On a busy machine, that makes a tap a long press.
+        self.browser.call("cdp", {"cmd": "Input.synthesizeTapGesture", "params": {
+            "x": x + w / 2, "y": y + h / 2, "duration": milliseconds, "gestureSourceType": "touch"}})
+        self.rest()
 
     def press_at(self, place: tuple[float, float], kind: str, milliseconds: int = 60) -> None:
         """`kind` is "mouse" or "touch"."""

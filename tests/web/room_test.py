@@ -63,6 +63,11 @@ class Tab:
             for kind in ("mousePressed", "mouseReleased"):
                 self.cdp("Input.dispatchMouseEvent", type=kind, x=x, y=y, button="left", clickCount=1)
 
+    def choose(self, node):
+        """A node can move away from under the finger during a game, so this taps until it is chosen."""
+        selector = f"[data-node='{node}']"
+        until(lambda: self.tap(selector) or self.get(f'document.querySelector("{selector}[aria-pressed=true]") !== null'))
+
     def vote(self, answer):
         self.tap(f"fieldset:enabled input[value='{answer}']")
         self.reads(f"{'ABCDEF'[answer]} is sent")
@@ -188,7 +193,7 @@ class InChromium(unittest.TestCase):
         ann, bob = self.phone(room), self.phone(room)
         notes.tap("[data-order=gremlins]")
         for phone, line, text in ((ann, "crash n4", "You crashed n4."), (bob, "cut n1 n4", "You cut the link between n1 and n4.")):
-            phone.tap("[data-node='4']")
+            phone.choose(4)
             phone.reads("or cut the link from n4 to")
             phone.picture("gremlin-" + line[:3])
             self.assertLessEqual(phone.get("document.documentElement.scrollHeight"), 664)
@@ -200,7 +205,7 @@ class InChromium(unittest.TestCase):
         notes.tap("[data-order=hand-over]")
         bob.tap("[data-line='take over']")
         ann.reads("One of you steers")
-        bob.tap("[data-node='2']")
+        bob.choose(2)
         bob.picture("steering")
         self.assert_accessible(bob)
         bob.tap("[data-line='crash n2']")
