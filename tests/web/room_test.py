@@ -214,7 +214,9 @@ class InChromium(unittest.TestCase):
         ann.reads("Take this run home")
         notes.picture("home")
         ann.tap("a.primary")
-        self.user.wait("window.raftarium?.state?.()?.nodes?.[1].state === 'down' || document.body.innerText.includes('n2 is down')")
+        self.user.wait("window.raftarium")
+        self.user.ready()
+        self.user.wait("raftarium.state().nodes[1].status === 'down'")
         ann.picture("at-home")
 
     def test_the_window_in_a_browser_uses_the_room_that_served_it_and_no_other(self):
