@@ -339,10 +339,11 @@ class PoorBrowsers(unittest.TestCase):
     def test_without_storage_it_works_and_warns(self) -> None:
         user = self.open_with(dom_storage_enabled=False)
         user.ready()
+        # The warning comes once, by a timer, and a later key would clear it.
+        user.wait("document.getElementById('now').textContent.includes('save it as a file')")
         user.press("Escape")
         user.press(" ")
         user.press("ArrowRight")
-        user.wait("document.getElementById('now').textContent.includes('save it as a file')")
         assert len(user.state()["nodes"]) == 5
 
     def test_without_storage_a_lesson_says_that_progress_is_lost(self) -> None:
