@@ -73,17 +73,18 @@ class StepReader {
 
   Status read() {
     begin(0);
-    for (std::size_t i = 0; i < step_.parts.size(); ++i) {
-      const Part& part = step_.parts[i];
-      const bool shown = !std::holds_alternative<lesson::Focus>(part) &&
-                         !std::holds_alternative<lesson::Hint>(part) &&
-                         !std::holds_alternative<lesson::Cover>(part);
-      if (decided_ && shown) {
-        end(i);
-        begin(i);
-      }
-      RAFT_TRY(take(part, i));
-    }
+    std::size_t cursor = 0;
+    lesson::PartPlayer player;
+    player.meet = [&](const Part& part) {
+      take(part, cursor);
+      return true;
+    };
+    player.play = [this](const Commands& commands) { return play(commands); };
+    player.reach = [this](const lesson::Goal& goal) { return reach(goal); };
+    player.judge = [this](const lesson::Predict& question) {
+      lesson::judge(outline_.lesson, question, run_);
+    };
+    RAFT_TRY(lesson::play_parts(outline_.lesson, number_, cursor, player));
     end(step_.parts.size());
     return ok();
   }
@@ -100,7 +101,6 @@ class StepReader {
   }
 
   void end(std::size_t part) {
-    if (!decided_) decide();
     section_.parts = std::span(step_.parts).subspan(first_, part - first_);
     section_.covers_after = lesson::covers_at(outline_.lesson, number_, part);
     if (section_.questions.empty() && section_.stretches.empty())
@@ -109,27 +109,28 @@ class StepReader {
     outline_.sections.push_back(std::move(section_));
   }
 
-  // Lets the run decide which options are right.
-  void decide() {
-    decided_ = true;
-    for (const lesson::Predict* question : section_.questions)
-      lesson::judge(outline_.lesson, *question, run_);
-  }
-
-  Status take(const Part& part, std::size_t index) {
+  void take(const Part& part, std::size_t index) {
+    const bool shown = !std::holds_alternative<lesson::Focus>(part) &&
+                       !std::holds_alternative<lesson::Hint>(part) &&
+                       !std::holds_alternative<lesson::Cover>(part);
+    if (decided_ && shown) {
+      end(index);
+      begin(index);
+    }
     if (const auto* focus = std::get_if<lesson::Focus>(&part)) section_.focus = focus;
     if (const auto* question = std::get_if<lesson::Predict>(&part)) {
       if (section_.questions.empty())
         section_.covers = lesson::covers_at(outline_.lesson, number_, index);
       section_.questions.push_back(question);
     }
-    if (const auto* commands = std::get_if<Commands>(&part)) RAFT_TRY(play(*commands));
-    if (&part != lesson::last_of_goal(step_)) return ok();
-    RAFT_TRY(lesson::reach(run_, *step_.goal()));
+  }
+
+  Result<bool> reach(const lesson::Goal& goal) {
+    RAFT_TRY(lesson::reach(run_, goal));
     if (section_.stretches.empty()) add_stretch(section_, nullptr);
     section_.stretches.back().end = run_.position();
-    decide();
-    return ok();
+    decided_ = true;
+    return true;
   }
 
   Status play(const Commands& commands) {
@@ -142,7 +143,7 @@ class StepReader {
       section_.rest = run_.position();
     } else {
       section_.stretches.push_back({"", "", run_.position()});
-      decide();
+      decided_ = true;
     }
     return ok();
   }

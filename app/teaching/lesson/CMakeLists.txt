@@ -16,6 +16,7 @@ raftarium_library(lesson COLD
   slider_text.cc
   slider_trial.cc
   slider_work.cc
+  step_play.cc
   text_play.cc
   time_alone.cc
   typed.cc

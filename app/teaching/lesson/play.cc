@@ -31,38 +31,38 @@ class Check {
   // fail for the same reason.
   bool run(std::size_t number) {
     const Step& step = lesson_.steps[number];
-    const Part* goal_at = last_of_goal(step);
-    for (const Part& part : step.parts) {
-      if (const auto* predict = std::get_if<Predict>(&part)) {
-        asked_.push_back(predict);
-        given_away_.ask(session_, number, static_cast<std::size_t>(&part - step.parts.data()));
-      }
-      if (const auto* slider = std::get_if<Slider>(&part)) {
+    std::size_t cursor = 0;
+    PartPlayer player;
+    player.meet = [&](const Part& part) {
+      if (std::holds_alternative<Predict>(part)) given_away_.ask(session_, number, cursor);
+      if (const auto* slider = std::get_if<Slider>(&part))
         check_slider(*slider, out_.errors, out_.notes);
-      }
       if (const auto* cover = std::get_if<Cover>(&part)) look_at(*cover);
       if (const auto* prose = std::get_if<Prose>(&part)) look_at(*prose);
-      if (const auto* commands = std::get_if<Commands>(&part)) {
-        const bool by_hand = commands->doing == Doing::kByHand;
-        if (by_hand && session_.holds(step.goal()->predicate)) {
-          out_.notes.push_back(step.goal()->place.text() +
-                               ": the goal holds before the learner has done anything");
-        }
-        given_away_.act(*commands);
-        if (!done(play(session_, *commands))) return false;
-        if (!by_hand) test_predictions();
-      }
-      if (&part == goal_at) {
-        if (!done(reach(session_, *step.goal()))) return false;
-        test_predictions();
-      }
-    }
-    return true;
+      return true;
+    };
+    player.play = [&](const Commands& commands) { return play_block(step, commands); };
+    player.reach = [this](const Goal& goal) -> Result<bool> {
+      RAFT_TRY(reach(session_, goal));
+      look_for_answers();
+      return true;
+    };
+    player.judge = [this](const Predict& predict) { test_answer_key(predict); };
+    const Status played = play_parts(lesson_, number, cursor, player);
+    if (!played) out_.errors.push_back(played.error().message);
+    return played.has_value();
   }
 
-  bool done(const Status& status) {
-    if (!status) out_.errors.push_back(status.error().message);
-    return status.has_value();
+  Status play_block(const Step& step, const Commands& commands) {
+    const bool by_hand = commands.doing == Doing::kByHand;
+    if (by_hand && session_.holds(step.goal()->predicate)) {
+      out_.notes.push_back(step.goal()->place.text() +
+                           ": the goal holds before the learner has done anything");
+    }
+    given_away_.act(commands);
+    RAFT_TRY(play(session_, commands));
+    if (!by_hand) look_for_answers();
+    return ok();
   }
 
   // Warns about a misspelt fence, whose block would be shown instead of played.
@@ -91,24 +91,20 @@ class Check {
     shown_.insert(shown_.end(), found.begin(), found.end());
   }
 
-  void test_predictions() {
-    look_for_answers();
-    for (const Predict* predict : std::exchange(asked_, {})) {
-      for (const Choice& choice : predict->choices) {
-        if (!choice.holds || session_.holds(*choice.holds) == choice.right) continue;
-        out_.errors.push_back(choice.place.text() + ": the option '" + plain(choice.text) +
-                              "' is marked " + (choice.right ? "right" : "wrong") + ", but " +
-                              scenario::print(*choice.holds) +
-                              (choice.right ? " is false" : " is true") + " at tick " +
-                              sim::short_text({session_.position().at.millis}) + ": " +
-                              scenario::explain(*choice.holds, session_.view()));
-      }
+  void test_answer_key(const Predict& predict) {
+    for (const Choice& choice : predict.choices) {
+      if (!choice.holds || session_.holds(*choice.holds) == choice.right) continue;
+      out_.errors.push_back(choice.place.text() + ": the option '" + plain(choice.text) +
+                            "' is marked " + (choice.right ? "right" : "wrong") + ", but " +
+                            scenario::print(*choice.holds) +
+                            (choice.right ? " is false" : " is true") + " at tick " +
+                            sim::short_text({session_.position().at.millis}) + ": " +
+                            scenario::explain(*choice.holds, session_.view()));
     }
   }
 
   session::Session session_;
   const Lesson& lesson_;
-  std::vector<const Predict*> asked_;  // questions whose options are not tested yet
   GivenAway given_away_;
   std::vector<std::string> shown_;  // messages about answers that are on the screen
   bool covers_ = false;             // the lesson has a `cover` block
@@ -122,16 +118,6 @@ Status check_opening(const Lesson& lesson) {
 }
 
 }  // namespace
-
-const Part* last_of_goal(const Step& step) {
-  const Part* last = nullptr;
-  for (const Part& part : step.parts) {
-    const auto* commands = std::get_if<Commands>(&part);
-    const bool by_hand = commands && commands->doing == Doing::kByHand;
-    if (by_hand || std::holds_alternative<Goal>(part)) last = &part;
-  }
-  return last;
-}
 
 Result<session::Session> boot(const Lesson& lesson) {
   sim::ClusterConfig config = lesson.config;

@@ -5,16 +5,12 @@
 #include <vector>
 
 #include "app/simulation/session/session.h"
-#include "app/teaching/lesson/lesson.h"
+#include "app/teaching/lesson/step_play.h"
 
 namespace lesson {
 
 // Starts the cluster that the lesson's header describes. Errors name the lesson's file.
 Result<session::Session> boot(const Lesson& lesson);
-
-// Returns the step's `goal` block or its `raft do` block, whichever comes later. The goal is tested
-// when the lesson reaches that part. Returns null if the step has neither.
-const Part* last_of_goal(const Step& step);
 
 // Runs the commands until one fails. The error begins with that command's file and line.
 Status play(session::Session& session, const Commands& commands);

@@ -30,21 +30,6 @@ Status leave_later_commands(session::Session& session) {
 
 }  // namespace
 
-const Part* decides(const Step& step, const Predict& predict) {
-  const Part* const goal_at = last_of_goal(step);
-  bool behind = false;
-  for (const Part& part : step.parts) {
-    if (const auto* asked = std::get_if<Predict>(&part)) {
-      behind = behind || asked->line == predict.line;
-      continue;
-    }
-    const auto* commands = std::get_if<Commands>(&part);
-    const bool played = commands && commands->doing != Doing::kByHand;
-    if (behind && (played || &part == goal_at)) return &part;
-  }
-  return nullptr;
-}
-
 Walkthrough::Walkthrough(Lesson lesson)
     : lesson_(std::move(lesson)), progress_(lesson_.steps.size()) {}
 
@@ -106,51 +91,43 @@ const Focus* Walkthrough::focus() const {
 Status Walkthrough::play_block(session::Session& session, const Commands& commands) {
   RAFT_TRY(leave_later_commands(session));
   if (on_block) on_block(&commands);
+  const std::uint64_t first = session.position().events + 1;
   const Status played = play(session, commands);
+  if (commands.doing == Doing::kHidden) hidden_.emplace_back(first, session.position().events);
   if (on_block) on_block(nullptr);
   return played;
 }
 
-void Walkthrough::judge_after(const Step& step, const Part& part, session::Session& session) {
-  for (const Predict* predict : parts_of<Predict>(step)) {
-    const Part* by = decides(step, *predict);
-    if (by == &part || (by == nullptr && std::get_if<Predict>(&part) == predict))
-      judge(lesson_, *predict, session);
-  }
+bool Walkthrough::is_hidden(std::uint64_t event) const {
+  return std::any_of(hidden_.begin(), hidden_.end(), [event](const auto& range) {
+    return event >= range.first && event <= range.second;
+  });
 }
 
 Status Walkthrough::advance(session::Session& session) {
-  const Step& step = shown_step();
-  const Part* const goal_at = last_of_goal(step);
   furthest_ = std::max(furthest_, step_);
   Progress& now = progress();
-  for (; now.cursor < step.parts.size(); ++now.cursor) {
-    const Part& part = step.parts[now.cursor];
-    now.here = moment_of(session);
-    if (const auto* predict = std::get_if<Predict>(&part);
-        predict && !answers_.contains(predict->index)) {
-      waits_ = Waits::kAnswer;
-      return ok();
-    }
-    const auto* commands = std::get_if<Commands>(&part);
-    if (commands && commands->doing != Doing::kByHand) {
-      if (const Status played = play_block(session, *commands); !played) {
-        waits_ = Waits::kStuck;
-        return played;
-      }
-    }
-    if (&part == goal_at && !now.reached) {
-      now.reached = session.holds(step.goal()->predicate);
-      if (!now.reached) {
-        waits_ = Waits::kGoal;
-        return ok();
-      }
-    }
-    judge_after(step, part, session);
-  }
-  now.here = moment_of(session);
   waits_ = Waits::kNothing;
-  return ok();
+  PartPlayer player;
+  player.meet = [&](const Part& part) {
+    now.here = moment_of(session);
+    const auto* predict = std::get_if<Predict>(&part);
+    if (predict != nullptr && !answers_.contains(predict->index)) waits_ = Waits::kAnswer;
+    return waits_ == Waits::kNothing;
+  };
+  player.play = [&](const Commands& commands) {
+    return commands.doing == Doing::kByHand ? ok() : play_block(session, commands);
+  };
+  player.reach = [&](const Goal& goal) -> Result<bool> {
+    now.reached = now.reached || session.holds(goal.predicate);
+    if (!now.reached) waits_ = Waits::kGoal;
+    return now.reached;
+  };
+  player.judge = [&](const Predict& predict) { judge(lesson_, predict, session); };
+  const Status played = play_parts(lesson_, step_, now.cursor, player);
+  if (!played) waits_ = Waits::kStuck;
+  if (waits_ == Waits::kNothing) now.here = moment_of(session);
+  return played;
 }
 
 Status Walkthrough::begin(session::Session& session) { return advance(session); }
@@ -252,15 +229,18 @@ Status Walkthrough::replay_step(session::Session& session, std::size_t number) {
   Progress& now = progress_[number];
   const bool reached =
       goal_at && goal_at - step.parts.data() < static_cast<std::ptrdiff_t>(now.cursor);
-  for (std::size_t i = 0; i < now.cursor; ++i) {
-    const Part& part = step.parts[i];
-    const auto* commands = std::get_if<Commands>(&part);
-    if (commands && (reached || commands->doing != Doing::kByHand)) {
-      RAFT_TRY(play_block(session, *commands));
-    }
-    if (&part == goal_at) RAFT_TRY(reach(session, *step.goal()));
-    judge_after(step, part, session);
-  }
+  std::size_t cursor = 0;
+  PartPlayer player;
+  player.meet = [&](const Part&) { return cursor < now.cursor; };
+  player.play = [&](const Commands& commands) {
+    return reached || commands.doing != Doing::kByHand ? play_block(session, commands) : ok();
+  };
+  player.reach = [&](const Goal& goal) -> Result<bool> {
+    RAFT_TRY(reach(session, goal));
+    return true;
+  };
+  player.judge = [&](const Predict& predict) { judge(lesson_, predict, session); };
+  RAFT_TRY(play_parts(lesson_, number, cursor, player));
   now.here = moment_of(session);
   return ok();
 }

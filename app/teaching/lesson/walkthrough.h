@@ -11,8 +11,9 @@
 #include <string>
 #include <vector>
 
+#include <utility>
 #include "app/simulation/session/session.h"
-#include "app/teaching/lesson/lesson.h"
+#include "app/teaching/lesson/step_play.h"
 
 namespace lesson {
 
@@ -30,10 +31,6 @@ enum class Waits : std::uint8_t {
   kGoal,     // the learner must reach the goal
   kStuck,    // a block failed; call start_over()
 };
-
-// Returns the part that shows whether a prediction was right: the next commands that the lesson
-// plays, or the end of the learner's task. Returns null if the step has no such part.
-const Part* decides(const Step& step, const Predict& predict);
 
 // The learner's result over all questions of a lesson.
 struct Score {
@@ -73,6 +70,9 @@ class Walkthrough {
   bool goal_shown() const { return progress().showed; }         // the model answer was played
   // Returns the last `focus` block among the visible parts, or null.
   const Focus* focus() const;
+  // True if the event belongs to a `raft hidden` block.
+  bool is_hidden(std::uint64_t event) const;
+  bool has_hidden() const { return !hidden_.empty(); }
 
   // The lesson's position in the run. During a task, it is where the task began.
   const Moment& here() const { return progress().here; }
@@ -125,8 +125,6 @@ class Walkthrough {
   Progress& progress() { return progress_[step_]; }
   const Progress& progress() const { return progress_[step_]; }
   Status advance(session::Session& session);
-  // Judges the questions that this part decides. Call it right after the part was played.
-  void judge_after(const Step& step, const Part& part, session::Session& session);
   Status play_block(session::Session& session, const Commands& commands);
   Status replay_step(session::Session& session, std::size_t number);
 
@@ -138,6 +136,8 @@ class Walkthrough {
   // The chosen options, by Predict::index. A skipped question has nullopt.
   std::map<std::size_t, std::optional<std::size_t>> answers_;
   std::set<std::size_t> open_again_;  // skipped questions of the shown step
+  // The first and the last event of each hidden block that was played.
+  std::vector<std::pair<std::uint64_t, std::uint64_t>> hidden_;
 };
 
 }  // namespace lesson

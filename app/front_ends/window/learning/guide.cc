@@ -32,7 +32,6 @@ Status Guide::open(const std::string& path) {
   RAFT_TRY_ASSIGN(LessonRun::Opened opened, LessonRun::open(path));
   files_.begin(std::move(opened.session));
   playback_.own_run().lesson = std::move(opened.run);
-  lesson()->watch_blocks(session_);
   expect(path);
   lecture_ = false;
   clean_ = true;
@@ -267,7 +266,6 @@ Status Guide::read_again() {
   files_.begin(std::move(opened.session));
   playback_.own_run().lesson = std::move(opened.run);
   LessonRun& run = *lesson();
-  run.watch_blocks(session_);
   run.to_top = run.fresh = false;
   run.shown_step = before->walk().step();
   state_.pane_open = pane;

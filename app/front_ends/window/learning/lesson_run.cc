@@ -125,27 +125,6 @@ bool LessonRun::speak(words::Language language) {
   return true;
 }
 
-void LessonRun::watch_blocks(session::Session& session) {
-  walk_.on_block = [this, &session](const lesson::Commands* block) {
-    const std::uint64_t event = session.position().events;
-    if (block != nullptr && block->doing == lesson::Doing::kHidden) {
-      hidden_.emplace_back(event + 1, event);
-      hiding_ = true;
-    } else if (std::exchange(hiding_, false)) {
-      hidden_.back().second = event;
-    }
-  };
-}
-
-bool LessonRun::hides(std::uint64_t event) const {
-  if (finished()) return false;
-  return std::any_of(hidden_.begin(), hidden_.end(), [event](const auto& range) {
-    return event >= range.first && event <= range.second;
-  });
-}
-
-bool LessonRun::hides_mistakes() const { return !hidden_.empty() && !finished(); }
-
 bool LessonRun::changed_on_disk() const {
   const auto now = time_of(path_);
   return now != std::filesystem::file_time_type{} && now != written_;

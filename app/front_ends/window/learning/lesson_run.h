@@ -44,9 +44,6 @@ class LessonRun {
   // such translation.
   bool speak(words::Language language);
 
-  // Starts recording which events belong to the lesson's hidden command blocks. `session` must
-  // outlive this object.
-  void watch_blocks(session::Session& session);
   // Set while the lesson's commands are animated. Their outcome stays hidden until the animation
   // ends.
   struct Movement {
@@ -71,8 +68,8 @@ class LessonRun {
   // Returns the last page that the shown step asks the learner to look at.
   std::optional<Page> focused_page() const;
   // Returns true if the event belongs to a command block that is hidden until the lesson ends.
-  bool hides(std::uint64_t event) const;
-  bool hides_mistakes() const;
+  bool hides(std::uint64_t event) const { return !finished() && walk_.is_hidden(event); }
+  bool hides_mistakes() const { return !finished() && walk_.has_hidden(); }
 
   // Returns true if the file has changed since it was read.
   bool changed_on_disk() const;
@@ -101,8 +98,6 @@ class LessonRun {
   std::string path_;
   std::string next_path_;
   lesson::Walkthrough walk_;
-  std::vector<std::pair<std::uint64_t, std::uint64_t>> hidden_;  // ranges of hidden events
-  bool hiding_ = false;                                          // a hidden block is being played
   std::filesystem::file_time_type written_;
 };
 
