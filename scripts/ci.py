@@ -27,7 +27,8 @@ ONCE = ["--label-exclude", "smoke|tidy"]
 SLOW_UNDER_SANITIZERS = [r"^scenario\.", "ClusterChecks", "Lab/", "RandomCluster", "KnownMistake", "Weather", "Shrink",
                          "Forecasts", "Language", "DrawnText", "Fits\\.", "cli.kill_", "cli.fuzz", "export.",
                          r"^cores\.", r"^puzzle\.", r"^lesson\.", "NoLessonOfTheProgram",
-                         "cli.golden", "KeepAPageBusy", r"^Ways\.ALong", "FewerDigests", r"^Cover\.(Has|Threads)", r"^Shards\."]
+                         "cli.golden", "KeepAPageBusy", r"^Ways\.ALong", "FewerDigests", r"^Cover\.(Has|Threads)", r"^Shards\.",
+                         "SameMarks.InEvery"]
 
 PARTS = [
     Part("format", 30, ["scripts/format", "--check"]),

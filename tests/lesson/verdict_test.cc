@@ -36,6 +36,22 @@ bool has(const std::string& text, const std::string& part) {
   return text.find(part) != std::string::npos;
 }
 
+TEST(Verdict, AQuestionIsJudgedAfterItsCommandsEvenInTheNextStep) {
+  std::string text = *files::read_file(in_source_tree("tests/faults/false-answer.md"), 1 << 20);
+  text.insert(text.rfind("```raft"), "## The write\n\n");
+  Walkthrough walk(*parse_lesson(text, "false-answer.md").lesson);
+  EXPECT_EQ(check_run(walk.lesson()).errors.size(), 2U);
+  session::Session session = *boot(walk.lesson());
+  ASSERT_TRUE(walk.begin(session));
+  const Predict& question = *walk.asked();
+  ASSERT_TRUE(walk.answer(session, 1));
+  EXPECT_EQ(contradiction(question), "");
+  EXPECT_FALSE(walk.has_verdict(question));
+  ASSERT_TRUE(walk.next(session));
+  EXPECT_TRUE(walk.has_verdict(question));
+  EXPECT_EQ(walk.score().right, 1U);
+}
+
 TEST(Verdict, TheTerminalFollowsTheRunAndNamesTheContradiction) {
   const std::string wrong = played(false_answer(), "A\n");
   for (const char* part : {"Not quite.", "Right is B)", "Predicted right: 0 of 1",

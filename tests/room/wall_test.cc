@@ -5,11 +5,10 @@
 
 #include <cmath>
 
-#include "app/pictures/explain/gone_entries.h"
-#include "app/pictures/explain/story_picture.h"
 #include "app/pictures/export/font_files.h"
 #include "app/pictures/scene/seats.h"
 #include "app/pictures/scene/tape.h"
+#include "app/presenting/pictures.h"
 #include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/cover.h"
 #include "app/teaching/lesson/library.h"
@@ -46,17 +45,12 @@ std::vector<std::pair<std::string, Box>> texts_of(const scene::DisplayList& list
 
 void expect_readable(const scene::TextMeasure& fonts, const lesson::Walkthrough& walk,
                      session::Session& session, float w, float h) {
-  const sim::ClusterView view = lesson::covers_of(walk).seen(session.view());
-  explain::GoneEntries gone;
-  gone.update(session.facts(), view, session.milestones());
-  const Layout layout =
-      layout_of(w, h, wishes_of(view, gone.list(), &walk, nullptr, !session.violations().empty()));
-  const lesson::ClassQuestion question = lesson::class_question(walk);
-  const Words words{
-      .heading = walk.shown_step().title,
-      .prose = lesson::wall_text(walk.lesson(), walk.step(), walk.shown_parts(), question),
-      .question = question,
-      .name_size = name_size(view, layout.stage)};
+  presenting::Stage stage;
+  stage.show(session, lesson::covers_of(walk));
+  const sim::ClusterView& view = stage.view();
+  const presenting::Board board = presenting::board_of(nullptr, &walk);
+  const Layout layout = layout_of(w, h, wishes_of(stage, board, nullptr));
+  const Words words = words_of(stage, board, nullptr, layout.stage);
   scene::DisplayList list(fonts);
   const scene::Pen pen{list, scene::projector_theme()};
   for (const lesson::Block& block : words.prose)
@@ -155,9 +149,7 @@ TEST(SnapshotOnItsWay, NamesTheEntriesThatItReplaces) {
     if (carrier == view.messages.end()) return;
     seen = true;
     scene::DisplayList list(measure);
-    scene::RingInput input;
-    input.stage = {0, 0, 600, 460};
-    explain::draw_story_ring(view, input, {list, scene::light_theme()});
+    presenting::draw_ring({list, scene::light_theme()}, view, {}, {.box = {0, 0, 600, 460}});
     const std::string label = "1–" + std::to_string(carrier->snapshot->index.value);
     const auto texts = texts_of(list);
     EXPECT_TRUE(std::any_of(texts.begin(), texts.end(),

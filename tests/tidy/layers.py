@@ -16,10 +16,12 @@ GROUPS = {
 }
 CORE = ("raft", "kv", "storage", "os")
 PATH = {name: name for name in CORE} | {name: f"app/{group}/{name}" for group, names in GROUPS.items() for name in names}
+PATH["presenting"] = "app/presenting"
 
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
 SESSION = (*CLUSTER, "files", "words", "checks", "readers", "scenario", "session")
-HOST = (*SESSION, "lesson", "scene", "explain", "export", "room", "host")
+PRESENTING = (*SESSION, "lesson", "scene", "explain", "presenting")
+HOST = (*PRESENTING, "export", "room", "host")
 WINDOW = (*HOST, "explore", "progress", "puzzle", "wall", "network", "window")
 # Each folder sees itself and these.
 SEES = {
@@ -46,14 +48,15 @@ SEES = {
     "puzzle": (*SESSION, "explore", "lesson"),
     "scene": (*CLUSTER, "words"),
     "explain": (*SESSION, "scene"),
-    "export": (*SESSION, "scene", "explain"),
+    "presenting": PRESENTING,
+    "export": PRESENTING,
     "room": ("raft", "files"),
     "host": HOST,
     "wall": HOST,
     "network": HOST,
     "desk": (*HOST, "wall", "pages"),
     "window": WINDOW,
-    "pages": (*SESSION, "explore", "lesson", "progress", "puzzle", "scene", "explain", "export"),
+    "pages": (*PRESENTING, "explore", "progress", "puzzle", "export"),
     "web": (*WINDOW, "pages"),
     "cli": (*WINDOW, "pages", "desk", "bench", "interact", "core_check", "fuzz"),
     "node": (*SESSION, "lesson", "progress", "window", "cli"),
@@ -82,6 +85,9 @@ LIBRARIES = [
     (re.compile(r"^(gtest|gmock|rapidcheck)(/|\.h$)"), "a test library", ("tests",)),
 ]
 
+# A front end that filled these itself could forget a mark.
+SCENE_INPUT = re.compile(r"\bscene::(Ring|Logs|StoryLogs)Input\b(?!::)")
+
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]')
 
 
@@ -89,6 +95,8 @@ def folder_of(path):
     """The layer that a file belongs to: `app/simulation/cluster` of app/simulation/cluster/view.h, `raft` of raft/types.h."""
     parts = path.split("/")
     if parts[0] == "app":
+        if "/".join(parts[:2]) in MAY_SEE:
+            return "/".join(parts[:2])
         return "/".join(parts[:3]) if len(parts) > 3 else None
     return parts[0] if len(parts) > 1 else None
 
@@ -127,6 +135,8 @@ def check(root):
         if path.startswith("app/") and folder not in MAY_SEE:
             problems.append(Problem(path, 1, f"folder {folder} has no place in the picture of layers"))
         for number, line in enumerate(code_only(read(root, path)).split("\n"), 1):
+            if SCENE_INPUT.search(line) and path.startswith("app/") and path != "app/presenting/pictures.cc":
+                problems.append(Problem(path, number, "draw ring and logs with app/presenting/pictures.h"))
             match = INCLUDE.match(line)
             if not match:
                 continue

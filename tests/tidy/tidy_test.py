@@ -206,6 +206,10 @@ class Layers(TreeTest):
             with self.subTest(path=path, name=name):
                 self.assert_bad(layers, path, f'// x\n#include "{name}"\n', f"{path}:2", name)
 
+    def test_only_the_presenter_fills_the_input_of_a_scene(self):
+        self.assert_bad(layers, "app/front_ends/pages/a.cc", "scene::RingInput input;\n", "app/front_ends/pages/a.cc:1", "pictures.h")
+        self.assert_good(layers, "app/presenting/pictures.cc", "scene::RingInput input;\n")
+
     def test_observers_see_values_not_the_cluster(self):
         for path in ("app/checking/checks/a.cc", "app/pictures/scene/a.cc"):
             self.assert_bad(layers, path, '#include "app/simulation/cluster/cluster.h"\n', f"{path}:1", "app/simulation/cluster/cluster.h")

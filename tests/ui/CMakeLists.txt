@@ -61,6 +61,7 @@ raftarium_test(ui_together_test
   harness.cc
   mistaken_input_test.cc
   random_test.cc
+  same_marks_test.cc
   same_moment.cc
   ways_test.cc
-  LIBS ui network session sim)
+  LIBS ui desk pages network session sim)

@@ -44,6 +44,19 @@ TEST_F(LectureWindow, TheHealthyClusterHasItsFirstLeader) {
   EXPECT_TRUE(h.frames_until(60, [&] { return h.view().leader == first; }));
 }
 
+TEST_F(LectureWindow, PageUpGoesBackThroughARunsBookmarksBeforeItLeavesTheScene) {
+  std::ofstream(folder_ + "/a.scenario") << "tick 5\nbookmark one\ntick 30\nbookmark two\ntick 1\n";
+  Harness h(started());
+  ASSERT_TRUE(h.app().open_file(playlist("5 Hello\n5 a.scenario at bookmark:two\n")));
+  h.key(key::kPageDown);
+  ASSERT_EQ(h.view().position.at, sim::Instant{35'000});
+  h.key(key::kPageUp);
+  EXPECT_TRUE(h.frames_until(600, [&] { return h.view().position.at == sim::Instant{5000}; }));
+  EXPECT_EQ(h.app().lecture().scene(), 1u);
+  h.key(key::kPageUp);
+  EXPECT_EQ(h.app().lecture().scene(), 0u);
+}
+
 TEST_F(LectureWindow, AClickerGoesFromSceneToScene) {
   Harness h(started());
   ASSERT_TRUE(
@@ -57,7 +70,7 @@ TEST_F(LectureWindow, AClickerGoesFromSceneToScene) {
   for (int i = 0; i < 40 && h.app().lecture().scene() == 1; ++i) h.key(key::kPageDown);
   EXPECT_EQ(h.app().lecture().scene(), 2u);
   EXPECT_EQ(h.app().guide().lesson()->walk().step(), 1u);
-  EXPECT_TRUE(h.app().lecture().at_last_scene());
+  EXPECT_EQ(h.app().lecture().playlist()->scenes.size(), 3u);
 }
 
 TEST_F(LectureWindow, WhatWasDoneInASceneIsKeptWithoutAQuestion) {

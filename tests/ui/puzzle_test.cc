@@ -92,7 +92,7 @@ TEST_F(PuzzlePaneTest, WhatAMoveSendsFliesToWhereItWaits) {
     ASSERT_TRUE(waiting);
     const float way = std::hypot(waiting->min.x - begin.x, waiting->min.y - begin.y);
     EXPECT_EQ(way > 60, !reduced) << way;
-    EXPECT_FALSE(h.app().puzzling().puzzle()->departures.moving());
+    EXPECT_FALSE(h.app().playback().readings().motion[0].moving());
   }
 }
 

@@ -161,8 +161,6 @@ class RandomUser {
     const session::AtPosition at{h_.session().position()};
     if (const Status opened = other_.app().open_file(path, at); !opened)
       return "the saved run does not open: " + opened.error().message;
-    other_.app().playback().readings().gone.update(other_.session().facts(), other_.view(),
-                                                   other_.session().milestones());
     Shown reopened = contents_of(other_);
     if (covered) shown["gone entries"] = reopened["gone entries"];
     return difference(shown, reopened);

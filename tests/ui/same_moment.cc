@@ -34,7 +34,7 @@ void add_readings(Harness& h, Shown& shown) {
   for (const explain::EventLine& line : readings.events.lines())
     shown["events"].push_back(joined(line.id, line.at.millis, line.node.value, line.term.value));
   std::vector<std::string>& gone = shown["gone entries"];
-  for (const scene::GoneEntry& entry : readings.gone.list())
+  for (const scene::GoneEntry& entry : h.app().playback().stage().marks().gone)
     gone.push_back(joined(entry.node.value, entry.index, entry.term.value));
   std::sort(gone.begin(), gone.end());
 }
@@ -88,7 +88,8 @@ Shown pictures_of(Harness& h) {
   state.notice.clear();
   state.stepped.reset();
   h.app().playback().readings().changes.forget();
-  h.app().playback().readings().drift = {};
+  h.app().playback().readings().motion = {};
+  h.app().playback().readings().stage.rest_timers();
   state.selected = scene::Target::of_node({2});
   state.lower_page = Page::kEvents;
   const StageView before = state.stage_view;

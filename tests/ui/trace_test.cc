@@ -136,6 +136,17 @@ class TraceWindow : public testing::Test {
   std::string path_;
 };
 
+TEST_F(TraceWindow, NodesAreMarkedFromTheLineOfTheirViolationOn) {
+  std::ofstream(path_) << "# a comment\n\n"
+                       << kSparse << R"({"tick":11,"node":1,"kind":"commit","term":2,"commit":1})"
+                       << "\n";
+  Harness h(started());
+  ASSERT_TRUE(h.app().open_file(path_, session::AtEvent{8}));
+  EXPECT_TRUE(h.app().playback().stage().marks().broken.empty());
+  h.app().playback().one_event();
+  EXPECT_EQ(h.app().playback().stage().marks().broken.size(), 2u);
+}
+
 TEST_F(TraceWindow, IsPlayedSteppedAndCheckedButNotActedOn) {
   Harness h(with_leader());
   const sim::Digest digest = h.session().cluster().digest();

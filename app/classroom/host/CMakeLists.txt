@@ -8,4 +8,4 @@ raftarium_library(host COLD
   polls.cc
   write_ledger.cc
 )
-target_link_libraries(host PUBLIC room lesson session scene PRIVATE explain exporter)
+target_link_libraries(host PUBLIC presenting room lesson session scene PRIVATE explain exporter)

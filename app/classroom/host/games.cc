@@ -58,10 +58,10 @@ void Game::pass(session::Session& session, double seconds) {
   if (time_is_up()) end(session);
   // An election must fit well into the life of a fault. One student needs more time to think.
   const double timeouts_a_second = kind_ == room::GameKind::kGremlins ? 0.8 : 0.3;
-  backlog_ += seconds * timeouts_a_second * static_cast<double>(sim::ticks(timeout_).millis);
-  while (backlog_ >= 1) {
-    const std::uint64_t millis = std::min(static_cast<std::uint64_t>(backlog_), 100 * timeout_);
-    backlog_ -= static_cast<double>(millis);
+  std::uint64_t due = flow_.due(seconds, timeouts_a_second * static_cast<double>(timeout_)).millis;
+  while (due > 0) {
+    const std::uint64_t millis = std::min(due, 100 * timeout_);
+    due -= millis;
     session.tick({millis});
     writes_.look(session.view());
   }

@@ -8,6 +8,7 @@
 
 #include "app/classroom/host/offers.h"
 #include "app/classroom/host/write_ledger.h"
+#include "app/presenting/movement.h"
 #include "app/simulation/session/session.h"
 
 namespace host {
@@ -52,7 +53,8 @@ class Game {
   room::GameKind kind_;
   std::uint64_t id_;
   std::uint64_t timeout_;  // the election timeout in ticks; time passes in proportion to it
-  double passed_ = 0, backlog_ = 0;
+  double passed_ = 0;
+  presenting::Flow flow_;
   std::vector<Repair> repairs_;
   bool writing_ = false;
   WriteLedger writes_;

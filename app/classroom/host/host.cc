@@ -8,9 +8,10 @@
 #include "app/classroom/room/limits.h"
 #include "app/classroom/room/wire.h"
 #include "app/pictures/explain/sentences.h"
-#include "app/pictures/explain/story_picture.h"
 #include "app/pictures/export/svg.h"
+#include "app/presenting/pictures.h"
 #include "app/support/words/tr.h"
+#include "app/teaching/lesson/library.h"
 
 namespace host {
 namespace {
@@ -22,7 +23,8 @@ constexpr double kWordEvery = 0.1, kRetryEvery = 1, kPictureEvery = 0.5;
 constexpr double kRefusedPictureEvery = 10;
 constexpr std::uint64_t kMostSouvenirTries = 3;
 
-room::Picture picture_of(const sim::ClusterView& view, bool low) {
+room::Picture picture_of(const Shown& shown, bool low) {
+  const sim::ClusterView& view = shown.view;
   const scene::Box box{0, 0, 350, low ? 220.0F : 320.0F};
   const scene::RoughMeasure measure;  // a phone draws with its own fonts
   room::Picture picture{.sentence = explain::cluster_sentence(view),
@@ -35,10 +37,9 @@ room::Picture picture_of(const sim::ClusterView& view, bool low) {
   });
   for (const bool dark : {false, true}) {
     scene::DisplayList list(measure);
-    scene::RingInput input;
-    input.stage = box;
-    const scene::RingLayout ring = explain::draw_story_ring(
-        calm, input, {list, dark ? scene::dark_theme() : scene::light_theme()});
+    const scene::Pen pen{list, dark ? scene::dark_theme() : scene::light_theme()};
+    const scene::RingLayout ring =
+        presenting::draw_ring(pen, calm, shown.marks, {.box = box}).layout;
     std::string svg = exporter::svg_of(list, box.w, box.h);
     if (svg.size() <= room::kMostPictureBytes)
       (dark ? picture.dark : picture.light) = std::move(svg);
@@ -51,6 +52,12 @@ room::Picture picture_of(const sim::ClusterView& view, bool low) {
 }
 
 }  // namespace
+
+Shown shown_of(const presenting::Stage& stage, const presenting::Board& board) {
+  return {stage.view(), board.title,
+          board.walk == nullptr ? "" : lesson::name_of(board.walk->lesson().file), board.question,
+          stage.marks()};
+}
 
 Host::Host(std::unique_ptr<Line> line)
     : line_(std::move(line)), name_(std::to_string(std::random_device()())) {}
@@ -104,7 +111,7 @@ room::Slide Host::slide_of(const Shown& shown) {
                     slide.title != sent_.title;
   if (news || since_picture_ >= kPictureEvery) {
     since_picture_ = 0;
-    slide.picture = picture_of(shown.view, slide.question.has_value());
+    slide.picture = picture_of(shown, slide.question.has_value());
   } else {
     slide.picture = sent_.picture;
   }

@@ -15,6 +15,8 @@
 #include "app/classroom/host/line.h"
 #include "app/classroom/host/packing.h"
 #include "app/classroom/host/polls.h"
+#include "app/presenting/lecture.h"
+#include "app/presenting/stage.h"
 #include "app/support/words/tr.h"
 
 namespace host {
@@ -36,7 +38,9 @@ struct Shown {
   std::string title;
   std::string lesson;  // its name; empty if none is open
   lesson::ClassQuestion question;
+  presenting::Marks marks{};
 };
+Shown shown_of(const presenting::Stage& stage, const presenting::Board& board);
 
 class Host {
  public:

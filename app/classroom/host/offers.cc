@@ -1,11 +1,11 @@
 #include "app/classroom/host/offers.h"
 
-#include <algorithm>
 #include <set>
 #include <utility>
 
 #include "app/pictures/explain/sentences.h"
 #include "app/pictures/scene/ring.h"
+#include "app/presenting/offers.h"
 #include "app/simulation/scenario/print.h"
 #include "app/support/words/tr.h"
 
@@ -36,8 +36,9 @@ void add_link(const sim::Command& command, const sim::LinkView& link, const std:
 std::vector<Move> gremlin_moves(const sim::ClusterView& view) {
   std::vector<Move> moves;
   for (const sim::NodeView& node : view.nodes) {
-    if (node.state != sim::NodeState::kUp) continue;
-    moves.push_back(move_of(sim::Crash{node.id}, node.id));
+    const presenting::Offer crash = presenting::Offers(node, view).crash_or_restart();
+    if (crash.repairs) continue;
+    moves.push_back(move_of(crash.command, node.id));
     moves.back().offer.done = tr("You crashed {1}.", node_label(node.id));
   }
   for (const sim::LinkView& link : view.links) {
@@ -53,12 +54,12 @@ std::vector<Move> gremlin_moves(const sim::ClusterView& view) {
 std::vector<Move> steering_moves(const sim::ClusterView& view) {
   std::vector<Move> moves = gremlin_moves(view);
   for (const sim::NodeView& node : view.nodes) {
-    if (node.state == sim::NodeState::kDown)
-      moves.push_back(move_of(sim::Restart{node.id}, node.id));
-    if (node.state == sim::NodeState::kPaused)
-      moves.push_back(move_of(sim::Resume{node.id}, node.id));
-    if (node.state == sim::NodeState::kUp && node.role != sim::RoleName::kLeader)
-      moves.push_back(move_of(sim::Campaign{node.id}, node.id));
+    const presenting::Offers offers(node, view);
+    for (const presenting::Offer& offer : {offers.crash_or_restart(), offers.pause_or_resume()}) {
+      if (offer.repairs) moves.push_back(move_of(offer.command, node.id));
+    }
+    if (const presenting::Offer campaign = offers.campaign(); campaign.possible())
+      moves.push_back(move_of(campaign.command, node.id));
   }
   std::set<std::pair<raft::NodeId, raft::NodeId>> lanes;
   for (const sim::MessageView& message : view.messages) {
@@ -67,13 +68,8 @@ std::vector<Move> steering_moves(const sim::ClusterView& view) {
     const sim::MessageSelector oldest{0, std::string(message.type), message.from, message.to};
     moves.push_back(move_of(sim::Deliver{oldest}, message.to.node));
   }
-  sim::Request write;
-  write.key = "x";
-  write.value = std::to_string(view.requests.size() + 1);
-  moves.push_back(move_of(write));
-  if (std::any_of(view.links.begin(), view.links.end(),
-                  [](const sim::LinkView& link) { return link.cut || link.held; }))
-    moves.push_back(move_of(sim::Heal{}));
+  moves.push_back(move_of(presenting::next_write(view)));
+  if (presenting::can_heal(view)) moves.push_back(move_of(sim::Heal{}));
   return moves;
 }
 

@@ -40,16 +40,18 @@ void lay_high(float w, float h, const Wishes& wishes, Layout& l) {
 
 }  // namespace
 
-Wishes wishes_of(const sim::ClusterView& view, const std::vector<scene::GoneEntry>& gone,
-                 const lesson::Walkthrough* walk, const host::Host* host, bool alarm) {
+Wishes wishes_of(const presenting::Stage& stage, const presenting::Board& board,
+                 const host::Host* host) {
+  const sim::ClusterView& view = stage.view();
+  const lesson::Walkthrough* const walk = board.walk;
   // A leader's first, empty entry alone is not worth the room.
   const bool logs = scene::last_index(view) > 1 || (host != nullptr && host->game() != nullptr) ||
                     (walk != nullptr && lesson::is_about_logs(walk->shown_step()));
   return {logs,
-          alarm,
+          stage.alarm().has_value(),
           scene::islands_of(view).size() > 1,
           view.nodes.size(),
-          scene::room_for_replaced(gone),
+          scene::room_for_replaced(stage.marks().gone),
           walk != nullptr && lesson::is_about_tape(walk->shown_step())};
 }
 
@@ -78,14 +80,23 @@ float name_size(const sim::ClusterView& view, const scene::Box& stage) {
   return scene::name_size_of(scene::layout_bare_ring(view, ring_box(stage)).r);
 }
 
-void draw_head(const scene::Pen& pen, const scene::Box& box, const std::string& title,
-               const lesson::Walkthrough* walk) {
+Words words_of(const presenting::Stage& stage, const presenting::Board& board,
+               const host::Host* host, const scene::Box& ring) {
+  return {.heading = board.heading,
+          .prose = board.prose(),
+          .question = board.question,
+          .host = host,
+          .name_size = name_size(stage.view(), ring)};
+}
+
+void draw_head(const scene::Pen& pen, const scene::Box& box, const presenting::Board& board) {
+  const lesson::Walkthrough* const walk = board.walk;
   const std::size_t steps = walk == nullptr ? 0 : walk->lesson().steps.size();
   const scene::Style style{.size = 16, .color = pen.t.ink, .weight = 600};
   const bool one_line = box.h < kWallHead;
   const float left = box.x + kWallMargin, room = box.w - kWallMargin - 4;
   const float dashes = std::min(one_line ? room / 3 : room, 21 * static_cast<float>(steps));
-  const float end = pen.list.text_within(left, box.y + (one_line ? 24.0F : 32.0F), title,
+  const float end = pen.list.text_within(left, box.y + (one_line ? 24.0F : 32.0F), board.title,
                                          one_line ? room - dashes - 12 : room, style);
   for (std::size_t i = 0; i < steps; ++i) {
     const float wide = dashes / static_cast<float>(steps);

@@ -1,5 +1,5 @@
 // Draws what a class sees around the cluster: a lesson's words, its question, the votes and the
-// room's codes. The window and the wall in a browser both use it. Each draws ring and logs itself.
+// room's codes. The window and the wall in a browser both use it.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +16,9 @@
 
 namespace wall {
 
-// `walk` and `host` may be null.
-Wishes wishes_of(const sim::ClusterView& view, const std::vector<scene::GoneEntry>& gone,
-                 const lesson::Walkthrough* walk, const host::Host* host, bool alarm);
+// `host` may be null.
+Wishes wishes_of(const presenting::Stage& stage, const presenting::Board& board,
+                 const host::Host* host);
 
 // Returns the box of the ring. It leaves room for the marks around a node.
 scene::Box ring_box(const scene::Box& stage);
@@ -35,6 +35,9 @@ struct Words {
   // Returns a picture's width divided by its height. If it is unset or 0, the description is shown.
   std::function<float(const lesson::Block&)> aspect{};
 };
+// `ring` is Layout::stage.
+Words words_of(const presenting::Stage& stage, const presenting::Board& board,
+               const host::Host* host, const scene::Box& ring);
 // Where the caller puts clicks and pictures.
 struct Places {
   std::vector<scene::Box> answers;
@@ -43,9 +46,8 @@ struct Places {
 };
 Places draw_words(const scene::Pen& pen, const scene::Box& box, const Words& words);
 
-// The title, and a dash for each step of the lesson. `walk` may be null.
-void draw_head(const scene::Pen& pen, const scene::Box& box, const std::string& title,
-               const lesson::Walkthrough* walk);
+// The title, and a dash for each step of the lesson.
+void draw_head(const scene::Pen& pen, const scene::Box& box, const presenting::Board& board);
 // The voters' seats, and what the cluster does.
 void draw_foot(const scene::Pen& pen, const scene::Box& box, const sim::ClusterView& view,
                const scene::Told& told, float name_size);

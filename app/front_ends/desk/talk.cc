@@ -4,7 +4,6 @@
 
 #include "app/pictures/explain/sentences.h"
 #include "app/simulation/scenario/cursor.h"
-#include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
@@ -12,33 +11,25 @@
 namespace desk {
 namespace {
 
-// Page Down goes from bookmark to bookmark, or else through the run's turning points.
-session::Landmark landmark_of(const session::Session& session) {
-  const auto kind = session::Landmark::kBookmark;
-  return session.next(kind) || session.previous(kind) ? kind : session::Landmark::kMoment;
-}
-
 std::optional<std::uint64_t> number_after(std::string_view word, const std::string& order) {
   return order.starts_with(word) ? scenario::to_number(order.substr(word.size())) : std::nullopt;
 }
 
 }  // namespace
 
-Result<Talk::OpenScene> Talk::open(const Setup& setup, std::size_t scene) {
-  const lesson::Scene& wanted = setup.playlist.scenes[scene];
-  if (wanted.file.empty()) {
+Result<Talk::OpenScene> Talk::open(const Setup& setup, const presenting::SceneStart& start) {
+  using Kind = presenting::SceneStart::Kind;
+  if (start.kind == Kind::kSpoken) {
     RAFT_TRY_ASSIGN(session::Session fresh, session::Session::start({}));
     return OpenScene{std::move(fresh), nullptr};
   }
-  const std::string path = lesson::path_of(setup.playlist, wanted);
-  if (files::ending_of(path) == ".jsonl")
+  const std::string& path = start.path;
+  if (start.kind == Kind::kTrace)
     return Error{Code::kInvalidArgument, path +
                                              ": a room cannot show a trace; start it without a "
                                              "playlist, and open that in the window"};
-  if (!files::names_lesson(path)) {
-    RAFT_TRY_ASSIGN(const session::Target at,
-                    session::parse_target(wanted.at.empty() ? "tick:0" : wanted.at));
-    RAFT_TRY_ASSIGN(session::Session run, setup.open_run(path, at));
+  if (start.kind != Kind::kLesson) {
+    RAFT_TRY_ASSIGN(session::Session run, setup.open_run(path, start.at));
     return OpenScene{std::move(run), nullptr};
   }
   lesson::Loaded loaded = lesson::load_lesson(path);
@@ -47,40 +38,40 @@ Result<Talk::OpenScene> Talk::open(const Setup& setup, std::size_t scene) {
   RAFT_TRY_ASSIGN(session::Session run, lesson::boot(*loaded.parsed.lesson));
   auto walk = std::make_unique<lesson::Walkthrough>(*std::move(loaded.parsed.lesson));
   RAFT_TRY(walk->begin(run));
-  while (walk->step() + 1 < wanted.step && !walk->finished()) RAFT_TRY(walk->go_on(run));
+  while (walk->step() < start.step && !walk->finished()) RAFT_TRY(walk->go_on(run));
   return OpenScene{std::move(run), std::move(walk)};
 }
 
 Result<Talk> Talk::begin(Setup setup) {
-  for (std::size_t scene = 1; scene < setup.playlist.scenes.size(); ++scene)
-    RAFT_TRY(open(setup, scene));
-  RAFT_TRY_ASSIGN(OpenScene first, open(setup, 0));
-  return Talk(std::move(setup), std::move(first));
+  RAFT_TRY_ASSIGN(OpenScene empty, open(setup, {}));
+  Talk talk(std::move(setup), std::move(empty));
+  for (std::size_t scene = 1; scene < talk.playlist().scenes.size(); ++scene)
+    RAFT_TRY(talk.go_to(scene));
+  RAFT_TRY(talk.go_to(0));
+  return talk;
 }
 
 Status Talk::go_to(std::size_t scene) {
-  if (scene >= playlist().scenes.size()) return ok();
-  RAFT_TRY_ASSIGN(open_, open(setup_, scene));
-  scene_ = scene;
-  ++runs_;
-  return ok();
+  return lecture_.go_to(scene, [this](const presenting::SceneStart& start) -> Status {
+    RAFT_TRY_ASSIGN(open_, open(setup_, start));
+    ++runs_;
+    return ok();
+  });
 }
 
 Status Talk::next() {
   begun_ = true;
-  if (open_.walk != nullptr)
-    return open_.walk->finished() ? go_to(scene_ + 1) : open_.walk->go_on(session());
-  const bool spoken = playlist().scenes[scene_].file.empty();
-  const auto moment = spoken ? std::nullopt : session().next(landmark_of(session()));
-  return moment ? session().seek(session::AtPosition{*moment}) : go_to(scene_ + 1);
+  const auto moment = session().next(presenting::landmark_of(session()));
+  if (const auto scene = lecture_.next(walk(), moment.has_value())) return go_to(*scene);
+  if (open_.walk != nullptr) return open_.walk->go_on(session());
+  return moment ? session().seek(session::AtPosition{*moment}) : ok();
 }
 
 Status Talk::back() {
-  if (open_.walk != nullptr && open_.walk->step() > 0) return open_.walk->back(session());
-  const bool is_run = open_.walk == nullptr && !playlist().scenes[scene_].file.empty();
-  const auto moment = is_run ? session().previous(landmark_of(session())) : std::nullopt;
-  if (moment) return session().seek(session::AtPosition{*moment});
-  return scene_ == 0 ? ok() : go_to(scene_ - 1);
+  const auto moment = session().previous(presenting::landmark_of(session()));
+  if (const auto scene = lecture_.previous(walk(), moment.has_value())) return go_to(*scene);
+  if (open_.walk != nullptr) return open_.walk->back(session());
+  return moment ? session().seek(session::AtPosition{*moment}) : ok();
 }
 
 Status Talk::carry_out(const std::string& order, host::Host& host) {
@@ -112,22 +103,25 @@ Status Talk::carry_out(const std::string& order, host::Host& host) {
 void Talk::obey(const std::string& order, host::Host& host) {
   const Status done = carry_out(order, host);
   notice_ = done ? "" : done.error().message;
+  stage_.arrive();
   pass(host, 0);
 }
 
-lesson::ClassQuestion Talk::question() const {
-  return walk() != nullptr ? lesson::class_question(*walk()) : lesson::ClassQuestion{};
+presenting::Secrets Talk::secrets() const {
+  if (walk() == nullptr) return {};
+  return {lesson::covers_of(*walk()), walk()->finished() ? nullptr : walk()};
 }
 
 bool Talk::pass(host::Host& host, double seconds) {
   const std::uint64_t before = minutes();
   if (begun_) seconds_ += seconds;
   const bool played = host.play(session(), runs_, seconds);
-  const bool has_lesson = walk() != nullptr;
-  const bool heard = host.show(
-      {covers().seen(session().view()), has_lesson ? walk()->lesson().title : playlist().title,
-       has_lesson ? walk()->lesson().file : "", question()},
-      seconds);
+  if (std::exchange(detours_, host.detours()) != host.detours()) stage_.arrive();
+  presenting::check_answers(session());
+  const bool points = walk() != nullptr && host.game() == nullptr;
+  stage_.show(session(), secrets().covers,
+              presenting::pointed_by(points ? walk()->focus() : nullptr));
+  const bool heard = host.show(host::shown_of(stage_, board()), seconds);
   if (std::string problem = host.take_problem(); !problem.empty()) notice_ = std::move(problem);
   return played || heard || minutes() != before;
 }
@@ -136,7 +130,7 @@ room::Desk desk_of(Talk& talk, const host::Host& host, const scene::TextMeasure&
   return {.language = std::string(words::language_name(words::language())),
           .wall = wall_svg(talk, host, measure, 939, 528),
           .narrow_wall = wall_svg(talk, host, measure, 800, 600),
-          .said = explain::cluster_sentence(talk.covers().seen(talk.session().view())),
+          .said = explain::cluster_sentence(talk.stage().view()),
           .notes = notes_html(talk, host),
           .tallies = host.polls().csv()};
 }

@@ -9,9 +9,9 @@
 #include "app/classroom/host/host.h"
 #include "app/classroom/room/wire.h"
 #include "app/pictures/scene/display_list.h"
-#include "app/teaching/lesson/cover.h"
-#include "app/teaching/lesson/playlist.h"
-#include "app/teaching/lesson/walkthrough.h"
+#include "app/presenting/caption.h"
+#include "app/presenting/lecture.h"
+#include "app/presenting/stage.h"
 
 namespace desk {
 
@@ -31,14 +31,14 @@ class Talk {
   // Returns true if the wall or the notes may have changed.
   bool pass(host::Host& host, double seconds);
 
-  const lesson::Playlist& playlist() const { return setup_.playlist; }
-  std::size_t scene() const { return scene_; }
+  const lesson::Playlist& playlist() const { return lecture_.playlist(); }
+  std::size_t scene() const { return lecture_.number(); }
   const lesson::Walkthrough* walk() const { return open_.walk.get(); }
   session::Session& session() { return open_.session; }
-  lesson::Covers covers() const {
-    return walk() != nullptr ? lesson::covers_of(*walk()) : lesson::Covers();
-  }
-  lesson::ClassQuestion question() const;
+  presenting::Secrets secrets() const;
+  presenting::Board board() const { return presenting::board_of(&lecture_, walk()); }
+  // REQUIRES: pass() or obey() has been called.
+  const presenting::Stage& stage() const { return stage_; }
   const std::string& notice() const { return notice_; }
   std::uint64_t minutes() const { return static_cast<std::uint64_t>(seconds_) / 60; }
 
@@ -47,8 +47,9 @@ class Talk {
     session::Session session;
     std::unique_ptr<lesson::Walkthrough> walk;  // null unless the scene is a lesson
   };
-  static Result<OpenScene> open(const Setup& setup, std::size_t scene);
-  Talk(Setup setup, OpenScene first) : setup_(std::move(setup)), open_(std::move(first)) {}
+  static Result<OpenScene> open(const Setup& setup, const presenting::SceneStart& start);
+  Talk(Setup setup, OpenScene first)
+      : setup_(std::move(setup)), open_(std::move(first)), lecture_(setup_.playlist) {}
   Status carry_out(const std::string& order, host::Host& host);
   Status go_to(std::size_t scene);
   Status next();
@@ -56,7 +57,9 @@ class Talk {
 
   Setup setup_;
   OpenScene open_;
-  std::size_t scene_ = 0;
+  presenting::Lecture lecture_;
+  presenting::Stage stage_;
+  std::uint64_t detours_ = 0;  // host::Host::detours() when the stage was last shown
   std::uint64_t runs_ = 0;
   std::string notice_;
   bool begun_ = false;  // the clock starts with the first step

@@ -1,6 +1,7 @@
 raftarium_library(pages COLD
   PRECOMPILED app/simulation/session/session.h
   article.cc
+  canvas.cc
   free_play.cc
   html.cc
   lists.cc
@@ -12,7 +13,6 @@ raftarium_library(pages COLD
   shell.cc
   slider.cc
   solving.cc
-  stage.cc
   tables.cc
 )
-target_link_libraries(pages PUBLIC explain lesson progress puzzle scene session PRIVATE exporter)
+target_link_libraries(pages PUBLIC explain lesson presenting progress puzzle scene session PRIVATE exporter)

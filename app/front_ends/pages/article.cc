@@ -123,10 +123,7 @@ Result<std::string> parts_html(const Outline& outline, std::size_t number) {
 }
 
 Look still_look(const Section& section) {
-  Look look = section.look();
-  look.covers = section.covers;
-  look.logs = section.is_about_logs();
-  return look;
+  return {.logs = section.is_about_logs(), .covers = section.covers, .pointed = section.pointed};
 }
 
 Result<std::string> section_html(const Outline& outline, std::size_t number, const Site& site) {

@@ -51,7 +51,7 @@ std::string headline(const std::string& what, const std::string& more) {
 
 FreePlay::FreePlay(session::Session session, const scene::TextMeasure& measure,
                    const progress::Memory& memory)
-    : session_(std::move(session)), measure_(measure), memory_(memory), stage_(measure) {}
+    : session_(std::move(session)), measure_(measure), memory_(memory), canvas_(measure) {}
 
 Result<std::unique_ptr<FreePlay>> FreePlay::begin(const scene::TextMeasure& measure,
                                                   const progress::Memory& memory) {
@@ -83,7 +83,7 @@ Status FreePlay::replace(session::Session session) {
   chosen_ = raft::kNoNode;
   tapped_.reset();
   logs_ = false;
-  stage_.arrive();
+  canvas_.arrive();
   return ok();
 }
 
@@ -98,7 +98,7 @@ Status FreePlay::open(std::string_view link) {
 
 Status FreePlay::go_to(const session::Target& target) {
   playing_ = false;
-  stage_.arrive();
+  canvas_.arrive();
   return session_.seek(target);
 }
 
@@ -112,7 +112,7 @@ Status FreePlay::cut(std::string_view line, bool ends) {
   }
   const sim::ClusterView& view = session_.view();
   for (const sim::Command& command :
-       scene::commands_of(view, scene::parting_of(view, stage_.ring(), from, to))) {
+       scene::commands_of(view, scene::parting_of(view, canvas_.ring(), from, to))) {
     RAFT_TRY(session_.act(command));
     first_ = false;
     playing_ = true;
@@ -123,7 +123,7 @@ Status FreePlay::cut(std::string_view line, bool ends) {
 void FreePlay::tap(scene::Point point) {
   chosen_ = raft::kNoNode;
   tapped_.reset();
-  const scene::StoryHit hit = scene::hit_story_logs(stage_.logs(), point);
+  const scene::StoryHit hit = scene::hit_story_logs(canvas_.logs(), point);
   if (logs_ && hit.node && hit.column != nullptr) tapped_ = Entry{*hit.node, hit.column->last};
 }
 
@@ -176,11 +176,8 @@ void FreePlay::pass(double seconds) {
   // Small steps let the speed change as soon as an election begins.
   constexpr double kTicksPerSecond = 0.8, kStep = 0.02;
   for (; seconds > 0; seconds -= kStep) {
-    backlog_ += std::min(seconds, kStep) * 1000 *
-                std::max(kTicksPerSecond, explain::least_speed(session_.view()));
-    const auto due = static_cast<std::uint64_t>(backlog_);
-    backlog_ -= static_cast<double>(due);
-    session_.tick({due});
+    const double speed = std::max(kTicksPerSecond, explain::least_speed(session_.view()));
+    session_.tick(flow_.due(std::min(seconds, kStep), speed));
   }
 }
 
@@ -247,30 +244,29 @@ Frame FreePlay::frame(double seconds, const Room& room) {
   Look look{.ring = !logs_, .logs = logs_, .upright = true, .selected = chosen_, .cut = line_};
   if (const sim::NodeView* newest = explain::newest_log(session_.view());
       tapped_ || newest != nullptr)
-    look.pointed = {tapped_ ? tapped_->index : newest->last.value};
+    look.pointed.entries = {tapped_ ? tapped_->index : newest->last.value};
   Frame frame;
-  frame.picture = stage_.draw(session_, room, look, seconds);
-  frame.moving = runs() || stage_.moving();
+  frame.picture = canvas_.draw(session_, room, look, seconds);
+  frame.moving = runs() || canvas_.moving();
   const sim::ClusterView& view = session_.view();
   const std::uint64_t now = view.position.at.millis;
   frame.share = static_cast<double>(now) /
                 static_cast<double>(std::max({now, session_.tip().at.millis, std::uint64_t{1}}));
   const sim::NodeView* chosen = view.node(chosen_);
-  frame.parts = {
-      {"words", words_html()},
-      {"said", first_ ? "" : escaped(explain::cluster_sentence(view))},
-      {"note", remark_.empty() ? stage_.note() : text_in("span", "remark", remark_)},
-      {"standing", logs_    ? escaped(explain::cluster_sentence(view))
-                   : runs() ? ""
-                            : escaped(tr("time is stopped"))},
-      {"handles", logs_ ? "" : handles_html(stage_)},
-      {"tape", tape_html(room)},
-      {"sheet", chosen == nullptr ? "" : sheet_html(session_, *chosen, view.requests.size() + 1)},
-      {"time", button({"back", "prev", tr("Back"), "", now > 0}) +
-                   button({"play", playing_ ? "pause" : "play", tr(playing_ ? "Pause" : "Play"),
-                           "primary sign"}) +
-                   button({"next", "next", tr("Next"), "", session_.in_past()})},
-      {"go-on", go_on_html(memory_.learnt())}};
+  frame.parts = {{"words", words_html()},
+                 {"said", first_ ? "" : escaped(explain::cluster_sentence(view))},
+                 {"note", remark_.empty() ? canvas_.note() : text_in("span", "remark", remark_)},
+                 {"standing", logs_    ? escaped(explain::cluster_sentence(view))
+                              : runs() ? ""
+                                       : escaped(tr("time is stopped"))},
+                 {"handles", logs_ ? "" : handles_html(canvas_)},
+                 {"tape", tape_html(room)},
+                 {"sheet", chosen == nullptr ? "" : sheet_html(session_, *chosen)},
+                 {"time", button({"back", "prev", tr("Back"), "", now > 0}) +
+                              button({"play", playing_ ? "pause" : "play",
+                                      tr(playing_ ? "Pause" : "Play"), "primary sign"}) +
+                              button({"next", "next", tr("Next"), "", session_.in_past()})},
+                 {"go-on", go_on_html(memory_.learnt())}};
   frame.state = {first_ ? "first" : logs_ ? "logs" : "cluster"};
   if (chosen != nullptr) frame.state.emplace_back("sheet");
   return frame;

@@ -52,10 +52,10 @@ class FreePlay final : public Live {
   session::Session session_;
   const scene::TextMeasure& measure_;
   const progress::Memory& memory_;
-  Stage stage_;
+  Canvas canvas_;
   bool first_ = true;  // nothing has been done yet
   bool playing_ = true, logs_ = false;
-  double backlog_ = 0;  // thousandths of a tick that have not been simulated yet
+  presenting::Flow flow_;
   raft::NodeId chosen_;
   struct Entry {
     raft::NodeId node;

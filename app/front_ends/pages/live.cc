@@ -51,36 +51,4 @@ Error unknown_act(std::string_view word) {
   return {Code::kInvalidArgument, "this page cannot do that: " + std::string(word)};
 }
 
-Status Movement::begin(session::Session& session, const sim::Position& from,
-                       const sim::Position& to, double most) {
-  RAFT_TRY(session.seek(session::AtPosition{to}));
-  pace_.emplace(session.facts(), from, to);
-  seconds_ = std::min(pace_->seconds(), most);
-  return go_to(session, seconds_ > 0 ? 0 : 1);
-}
-
-sim::Position Movement::position() const {
-  return over() ? pace_->end() : pace_->at(share_ * pace_->seconds());
-}
-
-void Movement::pass(session::Session& session, double seconds) {
-  if (over()) return;
-  share_ = std::min(1.0, share_ + seconds / seconds_);
-  const sim::Position to = position();
-  session.run_until(to.at);
-  while (session.position().events < to.events && session.step_event()) {
-  }
-}
-
-Status Movement::go_to(session::Session& session, double share) {
-  if (!pace_) return ok();
-  share_ = seconds_ > 0 ? std::clamp(share, 0.0, 1.0) : 1;
-  // Between two notable events the pace knows the time, but not how many events have passed.
-  const sim::Position to = position();
-  RAFT_TRY(session.seek(over() ? session::Target{session::AtPosition{to}}
-                               : session::Target{session::AtEvent{to.events}}));
-  session.run_until(to.at);
-  return ok();
-}
-
 }  // namespace pages

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "app/front_ends/pages/stage.h"
-#include "app/pictures/explain/pace.h"
+#include "app/front_ends/pages/canvas.h"
+#include "app/presenting/movement.h"
 
 namespace pages {
 
@@ -43,23 +43,5 @@ class Live {
 std::size_t take_number(std::string_view& line);
 scene::Point take_point(std::string_view& line);
 Error unknown_act(std::string_view word);
-
-// Plays a recorded stretch of a run slowly enough to follow.
-class Movement {
- public:
-  // Leaves the session at `from`. The movement takes at most `most` seconds.
-  Status begin(session::Session& session, const sim::Position& from, const sim::Position& to,
-               double most = explain::Pace::kMost);
-  void pass(session::Session& session, double seconds);
-  Status go_to(session::Session& session, double share);
-  double share() const { return share_; }
-  bool over() const { return share_ >= 1; }
-
- private:
-  sim::Position position() const;
-
-  std::optional<explain::Pace> pace_;
-  double seconds_ = 0, share_ = 1;
-};
 
 }  // namespace pages

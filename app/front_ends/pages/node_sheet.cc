@@ -8,6 +8,8 @@
 #include "app/pictures/explain/sentences.h"
 #include "app/pictures/export/svg.h"
 #include "app/pictures/scene/log_cells.h"
+#include "app/presenting/offers.h"
+#include "app/simulation/scenario/print.h"
 #include "app/support/words/tr.h"
 
 namespace pages {
@@ -17,33 +19,23 @@ using scene::node_label;
 using sim::NodeState;
 using words::tr;
 
-std::string link_button(const sim::ClusterView& view, raft::NodeId node) {
-  const bool cut =
-      std::any_of(view.links.begin(), view.links.end(), [node](const sim::LinkView& link) {
-        return link.cut && (link.from.node == node || link.to.node == node);
-      });
+// One button for all of the offers, or nothing if they are not possible.
+std::string offer_button(const std::vector<presenting::Offer>& offers, const char* sign,
+                         const char* repair_sign = "", const char* kind = "plain") {
+  if (offers.empty() || !offers.front().possible()) return "";
   std::string lines;
-  for (const sim::NodeView& other : view.nodes) {
-    if (other.id != node)
-      lines += (cut ? "mend " : "cut ") + node_label(node) + "<->" + node_label(other.id) + ";";
-  }
-  return button({"run " + lines, cut ? "ring" : "cut", tr(cut ? "Connect" : "Cut off"), "plain"});
+  for (const presenting::Offer& offer : offers)
+    lines += (lines.empty() ? "run " : ";") + scenario::print(offer.command);
+  const bool repairs = offers.front().repairs;
+  return button(
+      {lines, repairs ? repair_sign : sign, offers.front().label, repairs ? "plain" : kind});
 }
 
-std::string actions_html(const sim::ClusterView& view, const sim::NodeView& node,
-                         std::uint64_t value) {
-  const std::string name = node_label(node.id);
-  if (node.state == NodeState::kDown)
-    return button({"run restart " + name, "again", tr("Restart"), "plain"});
-  std::string html = button({"run crash " + name, "crash", tr("Crash"), "plain danger"});
-  if (node.state == NodeState::kPaused)
-    return html + button({"run resume " + name, "play", tr("Resume"), "plain"});
-  if (node.state != NodeState::kUp) return html;
-  html += button({"run pause " + name, "pause", tr("Pause"), "plain"}) + link_button(view, node.id);
-  if (node.role == sim::RoleName::kFollower || node.role == sim::RoleName::kCandidate)
-    html += button({"run campaign " + name, "election", tr("Ask for votes"), "plain"});
-  return html + button({"run put x " + std::to_string(value) + " via " + name, "pen",
-                        tr("Write a value here"), "plain"});
+std::string actions_html(const presenting::Offers& offers) {
+  return offer_button({offers.crash_or_restart()}, "crash", "again", "plain danger") +
+         offer_button({offers.pause_or_resume()}, "pause", "play") +
+         offer_button(offers.cut_or_connect(), "cut", "ring") +
+         offer_button({offers.campaign()}, "election") + offer_button({offers.write()}, "pen");
 }
 
 std::string disk_html(const sim::NodeView& node) {
@@ -82,23 +74,23 @@ std::string standing_words(const sim::ClusterView& view, const sim::NodeView& no
 
 }  // namespace
 
-std::string sheet_html(session::Session& session, const sim::NodeView& node, std::uint64_t value) {
+std::string sheet_html(session::Session& session, const sim::NodeView& node) {
   const sim::ClusterView& view = session.view();
   const std::string head = element(
       "h2", R"( id="sheet-name" tabindex="-1" data-focus)",
       escaped(node_label(node.id)) + " " + text_in("small", "", standing_words(view, node)));
   return element("div", attribute("class", "head"),
                  head + button({"choose 0", "close", tr("Close"), "sign"})) +
-         element("div", attribute("class", "actions"), actions_html(view, node, value)) +
+         element("div", attribute("class", "actions"), actions_html({node, view})) +
          (node.state == NodeState::kDown ? disk_html(node) : decisions_html(session, node.id));
 }
 
-std::string handles_html(const Stage& stage) {
-  const float reach = std::max(24.0f, 1.3f * stage.ring().r);
+std::string handles_html(const Canvas& canvas) {
+  const float reach = std::max(24.0f, 1.3f * canvas.ring().r);
   std::string html;
-  for (const auto& [id, place] : stage.ring().places) {
+  for (const auto& [id, place] : canvas.ring().places) {
     const std::string label =
-        node_label(id) + ", " + standing_words(stage.view(), *stage.view().node(id));
+        node_label(id) + ", " + standing_words(canvas.view(), *canvas.view().node(id));
     html +=
         element("foreignObject",
                 exporter::box_attributes({place.x - reach, place.y - reach, 2 * reach, 2 * reach}),

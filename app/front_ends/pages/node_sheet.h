@@ -3,14 +3,14 @@
 
 #include <string>
 
-#include "app/front_ends/pages/stage.h"
+#include "app/front_ends/pages/canvas.h"
 
 namespace pages {
 
-// Each action is a button that sends "run COMMANDS". `value` is what a client would write next.
-std::string sheet_html(session::Session& session, const sim::NodeView& node, std::uint64_t value);
+// Each action is a button that sends "run COMMANDS".
+std::string sheet_html(session::Session& session, const sim::NodeView& node);
 
 // Invisible buttons that send "choose N", so that fingers, keys and screen readers reach the nodes.
-std::string handles_html(const Stage& stage);
+std::string handles_html(const Canvas& canvas);
 
 }  // namespace pages

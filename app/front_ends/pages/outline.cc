@@ -96,6 +96,7 @@ class StepReader {
     section_.step = number_;
     section_.begins_step = part == 0;
     section_.from = section_.rest = run_.position();
+    section_.pointed = pointed_;
     first_ = part;
     decided_ = false;
   }
@@ -105,6 +106,7 @@ class StepReader {
     section_.covers_after = lesson::covers_at(outline_.lesson, number_, part);
     if (section_.questions.empty() && section_.stretches.empty())
       section_.covers = section_.covers_after;
+    section_.pointed_after = pointed_;
     section_.has_writes = scene::last_index(run_.view()) > 1;
     outline_.sections.push_back(std::move(section_));
   }
@@ -117,7 +119,11 @@ class StepReader {
       end(index);
       begin(index);
     }
-    if (const auto* focus = std::get_if<lesson::Focus>(&part)) section_.focus = focus;
+    if (const auto* focus = std::get_if<lesson::Focus>(&part)) {
+      section_.focus = focus;
+      pointed_ = presenting::pointed_by(focus);
+      if (section_.questions.empty() && !decided_) section_.pointed = pointed_;
+    }
     if (const auto* question = std::get_if<lesson::Predict>(&part)) {
       if (section_.questions.empty())
         section_.covers = lesson::covers_at(outline_.lesson, number_, index);
@@ -153,8 +159,9 @@ class StepReader {
   const lesson::Step& step_;
   session::Session& run_;
   Section section_;
-  std::size_t first_ = 0;  // the section's first part
-  bool decided_ = false;   // the section's question or task is over
+  presenting::Pointed pointed_;  // a focus lasts to the end of its step
+  std::size_t first_ = 0;        // the section's first part
+  bool decided_ = false;         // the section's question or task is over
 };
 
 }  // namespace
@@ -166,16 +173,8 @@ bool Section::names_panel(std::string_view name) const {
          });
 }
 
-bool Section::is_about_logs() const { return names_panel("logs") || !look().pointed.empty(); }
-
-Look Section::look() const {
-  Look out;
-  if (focus == nullptr) return out;
-  for (const lesson::FocusItem& item : focus->items) {
-    if (item.kind == FocusKind::kNode) out.selected = item.node;
-    if (item.kind == FocusKind::kLog) out.pointed.push_back(item.index);
-  }
-  return out;
+bool Section::is_about_logs() const {
+  return names_panel("logs") || !pointed.entries.empty() || !pointed_after.entries.empty();
 }
 
 Result<std::unique_ptr<Outline>> outline_of(lesson::Lesson lesson) {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/front_ends/pages/stage.h"
+#include "app/front_ends/pages/canvas.h"
 #include "app/teaching/lesson/lesson.h"
 
 namespace pages {
@@ -34,13 +34,13 @@ struct Section {
   // What is hidden before the section's questions are answered, and before those of a later section
   // are.
   lesson::Covers covers, covers_after;
+  // What the step points at before the reader has answered or acted, and afterwards.
+  presenting::Pointed pointed, pointed_after;
 
   const sim::Position& end() const { return stretches.empty() ? rest : stretches.back().end; }
   bool names_panel(std::string_view name) const;
   bool is_about_logs() const;
   bool has_logs() const { return has_writes || is_about_logs(); }
-  // What the focus asks for: a selected node, and entries to point at.
-  Look look() const;
 };
 
 struct Outline {

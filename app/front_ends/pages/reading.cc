@@ -46,7 +46,7 @@ Reading::Reading(std::unique_ptr<Outline> outline, std::string name,
     : outline_(std::move(outline)),
       name_(std::move(name)),
       memory_(memory),
-      stage_(measure),
+      canvas_(measure),
       standings_(outline_->sections.size()) {}
 
 bool Reading::is_answered(const Section& section) const {
@@ -68,7 +68,7 @@ const lesson::Covers& Reading::covers() const {
 Status Reading::move(const sim::Position& from, double most) {
   const std::size_t done = standings_[current_].done;
   paused_ = false;
-  stage_.arrive();
+  canvas_.arrive();
   return movement_.begin(session(), from,
                          done == 0 ? shown().rest : shown().stretches[done - 1].end, most);
 }
@@ -166,7 +166,7 @@ Status Reading::act(std::string_view line) {
     other_view_ = !other_view_;
   } else if (word == "share") {
     paused_ = true;
-    stage_.arrive();
+    canvas_.arrive();
     return movement_.go_to(session(), static_cast<double>(number) / 1000);
   } else if (word == "play" && !movement_.over()) {
     paused_ = !paused_;
@@ -188,9 +188,11 @@ void Reading::settle() {
 }
 
 Look Reading::look_in(const Room& room) const {
-  Look look = shown().look();
-  look.covers = covers();
-  if (pointed_ != raft::kNoNode) look.selected = pointed_;
+  const std::size_t done = standings_[current_].done;
+  const bool over = done == shown().stretches.size() && (done > 0 || is_answered(shown()));
+  Look look{.covers = covers(),
+            .selected = pointed_,
+            .pointed = over ? shown().pointed_after : shown().pointed};
   if (has_room_for_both(room)) {
     look.logs = shown().has_logs();
   } else {
@@ -201,7 +203,7 @@ Look Reading::look_in(const Room& room) const {
 }
 
 std::string Reading::sentence(const Look& look) const {
-  const sim::ClusterView& view = stage_.view();
+  const sim::ClusterView& view = canvas_.view();
   const sim::NodeView* node = explain::newest_log(view);
   const std::string entry = look.ring || node == nullptr
                                 ? ""
@@ -237,16 +239,16 @@ Frame Reading::frame(double seconds, const Room& room) {
     settle();
   const Look look = look_in(room);
   Frame frame;
-  frame.picture = stage_.draw(session(), room, look, seconds);
+  frame.picture = canvas_.draw(session(), room, look, seconds);
   const bool playing = !paused_ && !movement_.over();
-  frame.moving = playing || stage_.moving();
+  frame.moving = playing || canvas_.moving();
   frame.share = movement_.share();
   frame.section = current_;
-  if (settles) said_ = escaped(sentence(look)) + " " + stage_.note();
+  if (settles) said_ = escaped(sentence(look)) + " " + canvas_.note();
   const bool switches = !has_room_for_both(room) && shown().has_logs();
   frame.parts = {
       {"sentence", escaped(sentence(look))},
-      {"note", stage_.note()},
+      {"note", canvas_.note()},
       {"said", said_},
       {"time", time_buttons(playing)},
       {"view", switches ? button({"logs", look.logs ? "ring" : "logs",

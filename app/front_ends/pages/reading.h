@@ -33,6 +33,7 @@ class Reading final : public Live {
   Status act(std::string_view line) override;
   std::string kept() override;
   Frame frame(double seconds, const Room& room) override;
+  const Canvas& canvas() const { return canvas_; }
 
  private:
   struct Standing {
@@ -59,8 +60,8 @@ class Reading final : public Live {
   std::unique_ptr<Outline> outline_;
   const std::string name_;
   progress::Memory& memory_;
-  Stage stage_;
-  Movement movement_;
+  Canvas canvas_;
+  presenting::Movement movement_;
   std::vector<Standing> standings_;
   std::map<std::size_t, std::size_t> answers_;  // by Predict::index
   std::size_t current_ = 0;

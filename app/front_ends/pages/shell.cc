@@ -103,7 +103,7 @@ std::string share_html() {
 
 std::string preview_of(const Site& site, session::Session& session, Look look) {
   look.ring = !look.logs;
-  return Stage(site.measure).draw(session, {.w = 600, .h = 315}, look);
+  return Canvas(site.measure).draw(session, {.w = 600, .h = 315}, look);
 }
 
 Result<Page> start_page(const Site& site) {

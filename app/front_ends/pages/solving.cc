@@ -48,7 +48,7 @@ Solving::Solving(puzzle::Game game, session::Session session, std::string name,
       name_(std::move(name)),
       measure_(measure),
       memory_(memory),
-      stage_(measure) {
+      canvas_(measure) {
   has_logs_ = game_.puzzle().bounds.writes > 0 || game_.puzzle().bounds.changes > 0 ||
               scene::last_index(session_.view()) > 1;
 }
@@ -73,7 +73,7 @@ Status Solving::tap(scene::Point point) {
   // A finger is wider than a message, so take the nearest message within its reach.
   float nearest = 24;
   std::uint64_t message = 0;
-  for (const scene::HitRegion& region : stage_.hits()) {
+  for (const scene::HitRegion& region : canvas_.hits()) {
     const float distance = std::hypot(region.a.x - point.x, region.a.y - point.y);
     if (region.target.kind != scene::Target::Kind::kMessage || distance > nearest) continue;
     nearest = distance;
@@ -110,7 +110,7 @@ Status Solving::act(std::string_view line) {
   if (word == "undo" || word == "again") {
     while (game_.step_back(session_) && word == "again") {
     }
-    stage_.arrive();
+    canvas_.arrive();
   } else if (word == "hint") {
     hints_ = std::min(hints_, game_.puzzle().hints.size()) + 1;
   } else if (word == "logs") {
@@ -182,12 +182,12 @@ Look Solving::look_in(const Room& room) const {
 
 Frame Solving::still(const Room& room, double seconds) {
   Frame frame;
-  frame.picture = stage_.draw(session_, room, look_in(room), seconds);
+  frame.picture = canvas_.draw(session_, room, look_in(room), seconds);
   const bool begun = game_.count() > 0, solved = game_.solved();
-  const std::string sentence = escaped(explain::cluster_sentence(stage_.view()));
+  const std::string sentence = escaped(explain::cluster_sentence(canvas_.view()));
   frame.parts = {{"sentence", sentence},
                  {"said", begun ? sentence : ""},
-                 {"note", stage_.note()},
+                 {"note", canvas_.note()},
                  {"news", news_html()},
                  {"view", has_logs_ && !fits_both(room)
                               ? button({"logs", logs_ ? "ring" : "logs",
@@ -211,8 +211,8 @@ Frame Solving::still(const Room& room, double seconds) {
 Frame Solving::frame(double seconds, const Room& room) {
   if (drawn_) lookout_.follow(game_);
   Frame frame = still(room, seconds);
-  frame.moving = stage_.moving() || !drawn_ || lookout_.busy();
-  drawn_ = !stage_.moving();
+  frame.moving = canvas_.moving() || !drawn_ || lookout_.busy();
+  drawn_ = !canvas_.moving();
   return frame;
 }
 

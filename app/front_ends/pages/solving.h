@@ -46,7 +46,7 @@ class Solving final : public Live {
   const std::string name_;
   const scene::TextMeasure& measure_;
   progress::Memory& memory_;
-  Stage stage_;
+  Canvas canvas_;
   puzzle::Lookout lookout_;
   std::size_t hints_ = 0;
   bool logs_ = false;

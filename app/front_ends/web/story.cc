@@ -55,7 +55,7 @@ std::string story(ui::App& app) {
   ui::Run& run = app.playback().run();
   const words::ServerNumbers numbers(run.first_server());
   const sim::ClusterView& view = app.view();
-  const scene::Told told = run.told(view.position);
+  const scene::Told told = run.told();
   std::string now = tr("Tick {1}.", sim::screen_text(view.position.at));
   now += sentence(told.what) + sentence(told.why);
   for (const std::string& text : {app.state().console.error, app.state().notice})

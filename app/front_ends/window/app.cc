@@ -178,7 +178,6 @@ void App::frame(double seconds) {
   handle_focus();
   handle_keys();
   gui_.menu_open = false;
-  playback_.readings().changes.follow_ticks(view());
   draw_panels();
   draw_tooltip(gui_);
   ImGui::Render();
@@ -209,15 +208,14 @@ void App::draw_panels() {
   // If the continuous check has found a linearizability violation, mark it in the history view.
   if (state_.stage_view == StageView::kHistory && !state_.history_check && run.found_unordered())
     check_history(session_, state_);
-  playback_.notice_jump();
+  const explain::ChecksView checks = run.checks(state_.history_check);
+  const presenting::Stage& stage = playback_.stage();
   playback_.lay_tape();
   if (state_.demo.on || state_.presenter.wall) playback_.tell_demo();
-  const explain::ChecksView checks = run.checks(state_.history_check);
   LessonRun* const lesson = guide_.lesson();
   const bool elsewhere = lesson != nullptr && !lesson->away && lesson->focused_page().has_value();
   notice_violations(checks, elsewhere, state_);
   Readings& readings = playback_.readings();
-  readings.gone.update(run.facts(), run.view(), run.milestones());
   LayoutWishes wishes;
   const bool list = state_.lessons_open || state_.puzzles_open;
   wishes.pane = state_.pane_open && !(list && guide_.shares_pane());
@@ -230,14 +228,12 @@ void App::draw_panels() {
   wishes.lanes = std::min<std::size_t>(readings.tape.input.kept.size(), scene::kMostKeptLanes);
   wishes.both = state_.stage_view == StageView::kBoth;
   wishes.demo = state_.demo.on;
-  wishes.alarm = checks.broken > 0 && !checks.covered;
+  wishes.alarm = stage.alarm().has_value();
   const host::Host* host = classroom_.host();
   const bool room_has_wall = host != nullptr && host->screen() != host::Screen::kLecture;
   if ((state_.demo.on || state_.presenter.wall) &&
       (lesson != nullptr || lecture_.is_spoken() || room_has_wall))
-    wishes.wall =
-        wall::wishes_of(run.view(), readings.gone.list(),
-                        lesson == nullptr ? nullptr : &lesson->walk(), host, wishes.alarm);
+    wishes.wall = wall::wishes_of(stage, lecture_.board(), host);
   wishes.console = state_.demo.console > 0;
   wishes.compare = playback_.comparison() != nullptr;
   wishes.charts = state_.stage_view == StageView::kHistory;
@@ -251,7 +247,6 @@ void App::draw_panels() {
   const scene::Box again = asks_again ? room_above_lesson(layout) : scene::Box{};
   turn_pages(layout, run.view().config.program != nullptr, state_);
   const auto context = [&](const Layout& within) {
-    scene::Drift& drift = readings.drift[gui_.picture ? 1 : 0];
     return PanelContext{gui_,
                         state_,
                         within,
@@ -263,8 +258,8 @@ void App::draw_panels() {
                         readings.sequence,
                         readings.figures,
                         readings.changes,
-                        drift,
-                        readings.gone.list(),
+                        stage,
+                        readings.motion[gui_.picture ? 1 : 0],
                         readings.printed,
                         playback_.comparison(),
                         lesson,

@@ -18,7 +18,6 @@ raftarium_library(explain
   run_figures.cc
   run_words.cc
   sentences.cc
-  story_picture.cc
   trace_node.cc
   trace_run.cc
   trace_words.cc

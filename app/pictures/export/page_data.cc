@@ -3,11 +3,12 @@
 #include <algorithm>
 
 #include "app/pictures/explain/run_words.h"
-#include "app/pictures/explain/story_picture.h"
 #include "app/pictures/export/page_sprites.h"
 #include "app/pictures/export/picture.h"
 #include "app/pictures/export/walk.h"
 #include "app/pictures/scene/tape.h"
+#include "app/presenting/pictures.h"
+#include "app/presenting/stage.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/state_json.h"
@@ -141,7 +142,7 @@ class PageData {
   std::optional<Layer> logs_;
   float logs_height_ = 0;
   Sprites sprites_;
-  explain::GoneEntries gone_;
+  presenting::Stage stage_;
   Dictionary strings_;
   std::size_t moments_ = 0;
   std::size_t violations_ = 0;
@@ -171,20 +172,19 @@ void PageData::moment(session::Session& session, const std::deque<sim::Fact>& fr
   // Remove the messages in flight. The page draws them separately, as sprites.
   sim::ClusterView ground = view;
   std::erase_if(ground.messages, [](const auto& message) { return message.due.has_value(); });
-  scene::RingInput ring;
-  for (const check::Violation& violation : session.violations()) {
-    if (!violation.expected && ring.broken.empty()) ring.broken = violation.nodes;
-  }
+  stage_.show(session);
+  // Lost messages are sprites, too. The timers move only with their ticks, which keeps the page
+  // small.
+  presenting::Marks marks = stage_.marks();
+  marks.lost.clear();
+  marks.tick_share.clear();
   ring_.add(moments_, [&](const scene::Theme& theme, scene::DisplayList& list) {
-    draw_page_ring(ground, ring, theme, list);
+    draw_page_ring(ground, marks, theme, list);
   });
-  gone_.update(session.facts(), view, session.milestones());
   logs_->add(moments_, [&](const scene::Theme& theme, scene::DisplayList& list) {
-    scene::StoryLogsInput input;
-    input.panel = {0, 0, kLogsWidth, logs_height_};
-    input.small = input.upright = input.legend = true;
-    input.gone = gone_.list();
-    explain::draw_story_logs(view, input, {list, theme});
+    presenting::draw_logs(
+        {list, theme}, view, marks,
+        {.box = {0, 0, kLogsWidth, logs_height_}, .upright = true, .legend = true, .notes = false});
   });
   sprites_.add(moments_, session);
   take_table(view);

@@ -5,7 +5,7 @@
 #include <functional>
 
 #include "app/pictures/explain/run_words.h"
-#include "app/pictures/explain/story_picture.h"
+#include "app/presenting/pictures.h"
 
 namespace exporter {
 namespace {
@@ -76,10 +76,9 @@ std::string places_of(const sim::ClusterView& view) {
 
 }  // namespace
 
-void draw_page_ring(const sim::ClusterView& view, scene::RingInput input, const scene::Theme& theme,
-                    DisplayList& list) {
-  input.stage = kPageRing;
-  explain::draw_story_ring(view, std::move(input), {list, theme});
+void draw_page_ring(const sim::ClusterView& view, const presenting::Marks& marks,
+                    const scene::Theme& theme, DisplayList& list) {
+  presenting::draw_ring({list, theme}, view, marks, {.box = kPageRing});
 }
 
 std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
@@ -144,13 +143,13 @@ std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
                                               const scene::LostMessage& lost) {
   sim::ClusterView lone = view;
   lone.messages.clear();
-  scene::RingInput input;
+  presenting::Marks marks;
   const auto build = [&](const scene::Theme& theme, DisplayList& list) {
-    draw_page_ring(lone, input, theme, list);
+    draw_page_ring(lone, marks, theme, list);
   };
   DisplayList empty(book_->measure()), list(book_->measure());
   build(*book_->themes().front(), empty);
-  input.lost = {lost};
+  marks.lost = {lost};
   build(*book_->themes().front(), list);
   if (list.shapes().size() <= empty.shapes().size()) return std::nullopt;
   Ids ids;

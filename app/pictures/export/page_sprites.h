@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "app/pictures/export/page_shapes.h"
-#include "app/pictures/scene/ring.h"
+#include "app/presenting/marks.h"
 #include "app/simulation/session/session.h"
 
 namespace exporter {
@@ -16,8 +16,8 @@ namespace exporter {
 // Small enough to be read on a phone. A wider page shows it larger, beside the logs.
 inline constexpr scene::Box kPageRing{0, 0, 420, 380};
 // Draws the ring at the size of the page, without a label for the newest message.
-void draw_page_ring(const sim::ClusterView& view, scene::RingInput input, const scene::Theme& theme,
-                    scene::DisplayList& list);
+void draw_page_ring(const sim::ClusterView& view, const presenting::Marks& marks,
+                    const scene::Theme& theme, scene::DisplayList& list);
 
 class Sprites {
  public:

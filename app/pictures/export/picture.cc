@@ -2,12 +2,11 @@
 
 #include <algorithm>
 
-#include "app/pictures/explain/plain_words.h"
-#include "app/pictures/explain/run_words.h"
-#include "app/pictures/explain/story_picture.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/ring.h"
 #include "app/pictures/scene/sequence.h"
+#include "app/presenting/caption.h"
+#include "app/presenting/pictures.h"
 #include "app/simulation/session/line.h"
 
 namespace exporter {
@@ -111,44 +110,24 @@ const scene::DisplayList& Picture::build(session::Session& session) {
 }
 
 void Picture::draw_view(session::Session& session, const scene::Box& box) {
-  const sim::ClusterView& view = session.view();
-  tick_shares_.follow(view);
+  stage_.show(session);
+  const sim::ClusterView& view = stage_.view();
+  const scene::Pen pen{list_, theme_};
   switch (view_) {
-    case View::kRing: {
-      scene::RingInput input;
-      input.stage = box;
-      input.small = small_;
-      input.story = true;
-      // The window has controls above the ring and a sentence below it. Here the ring gets their
-      // room.
-      const float above = scene::islands_of(view).size() < 2 ? 0.0F : 24.0F;
-      const scene::RingLayout layout =
-          scene::layout_ring(view, {box.x, box.y - above, box.w, box.h + above + 34}, small_, true);
-      input.layout = &layout;
-      input.lost = explain::lost_messages(session.facts(), view.position.at);
-      input.tick_share = tick_shares_.shares();
-      for (const check::Violation& violation : session.violations()) {
-        if (violation.expected) continue;
-        input.broken = violation.nodes;
-        break;
-      }
-      std::vector<scene::HitRegion> hits;
-      scene::build_ring(view, input, theme_, list_, hits);
+    case View::kRing:
+      presenting::draw_ring(
+          pen, view, stage_.marks(),
+          {.box = box, .kind = presenting::RingKind::kAlone, .small = small_, .labels = true});
       return;
-    }
     case View::kSequence:
       return draw_sequence(session, box);
     case View::kLogs: {
-      gone_.update(session.facts(), view, session.milestones());
-      scene::StoryLogsInput input;
       // The rows have a largest height, and the legend should stay near them.
       const float high = std::min(box.h, 150 + 48 * static_cast<float>(view.nodes.size()));
-      input.panel = {box.x, box.y + (box.h - high) / 2, box.w, high};
-      input.small = small_;
-      input.legend = true;
-      input.gone = gone_.list();
+      const scene::Box rows{box.x, box.y + (box.h - high) / 2, box.w, high};
       list_.rect(box, 0, {.fill = theme_.panel});
-      explain::draw_story_logs(view, input, {list_, theme_});
+      presenting::draw_logs(pen, view, stage_.marks(),
+                            {.box = rows, .small = small_, .legend = true});
       return;
     }
   }
@@ -214,7 +193,7 @@ void Picture::draw_caption(session::Session& session, const scene::Box& box,
   const std::string clock = "tick " + sim::screen_text(at.at);
   list_.text(box.right() - kMargin, foot, clock, when);
   const float end = box.right() - kMargin - list_.width(clock, when) - 20;
-  const scene::Told told = explain::narration(session.facts(), explain::plain_words);
+  const scene::Told told = presenting::caption_of(session);
   if (told.what.empty()) return;
   const float x = list_.text_within(kMargin, foot, told.what.text(), end - kMargin,
                                     {.size = 15, .color = theme_.ink, .weight = 600});

@@ -5,11 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "app/pictures/explain/gone_entries.h"
 #include "app/pictures/export/options.h"
 #include "app/pictures/scene/display_list.h"
 #include "app/pictures/scene/sequence_model.h"
-#include "app/pictures/scene/tick_shares.h"
+#include "app/presenting/stage.h"
 
 namespace exporter {
 
@@ -55,8 +54,7 @@ class Picture {
   scene::Box page_;
   scene::DisplayList list_;
   scene::SequenceModel sequence_;
-  scene::TickShares tick_shares_;
-  explain::GoneEntries gone_;
+  presenting::Stage stage_;
 };
 
 }  // namespace exporter

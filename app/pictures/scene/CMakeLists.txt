@@ -22,6 +22,7 @@ raftarium_library(scene
   ring_inbox.cc
   ring_links.cc
   ring_multitude.cc
+  ring_pointed.cc
   ring_words.cc
   seats.cc
   sequence.cc

@@ -494,6 +494,7 @@ void build_ring(const sim::ClusterView& view, const RingInput& input, const Them
     draw_links(c);
     draw_island_words(c);
   }
+  draw_pointed(c);
   draw_nodes(c);
   const std::uint64_t last = last_index(view);
   // The log strips in all cards show the same indexes, the newest ones.

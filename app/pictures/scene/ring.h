@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include <utility>
 #include "app/pictures/scene/glyphs.h"
 #include "app/pictures/scene/islands.h"
 #include "app/pictures/scene/node_glyph.h"
@@ -54,6 +55,9 @@ struct RingInput {
   std::vector<NodeId> broken;     // the nodes involved in a violation
   std::vector<NodeId> differing;  // nodes that differ from another run
   NodeId differs_first;           // the node where the runs first differ
+  // What a lesson points at. A link is its sender and its receiver.
+  std::vector<NodeId> pointed_nodes;
+  std::vector<std::pair<NodeId, NodeId>> pointed_links;
 };
 
 // An area in which the mouse points at `target`. It is a disc, or a strip along a line (a lane).

@@ -61,6 +61,8 @@ RingLayout layout_multitude(const sim::ClusterView& view, Box stage);
 void draw_multitude(const RingContext& c);
 void draw_regions(const RingContext& c);
 void draw_links(const RingContext& c);
+// Highlights the nodes and links that a lesson points at.
+void draw_pointed(const RingContext& c);
 void draw_wall(const RingContext& c);
 // Returns nullopt if an end has no place in the picture.
 std::optional<Lane> way_of(const RingContext& c, const sim::Endpoint& from,

@@ -60,7 +60,11 @@ bool Walkthrough::decided(const Predict& predict) const {
   if (!answers_.contains(predict.index)) return false;
   const Step& step = lesson_.steps[predict.step];
   const Part* by = decides(step, predict);
-  return by == nullptr || by < step.parts.data() + progress_[predict.step].cursor;
+  if (by != nullptr) return by < step.parts.data() + progress_[predict.step].cursor;
+  // A condition waits for the commands of a later step.
+  return judged_.contains(predict.index) ||
+         std::none_of(predict.choices.begin(), predict.choices.end(),
+                      [](const Choice& choice) { return choice.holds.has_value(); });
 }
 
 bool Walkthrough::has_verdict(const Predict& predict) const {
@@ -98,6 +102,11 @@ Status Walkthrough::play_block(session::Session& session, const Commands& comman
   return played;
 }
 
+void Walkthrough::let_run_judge(const Predict& predict, session::Session& session) {
+  judge(lesson_, predict, session);
+  judged_.insert(predict.index);
+}
+
 bool Walkthrough::is_hidden(std::uint64_t event) const {
   return std::any_of(hidden_.begin(), hidden_.end(), [event](const auto& range) {
     return event >= range.first && event <= range.second;
@@ -123,7 +132,7 @@ Status Walkthrough::advance(session::Session& session) {
     if (!now.reached) waits_ = Waits::kGoal;
     return now.reached;
   };
-  player.judge = [&](const Predict& predict) { judge(lesson_, predict, session); };
+  player.judge = [&](const Predict& predict) { let_run_judge(predict, session); };
   const Status played = play_parts(lesson_, step_, now.cursor, player);
   if (!played) waits_ = Waits::kStuck;
   if (waits_ == Waits::kNothing) now.here = moment_of(session);
@@ -239,7 +248,7 @@ Status Walkthrough::replay_step(session::Session& session, std::size_t number) {
     RAFT_TRY(reach(session, goal));
     return true;
   };
-  player.judge = [&](const Predict& predict) { judge(lesson_, predict, session); };
+  player.judge = [&](const Predict& predict) { let_run_judge(predict, session); };
   RAFT_TRY(play_parts(lesson_, number, cursor, player));
   now.here = moment_of(session);
   return ok();

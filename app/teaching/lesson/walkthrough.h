@@ -125,6 +125,7 @@ class Walkthrough {
   Progress& progress() { return progress_[step_]; }
   const Progress& progress() const { return progress_[step_]; }
   Status advance(session::Session& session);
+  void let_run_judge(const Predict& predict, session::Session& session);
   Status play_block(session::Session& session, const Commands& commands);
   Status replay_step(session::Session& session, std::size_t number);
 
@@ -136,6 +137,7 @@ class Walkthrough {
   // The chosen options, by Predict::index. A skipped question has nullopt.
   std::map<std::size_t, std::optional<std::size_t>> answers_;
   std::set<std::size_t> open_again_;  // skipped questions of the shown step
+  std::set<std::size_t> judged_;      // by Predict::index
   // The first and the last event of each hidden block that was played.
   std::vector<std::pair<std::uint64_t, std::uint64_t>> hidden_;
 };

@@ -116,26 +116,6 @@ void quit(App& app) {
   });
 }
 
-// Returns the kind of moment that Page Up and Page Down jump to. In demo mode they jump to the
-// bookmarks, if there are any.
-session::Landmark page_landmark(App& app) {
-  const auto& milestones = app.playback().run().milestones();
-  const bool own = std::any_of(milestones.begin(), milestones.end(), [](const auto& milestone) {
-    return milestone.kind == session::MilestoneKind::kBookmark;
-  });
-  return app.state().demo.on && own ? session::Landmark::kBookmark : session::Landmark::kMoment;
-}
-
-// Returns true if Page Down should open the lecture's next scene, because the current scene has no
-// file or has ended.
-bool scene_is_over(App& app) {
-  const Lecture& lecture = app.lecture();
-  if (lecture.at_last_scene()) return false;
-  if (lecture.playlist()->scenes[lecture.scene()].file.empty()) return true;
-  if (const LessonRun* lesson = app.guide().lesson()) return lesson->walk().finished();
-  return !app.playback().has_next(page_landmark(app));
-}
-
 // Undoes the last command. In a puzzle, undoes the last move, which consists of several commands.
 void undo(App& app) {
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
@@ -145,27 +125,23 @@ void undo(App& app) {
 void previous_bookmark(App& app) {
   if (app.classroom().put_away()) return;
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().step_back();
-  const LessonRun* lesson = app.guide().lesson();
-  const bool first = lesson == nullptr || lesson->walk().step() == 0;
-  if (app.lecture().playlist() != nullptr && app.lecture().scene() > 0 && first)
-    return show_error(app.state(), app.lecture().go_to(app.lecture().scene() - 1));
-  if (lesson != nullptr) return app.guide().back();
-  app.playback().go_to_previous(page_landmark(app), tr_later("No earlier moment"));
+  if (app.lecture().turn_scene(false)) return;
+  if (app.guide().lesson() != nullptr) return app.guide().back();
+  app.playback().go_to_previous(app.lecture().landmark(), tr_later("No earlier moment"));
 }
 
 void next_bookmark(App& app) {
   if (app.classroom().put_away()) return;
   if (app.puzzling().puzzle() != nullptr) return app.puzzling().next();
-  if (scene_is_over(app))
-    return show_error(app.state(), app.lecture().go_to(app.lecture().scene() + 1));
+  if (app.lecture().turn_scene(true)) return;
   if (app.guide().lesson() != nullptr) return app.guide().next();
   // A presentation clicker has only two keys, so its forward key plays and pauses when there is no
   // later moment to jump to.
-  if (app.state().demo.on && !app.playback().has_next(page_landmark(app))) {
+  if (app.state().demo.on && !app.playback().has_next(app.lecture().landmark())) {
     app.state().playing = !app.state().playing;
     return;
   }
-  app.playback().walk_to_next(page_landmark(app),
+  app.playback().walk_to_next(app.lecture().landmark(),
                               tr_later("Nothing later yet. Press Space to run"));
 }
 
@@ -459,11 +435,11 @@ constexpr auto kTable = std::to_array<ActionInfo>({
     {Action::kHeal, Menu::kSession, "session.heal", "Heal all links", "H", 'H', false, "Restore all links and release held messages", "",
      OnCluster{heal, why_no_heal}},
     {Action::kCrashOrRestart, Menu::kSession, "session.crash", "Crash or restart the chosen node", "C", 'C', false, "Crash the chosen node, or restart it from its disk", "A crash loses what the disk has not synced.",
-     OnNode{.page = NodePage::kFirst, .words = {tr_later("Crash it"), tr_later("Crash {1}")}, .command = crash_or_restart, .back = {tr_later("Restart it"), tr_later("Restart {1}")}, .goes_back = is_stopped}, kAfterLine},
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Crash it"), tr_later("Crash {1}")}, .command = offered<&Offers::crash_or_restart>, .back = {tr_later("Restart it"), tr_later("Restart {1}")}, .goes_back = is_stopped}, kAfterLine},
     {Action::kPauseOrResume, Menu::kSession, "session.pause", "Pause or resume the chosen node", "P", 'P', false, "Pause the chosen node, or resume it. It keeps its memory", "",
-     OnNode{.page = NodePage::kFirst, .words = {tr_later("Pause it"), tr_later("Pause {1}")}, .command = pause_or_resume, .why_off = why_not_running, .back = {tr_later("Resume it"), tr_later("Resume {1}")}, .goes_back = is_paused}},
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Pause it"), tr_later("Pause {1}")}, .command = offered<&Offers::pause_or_resume>, .why_off = why_not_offered<&Offers::pause_or_resume>, .back = {tr_later("Resume it"), tr_later("Resume {1}")}, .goes_back = is_paused}},
     {Action::kCampaign, Menu::kSession, "session.campaign", "Start an election at the chosen node", "E", 'E', false, "The chosen node starts an election now", "As if its election timer had fired.",
-     OnNode{.page = NodePage::kFirst, .words = {tr_later("Start an election"), tr_later("Start an election at {1}")}, .command = to_node<sim::Campaign>, .why_off = why_idle}},
+     OnNode{.page = NodePage::kFirst, .words = {tr_later("Start an election"), tr_later("Start an election at {1}")}, .command = offered<&Offers::campaign>, .why_off = why_not_offered<&Offers::campaign>}},
     {Action::kTransfer, Menu::kSession, "session.transfer", "Hand leadership to the chosen node", "L", 'L', false, "The leader hands leadership to the chosen node", "It brings the node up to date, then asks it to start an election.",
      OnNode{.page = NodePage::kFirst, .words = {tr_later("Hand leadership to it"), tr_later("Hand leadership to {1}")}, .command = to_node<sim::Transfer>, .why_off = why_no_transfer}},
     {Action::kCompactLog, Menu::kSession, "session.compact", "Compact the chosen node's log", "G", 'G', false, "A snapshot replaces the entries that it has applied", "A follower that is behind gets the snapshot then.",

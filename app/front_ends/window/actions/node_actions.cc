@@ -71,22 +71,6 @@ sim::Command changed_member(raft::ConfChangeType type, raft::NodeId node) {
   return command;
 }
 
-bool is_stopped(const sim::NodeView& node) {
-  return node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted;
-}
-
-bool is_paused(const sim::NodeView& node) { return node.state == sim::NodeState::kPaused; }
-
-MaybeCommand crash_or_restart(const sim::NodeView& node, const sim::ClusterView&) {
-  if (is_stopped(node)) return sim::Restart{node.id};
-  return sim::Crash{node.id};
-}
-
-MaybeCommand pause_or_resume(const sim::NodeView& node, const sim::ClusterView&) {
-  if (is_paused(node)) return sim::Resume{node.id};
-  return sim::Pause{node.id};
-}
-
 MaybeCommand cut_off(const sim::NodeView& node, const sim::ClusterView&) {
   return sim::Partition{{{node.id}}};
 }
@@ -125,11 +109,11 @@ MaybeCommand add_node(const sim::NodeView&, const sim::ClusterView& view) {
 sim::Command heal() { return sim::Heal{}; }
 
 std::string why_not_running(const sim::NodeView& node, const sim::ClusterView&) {
-  return is_stopped(node) ? tr("{1} is not running", node_label(node.id)) : "";
+  return presenting::why_not_running(node);
 }
 
-std::string why_idle(const sim::NodeView& node, const sim::ClusterView& view) {
-  return is_paused(node) ? tr("{1} is paused", node_label(node.id)) : why_not_running(node, view);
+std::string why_idle(const sim::NodeView& node, const sim::ClusterView&) {
+  return presenting::why_idle(node);
 }
 
 std::string why_no_direct_call(const sim::NodeView& node, const sim::ClusterView& view) {
@@ -193,9 +177,7 @@ std::string why_no_key(const sim::NodeView& node, const sim::ClusterView& view) 
 }
 
 std::string why_no_heal(const sim::ClusterView& view) {
-  const bool cut = std::any_of(view.links.begin(), view.links.end(),
-                               [](const sim::LinkView& link) { return link.cut || link.held; });
-  return cut ? "" : tr("Heal all is off: nothing is cut or held");
+  return presenting::can_heal(view) ? "" : tr("Heal all is off: nothing is cut or held");
 }
 
 }  // namespace ui

@@ -6,10 +6,15 @@
 #include <string>
 
 #include "app/front_ends/window/actions/actions.h"
+#include "app/presenting/offers.h"
 #include "app/simulation/cluster/command.h"
 #include "app/simulation/cluster/view.h"
 
 namespace ui {
+
+using presenting::is_paused;
+using presenting::is_stopped;
+using presenting::Offers;
 
 // Returns nullopt if this is not an action on a node, or if it makes no sense for this node.
 std::optional<sim::Command> node_command(Action action, const sim::NodeView& node,
@@ -40,8 +45,10 @@ template <raft::ConfChangeType type>
 MaybeCommand change(const sim::NodeView& node, const sim::ClusterView&) {
   return changed_member(type, node.id);
 }
-MaybeCommand crash_or_restart(const sim::NodeView& node, const sim::ClusterView& view);
-MaybeCommand pause_or_resume(const sim::NodeView& node, const sim::ClusterView& view);
+template <presenting::Offer (Offers::*offer)() const>
+MaybeCommand offered(const sim::NodeView& node, const sim::ClusterView& view) {
+  return (Offers(node, view).*offer)().command;
+}
 MaybeCommand cut_off(const sim::NodeView& node, const sim::ClusterView& view);
 MaybeCommand fire_timer(const sim::NodeView& node, const sim::ClusterView& view);
 MaybeCommand read_index(const sim::NodeView& node, const sim::ClusterView& view);
@@ -50,10 +57,11 @@ MaybeCommand rot_key(const sim::NodeView& node, const sim::ClusterView& view);
 MaybeCommand add_node(const sim::NodeView& node, const sim::ClusterView& view);
 sim::Command heal();
 
-bool is_stopped(const sim::NodeView& node);
-bool is_paused(const sim::NodeView& node);
-
 // --- Reasons why a command is disabled. An empty string means that it is enabled.
+template <presenting::Offer (Offers::*offer)() const>
+std::string why_not_offered(const sim::NodeView& node, const sim::ClusterView& view) {
+  return (Offers(node, view).*offer)().why_not;
+}
 std::string why_not_running(const sim::NodeView& node, const sim::ClusterView& view);
 std::string why_idle(const sim::NodeView& node, const sim::ClusterView& view);
 // For actions that need a node that is up and runs the built-in core.

@@ -9,7 +9,6 @@
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/support/characters/meant.h"
 #include "app/support/files/whole_file.h"
-#include "app/teaching/lesson/library.h"
 
 namespace ui {
 
@@ -78,15 +77,7 @@ void Classroom::tell_home_progress() {
 
 void Classroom::show(double seconds) {
   if (host_ == nullptr) return;
-  const LessonRun* run = guide_.lesson();
-  const lesson::Playlist* playlist = lecture_.playlist();
-  host::Shown shown{playback_.run().view(), playlist != nullptr ? playlist->title : "", "", {}};
-  if (run != nullptr) {
-    shown.title = run->walk().lesson().title;
-    shown.lesson = lesson::name_of(run->path());
-    shown.question = run->class_question();
-  }
-  if (!host_->show(shown, seconds)) return;
+  if (!host_->show(host::shown_of(playback_.stage(), lecture_.board()), seconds)) return;
   state_.stale = true;
   tell_home_progress();
   const room::Report* report = host_->report();

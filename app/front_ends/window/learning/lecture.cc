@@ -11,7 +11,6 @@
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/session/journal.h"
 #include "app/support/files/new_file.h"
-#include "app/support/files/text_file.h"
 
 namespace ui {
 
@@ -24,20 +23,49 @@ Lecture::Lecture(UiState& state, Playback& playback, Files& files, Guide& guide)
     : state_(state), playback_(playback), files_(files), guide_(guide) {}
 
 Status Lecture::open(const std::string& path) {
-  RAFT_TRY_ASSIGN(lesson::Playlist playlist, lesson::load_playlist(path));
-  RAFT_TRY(show(playlist, 0));
-  playlist_ = std::move(playlist);
+  RAFT_TRY_ASSIGN(lesson::Playlist list, lesson::load_playlist(path));
+  presenting::Lecture plan(std::move(list));
+  RAFT_TRY(plan.go_to(0, [this](const presenting::SceneStart& start) { return show(start); }));
+  plan_ = std::move(plan);
   start_clock();
   state_.presenter.notes = true;
-  state_.notice = tr("{1}: {2} scenes, {3} minutes; Page Down goes on", playlist_->title,
-                     playlist_->scenes.size(), playlist_->minutes());
+  state_.notice = tr("{1}: {2} scenes, {3} minutes; Page Down goes on", playlist()->title,
+                     playlist()->scenes.size(), playlist()->minutes());
   return ok();
 }
 
 Status Lecture::go_to(std::size_t scene) {
-  if (!playlist_ || scene >= playlist_->scenes.size()) return ok();
-  RAFT_TRY(keep_run());
-  return show(*playlist_, scene);
+  if (!plan_) return ok();
+  return plan_->go_to(scene, [this](const presenting::SceneStart& start) -> Status {
+    RAFT_TRY(keep_run());
+    return show(start);
+  });
+}
+
+presenting::Board Lecture::board() const {
+  const LessonRun* run = guide_.lesson();
+  presenting::Board board =
+      presenting::board_of(plan_ ? &*plan_ : nullptr, run == nullptr ? nullptr : &run->walk());
+  if (run == nullptr) return board;
+  // While the run moves, the words must not be ahead of the picture.
+  board.parts = run->parts_in_sight();
+  board.question = run->class_question();
+  return board;
+}
+
+session::Landmark Lecture::landmark() const {
+  const session::Session* session = playback_.run().session();
+  return session != nullptr && (plan_ || state_.demo.on) ? presenting::landmark_of(*session)
+                                                         : session::Landmark::kMoment;
+}
+
+bool Lecture::turn_scene(bool ahead) {
+  if (!plan_) return false;
+  const lesson::Walkthrough* walk = board().walk;
+  const bool more = playback_.run().landmark(landmark(), ahead).has_value();
+  const auto scene = ahead ? plan_->next(walk, more) : plan_->previous(walk, more);
+  if (scene) show_error(state_, go_to(*scene));
+  return scene.has_value();
 }
 
 void Lecture::follow() {
@@ -50,42 +78,37 @@ void Lecture::follow() {
   state_.presenter.bars = false;
 }
 
-Status Lecture::show(const lesson::Playlist& playlist, std::size_t number) {
-  const lesson::Scene& scene = playlist.scenes[number];
+Status Lecture::show(const presenting::SceneStart& start) {
+  using Kind = presenting::SceneStart::Kind;
   state_.presenter.hands.clear();
   state_.presenter.bars = false;
-  if (scene.file.empty()) {
-    // Whatever was tried before the lecture, or broken in its last lesson, is not this scene's.
-    guide_.close();
-    const sim::ClusterConfig fresh;
-    RAFT_TRY(files_.start(fresh.seed, fresh.nodes));
-  } else {
-    const std::string path = lesson::path_of(playlist, scene);
-    const std::string ending = files::ending_of(path);
-    session::Target at = session::AtTick{};
-    if (!scene.at.empty()) {
-      RAFT_TRY_ASSIGN(at, session::parse_target(scene.at));
+  switch (start.kind) {
+    case Kind::kSpoken: {
+      guide_.close();
+      const sim::ClusterConfig fresh;
+      RAFT_TRY(files_.start(fresh.seed, fresh.nodes));
+      break;
     }
-    if (files::names_lesson(path)) {
-      RAFT_TRY(guide_.open(path));
+    case Kind::kLesson:
+      RAFT_TRY(guide_.open(start.path));
       guide_.set_lecture(true);
-      if (scene.step > 1) guide_.pass_to(scene.step - 1);
-    } else if (ending == ".jsonl") {
-      RAFT_TRY(files_.open_trace(path, at));
-    } else if (ending == ".scenario") {
-      RAFT_TRY(files_.open_scenario(path, at));
-    } else {
-      RAFT_TRY(files_.open_recording(path, at));
-    }
+      guide_.pass_to(start.step);
+      break;
+    case Kind::kScenario:
+      RAFT_TRY(files_.open_scenario(start.path, start.at));
+      break;
+    case Kind::kRecording:
+      RAFT_TRY(files_.open_recording(start.path, start.at));
+      break;
+    case Kind::kTrace:
+      RAFT_TRY(files_.open_trace(start.path, start.at));
+      break;
   }
-  scene_ = number;
   run_ = playback_.runs();
   return ok();
 }
 
-bool Lecture::is_spoken() const {
-  return playlist_ && playlist_->scenes[scene_].file.empty() && run_ == playback_.runs();
-}
+bool Lecture::is_spoken() const { return plan_ && plan_->is_spoken() && run_ == playback_.runs(); }
 
 // Saves the run automatically, because a lecturer should not face a dialog in front of the class.
 Status Lecture::keep_run() {
@@ -96,8 +119,8 @@ Status Lecture::keep_run() {
   std::error_code ignored;
   std::size_t number = 1;
   const auto path = [&] {
-    return (folder /
-            (fs::path(playlist_->file).stem().string() + "-" + std::to_string(number) + ".raftrec"))
+    return (folder / (fs::path(playlist()->file).stem().string() + "-" + std::to_string(number) +
+                      ".raftrec"))
         .string();
   };
   while (fs::exists(path(), ignored)) ++number;
@@ -115,26 +138,14 @@ std::uint64_t Lecture::seconds() const {
 }
 
 std::int64_t Lecture::seconds_late() const {
-  if (!playlist_) return 0;
-  std::uint64_t planned = 0;
-  for (std::size_t i = 0; i <= scene_; ++i) planned += 60 * playlist_->scenes[i].minutes;
-  return static_cast<std::int64_t>(seconds()) - static_cast<std::int64_t>(planned);
-}
-
-const lesson::Scene* Lecture::to_leave_out() const {
-  if (!playlist_) return nullptr;
-  for (std::size_t i = scene_ + 1; i < playlist_->scenes.size(); ++i) {
-    if (playlist_->scenes[i].optional) return &playlist_->scenes[i];
-  }
-  return nullptr;
+  if (!plan_) return 0;
+  return static_cast<std::int64_t>(seconds()) - static_cast<std::int64_t>(plan_->planned_seconds());
 }
 
 void Lecture::scene_from_start() {
   if (guide_.lesson() != nullptr) return guide_.go_to_step(guide_.lesson()->walk().step());
-  const bool placed = playlist_ && !playlist_->scenes[scene_].at.empty();
-  const auto at = placed ? session::parse_target(playlist_->scenes[scene_].at)
-                         : Result<session::Target>(session::AtTick{});
-  if (at) playback_.go_to(*at);
+  if (!plan_) return playback_.go_to(session::AtTick{});
+  if (const auto start = plan_->start_of(scene())) playback_.go_to(start->at);
 }
 
 void Lecture::lesson_from_start() {

@@ -1,4 +1,4 @@
-// Runs a lecture: switches between its scenes, keeps its clock, and can return to a known state.
+// Runs a lecture in the window: opens its scenes, keeps its clock, and can return to a known state.
 #pragma once
 
 #include <chrono>
@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "app/teaching/lesson/playlist.h"
+#include "app/presenting/lecture.h"
 
 namespace ui {
 
@@ -23,11 +23,15 @@ class Lecture {
 
   // Opens a playlist and shows its first scene. On an error nothing changes.
   Status open(const std::string& path);
-  const lesson::Playlist* playlist() const { return playlist_ ? &*playlist_ : nullptr; }
-  std::size_t scene() const { return scene_; }
+  const lesson::Playlist* playlist() const { return plan_ ? &plan_->playlist() : nullptr; }
+  std::size_t scene() const { return plan_ ? plan_->number() : 0; }
   // True while the scene in which the lecturer only talks is shown, with its own run.
   bool is_spoken() const;
-  bool at_last_scene() const { return !playlist_ || scene_ + 1 == playlist_->scenes.size(); }
+  presenting::Board board() const;
+  // The kind of moment that Page Up and Page Down jump to.
+  session::Landmark landmark() const;
+  // For Page Down, or else Page Up. Returns false if the key stays within the scene.
+  bool turn_scene(bool ahead);
   // Shows a scene, if it exists. Unsaved changes are first saved to a file, without asking.
   Status go_to(std::size_t scene);
   // Call once per frame. Clears the hands when another question comes.
@@ -39,7 +43,7 @@ class Lecture {
   // Returns the seconds since the planned end of this scene. A negative value is the time left.
   std::int64_t seconds_late() const;
   // Returns the next optional scene, or null if there is none.
-  const lesson::Scene* to_leave_out() const;
+  const lesson::Scene* to_leave_out() const { return plan_ ? plan_->to_leave_out() : nullptr; }
 
   // --- Return to a known state. The abandoned part of the run is kept as a branch.
   void scene_from_start();
@@ -48,15 +52,14 @@ class Lecture {
   void healthy_cluster();
 
  private:
-  Status show(const lesson::Playlist& playlist, std::size_t scene);
+  Status show(const presenting::SceneStart& start);
   Status keep_run();
 
   UiState& state_;
   Playback& playback_;
   Files& files_;
   Guide& guide_;
-  std::optional<lesson::Playlist> playlist_;
-  std::size_t scene_ = 0;
+  std::optional<presenting::Lecture> plan_;
   std::uint64_t run_ = 0;  // Playback::runs() when the scene began
   // The file and number of the question that the hands were counted for.
   std::pair<std::string, std::size_t> voted_on_;

@@ -4,7 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "app/pictures/explain/story_picture.h"
+#include "app/presenting/pictures.h"
+#include "app/presenting/stage.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/play.h"
 #include "app/teaching/lesson/walkthrough.h"
@@ -27,15 +28,13 @@ Status draw_lesson_run(const scene::Pen& pen, const std::string& path) {
     RAFT_TRY(walk.go_on(run));
   const scene::Box box{0, 0, kLessonPictureZoom * LessonPictures::kSize.x,
                        kLessonPictureZoom * LessonPictures::kSize.y};
+  presenting::Stage stage;
+  stage.show(run);
   if (card.logs) {
-    scene::StoryLogsInput logs;
-    logs.panel = box;
-    logs.small = logs.upright = true;
-    explain::draw_story_logs(run.view(), logs, pen);
+    presenting::draw_logs(pen, stage.view(), stage.marks(),
+                          {.box = box, .upright = true, .notes = false});
   } else {
-    scene::RingInput ring;
-    ring.stage = box;
-    explain::draw_story_ring(run.view(), ring, pen);
+    presenting::draw_ring(pen, stage.view(), stage.marks(), {.box = box});
   }
   return ok();
 }

@@ -67,8 +67,8 @@ class LessonRun {
   lesson::ClassQuestion class_question() const;
   // Returns the last page that the shown step asks the learner to look at.
   std::optional<Page> focused_page() const;
-  // Returns true if the event belongs to a command block that is hidden until the lesson ends.
-  bool hides(std::uint64_t event) const { return !finished() && walk_.is_hidden(event); }
+  // Returns null while the run is not where the lesson left it.
+  const lesson::Focus* focus() const { return away ? nullptr : walk_.focus(); }
   bool hides_mistakes() const { return !finished() && walk_.has_hidden(); }
 
   // Returns true if the file has changed since it was read.

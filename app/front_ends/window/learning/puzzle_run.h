@@ -4,7 +4,6 @@
 #include <memory>
 #include <string>
 
-#include "app/pictures/scene/departures.h"
 #include "app/teaching/puzzle/game.h"
 #include "app/teaching/puzzle/standing.h"
 
@@ -38,7 +37,6 @@ class PuzzleRun {
   std::size_t hints = 0;  // hints shown; an extra last hint gives the distance to the goal
   bool to_top = true;     // scroll to the top in the next frame
   double moved_at = -1;   // ImGui::GetTime() when the player last clicked a move
-  scene::Departures departures;
 
  private:
   PuzzleRun(std::string path, puzzle::Puzzle puzzle);

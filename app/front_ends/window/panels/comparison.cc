@@ -42,21 +42,19 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
           : side.name,
       box.w - 68 - (fits ? w + 12 : 0.0f), {.size = 15, .color = t.ink, .weight = 600});
 
-  scene::RingInput input;
-  input.stage = {box.x, box.y + kTitle, box.w, std::max(1.0f, box.h - kTitle)};
-  input.small = true;
-  if (c.state.selected.kind == scene::Target::Kind::kNode) input.selected = c.state.selected;
-  input.show_heartbeat_replies = c.state.heartbeat_replies;
-  input.lost = explain::lost_messages(side.facts, side.view.position.at);
-  input.told = explain::narration(side.facts, explain::plain_words);
-  for (const sim::NodeView& node : side.view.nodes) {
-    if (all.at(node.id)) input.differing.push_back(node.id);
-  }
-  if (c.compare->first()) input.differs_first = c.compare->first()->node;
-  std::vector<scene::HitRegion> hits;
-  scene::build_ring(side.view, input, t, s.list(), hits);
+  presenting::RingLook look{.box = {box.x, box.y + kTitle, box.w, std::max(1.0f, box.h - kTitle)},
+                            .kind = presenting::RingKind::kDetails,
+                            .labels = true,
+                            .heartbeat_replies = c.state.heartbeat_replies,
+                            .told = explain::narration(side.facts, explain::plain_words),
+                            .differences = &all};
+  if (c.state.selected.kind == scene::Target::Kind::kNode) look.selected = c.state.selected;
+  if (c.compare->first()) look.differs_first = c.compare->first()->node;
+  const presenting::Marks marks{.lost = explain::lost_messages(side.facts, side.view.position.at)};
+  const std::vector<scene::HitRegion> hits =
+      presenting::draw_ring(s.pen(), side.view, marks, look).hits;
   const std::string name = std::string("compare.stage.") + side.letter;
-  const Touch touch = s.touch(name, input.stage, true, false);
+  const Touch touch = s.touch(name, look.box, true, false);
   const scene::Target over = touch.hovered ? scene::hit(hits, s.mouse()) : scene::Target{};
   if (touch.clicked)
     c.state.selected = over.kind == scene::Target::Kind::kNode ? over : scene::Target{};
@@ -64,23 +62,16 @@ void draw_side(PanelContext& c, Surface& s, const scene::Box& box, const Side& s
 
 void draw_side_logs(PanelContext& c, Surface& s, const scene::Box& box, const Side& side,
                     const explain::Differences& all) {
-  scene::LogsInput input;
-  input.panel = box;
-  input.small = true;
-  input.title = side.letter;
-  input.selected = c.state.selected_node();
-  for (const explain::Differing& one : all.fields) {
-    if (one.durable || one.commit || one.applied)
-      input.changed.push_back({one.node, one.durable, one.commit, one.applied});
-  }
-  for (const explain::LogDifference& entry : all.entries)
-    input.boxed.emplace_back(entry.node, entry.index);
   // Both logs show the same range of indexes.
   const std::uint64_t last =
       std::max(scene::last_index(c.view), scene::last_index(c.compare->b().view()));
   const scene::LogsLayout g = scene::layout_logs(side.view, box, true);
-  input.first = last + 1 > g.columns ? last + 2 - g.columns : 1;
-  scene::build_logs(side.view, input, s.t(), s.list());
+  presenting::draw_table(s.pen(), side.view, {},
+                         {.box = box,
+                          .first = last + 1 > g.columns ? last + 2 - g.columns : 1,
+                          .selected = c.state.selected_node(),
+                          .differences = &all,
+                          .title = side.letter});
 }
 
 }  // namespace

@@ -102,16 +102,9 @@ void draw_tape(PanelContext& c) {
 
 // Names the property that broke first, even if the lesson expected that.
 void draw_alarm(PanelContext& c) {
-  const explain::CheckRow* first = nullptr;
-  for (const explain::CheckRow& row : c.checks.rows) {
-    if (row.state == explain::CheckState::kViolated &&
-        (first == nullptr || row.first < first->first))
-      first = &row;
-  }
-  if (first == nullptr) return;
-  if (c.checks.violations == nullptr || first->first >= c.checks.violations->size()) return;
+  if (!c.stage.alarm()) return;
   Pane s(c.gui, "###demo_alarm", c.layout.alarm, c.gui.theme->canvas);
-  wall::draw_alarm(s.pen(), {0, 0, s.w(), s.h()}, (*c.checks.violations)[first->first]);
+  wall::draw_alarm(s.pen(), {0, 0, s.w(), s.h()}, *c.stage.alarm());
 }
 
 // Draws the console over the picture. The second window shows what is typed in the first.

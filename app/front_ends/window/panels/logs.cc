@@ -1,13 +1,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/pictures/explain/entry_words.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/logs.h"
 #include "app/pictures/scene/ring.h"
+#include "app/presenting/stage.h"
 #include "app/simulation/scenario/predicate.h"
 
 namespace ui {
@@ -118,24 +118,22 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
   if (!c.state.details) return draw_story_logs(c, box);
   Pane s(c.gui, "###logs", box, c.gui.theme->panel);
   LogsState& state = c.state.logs;
-  scene::LogsInput input;
-  input.panel = {0, 0, s.w(), s.h()};
-  input.small = c.layout.small;
-  input.selected = c.state.selected_node();
-  input.changed = c.changes.changed();
-  const scene::LogsLayout g = scene::layout_logs(c.view, input.panel, input.small);
+  presenting::TableLook look{.box = {0, 0, s.w(), s.h()},
+                             .small = c.layout.small,
+                             .selected = c.state.selected_node(),
+                             .changed = c.changes.changed()};
+  const scene::LogsLayout g = scene::layout_logs(c.view, look.box, look.small);
   const auto tail = static_cast<double>(scene::log_scroll_end(c.view, g));
-  input.pointed = focused_entries(c);
   bring_into_sight(state, g, tail);
   explain_heads(s, g);
-  const Touch touch = s.touch("logs", input.panel, true, false);
+  const Touch touch = s.touch("logs", look.box, true, false);
   const ImGuiIO& io = ImGui::GetIO();
   const double first = state.follow ? tail : std::clamp(state.first, 1.0, tail);
   double moved = first;
   if (touch.hovered && (io.MouseWheel != 0 || io.MouseWheelH != 0))
     moved -= static_cast<double>(io.MouseWheel + io.MouseWheelH) * 3;
-  input.first = static_cast<std::uint64_t>(first);
-  const scene::LogsHit hit = scene::hit_logs(c.view, input, s.mouse());
+  look.first = static_cast<std::uint64_t>(first);
+  const scene::LogsHit hit = presenting::hit_table(c.view, look, s.mouse());
   if (touch.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) state.dragging_bar = hit.in_bar;
   if (!touch.held) state.dragging_bar = false;
   if (touch.held && state.dragging_bar) {
@@ -149,10 +147,10 @@ void draw_logs(PanelContext& c, const scene::Box& box) {
   if (moved != first) {
     state.first = std::clamp(moved, 1.0, tail);
     state.follow = state.first >= tail - 0.01;
-    input.first = static_cast<std::uint64_t>(state.first);
+    look.first = static_cast<std::uint64_t>(state.first);
   }
-  input.hovered_index = touch.hovered ? hit.index : std::nullopt;
-  scene::build_logs(c.view, input, s.t(), s.list());
+  look.hovered_index = touch.hovered ? hit.index : std::nullopt;
+  presenting::draw_table(s.pen(), c.view, c.stage.marks(), look);
   s.list().line({0, 0.5f}, {s.w(), 0.5f}, {.stroke = s.t().divider, .width = 1});
 
   if (touch.clicked && hit.node && !hit.in_bar && ImGui::GetMouseDragDelta().x == 0)

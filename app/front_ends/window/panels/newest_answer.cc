@@ -14,7 +14,6 @@ namespace ui {
 
 using explain::Answer;
 using explain::AnswerVerdict;
-using words::phrase;
 
 scene::AnswerSign sign_of(AnswerVerdict verdict) {
   switch (verdict) {
@@ -145,21 +144,6 @@ void draw_bubble(Surface& s, const std::vector<scene::HitRegion>& hits,
 }
 
 }  // namespace
-
-void tell_answer(const PanelContext& c, scene::Told& told) {
-  // Continue only if `told` describes the end of a request. All other narrated events have a `why`.
-  if (c.run.session() == nullptr || told.what.empty() || !told.why.empty()) return;
-  const auto answer = explain::newest_answer(c.view.requests, c.run.session()->history_known());
-  if (!answer || answer->value.empty()) return;
-  const sim::RequestView& request = c.view.requests[static_cast<std::size_t>(answer->request - 1)];
-  if (request.return_event != told.event || !sim::is_read(request.request.operation)) return;
-  const std::string client = "c" + std::to_string(answer->client),
-                    heard = answer->key + " = " + answer->value;
-  const bool stale = answer->verdict == AnswerVerdict::kStale;
-  told.what = stale ? phrase("{1} hears {2}, an old value", client, heard)
-                    : phrase("{1} hears {2}", client, heard);
-  if (stale) told.why = answer->reason;
-}
 
 void draw_newest_answer(PanelContext& c, Surface& s, const scene::RingLayout& ring,
                         const std::vector<scene::HitRegion>& hits) {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/front_ends/window/actions/requests.h"
-#include "app/pictures/scene/drift.h"
+#include "app/presenting/pictures.h"
 
 namespace explain {
 class Comparison;
@@ -17,8 +17,10 @@ class RunFigures;
 class TapeBuilder;
 struct ChecksView;
 }  // namespace explain
+namespace presenting {
+class Stage;
+}
 namespace scene {
-struct GoneEntry;
 class SequenceModel;
 }  // namespace scene
 namespace sim {
@@ -53,11 +55,11 @@ struct PanelContext {
   scene::SequenceModel& sequence;
   explain::RunFigures& figures;
   const Changes& changes;
-  scene::Drift& drift;
-  const std::vector<scene::GoneEntry>& gone;  // entries that were replaced, or lost in a crash
-  explain::PrintedLog& printed;               // the output of the user's own core
-  explain::Comparison* compare;               // null unless two branches are compared
-  LessonRun* lesson;                          // null: none is open
+  const presenting::Stage& stage;
+  presenting::Motion& motion;
+  explain::PrintedLog& printed;  // the output of the user's own core
+  explain::Comparison* compare;  // null unless two branches are compared
+  LessonRun* lesson;             // null: none is open
   Lecture& lecture;
   const Classroom& classroom;
   Learning& learning;                       // the learner's progress

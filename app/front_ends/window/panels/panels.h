@@ -63,8 +63,6 @@ void draw_dialogs(PanelContext& c);
 // Covers the window while it waits for the user's own core.
 void draw_waiting(const Gui& gui, const Waiting& waiting);
 
-// If the last event was a client's read, adds the value to the narration.
-void tell_answer(const PanelContext& c, scene::Told& told);
 // A bubble with a client's newest answer. It avoids the nodes and messages in `hits`.
 void draw_newest_answer(PanelContext& c, Surface& s, const scene::RingLayout& ring,
                         const std::vector<scene::HitRegion>& hits);

@@ -26,9 +26,7 @@ bool acts_as_leader(const sim::NodeView* node) {
 // Sends the write to the selected node only if it is a leader, because a follower would refuse it.
 // A leader that is cut off accepts the write but cannot commit it.
 QuickAction quick_write(const sim::ClusterView& view, raft::NodeId chosen) {
-  sim::Request put;
-  put.key = "x";
-  put.value = std::to_string(view.requests.size() + 1);
+  sim::Request put = presenting::next_write(view);
   if (!acts_as_leader(view.node(chosen)))
     return {"quick.write", tr("Write"), tr("A client writes a key at the leader"), put};
   put.via = chosen;
@@ -43,15 +41,16 @@ QuickAction quick_crash(const sim::ClusterView& view, raft::NodeId chosen) {
                                   ? *stopped
                                   : *usual_node(view, chosen);
   const std::string name = scene::node_label(node.id);
-  if (is_stopped(node))
+  const presenting::Offer offer = Offers(node, view).crash_or_restart();
+  if (offer.repairs)
     return {"quick.crash", tr("Restart {1}", name), tr("{1} starts again from its disk", name),
-            sim::Restart{node.id}};
+            offer.command};
   return {"quick.crash", tr("Crash {1}", name),
-          tr("{1} stops, and loses what its disk has not stored", name), sim::Crash{node.id}};
+          tr("{1} stops, and loses what its disk has not stored", name), offer.command};
 }
 
 QuickAction quick_partition(const sim::ClusterView& view, raft::NodeId chosen) {
-  if (why_no_heal(view).empty())
+  if (presenting::can_heal(view))
     return {"quick.partition", tr("Heal"), tr("Restore all links and release held messages"),
             heal()};
   if (view.nodes.size() < 2)

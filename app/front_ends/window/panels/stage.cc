@@ -3,15 +3,12 @@
 #include <utility>
 
 #include "app/classroom/wall/wall.h"
-#include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/pages/pane.h"
-#include "app/front_ends/window/state/changes.h"
-#include "app/pictures/explain/run_words.h"
-#include "app/pictures/scene/drift.h"
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
+#include "app/presenting/stage.h"
 
 namespace ui {
 namespace {
@@ -91,59 +88,54 @@ StageBoxes split_stage(StageView view, const scene::Box& stage, bool beside) {
   return out;
 }
 
-void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
-               std::vector<scene::HitRegion>& hits) {
-  UiState& state = c.state;
-  scene::RingInput input;
-  input.jumps = c.state.reduced_motion;
-  input.story = !c.state.details;
-  input.stage = box;
+presenting::RingKind ring_kind(const PanelContext& c) {
+  using presenting::RingKind;
+  if (c.state.details) return RingKind::kDetails;
+  if (c.layout.wall || c.layout.notes.w > 0) return RingKind::kBare;
+  // Demo mode shows the sentence and the controls elsewhere.
+  return c.state.demo.on || c.gui.picture ? RingKind::kAlone : RingKind::kStory;
+}
+
+presenting::RingLook ring_look(PanelContext& c, const scene::Box& box, bool small) {
+  const UiState& state = c.state;
+  presenting::RingLook look{.box = box,
+                            .kind = ring_kind(c),
+                            .small = small,
+                            .labels = true,
+                            .wall = c.layout.wall,
+                            .puzzle = c.puzzle != nullptr,
+                            .inbox = state.inbox && !state.playing,
+                            .heartbeat_replies = state.heartbeat_replies,
+                            .selected = state.selected,
+                            .hovered = state.hovered,
+                            .keyboard_focus = state.keyboard_focus,
+                            .motion = &c.motion};
   // The welcome card lies to the right of the ring, never over a node.
-  if (state.welcome_open && !c.layout.tabbed) input.stage.w = std::max(500.0f, box.w - 596);
+  if (state.welcome_open && !c.layout.tabbed) look.box.w = std::max(500.0f, box.w - 596);
   if (state.welcome_open && c.layout.tabbed && !c.layout.narrow && !c.layout.has_logs)
-    input.stage.h = std::max(200.0f, box.h - kWelcomeFoot);
-  input.small = small;
-  input.selected = state.selected;
-  input.hovered = state.hovered;
-  input.keyboard_focus = state.keyboard_focus;
-  input.show_heartbeat_replies = state.heartbeat_replies;
-  input.inbox = state.inbox && !state.playing;
-  input.all_held = c.puzzle != nullptr;
-  if (c.puzzle != nullptr) {
-    input.departed = c.puzzle->departures.follow(c.view, ImGui::GetTime(), state.reduced_motion);
-    state.stale = state.stale || c.puzzle->departures.moving();
-  }
-  input.lost = explain::lost_messages(c.run.facts(), c.view.position.at);
-  input.tick_share = c.changes.tick_share();
+    look.box.h = std::max(200.0f, box.h - kWelcomeFoot);
+  constexpr float kSentence = 48;  // below the small ring in the notes
+  if (look.kind == presenting::RingKind::kBare)
+    look.nodes = wall::ring_box({box.x, box.y, box.w, box.h - (c.layout.wall ? 0 : kSentence)});
   if (state.stage_view == StageView::kRing && !state.demo.on && !c.gui.picture &&
       !c.layout.has_caption && !state.welcome_open) {
     // Do not narrate an event below the ring if the sentence above the ring reports it.
     const session::Milestone* above = told_difference(c);
-    if (above == nullptr || above->at.events != state.told.event) input.told = state.told;
+    if (above == nullptr || above->at.events != state.told.event) look.told = state.told;
   }
-  if (const explain::CheckRow* row = c.checks.first_unexpected())
-    input.broken = (*c.checks.violations)[row->first].nodes;
-  // Demo mode shows the sentence and controls elsewhere, so the ring gets their room.
-  scene::Box room = input.stage;
-  if (input.story && (state.demo.on || c.gui.picture)) {
-    const float above = scene::islands_of(c.view).size() < 2 ? 0.0f : small ? 24.0f : 34.0f;
-    room.y -= above;
-    room.h += above + (small ? 34.0f : 50.0f);
-  }
-  // Beside a lesson's text, the class gets the largest nodes that fit.
-  // So does the small ring in the notes, above its sentence.
-  constexpr float kSentence = 48;
-  const bool bare = input.story && (c.layout.wall || c.layout.notes.w > 0);
-  const scene::Box free{box.x, box.y, box.w, box.h - (c.layout.wall ? 0 : kSentence)};
-  input.wall = c.layout.wall;
-  scene::RingLayout layout = bare ? scene::layout_bare_ring(c.view, wall::ring_box(free))
-                                  : scene::layout_ring(c.view, room, small, input.story);
-  c.drift.follow(layout, ImGui::GetTime(), state.reduced_motion);
-  state.stale = state.stale || c.drift.moving();
-  input.layout = &layout;
-  draw_ring_focus(c, s, layout);
-  scene::build_ring(c.view, input, s.t(), s.list(), hits);
-  draw_ring_focus(c, s, layout);
+  return look;
+}
+
+void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
+               std::vector<scene::HitRegion>& hits) {
+  UiState& state = c.state;
+  c.motion.now = ImGui::GetTime();
+  c.motion.reduced = state.reduced_motion;
+  presenting::DrawnRing ring =
+      presenting::draw_ring(s.pen(), c.view, c.stage.marks(), ring_look(c, box, small));
+  const scene::RingLayout& layout = ring.layout;
+  hits = std::move(ring.hits);
+  state.stale = state.stale || c.motion.moving();
   draw_newest_answer(c, s, layout, hits);
 
   if (c.gui.picture) return;
@@ -212,8 +204,7 @@ void draw_stage(PanelContext& c) {
          c.gui.theme->canvas);
   UiState& state = c.state;
   const bool small = c.layout.small;
-  scene::Told told = c.run.told(c.view.position);
-  tell_answer(c, told);
+  scene::Told told = c.run.told();
   if (state.stepped == c.view.position && told.event != c.view.position.events)
     told = c.run.told_of_event(c.view.position.events);
   // A caption goes when its fact does, because a jump to this moment would not find it either.
@@ -267,7 +258,6 @@ void draw_stage(PanelContext& c) {
 
   std::vector<scene::HitRegion> hits, ring_hits;
   hits.reserve(2048);
-  ring_hits.reserve(512);
   const scene::Box stage{0, top, s.w(), s.h() - top};
   const StageBoxes boxes = split_stage(shown, stage, c.layout.beside);
   if (shown == StageView::kHistory) draw_history(c, s, stage);

@@ -18,15 +18,9 @@ const Image* wall_image(const PanelContext& c, const lesson::Block& block) {
 }
 
 wall::Words wall_words(const PanelContext& c) {
-  wall::Words words{.host = c.classroom.host(),
-                    .name_size = wall::name_size(c.view, c.layout.stage)};
-  if (c.lecture.is_spoken()) words.heading = c.lecture.playlist()->scenes[c.lecture.scene()].title;
+  wall::Words words =
+      wall::words_of(c.stage, c.lecture.board(), c.classroom.host(), c.layout.stage);
   if (c.lesson == nullptr) return words;
-  const lesson::Walkthrough& walk = c.lesson->walk();
-  words.heading = walk.shown_step().title;
-  words.question = c.lesson->class_question();
-  words.prose =
-      lesson::wall_text(walk.lesson(), walk.step(), c.lesson->parts_in_sight(), words.question);
   words.aspect = [&c](const lesson::Block& block) {
     const Image* image = wall_image(c, block);
     return image == nullptr ? 0
@@ -78,12 +72,7 @@ void draw_invitation(PanelContext& c) {
 }
 
 void draw_wall_head(PanelContext& c, Surface& s) {
-  const lesson::Walkthrough* walk = c.lesson == nullptr ? nullptr : &c.lesson->walk();
-  const lesson::Playlist* playlist = c.lecture.playlist();
-  const std::string title = walk != nullptr       ? walk->lesson().title
-                            : playlist != nullptr ? playlist->title
-                                                  : "";
-  wall::draw_head(s.pen(), c.layout.header, title, walk);
+  wall::draw_head(s.pen(), c.layout.header, c.lecture.board());
 }
 
 }  // namespace ui

@@ -23,7 +23,6 @@ void Changes::note(const sim::ClusterView& view) {
 void Changes::forget() {
   before_.clear();
   changed_.clear();
-  ticks_.forget();
 }
 
 }  // namespace ui

@@ -1,12 +1,10 @@
-// Tracks what the last step changed, so that panels can highlight it. Also tracks how far each
-// timer is between two ticks.
+// Tracks what the last step changed, so that panels can highlight it.
 #pragma once
 
 #include <map>
 #include <vector>
 
 #include "app/pictures/scene/logs.h"
-#include "app/pictures/scene/tick_shares.h"
 #include "app/simulation/cluster/view.h"
 
 namespace ui {
@@ -20,11 +18,8 @@ class Changes {
   void unmark() { changed_.clear(); }
   // Drops all remembered state. Call it after a jump in time.
   void forget();
-  // Call once per frame. Interpolates the timers between ticks, so that their arcs move smoothly.
-  void follow_ticks(const sim::ClusterView& view) { ticks_.follow(view); }
 
   const std::vector<scene::LogsInput::Changed>& changed() const { return changed_; }
-  const std::map<raft::NodeId, float>& tick_share() const { return ticks_.shares(); }
 
  private:
   struct Figures {
@@ -32,7 +27,6 @@ class Changes {
   };
   std::map<raft::NodeId, Figures> before_;
   std::vector<scene::LogsInput::Changed> changed_;
-  scene::TickShares ticks_;
 };
 
 }  // namespace ui

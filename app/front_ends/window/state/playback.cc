@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include <limits>
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/explain/moments.h"
@@ -34,12 +35,12 @@ void Playback::begin() {
   readings_ = {};
   stand();
   state_.stepped.reset();
-  backlog_ = 0;
+  flow_ = {};
 }
 
 void Playback::stand() {
   walk_.reset();
-  pace_.reset();
+  movement_.reset();
 }
 
 void Playback::halt() {
@@ -69,7 +70,7 @@ void Playback::walk(double seconds) {
 
 void Playback::move(explain::Pace pace, double rest) {
   stand();
-  pace_ = std::move(pace);
+  movement_.emplace(std::move(pace));
   moved_ = -rest;
   by_itself_ = rest > 0;
   state_.playing = !by_itself_;
@@ -92,29 +93,25 @@ void Playback::move_on(double seconds) {
   if (by_itself_ && moved_ < kMeant) state_.playing = true;
   if (!state_.playing) return;
   moved_ += passed;
-  if (moved_ >= pace_->seconds() || state_.reduced_motion) return finish_moving();
-  move_to(pace_->at(moved_));
+  if (state_.reduced_motion) return finish_moving();
+  move_by(passed);
 }
 
-void Playback::move_to(const sim::Position& to) {
-  if (session_.position().at < to.at) session_.run_until(to.at);
-  if (session_.position().events >= to.events) return;
-  readings_.changes.remember(session_.view());
-  while (session_.position().events < to.events && session_.step_event()) {
-  }
-  readings_.changes.note(session_.view());
+void Playback::move_by(double seconds) {
+  Changes& changes = readings_.changes;
+  if (movement_->pass(session_, seconds, [&] { changes.remember(session_.view()); }))
+    changes.note(session_.view());
+  if (!movement_->over()) return;
+  stand();
+  state_.playing = false;
 }
 
 void Playback::finish_moving() {
-  if (!pace_) return;
-  move_to(pace_->end());
-  stand();
-  state_.playing = false;
-  state_.stale = true;
+  if (movement_) move_by(std::numeric_limits<double>::infinity());
 }
 
 void Playback::make_way() {
-  if (!pace_) return;
+  if (!movement_) return;
   if (session_.in_past()) return finish_moving();
   stand();
   state_.playing = false;
@@ -122,10 +119,10 @@ void Playback::make_way() {
 
 void Playback::pass(double seconds) {
   state_.hurried = false;
-  if (pace_) return move_on(seconds);
+  if (movement_) return move_on(seconds);
   if (walk_ && !session_.seeking()) return walk(seconds);
   if (!state_.playing) {
-    backlog_ = 0;
+    flow_ = {};
     state_.slowed = false;
     return;
   }
@@ -134,16 +131,14 @@ void Playback::pass(double seconds) {
   const bool free = !trace_ && own_run_.lesson == nullptr && state_.speed >= kFirstSpeed;
   const double least = free ? explain::least_speed(session_.view()) : 0;
   state_.hurried = least > chosen;
-  backlog_ += std::min(seconds, 0.25) * 1000 * std::max(chosen, least);
-  const auto due = static_cast<std::uint64_t>(backlog_);
+  const std::uint64_t due = flow_.due(std::min(seconds, 0.25), std::max(chosen, least)).millis;
   if (due == 0) return;
-  backlog_ -= static_cast<double>(due);
   readings_.changes.unmark();
   const Run::Passed passed = run().pass(due);
   state_.slowed = passed.slowed;
   if (!passed.stopped) return;
   state_.playing = false;
-  backlog_ = 0;
+  flow_ = {};
   if (!passed.why.empty()) state_.notice = passed.why;
   ask_for_program();
 }
@@ -159,8 +154,14 @@ void Playback::follow() {
 }
 
 bool Playback::busy() const {
-  const bool begins = pace_ && moved_ < 0;
+  const bool begins = movement_ && moved_ < 0;
   return begins || walk_ || session_.seeking() || (compare_ && !compare_there_);
+}
+
+const presenting::Stage& Playback::stage() {
+  notice_jump();
+  run().show_on(readings_.stage);
+  return readings_.stage;
 }
 
 void Playback::lay_tape() {
@@ -168,7 +169,7 @@ void Playback::lay_tape() {
   const sim::Instant now = here.at;
   Run::Futures futures = run().futures();
   explain::TapeBuilder& tape = readings_.tape;
-  if (pace_) {
+  if (movement_) {
     // During a movement, hide the milestones that have not been reached yet.
     std::vector<session::Milestone> so_far = run().milestones();
     std::erase_if(so_far, [&](const auto& one) { return session::is_before(here, one.at); });
@@ -309,7 +310,7 @@ void Playback::forget_past() {
   readings_.tape = {};
   readings_.sequence = {};
   readings_.figures = {};
-  readings_.gone = {};
+  readings_.stage.arrive();
   readings_.printed = {};
   state_.told = {};
 }
@@ -326,8 +327,8 @@ void Playback::notice_jump() {
 void Playback::arrive() {
   forget_past();
   readings_.changes.forget();
-  readings_.drift = {};
-  backlog_ = 0;
+  for (presenting::Motion& motion : readings_.motion) motion.drift = {};
+  flow_ = {};
   state_.sequence.lit.clear();
   state_.sequence.shown = 0;
   state_.stepped.reset();

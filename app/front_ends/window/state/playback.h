@@ -10,13 +10,13 @@
 #include "app/front_ends/window/state/run.h"
 #include "app/pictures/explain/compare.h"
 #include "app/pictures/explain/event_log.h"
-#include "app/pictures/explain/gone_entries.h"
-#include "app/pictures/explain/pace.h"
 #include "app/pictures/explain/printed_log.h"
 #include "app/pictures/explain/run_figures.h"
 #include "app/pictures/explain/run_words.h"
-#include "app/pictures/scene/drift.h"
 #include "app/pictures/scene/sequence_model.h"
+#include "app/presenting/movement.h"
+#include "app/presenting/pictures.h"
+#include "app/presenting/stage.h"
 
 namespace ui {
 
@@ -29,9 +29,9 @@ struct Readings {
   scene::SequenceModel sequence;
   explain::RunFigures figures;
   Changes changes;
-  explain::GoneEntries gone;
+  presenting::Stage stage;
   explain::PrintedLog printed;
-  std::array<scene::Drift, 2> drift;  // for the main window and the second window
+  std::array<presenting::Motion, 2> motion;  // for the main window and the second window
 };
 
 class Playback {
@@ -54,6 +54,8 @@ class Playback {
   // Continues work that takes several frames: seeking and comparing.
   void follow();
   bool busy() const;
+  // Brings the stage to the current moment.
+  const presenting::Stage& stage();
   void lay_tape();
   // Sets demo mode's title to the name of the last bookmark, and its note to the text of the last
   // `say` command. The note stays empty if the caption already describes a later event.
@@ -75,7 +77,7 @@ class Playback {
   // follow. Space pauses and resumes it, and a manual step or jump cancels it. If `rest` > 0, the
   // movement starts after that many seconds, or earlier if the user presses Space.
   void move(explain::Pace pace, double rest = 0);
-  bool moves() const { return pace_.has_value(); }
+  bool moves() const { return movement_.has_value(); }
   // Jumps to the end of the movement.
   void finish_moving();
   // Ends the movement before the user acts. If recorded commands lie ahead, jumps to the end of the
@@ -86,9 +88,6 @@ class Playback {
   bool cancel_seek();
   // Drops the data cached from earlier frames. Call it after a jump in time.
   void arrive();
-  // Call before each frame is drawn. Drops what was derived from another past, whoever has moved
-  // the session back or to another branch.
-  void notice_jump();
   void bookmark();
   // Adds the predicate as a breakpoint, and starts playing.
   Status stop_when(const std::string& predicate);
@@ -108,12 +107,14 @@ class Playback {
  private:
   // Stops time and clears the notice, before a step or a jump.
   void halt();
+  // Drops what was derived from another past, if the session has moved back or to another branch.
+  void notice_jump();
   void forget_past();
   void ask_for_program();
   void go_on_seeking();
   void walk(double seconds);
   void move_on(double seconds);
-  void move_to(const sim::Position& to);
+  void move_by(double seconds);
   void go_on_comparing();
 
   session::Session& session_;
@@ -134,10 +135,10 @@ class Playback {
     double speed = 0;  // thousandths of a tick per second
   };
   std::optional<Walk> walk_;
-  std::optional<explain::Pace> pace_;  // the movement in progress, if any
-  double moved_ = 0;                   // seconds into the movement; negative before it starts
-  bool by_itself_ = false;             // the movement starts automatically
-  double backlog_ = 0;                 // thousandths of a tick still to simulate
+  std::optional<presenting::Movement> movement_;  // the movement in progress, if any
+  double moved_ = 0;        // seconds into the movement; negative before it starts
+  bool by_itself_ = false;  // the movement starts automatically
+  presenting::Flow flow_;
   std::unique_ptr<explain::Comparison> compare_;
   bool compare_there_ = false;  // the other branch has reached the shown time
 };

@@ -11,6 +11,8 @@
 #include "app/pictures/explain/checks.h"
 #include "app/pictures/explain/forecast.h"
 #include "app/pictures/scene/tape.h"
+#include "app/presenting/caption.h"
+#include "app/presenting/stage.h"
 #include "app/simulation/session/session.h"
 
 namespace explain {
@@ -26,6 +28,7 @@ class Run : public ShownRun {
  public:
   // The view is valid until the run moves in time or a command runs.
   virtual const sim::ClusterView& view() = 0;
+  virtual void show_on(presenting::Stage& stage) = 0;
   virtual explain::ChecksView checks(const std::optional<explain::HistoryCheck>& asked) const = 0;
   // Returns true if the clients' history was found not to be linearizable.
   virtual bool found_unordered() const { return false; }
@@ -74,6 +77,8 @@ class SessionRun final : public Run {
   std::string why_untold(Part) const override { return ""; }
   session::Session* session() const override { return &session_; }
   const sim::ClusterView& view() override;
+  void show_on(presenting::Stage& stage) override;
+  scene::Told told() const override;
   lesson::Covers covers() const override;
   std::uint64_t telling() const override;
   explain::ChecksView checks(const std::optional<explain::HistoryCheck>& asked) const override;
@@ -94,7 +99,7 @@ class SessionRun final : public Run {
   std::unique_ptr<PuzzleRun> puzzle;
 
  private:
-  bool hides(std::uint64_t event) const override;
+  presenting::Secrets secrets() const;
   session::Session& session_;
   mutable explain::Forecasts forecasts_;
   // A cached copy of the view without the parts that a lesson hides. It is rebuilt when `covers` or

@@ -7,8 +7,6 @@
 #include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/state/run.h"
 #include "app/pictures/explain/causes.h"
-#include "app/pictures/explain/plain_words.h"
-#include "app/pictures/explain/run_words.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/play.h"
@@ -32,24 +30,6 @@ const sim::Fact* ShownRun::fact(std::uint64_t id) const { return scene::find_fac
 
 std::vector<const sim::Fact*> ShownRun::causes_of(std::uint64_t id, std::size_t most) const {
   return explain::causes_of([this](std::uint64_t one) { return fact(one); }, id, most);
-}
-
-scene::Told ShownRun::told(const sim::Position& now) const {
-  const lesson::Covers covered = covers();
-  const auto words_of = [this](const sim::Fact& one) { return words(one); };
-  const auto hides_fact = [&](const sim::Fact& one) { return covered.hides(one); };
-  const scene::Told fact = covered.any() ? explain::narration(facts(), words_of, hides_fact)
-                                         : explain::narration(facts(), words_of);
-  if (const auto& passed = milestones(); lines() && !passed.empty()) {
-    // A trace's bookmark is a sentence from its test, such as why the test failed.
-    const session::Milestone& last = passed.back();
-    const bool newest = last.at.events >= fact.event && last.at.events <= now.events;
-    if (last.kind == session::MilestoneKind::kBookmark && newest)
-      return {last.at.events, words::Phrase::as_is(last.text), {}};
-  }
-  const auto network = explain::network_told(milestones(), now, fact.event);
-  if (!network || hides(network->event)) return fact;
-  return *network;
 }
 
 scene::Told ShownRun::told_of_event(std::uint64_t event) const {
@@ -108,15 +88,20 @@ const std::vector<session::Milestone>& SessionRun::milestones() const {
   return milestones_;
 }
 
-bool SessionRun::hides(std::uint64_t event) const {
-  return lesson != nullptr && lesson->hides(event);
+presenting::Secrets SessionRun::secrets() const {
+  return {covers(), lesson == nullptr || lesson->finished() ? nullptr : &lesson->walk()};
 }
 
 words::Narration SessionRun::words(const sim::Fact& fact) const {
-  if (fact.kind == sim::FactKind::kCommand && hides(fact.event))
-    return {words::phrase("The lesson reveals this at its end"), {}, "", {}};
-  if (covers().hides(fact)) return {words::phrase("Hidden until you answer"), {}, "", {}};
-  return explain::plain_words(fact);
+  return presenting::fact_words(fact, secrets());
+}
+
+scene::Told SessionRun::told() const { return presenting::caption_of(session_, secrets()); }
+
+void SessionRun::show_on(presenting::Stage& stage) {
+  stage.show(
+      {view(), facts(), session_.milestones(), session_.violations(), session_.position().events},
+      covers(), presenting::pointed_by(lesson == nullptr ? nullptr : lesson->focus()));
 }
 
 const explain::Forecast& SessionRun::forecast(const sim::MessageView& message) const {

@@ -57,7 +57,7 @@ class ShownRun {
   // run moves in time, a command runs, or this function is called again.
   virtual const explain::Forecast& forecast(const sim::MessageView& message) const = 0;
   // Returns the sentence shown below the stage.
-  scene::Told told(const sim::Position& now) const;
+  virtual scene::Told told() const = 0;
   // Describes the latest event, however little happened in it.
   scene::Told told_of_event(std::uint64_t event) const;
   virtual RunWords speech() const = 0;
@@ -91,10 +91,6 @@ class ShownRun {
   virtual std::optional<std::uint64_t> first_server() const { return std::nullopt; }
   // Returns the trace line that shows the violation, if there is one.
   virtual std::optional<std::uint64_t> line_of(const check::Violation&) const { return {}; }
-
- protected:
-  // Returns true if this event stays hidden until the lesson ends.
-  virtual bool hides(std::uint64_t /*event*/) const { return false; }
 };
 
 }  // namespace ui

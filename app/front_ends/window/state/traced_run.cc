@@ -3,6 +3,8 @@
 
 #include "app/front_ends/window/actions/actions.h"
 #include "app/front_ends/window/state/run.h"
+#include "app/pictures/explain/plain_words.h"
+#include "app/pictures/explain/run_words.h"
 #include "app/pictures/explain/trace_run.h"
 #include "app/support/words/tr.h"
 
@@ -25,6 +27,28 @@ class TracedRun final : public Run {
   std::string file() const override { return trace_.name(); }
   std::optional<Lines> lines() const override { return Lines{trace_.position(), trace_.lines()}; }
   Futures futures() override { return {trace_.view().position.at, std::nullopt, "", {}}; }
+
+  void show_on(presenting::Stage& stage) override {
+    // The position counts lines, but facts and violations have the trace's own event numbers.
+    const std::uint64_t event = trace_.at_end()   ? UINT64_MAX
+                                : facts().empty() ? 0
+                                                  : facts().back().event;
+    stage.show({view(), facts(), milestones(), trace_.report().violations, event}, {}, {});
+  }
+
+  scene::Told told() const override {
+    const sim::Position now = trace_.view().position;
+    const scene::Told fact =
+        explain::narration(facts(), [this](const sim::Fact& one) { return words(one); });
+    if (const auto& passed = milestones(); !passed.empty()) {
+      // A trace's bookmark is a sentence from its test, such as why the test failed.
+      const session::Milestone& last = passed.back();
+      const bool newest = last.at.events >= fact.event && last.at.events <= now.events;
+      if (last.kind == session::MilestoneKind::kBookmark && newest)
+        return {last.at.events, words::Phrase::as_is(last.text), {}};
+    }
+    return explain::network_told(milestones(), now, fact.event).value_or(fact);
+  }
 
   const explain::Forecast& forecast(const sim::MessageView& message) const override {
     return trace_.forecast(message);

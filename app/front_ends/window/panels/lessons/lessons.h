@@ -17,10 +17,8 @@ void draw_asked_again(PanelContext& c, const scene::Box& box);
 // The bar that leads back to a lesson or puzzle while the right pane covers it.
 void draw_lesson_bar(PanelContext& c);
 
-// These functions highlight what a lesson's step points at: nodes, links, panels and log entries.
-void draw_ring_focus(PanelContext& c, Surface& s, const scene::RingLayout& ring);
+// Highlights the panels that a lesson's step points at.
 void draw_panel_focus(PanelContext& c);
-std::vector<std::uint64_t> focused_entries(const PanelContext& c);
 
 // Fills the window with the lecturer's notes. Used while the class sees a second window.
 void draw_notes(PanelContext& c);

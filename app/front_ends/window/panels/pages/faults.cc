@@ -9,6 +9,7 @@
 #include "app/front_ends/window/panels/pages/pane.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
+#include "app/presenting/offers.h"
 #include "app/simulation/scenario/print.h"
 
 namespace ui {
@@ -76,29 +77,26 @@ void draw_network_faults(PanelContext& c, Column& page) {
 
 void draw_node_faults(PanelContext& c, Column& page, const sim::NodeView& node) {
   const std::string name = scene::node_label(node.id);
-  const bool stopped = node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted;
-  const bool paused = node.state == sim::NodeState::kPaused;
-  const sim::Command first =
-      stopped ? sim::Command{sim::Restart{node.id}} : sim::Command{sim::Crash{node.id}};
-  const sim::Command second =
-      paused ? sim::Command{sim::Resume{node.id}} : sim::Command{sim::Pause{node.id}};
+  const presenting::Offers offers(node, c.view);
+  const presenting::Offer first = offers.crash_or_restart(), second = offers.pause_or_resume();
   ButtonOptions crash{
-      .label = tr(stopped ? "Restart" : "Crash"),
-      .kind = stopped ? ButtonKind::kPlain : ButtonKind::kDanger,
-      .tip = {"> " + scenario::print(first),
-              tr(stopped ? "It restarts from its disk" : "Unsynced writes are lost"), ""}};
-  ButtonOptions pause{
-      .label = tr(paused ? "Resume" : "Pause"),
-      .enabled = !stopped,
-      .tip = stopped ? Tip{tr("{1} is not running", name), "", ""}
-                     : Tip{"> " + scenario::print(second), tr("A pause loses nothing"), ""}};
+      .label = first.label,
+      .kind = first.repairs ? ButtonKind::kPlain : ButtonKind::kDanger,
+      .tip = {"> " + scenario::print(first.command),
+              tr(first.repairs ? "It restarts from its disk" : "Unsynced writes are lost"), ""}};
+  ButtonOptions pause{.label = second.label,
+                      .enabled = second.possible(),
+                      .tip = second.possible() ? Tip{"> " + scenario::print(second.command),
+                                                     tr("A pause loses nothing"), ""}
+                                               : Tip{second.why_not, "", ""}};
   page.gap(Gap::kSmall);
-  page.line({drawing::node_sign(node), piece::label(name, page.type().heading),
-             piece::text(scene::role_label(node), page.type().small), piece::fill(),
-             piece::at_least(Share::kQuarter, drawing::chip("faults.crash:" + name,
-                                                            std::move(crash), c.sends(first))),
-             piece::at_least(Share::kQuarter, drawing::chip("faults.pause:" + name,
-                                                            std::move(pause), c.sends(second)))});
+  page.line(
+      {drawing::node_sign(node), piece::label(name, page.type().heading),
+       piece::text(scene::role_label(node), page.type().small), piece::fill(),
+       piece::at_least(Share::kQuarter, drawing::chip("faults.crash:" + name, std::move(crash),
+                                                      c.sends(first.command))),
+       piece::at_least(Share::kQuarter, drawing::chip("faults.pause:" + name, std::move(pause),
+                                                      c.sends(second.command)))});
 }
 
 // A click on a disk opens the node's context menu at its list of disk faults.

@@ -10,6 +10,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
+#include "app/presenting/stage.h"
 
 namespace ui {
 namespace {
@@ -49,8 +50,8 @@ Figure timer_figure(const PanelContext& c, const sim::NodeView& node) {
   constexpr std::uint64_t kTick = sim::ticks(1).millis, kHundredth = kTick / 100;
   const std::uint64_t beat = node.options.heartbeat_tick;
   std::uint64_t left = beat == 0 ? 0 : (beat - node.timer->elapsed % beat) * kTick;
-  const auto share = c.changes.tick_share().find(node.id);
-  if (share != c.changes.tick_share().end())
+  const auto share = c.stage.marks().tick_share.find(node.id);
+  if (share != c.stage.marks().tick_share.end())
     left -= std::min(left, static_cast<std::uint64_t>(share->second * kTick));
   return {tr("heartbeat in"), sim::short_text({left - left % kHundredth})};
 }

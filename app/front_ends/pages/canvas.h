@@ -6,12 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "app/pictures/explain/gone_entries.h"
-#include "app/pictures/scene/departures.h"
-#include "app/pictures/scene/drift.h"
-#include "app/pictures/scene/tick_shares.h"
-#include "app/simulation/session/session.h"
-#include "app/teaching/lesson/cover.h"
+#include "app/presenting/pictures.h"
+#include "app/presenting/stage.h"
 
 namespace pages {
 
@@ -29,46 +25,42 @@ struct Look {
   bool puzzle = false;  // all messages are held, and fly to where they wait
   lesson::Covers covers{};
   raft::NodeId selected{};
-  std::vector<std::uint64_t> pointed{};                        // indexes in the logs
+  presenting::Pointed pointed{};
   std::optional<std::pair<scene::Point, scene::Point>> cut{};  // a line that is being drawn
 };
 
-class Stage {
+class Canvas {
  public:
-  // `measure` must outlive the stage.
-  explicit Stage(const scene::TextMeasure& measure) : list_(measure) {}
+  // `measure` must outlive the canvas.
+  explicit Canvas(const scene::TextMeasure& measure) : list_(measure) {}
 
   // `seconds` have passed since the last call.
   std::string draw(session::Session& session, const Room& room, const Look& look,
                    double seconds = 0);
   // Call after a jump in time.
-  void arrive();
-  bool moving() const { return drift_.moving() || departures_.moving(); }
+  void arrive() { stage_.arrive(); }
+  bool moving() const { return motion_.moving(); }
 
   // These describe the last picture. view() lacks what is covered, and is valid until the run
   // moves.
-  const sim::ClusterView& view() const { return seen_; }
-  const scene::RingLayout& ring() const { return ring_; }
+  const sim::ClusterView& view() const { return stage_.view(); }
+  const presenting::Marks& marks() const { return stage_.marks(); }
+  const scene::RingLayout& ring() const { return ring_.layout; }
   const scene::StoryLayout& logs() const { return logs_; }
-  const std::vector<scene::HitRegion>& hits() const { return hits_; }
+  const std::vector<scene::HitRegion>& hits() const { return ring_.hits; }
   // A line of HTML about a violated property, or else about a client's latest answer. May be empty.
   const std::string& note() const { return note_; }
 
  private:
-  void draw_ring(session::Session& session, const Room& room, const Look& look, scene::Box box);
+  void draw_ring(const Room& room, const Look& look, scene::Box box);
   void draw_logs(const Room& room, const Look& look, scene::Box box);
 
   scene::DisplayList list_;
-  sim::ClusterView seen_;
-  scene::RingLayout ring_;
+  presenting::Stage stage_;
+  presenting::Motion motion_;
+  presenting::DrawnRing ring_;
   scene::StoryLayout logs_;
-  std::vector<scene::HitRegion> hits_;
   std::string note_;
-  double clock_ = 0;  // seconds
-  scene::Drift drift_;
-  scene::Departures departures_;
-  scene::TickShares ticks_;
-  explain::GoneEntries gone_;
 };
 
 // Returns the violations up to the current moment, one for each property.

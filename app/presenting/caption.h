@@ -1,0 +1,23 @@
+// The sentence that goes with a picture. It never gives away what a lesson hides.
+#pragma once
+
+#include "app/pictures/scene/target.h"
+#include "app/simulation/session/session.h"
+#include "app/support/words/narrate.h"
+#include "app/teaching/lesson/cover.h"
+
+namespace presenting {
+
+struct Secrets {
+  lesson::Covers covers{};
+  // The lesson whose hidden blocks are not revealed yet, or null.
+  const lesson::Walkthrough* unfinished = nullptr;
+};
+
+// Describes the fact, or says that it is hidden.
+words::Narration fact_words(const sim::Fact& fact, const Secrets& secrets);
+
+// Describes the latest notable event.
+scene::Told caption_of(session::Session& session, const Secrets& secrets = {});
+
+}  // namespace presenting

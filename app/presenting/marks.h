@@ -1,0 +1,33 @@
+// What the pictures of a moment show in addition to the cluster's state.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <utility>
+#include <vector>
+
+#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/story_logs.h"
+
+namespace presenting {
+
+// What a lesson asks the learner to look at.
+struct Pointed {
+  std::vector<raft::NodeId> nodes{};
+  std::vector<std::pair<raft::NodeId, raft::NodeId>> links{};  // sender and receiver
+  std::vector<std::uint64_t> entries{};
+  // The node that the lesson selects, or kNoNode.
+  raft::NodeId selected() const { return nodes.empty() ? raft::kNoNode : nodes.back(); }
+  bool operator==(const Pointed&) const = default;
+};
+
+struct Marks {
+  Pointed pointed{};
+  std::vector<raft::NodeId> broken{};  // the nodes of the first unexpected violation
+  std::vector<scene::LostMessage> lost{};
+  std::vector<scene::GoneEntry> gone{};
+  std::map<raft::NodeId, float> tick_share{};  // see scene::RingInput
+  bool foretells = true;                       // the logs may show what will happen to an entry
+};
+
+}  // namespace presenting

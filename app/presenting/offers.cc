@@ -1,0 +1,76 @@
+#include "app/presenting/offers.h"
+
+#include <algorithm>
+
+#include "app/pictures/scene/ring.h"
+#include "app/support/words/tr.h"
+
+namespace presenting {
+
+using words::tr;
+
+bool is_stopped(const sim::NodeView& node) {
+  return node.state == sim::NodeState::kDown || node.state == sim::NodeState::kHalted;
+}
+
+bool is_paused(const sim::NodeView& node) { return node.state == sim::NodeState::kPaused; }
+
+std::string why_not_running(const sim::NodeView& node) {
+  return is_stopped(node) ? tr("{1} is not running", scene::node_label(node.id)) : "";
+}
+
+std::string why_idle(const sim::NodeView& node) {
+  return is_paused(node) ? tr("{1} is paused", scene::node_label(node.id)) : why_not_running(node);
+}
+
+Offer Offers::crash_or_restart() const {
+  if (is_stopped(node_)) return {sim::Restart{node_.id}, tr("Restart"), "", true};
+  return {sim::Crash{node_.id}, tr("Crash")};
+}
+
+Offer Offers::pause_or_resume() const {
+  if (is_paused(node_)) return {sim::Resume{node_.id}, tr("Resume"), "", true};
+  return {sim::Pause{node_.id}, tr("Pause"), why_not_running(node_)};
+}
+
+Offer Offers::campaign() const {
+  Offer offer{sim::Campaign{node_.id}, tr("Ask for votes"), why_idle(node_)};
+  if (offer.possible() && node_.role == sim::RoleName::kLeader)
+    offer.why_not = tr("{1} leads already", scene::node_label(node_.id));
+  return offer;
+}
+
+Offer Offers::write() const {
+  sim::Request put = next_write(view_);
+  put.via = node_.id;
+  return {put, tr("Write a value here"), why_idle(node_)};
+}
+
+std::vector<Offer> Offers::cut_or_connect() const {
+  const bool cut =
+      std::any_of(view_.links.begin(), view_.links.end(), [this](const sim::LinkView& link) {
+        return link.cut && (link.from.node == node_.id || link.to.node == node_.id);
+      });
+  std::vector<Offer> offers;
+  for (const sim::NodeView& other : view_.nodes) {
+    if (other.id == node_.id) continue;
+    const sim::Endpoint from{node_.id}, to{other.id};
+    offers.push_back(cut ? Offer{sim::Mend{from, to, true}, tr("Connect"), "", true}
+                         : Offer{sim::Cut{from, to, true}, tr("Cut off"), why_idle(node_)});
+  }
+  return offers;
+}
+
+sim::Request next_write(const sim::ClusterView& view) {
+  sim::Request put;
+  put.key = "x";
+  put.value = std::to_string(view.requests.size() + 1);
+  return put;
+}
+
+bool can_heal(const sim::ClusterView& view) {
+  return std::any_of(view.links.begin(), view.links.end(),
+                     [](const sim::LinkView& link) { return link.cut || link.held; });
+}
+
+}  // namespace presenting

@@ -1,0 +1,50 @@
+// What a user may do to a node in its present state. The window's menus and buttons, the sheet on a
+// phone and a room's games all ask here.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/simulation/cluster/command.h"
+#include "app/simulation/cluster/view.h"
+
+namespace presenting {
+
+// True if the node has crashed or halted.
+bool is_stopped(const sim::NodeView& node);
+bool is_paused(const sim::NodeView& node);
+// These return an empty string if the node has not stopped, or is at work.
+std::string why_not_running(const sim::NodeView& node);
+std::string why_idle(const sim::NodeView& node);
+
+struct Offer {
+  sim::Command command;
+  std::string label;      // for a button beside the node, such as "Restart"
+  std::string why_not{};  // empty if it is possible now
+  bool repairs = false;   // it takes a fault back
+  bool possible() const { return why_not.empty(); }
+};
+
+class Offers {
+ public:
+  // The arguments must outlive this object.
+  Offers(const sim::NodeView& node, const sim::ClusterView& view) : node_(node), view_(view) {}
+
+  Offer crash_or_restart() const;
+  Offer pause_or_resume() const;
+  Offer campaign() const;
+  Offer write() const;
+  // One offer for each other node. They restore the links if any is cut, and else cut them.
+  std::vector<Offer> cut_or_connect() const;
+
+ private:
+  const sim::NodeView& node_;
+  const sim::ClusterView& view_;
+};
+
+// A write whose value differs from those that this function has made before.
+sim::Request next_write(const sim::ClusterView& view);
+// True if a link is cut or held.
+bool can_heal(const sim::ClusterView& view);
+
+}  // namespace presenting

@@ -1,0 +1,123 @@
+#include "app/presenting/pictures.h"
+
+#include <utility>
+
+#include "app/pictures/explain/compare.h"
+#include "app/pictures/explain/row_note.h"
+
+namespace presenting {
+namespace {
+
+scene::RingLayout ring_layout(const sim::ClusterView& view, const RingLook& look) {
+  scene::Box room = look.nodes.value_or(look.box);
+  if (look.kind == RingKind::kBare) return scene::layout_bare_ring(view, room);
+  if (look.kind == RingKind::kAlone) {
+    // Take back the room that layout_ring() leaves for controls and a sentence.
+    const float above = scene::islands_of(view).size() < 2 ? 0.0F : look.small ? 24.0F : 34.0F;
+    room.y -= above;
+    room.h += above + (look.small ? 34.0F : 50.0F);
+  }
+  return scene::layout_ring(view, room, look.small, look.kind != RingKind::kDetails);
+}
+
+scene::RingInput ring_input(const sim::ClusterView& view, const Marks& marks,
+                            const RingLook& look) {
+  scene::RingInput input;
+  input.stage = look.box;
+  input.small = look.small;
+  input.story = look.kind != RingKind::kDetails;
+  input.labels = look.labels;
+  input.wall = look.wall;
+  input.all_held = look.puzzle;
+  input.inbox = look.inbox;
+  input.show_heartbeat_replies = look.heartbeat_replies;
+  input.selected = look.selected;
+  input.hovered = look.hovered;
+  input.keyboard_focus = look.keyboard_focus;
+  input.told = look.told;
+  input.pointed_nodes = marks.pointed.nodes;
+  input.pointed_links = marks.pointed.links;
+  input.broken = marks.broken;
+  input.lost = marks.lost;
+  input.tick_share = marks.tick_share;
+  if (look.differences == nullptr) return input;
+  for (const sim::NodeView& node : view.nodes) {
+    if (look.differences->at(node.id)) input.differing.push_back(node.id);
+  }
+  input.differs_first = look.differs_first;
+  return input;
+}
+
+scene::LogsInput table_input(const Marks& marks, const TableLook& look) {
+  scene::LogsInput input;
+  input.panel = look.box;
+  input.small = look.small;
+  input.first = look.first;
+  input.selected = look.selected;
+  input.hovered_index = look.hovered_index;
+  input.changed = look.changed;
+  input.title = look.title;
+  input.pointed = marks.pointed.entries;
+  if (look.differences == nullptr) return input;
+  for (const explain::Differing& one : look.differences->fields) {
+    if (one.durable || one.commit || one.applied)
+      input.changed.push_back({one.node, one.durable, one.commit, one.applied});
+  }
+  for (const explain::LogDifference& entry : look.differences->entries)
+    input.boxed.emplace_back(entry.node, entry.index);
+  return input;
+}
+
+}  // namespace
+
+DrawnRing draw_ring(const scene::Pen& pen, const sim::ClusterView& view, const Marks& marks,
+                    const RingLook& look) {
+  DrawnRing drawn{ring_layout(view, look), {}};
+  scene::RingInput input = ring_input(view, marks, look);
+  input.layout = &drawn.layout;
+  if (Motion* const motion = look.motion) {
+    input.jumps = motion->reduced;
+    motion->drift.follow(drawn.layout, motion->now, motion->reduced);
+    if (look.puzzle) input.departed = motion->departures.follow(view, motion->now, motion->reduced);
+  }
+  drawn.hits.reserve(view.nodes.size() + view.links.size() + view.messages.size());
+  scene::build_ring(view, input, pen.t, pen.list, drawn.hits);
+  return drawn;
+}
+
+scene::StoryLayout draw_logs(const scene::Pen& pen, const sim::ClusterView& view,
+                             const Marks& marks, const LogsLook& look) {
+  scene::StoryLogsInput input;
+  input.panel = look.box;
+  input.small = look.small;
+  input.upright = look.upright;
+  input.legend = look.legend;
+  input.selected = look.selected;
+  input.foretells = marks.foretells;
+  input.gone = marks.gone;
+  input.pointed = marks.pointed.entries;
+  input.islands = scene::islands_of(view);
+  for (const sim::NodeView& node : view.nodes) {
+    std::string note =
+        look.notes && marks.foretells ? explain::row_note(view, node, marks.gone) : "";
+    if (!note.empty()) input.notes.emplace_back(node.id, std::move(note));
+  }
+  scene::StoryLayout layout = scene::layout_story_logs(view, input);
+  if (look.mouse) {
+    const scene::StoryHit hit = scene::hit_story_logs(layout, *look.mouse);
+    if (hit.column != nullptr) input.hovered_index = hit.column->first;
+  }
+  scene::build_story_logs(view, input, layout, pen.t, pen.list);
+  return layout;
+}
+
+scene::LogsHit hit_table(const sim::ClusterView& view, const TableLook& look, scene::Point point) {
+  return scene::hit_logs(view, table_input({}, look), point);
+}
+
+void draw_table(const scene::Pen& pen, const sim::ClusterView& view, const Marks& marks,
+                const TableLook& look) {
+  scene::build_logs(view, table_input(marks, look), pen.t, pen.list);
+}
+
+}  // namespace presenting

@@ -1,0 +1,62 @@
+#include "app/presenting/stage.h"
+
+#include <utility>
+
+#include "app/pictures/explain/run_words.h"
+
+namespace presenting {
+
+Pointed pointed_by(const lesson::Focus* focus) {
+  Pointed out;
+  if (focus == nullptr) return out;
+  for (const lesson::FocusItem& item : focus->items) {
+    if (item.kind == lesson::FocusKind::kNode) out.nodes.push_back(item.node);
+    if (item.kind == lesson::FocusKind::kLink) out.links.emplace_back(item.node, item.to);
+    if (item.kind == lesson::FocusKind::kLog) out.entries.push_back(item.index);
+  }
+  return out;
+}
+
+void Stage::show(const RunNow& run, const lesson::Covers& covers, Pointed pointed) {
+  view_ = &run.view;
+  covered_.reset();
+  mark(run, covers, std::move(pointed));
+}
+
+void Stage::show(session::Session& session, const lesson::Covers& covers, Pointed pointed) {
+  view_ = &session.view();
+  covered_ = covers.any() ? std::optional(covers.seen(*view_)) : std::nullopt;
+  mark({view(), session.facts(), session.milestones(), session.violations(),
+        session.position().events},
+       covers, std::move(pointed));
+}
+
+void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointed) {
+  ticks_.follow(run.view);
+  gone_.update(run.facts, run.view, run.milestones);
+  marks_.pointed = std::move(pointed);
+  marks_.lost = explain::lost_messages(run.facts, run.view.position.at);
+  marks_.gone = gone_.list();
+  marks_.tick_share = ticks_.shares();
+  marks_.foretells = !covers.hides(lesson::Coverable::kForecast);
+  marks_.broken.clear();
+  alarm_.reset();
+  if (covers.hides(lesson::Coverable::kChecks)) return;
+  for (const check::Violation& violation : run.violations) {
+    if (violation.event > run.event) continue;
+    if (!alarm_) alarm_ = violation;
+    if (!violation.expected && marks_.broken.empty()) marks_.broken = violation.nodes;
+  }
+}
+
+void Stage::arrive() {
+  ticks_.forget();
+  gone_ = {};
+}
+
+void check_answers(session::Session& session) {
+  constexpr std::uint64_t kSteps = 50'000;
+  session.follow_history(kSteps);
+}
+
+}  // namespace presenting

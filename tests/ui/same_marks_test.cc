@@ -1,0 +1,174 @@
+// The window, a lesson's page and a room's wall show the same things, and offer the same actions.
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <fstream>
+#include <set>
+
+#include "app/front_ends/desk/talk.h"
+#include "app/front_ends/pages/node_sheet.h"
+#include "app/front_ends/pages/reading.h"
+#include "app/simulation/scenario/parser.h"
+#include "app/teaching/lesson/library.h"
+#include "tests/source_tree.h"
+#include "tests/ui/harness.h"
+
+namespace ui {
+namespace {
+
+using MarkSet = std::set<std::string>;
+
+MarkSet mark_set(const sim::ClusterView& view, const presenting::Marks& marks) {
+  using scene::node_label;
+  using std::to_string;
+  MarkSet all{"event " + to_string(view.position.events)};
+  for (const raft::NodeId node : marks.pointed.nodes) all.insert("points at " + node_label(node));
+  for (const auto& [from, to] : marks.pointed.links)
+    all.insert("points at " + node_label(from) + "->" + node_label(to));
+  for (const std::uint64_t index : marks.pointed.entries)
+    all.insert("points at " + to_string(index));
+  for (const raft::NodeId node : marks.broken) all.insert("broken " + node_label(node));
+  for (const scene::LostMessage& lost : marks.lost) all.insert("lost m" + to_string(lost.id));
+  for (const scene::GoneEntry& gone : marks.gone)
+    all.insert("gone " + to_string(gone.index) + " on " + node_label(gone.node));
+  for (const sim::NodeView& node : view.nodes) {
+    if (node.unknown.term.is_covered()) all.insert("hidden term of " + node_label(node.id));
+    if (node.unknown.last.is_covered()) all.insert("hidden log of " + node_label(node.id));
+    if (node.unknown.commit.is_covered()) all.insert("hidden commit of " + node_label(node.id));
+  }
+  if (marks.foretells) all.insert("foretells");
+  return all;
+}
+
+struct SilentLine final : host::Line {
+  void send(std::string) override {}
+  std::optional<Result<std::string>> receive() override { return std::nullopt; }
+  void send_last(std::string) override {}
+};
+
+// One lesson, open in all three places.
+class ThreePlaces {
+ public:
+  ThreePlaces(Harness& h, const std::string& path)
+      : h_(h), talk_(*desk::Talk::begin({playlist_of(path), nullptr, ""})) {
+    EXPECT_TRUE(h.app().open_file(path));
+    auto outline = *pages::outline_of(
+        *lesson::parse_lesson(*lesson::read_lesson_file(path), path, lesson::Medium::kPage).lesson);
+    sections_ = outline->sections;
+    page_.emplace(std::move(outline), "", measure_, memory_);
+    host_.put_away(talk_.session());
+    talk_.pass(host_, 0);
+  }
+
+  // Compares them at each open question and at the end of each step. Returns the last marks.
+  MarkSet compare() {
+    for (;; h_.app().guide().next(), talk_.obey("next", host_)) {
+      const lesson::Walkthrough& walk = h_.app().guide().lesson()->walk();
+      SCOPED_TRACE("step " + std::to_string(walk.step() + 1));
+      h_.frame();
+      const presenting::Stage& stage = h_.app().playback().readings().stage;
+      const MarkSet marks = mark_set(stage.view(), stage.marks());
+      EXPECT_EQ(mark_set(talk_.stage().view(), talk_.stage().marks()), marks) << "on the wall";
+      if (walk.waits() != lesson::Waits::kGoal) {
+        read_up_to(walk);
+        EXPECT_EQ(mark_set(page_->canvas().view(), page_->canvas().marks()), marks)
+            << "on the page, at " << (walk.asked() != nullptr ? "a question" : "the end");
+      }
+      if (walk.finished() || walk.waits() == lesson::Waits::kStuck) return marks;
+    }
+  }
+  std::string page_picture() { return page_->frame(0, {.calm = true}).picture; }
+  std::string wall_picture() { return desk::wall_svg(talk_, host_, measure_, 939, 528); }
+
+ private:
+  static lesson::Playlist playlist_of(const std::filesystem::path& path) {
+    return *lesson::parse_playlist("1 " + path.filename().string() + "\n",
+                                   (path.parent_path() / "a.playlist").string());
+  }
+  void act(const std::string& word, std::size_t number) {
+    EXPECT_TRUE(page_->act(word + " " + std::to_string(number)));
+    page_picture();
+  }
+  void read_up_to(const lesson::Walkthrough& walk) {
+    for (; section_ < sections_.size() && sections_[section_].step <= walk.step(); ++section_) {
+      const pages::Section& section = sections_[section_];
+      act("section", section_);
+      for (const lesson::Predict* question : section.questions) {
+        if (walk.asked() != nullptr && walk.asked()->index == question->index) return;
+        act("answer", question->index);
+      }
+      for (std::size_t i = 0; section.by_hand && i < section.stretches.size(); ++i)
+        act("do", section_);
+    }
+  }
+
+  Harness& h_;
+  scene::RoughMeasure measure_;
+  progress::Memory memory_;
+  host::Host host_{std::make_unique<SilentLine>()};
+  desk::Talk talk_;
+  std::vector<pages::Section> sections_;
+  std::optional<pages::Reading> page_;
+  std::size_t section_ = 0;
+};
+
+TEST(SameMarks, InEveryStepOfEveryLesson) {
+  Harness h(started());
+  const std::vector<std::string> paths = *lesson::lessons_in(in_source_tree("lessons"), false);
+  ASSERT_GT(paths.size(), 40U);
+  for (const std::string& path : paths) {
+    SCOPED_TRACE(path);
+    ThreePlaces(h, path).compare();
+  }
+}
+
+TEST(SameMarks, ALinkAndAViolatingNodeAreDrawnEverywhere) {
+  const std::string path = testing::TempDir() + "marks-" + std::to_string(::getpid()) + ".md";
+  Harness h(started());
+  std::set<std::string> pictures;
+  for (const std::string more :
+       {"```\n", "expect violation vote-once\n```\n", "```\n\n```focus\nlink n3->n2\n```\n"}) {
+    std::ofstream(path)
+        << "---\ntitle: T\ngoal: G\nminutes: 1\n---\n\n## S\n\nText.\n\n```raft\nnodes 3\n"
+           "network perfect\nmistake vote-twice on\ncut n1 n3\nhold n2->n1\nhold n2->n3\ncampaign "
+           "n1\ncampaign n3\ntick 3\n"
+        << more;
+    ThreePlaces places(h, path);
+    const MarkSet marks = places.compare();
+    EXPECT_EQ(marks.contains("broken n2"), !more.starts_with("expect"));
+    EXPECT_EQ(marks.contains("points at n3->n2"), more.find("focus") != std::string::npos);
+    pictures.insert({places.page_picture(), places.wall_picture()});
+  }
+  EXPECT_EQ(pictures.size(), 6U) << "each mark changes both pictures";
+  std::filesystem::remove(path);
+}
+
+TEST(SameOffers, InEveryStateOfANode) {
+  Harness h(started());
+  for (const char* line : {"campaign n1", "tick 5", "disk n2 write-error", "put x 1", "tick 5",
+                           "crash n3", "pause n4"})
+    ASSERT_TRUE(h.session().execute(*scenario::parse_statement(line))) << line;
+  ASSERT_EQ(h.view().node({2})->state, sim::NodeState::kHalted);
+  std::set<std::string> in_room, in_window;
+  for (const host::Move& move : host::steering_moves(h.view())) in_room.insert(move.offer.line);
+  for (const sim::NodeView& node : h.view().nodes) {
+    h.state().selected = scene::Target::of_node(node.id);
+    const std::string sheet = pages::sheet_html(h.session(), node);
+    for (const Action action :
+         {Action::kCrashOrRestart, Action::kPauseOrResume, Action::kCampaign}) {
+      const std::string line = h.app().line_of(action);
+      const bool offered = h.app().why_off(action).empty();
+      if (offered) in_window.insert(line);
+      EXPECT_EQ(sheet.find("run " + line) != std::string::npos, offered) << line;
+      // A room's games have no pause.
+      EXPECT_EQ(in_room.contains(line), offered && !line.starts_with("pause")) << line;
+    }
+  }
+  EXPECT_EQ(in_window,
+            (std::set<std::string>{"crash n1", "pause n1", "restart n2", "restart n3", "crash n4",
+                                   "resume n4", "crash n5", "pause n5", "campaign n5"}));
+}
+
+}  // namespace
+}  // namespace ui
