@@ -63,5 +63,6 @@ raftarium_test(ui_together_test
   random_test.cc
   same_marks_test.cc
   same_moment.cc
+  settling_test.cc
   ways_test.cc
   LIBS ui desk pages network session sim)

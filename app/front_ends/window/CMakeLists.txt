@@ -55,6 +55,7 @@ raftarium_library(ui
   platform/input.cc
   platform/keyboard.cc
   platform/png.cc
+  platform/settling.cc
   platform/ui_dump.cc
   state/changes.cc
   state/files.cc

@@ -47,6 +47,10 @@ bool dialog_stops_time(const DialogState& dialog) {
   return dialog.open != Dialog::kNone && !dialog.on_desktop;
 }
 
+bool is_used(const ConsoleState& console) {
+  return console.active || console.focus || console.awaited || !console.error.empty();
+}
+
 }  // namespace
 
 App::App(session::Session& session)
@@ -80,8 +84,10 @@ Status App::prepare(float width, float height) {
 
 bool App::moving() const {
   const bool plays = state_.playing && !dialog_stops_time(state_.dialog);
-  return plays || state_.stale || playback_.busy() || state_.alarm > 0 || state_.console.focus ||
-         state_.dialog.fresh || look_.waits();
+  const bool console_fades = state_.demo.console > 0 && !is_used(state_.console);
+  return plays || unshown_ || playback_.busy() || guide_.busy() || classroom_.busy() ||
+         console_fades || state_.alarm > 0 || state_.console.focus || state_.dialog.fresh ||
+         look_.waits();
 }
 
 void App::begin_first_start() {
@@ -120,20 +126,16 @@ void App::open_by_hand(const std::string& path) {
 // In demo mode, shows the console while the user types and for a few seconds afterwards.
 void App::show_console(double seconds) {
   constexpr double kStays = 3;
-  const ConsoleState& console = state_.console;
-  const bool used = console.active || console.focus || console.awaited || !console.error.empty();
   double& left = state_.demo.console;
-  if (used) {
+  if (is_used(state_.console)) {
     left = kStays;
   } else if (left > 0) {
     left -= seconds;
-    state_.stale = true;
   }
 }
 
 // Frames cannot nest, so a wait that starts inside a frame shows no waiting screen.
 bool App::wait(const Waiting& waiting) {
-  state_.stale = true;
   return drawing_ || !look_.ready() || !shows_ || shows_(waiting);
 }
 
@@ -145,7 +147,6 @@ void App::draw_waiting(const Waiting& waiting) {
 }
 
 void App::frame(double seconds) {
-  state_.stale = false;
   state_.alarm = std::max(0.0, state_.alarm - seconds);
   show_console(seconds);
   if (!dialog_stops_time(state_.dialog)) playback_.pass(seconds);
@@ -209,6 +210,7 @@ void App::draw_panels() {
   if (state_.stage_view == StageView::kHistory && !state_.history_check && run.found_unordered())
     check_history(session_, state_);
   const explain::ChecksView checks = run.checks(state_.history_check);
+  unshown_ = checks.checking;
   const presenting::Stage& stage = playback_.stage();
   playback_.lay_tape();
   if (state_.demo.on || state_.presenter.wall) playback_.tell_demo();

@@ -51,7 +51,8 @@ class App {
   void set_display(Wait shows) { shows_ = std::move(shows); }
   // Draws the screen that replaces normal frames while the window waits for the user's program.
   void draw_waiting(const Waiting& waiting);
-  // Returns true if the window needs another frame even without input, as when time is running.
+  // Returns true if the window has work for the next frame, as when time is running. An animation
+  // need not report here: platform/settling.h asks for frames until the picture stays the same.
   bool moving() const;
 
   // Performs an action. If the action is disabled, shows the reason below the stage.
@@ -122,6 +123,8 @@ class App {
   OwnCores cores_;
   Wait shows_;
   bool drawing_ = false;  // true between ImGui::NewFrame() and ImGui::Render()
+  // The last frame has carried out requests after drawing, or has left the checks unfinished.
+  bool unshown_ = false;
   Outbox out_;
 };
 

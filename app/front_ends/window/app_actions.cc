@@ -69,7 +69,6 @@ std::string App::why_off(Action action) {
 }
 
 void App::perform(Action action) {
-  state_.stale = true;
   if (std::string why = why_off(action); !why.empty()) {
     state_.notice = std::move(why);
     return;

@@ -25,10 +25,7 @@ void tour_keys(UiState& state, const Gui& gui) {
     if (*state.tour >= tour_steps()) state.tour.reset();
   } else if (any({key::kLeft, key::kBackspace, key::kPageUp}) && step > 0) {
     state.tour = step - 1;
-  } else {
-    return;
   }
-  state.stale = true;
 }
 
 // The keys 1 to 9 select a node.
@@ -56,10 +53,7 @@ void App::handle_focus() {
   if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) gui_.focus.clear();
   const bool typing = io.WantTextInput;
   const bool enter = key_pressed(key::kEnter, false);
-  if (enter && !typing && !gui_.focus.empty()) {
-    gui_.press = true;
-    state_.stale = true;
-  }
+  if (enter && !typing && !gui_.focus.empty()) gui_.press = true;
   const auto& order = gui_.order_before;
   const bool completes = state_.console.active && !state_.console.text.empty();
   if (!key_pressed(key::kTab) || completes || order.empty()) return;
@@ -75,7 +69,6 @@ void App::handle_focus() {
   if (typing) ImGui::SetWindowFocus(nullptr);  // leave the text field
   gui_.focus = order[place];
   gui_.focus_moved = true;
-  state_.stale = true;
 }
 
 void App::handle_keys() {

@@ -40,6 +40,7 @@ struct Handler {
     auto& stops = app.session().breakpoints();
     stops.erase(stops.begin() + static_cast<std::ptrdiff_t>(ask.place));
   }
+  void operator()(const Unfinished&) const {}
   void operator()(const CheckHistory&) { check_history(app.session(), app.state()); }
 
   void operator()(const StartRun& ask) {
@@ -165,7 +166,7 @@ struct Handler {
 void App::carry_out() {
   Outbox todo;
   std::swap(todo, out_);
-  if (!todo.empty()) state_.stale = true;
+  unshown_ = unshown_ || !todo.empty();
   for (const Request& request : todo) std::visit(Handler{*this}, request);
 }
 

@@ -70,7 +70,6 @@ void give_up_choosing(UiState& state) {
                                                       : Dialog::kNone;
   dialog.on_desktop = false;
   dialog.error.clear();
-  state.stale = true;
 }
 
 std::string in_last_folder(const UiState& state, const std::string& path) {
@@ -102,7 +101,6 @@ std::optional<Request> Choosing::follow() {
   const os::FileAnswer answer = open_->poll();
   if (answer.kind == os::FileAnswer::Kind::kNotYet) return std::nullopt;
   open_.reset();
-  state_.stale = true;
   if (answer.kind == os::FileAnswer::Kind::kCancelled) {
     give_up_choosing(state_);
     return std::nullopt;

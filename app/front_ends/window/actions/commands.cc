@@ -55,7 +55,6 @@ std::string Commands::why_not() const {
 }
 
 void Commands::act(const sim::Command& command) {
-  state_.stale = true;
   state_.notice = why_not();
   if (!state_.notice.empty()) return;
   playback_.make_way();
@@ -76,7 +75,6 @@ void Commands::act(const sim::Command& command) {
 }
 
 void Commands::run(const std::vector<std::string>& lines) {
-  state_.stale = true;
   for (const std::string& line : lines) {
     run_line(line);
     if (state_.console.error.empty()) continue;

@@ -121,7 +121,6 @@ void Exporting::follow() {
   job_.reset();
   state.running = false;
   state.overwrite.clear();
-  state_.stale = true;
 }
 
 }  // namespace ui

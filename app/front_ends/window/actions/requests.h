@@ -49,6 +49,8 @@ struct ForgetStop {
   std::size_t place = 0;  // index into Session::breakpoints()
 };
 struct CheckHistory {};
+// A panel computes in slices, and needs another frame even if its picture has not changed.
+struct Unfinished {};
 
 // Crashes the leader from the welcome card, which stays open and explains what happens.
 struct SwitchOffLeader {};
@@ -110,9 +112,9 @@ struct GiveHome {
 using Request =
     std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch,
                  NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
-                 CheckHistory, SwitchOffLeader, CopyLink, StartRun, OpenFile, SaveFile, LeaveRun,
-                 StartExport, BrowseFor, OpenExported, StartSearch, StartCore, AnswerLesson,
-                 GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom, GiveHome>;
+                 CheckHistory, Unfinished, SwitchOffLeader, CopyLink, StartRun, OpenFile, SaveFile,
+                 LeaveRun, StartExport, BrowseFor, OpenExported, StartSearch, StartCore,
+                 AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom, GiveHome>;
 using Outbox = std::vector<Request>;
 
 }  // namespace ui

@@ -75,7 +75,6 @@ void Searching::follow() {
   }
   if (runs) return;
   state.running = false;
-  state_.stale = true;
   const std::unique_ptr<explore::Job> done = std::move(job_);
   if (!done->result()) {
     state_.dialog.error = done->result().error().message;

@@ -41,8 +41,9 @@ void Classroom::close() {
 }
 
 void Classroom::play(double seconds) {
+  played_ = false;
   if (host_ == nullptr || session_.seeking()) return;
-  if (host_->play(session_, playback_.runs(), seconds)) state_.stale = true;
+  played_ = host_->play(session_, playback_.runs(), seconds);
   follow_host();
   if (LessonRun* run = guide_.lesson(); run != nullptr && plays()) run->away = true;
   // A game has its own pace.
@@ -57,7 +58,6 @@ void Classroom::follow_host() {
     playback_.stand();
     playback_.arrive();
     state_.playing = false;
-    state_.stale = true;
   }
   if (std::string problem = host_->take_problem(); !problem.empty()) {
     if (state_.dialog.open == Dialog::kRoom) state_.dialog.error = problem;
@@ -78,7 +78,6 @@ void Classroom::tell_home_progress() {
 void Classroom::show(double seconds) {
   if (host_ == nullptr) return;
   if (!host_->show(host::shown_of(playback_.stage(), lecture_.board()), seconds)) return;
-  state_.stale = true;
   tell_home_progress();
   const room::Report* report = host_->report();
   const std::string news =

@@ -32,6 +32,8 @@ class Classroom {
 
   // Call once per frame: play() before the guide looks at the run, and show() after it.
   void play(double seconds);
+  // True while a game moves the run.
+  bool busy() const { return played_; }
   void show(double seconds);
 
   // These return why the lecturer cannot do that now, or "".
@@ -69,6 +71,7 @@ class Classroom {
   std::string told_;           // the last notice about the connection
   std::string home_told_;      // the last notice about a run to take home
   std::uint64_t detours_ = 0;  // Host::detours() at the last look
+  bool played_ = false;
 };
 
 }  // namespace ui

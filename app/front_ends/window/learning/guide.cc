@@ -122,7 +122,7 @@ void Guide::pass_missing_time() {
   const bool typing = state_.console.active && !state_.console.text.empty();
   if (!wanted || typing || state_.dialog.open != Dialog::kNone || playback_.moves()) return;
   std::optional<explain::Pace> way = missing_.look(session_, walk.shown_step());
-  if (missing_.busy()) state_.stale = true;
+  looks_ahead_ = missing_.busy();
   if (!way) return;
   // If the task is only to wait, give the learner time to read the text first. The learner can
   // press Space to skip this delay.
@@ -135,7 +135,6 @@ void Guide::arrive() {
   if (run.movement->same_step) run.to_end = kComesToRest;
   run.movement.reset();
   looked_at_ = lesson::moment_of(session_);
-  state_.stale = true;
 }
 
 // Updates the window after the lesson has moved the run. `done` is the result of that move.
@@ -171,7 +170,6 @@ void Guide::after(const Status& done, bool own_run) {
   stop_at_goal();
   turn_to_focus();
   looked_at_ = lesson::moment_of(session_);
-  state_.stale = true;
 }
 
 // Sets a breakpoint for the current goal, and removes the one for the previous goal. Time then
@@ -210,6 +208,7 @@ void Guide::turn_to_focus() {
 }
 
 void Guide::follow() {
+  looks_ahead_ = false;
   if (lesson() == nullptr || session_.seeking()) return;
   if (const auto time = std::chrono::steady_clock::now();
       time - polled_ > std::chrono::milliseconds(500)) {
@@ -246,7 +245,6 @@ void Guide::follow() {
 
 bool Guide::reload() {
   if (lesson() == nullptr || !lesson()->changed_on_disk()) return false;
-  state_.stale = true;
   lesson()->read_again_later();
   // Ask first, so that an edit to the lesson file does not discard the learner's unsaved work.
   if (files_.unsaved()) {
@@ -360,7 +358,6 @@ void Guide::answer(std::size_t choice) {
     return go_on(from, false, [this, choice](auto& way) { return way.answer(session_, choice); });
   }
   walk.answer_again(choice);
-  state_.stale = true;
 }
 
 void Guide::go_to_step(std::size_t step) {

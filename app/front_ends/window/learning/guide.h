@@ -43,6 +43,8 @@ class Guide {
   // Call once per frame. Checks whether the learner has reached the goal, or has moved the run away
   // from where the lesson left it.
   void follow();
+  // True while it finds out whether time alone leads to the goal.
+  bool busy() const { return looks_ahead_; }
   // Reloads the lesson if its file has changed, and stays at the same step. Returns true if the
   // file had changed.
   bool reload();
@@ -92,6 +94,7 @@ class Guide {
   std::chrono::steady_clock::time_point polled_;
   MissingTime missing_;
   std::string stop_;  // text of the goal's breakpoint; empty if there is none
+  bool looks_ahead_ = false;
   bool moves_ = false;
   bool lecture_ = false;
   bool clean_ = true;         // the learner has no unsaved changes

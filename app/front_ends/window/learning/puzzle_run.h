@@ -31,6 +31,7 @@ class PuzzleRun {
 
   using Outlook = puzzle::Outlook;
   const Outlook& outlook() const { return lookout_.outlook(); }
+  bool searches() const { return lookout_.busy(); }
   bool hides_mistakes() const { return !game_.solved(); }
 
   // --- The state of the puzzle pane.

@@ -39,7 +39,6 @@ Status Puzzling::open(const std::string& path) {
   state_.stage_view = StageView::kRing;
   state_.inbox = false;
   state_.pane_open = false;
-  state_.stale = true;
   return ok();
 }
 
@@ -69,16 +68,13 @@ void Puzzling::toggle_list() {
 void Puzzling::follow() {
   if (puzzle() == nullptr || session_.seeking()) return;
   files_.forgive();  // moves are quick to repeat, so never ask to save them
-  const PuzzleRun::Outlook before = puzzle()->outlook();
   puzzle()->follow(session_);
-  if (puzzle()->outlook() != before) state_.stale = true;
 }
 
 void Puzzling::step_back() {
   if (puzzle() == nullptr) return;
   state_.notice = puzzle()->step_back(session_) ? "" : tr("No moves yet");
   playback_.arrive();
-  state_.stale = true;
 }
 
 void Puzzling::start_again() {
@@ -87,7 +83,6 @@ void Puzzling::start_again() {
   }
   playback_.arrive();
   state_.notice.clear();
-  state_.stale = true;
 }
 
 void Puzzling::hint() {
@@ -95,7 +90,6 @@ void Puzzling::hint() {
   PuzzleRun& run = *puzzle();
   // After the puzzle's own hints, one extra hint shows the number of moves to the goal.
   if (run.hints <= run.game().puzzle().hints.size()) ++run.hints;
-  state_.stale = true;
 }
 
 void Puzzling::next() {
@@ -114,7 +108,6 @@ void Puzzling::close() {
   playback_.own_run().puzzle.reset();
   state_.inbox = false;
   state_.pane_open = true;
-  state_.stale = true;
 }
 
 }  // namespace ui

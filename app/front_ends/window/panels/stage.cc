@@ -135,7 +135,6 @@ void draw_ring(PanelContext& c, Surface& s, const scene::Box& box, bool small,
       presenting::draw_ring(s.pen(), c.view, c.stage.marks(), ring_look(c, box, small));
   const scene::RingLayout& layout = ring.layout;
   hits = std::move(ring.hits);
-  state.stale = state.stale || c.motion.moving();
   draw_newest_answer(c, s, layout, hits);
 
   if (c.gui.picture) return;

@@ -8,27 +8,21 @@
 #include "app/front_ends/window/widgets/pictures.h"
 
 namespace ui {
-namespace {
-
-// The number of frames to draw after the last change. A very short click takes one extra frame, and
-// a popup that the click opens is invisible for two more frames. Hovering and scrolling also take a
-// few frames to settle.
-constexpr int kSettle = 6;
-
-}  // namespace
 
 GlFrame::GlFrame(App& app) : app_(app) { app_.guide().set_moves(true); }
 
-void GlFrame::heard() { settle_ = kSettle; }
+void GlFrame::heard() { settling_.stir(); }
 
 std::optional<double> GlFrame::rest(const Keyboard& keyboard) {
-  if (app_.moving() || keyboard.waiting()) settle_ = kSettle;
-  if (settle_ > 0) return 0;
+  if (app_.moving() || keyboard.waiting()) settling_.stir();
+  if (!settling_.settled()) return 0;
   // A progress display, the blinking caret, the lecturer's clock and a pending tooltip each need an
   // occasional frame. Otherwise wait for input.
   constexpr double kProgress = 0.1, kCaret = 0.4;
   if (app_.state().exporting.running || app_.state().search.running) return kProgress;
   if (app_.state().dialog.on_desktop || app_.state().presenter.room) return kProgress;
+  if (const PuzzleRun* puzzle = app_.puzzling().puzzle(); puzzle != nullptr && puzzle->searches())
+    return kProgress;
   if (ImGui::GetIO().WantTextInput) return kCaret;
   constexpr double kClock = 1;
   if (app_.state().presenter.notes) return kClock;
@@ -60,7 +54,6 @@ std::uint32_t GlFrame::uploaded(const Image& image) {
 }
 
 Status GlFrame::draw(Keyboard& keyboard, Pointer& pointer, ImVec2 size, double seconds) {
-  if (settle_ > 0) --settle_;
   RAFT_TRY(app_.prepare(size.x, size.y));
   follow_atlas();
   ImGui_ImplOpenGL3_NewFrame();
@@ -69,6 +62,7 @@ Status GlFrame::draw(Keyboard& keyboard, Pointer& pointer, ImVec2 size, double s
   keyboard.feed(app_.state(), ImGui::GetIO().WantTextInput, give);
   app_.frame(seconds);
   RAFT_TRY(app_.complete_frame(size.x, size.y, [this] { follow_atlas(); }));
+  settling_.drawn(*ImGui::GetDrawData());
   dump_.write(app_);
   name_textures(*ImGui::GetDrawData());
   render({0, 0}, size);

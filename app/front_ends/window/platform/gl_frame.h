@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "app/front_ends/window/platform/input.h"
+#include "app/front_ends/window/platform/settling.h"
 #include "app/front_ends/window/platform/ui_dump.h"
 
 namespace ui {
@@ -46,7 +47,7 @@ class GlFrame {
   UiDump dump_;
   std::map<const Image*, std::uint32_t> names_;  // OpenGL textures; freed with the window
   std::uint64_t atlas_ = 0;                      // version of the uploaded font atlas
-  int settle_ = 0;
+  Settling settling_;
 };
 
 }  // namespace ui

@@ -208,6 +208,7 @@ int run(GLFWwindow* window, App& app, Listener& listener, SettingsKeeper& keeper
     if (glfwWindowShouldClose(window) == GLFW_TRUE) {
       glfwSetWindowShouldClose(window, GLFW_FALSE);
       app.perform(Action::kQuit);
+      frame.heard();
       continue;
     }
     x_keyboard::set_typing(is_typing(app.state()) || keyboard.leads_to_text());

@@ -41,7 +41,6 @@ void close_dialog_if(UiState& state, const Status& done) {
   if (done) dialog.open = Dialog::kNone;
   // Lists and the welcome card open files without a dialog, so show the error as a notice.
   if (!done && dialog.open == Dialog::kNone) state.notice = dialog.error;
-  state.stale = true;
 }
 
 Files::Files(session::Session& session, UiState& state, Playback& playback)

@@ -40,7 +40,6 @@ bool Look::speak() {
   if (state_.language != words::Language::kEnglish) {
     for (const words::TrEntry& entry : words::tr_table()) expect_drawn(entry.chinese);
   }
-  state_.stale = true;
   return true;
 }
 
@@ -64,14 +63,12 @@ Status Look::prepare(float width, float height) {
     wall_scale_ = wall;
     loaded_scale_ = k;
     styled_ = nullptr;
-    state_.stale = true;
     ++atlas_version_;
     gui_.kept.forget();
   }
   if (styled_ != state_.theme) {
     apply_style(*state_.theme, k);
     styled_ = state_.theme;
-    state_.stale = true;
   }
   gui_.theme = state_.theme;
   gui_.fonts = fonts_.get();
@@ -152,7 +149,6 @@ void Look::adopt(const Settings& settings) {
   state_.core.started = settings.core;
   state_.pane_width = static_cast<float>(settings.pane_width);
   state_.logs_height = static_cast<float>(settings.logs_height);
-  state_.stale = true;
 }
 
 Settings Look::settings() const {
@@ -176,7 +172,6 @@ Settings Look::settings() const {
 void Look::lend_language(words::Language language) {
   state_.language = language;
   lent_ = language;
-  state_.stale = true;
 }
 
 std::string Look::why_no_chinese() {

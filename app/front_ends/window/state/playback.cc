@@ -61,7 +61,6 @@ void Playback::walk(double seconds) {
   const auto due = static_cast<std::uint64_t>(std::max(1.0, walk.speed * std::min(seconds, 0.25)));
   if (now.at.millis + due < walk.to.at.millis) {
     run().pass(due);
-    state_.stale = true;
     return;
   }
   walk_.reset();
@@ -75,7 +74,6 @@ void Playback::move(explain::Pace pace, double rest) {
   by_itself_ = rest > 0;
   state_.playing = !by_itself_;
   state_.slowed = false;
-  state_.stale = true;
 }
 
 void Playback::move_on(double seconds) {
@@ -247,7 +245,6 @@ void Playback::tick_back() {
 void Playback::go_to(const session::Target& target) {
   halt();
   if (const Status begun = run().go_to(target); !begun) return show_error(state_, begun);
-  state_.stale = true;
   if (!trace_) return go_on_seeking();
   // A trace is there at once. Its facts keep their ids, so the selection stays.
   const scene::Target selected = state_.selected;
@@ -270,7 +267,6 @@ void Playback::walk_to_next(session::Landmark kind, const char* none) {
   if (then > now + kSeen) go_to(session::AtTick{{then - kSeen}});
   state_.playing = false;
   state_.notice.clear();
-  state_.stale = true;
   walk_ = Walk{to->at, static_cast<double>(std::min(kSeen, then - std::min(now, then))) / kSeconds};
 }
 
@@ -293,7 +289,6 @@ bool Playback::cancel_seek() {
 
 void Playback::go_on_seeking() {
   if (!session_.seeking()) return;
-  state_.stale = true;
   const auto arrived = session_.continue_seek(frame_share());
   if (!arrived) {
     state_.notice = arrived.error().message;
@@ -393,7 +388,6 @@ void Playback::compare_with(std::size_t number) {
   }
   compare_ = std::make_unique<explain::Comparison>(*std::move(begun));
   compare_there_ = false;
-  state_.stale = true;
 }
 
 void Playback::compare_with_next() {
@@ -411,7 +405,6 @@ void Playback::go_on_comparing() {
     compare_.reset();
     return;
   }
-  if (!*there) state_.stale = true;
   compare_there_ = *there;
 }
 

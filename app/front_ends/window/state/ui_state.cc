@@ -27,7 +27,6 @@ void show_dialog(UiState& state, Dialog dialog) {
   state.dialog.open = dialog;
   state.dialog.fresh = true;
   state.dialog.error.clear();
-  state.stale = true;
 }
 
 void show_error(UiState& state, const Status& done) {

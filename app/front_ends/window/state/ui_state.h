@@ -266,7 +266,6 @@ struct UiState {
   std::optional<sim::Position> stepped;  // where the last step by one event ended
   std::string notice;                    // a message for the user, shown in the console
   bool quit = false;
-  bool stale = true;    // something has changed that needs another frame
   bool tabbed = false;  // the last frame showed the side panes as tabs
 
   // Returns kNoNode unless a node is selected.

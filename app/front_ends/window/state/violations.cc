@@ -38,7 +38,6 @@ std::optional<check::LinearizabilityReport> found_already(const session::Session
 }  // namespace
 
 void check_history(session::Session& session, UiState& state) {
-  state.stale = true;
   const sim::Requests& requests = session.view().requests;
   const check::History history = session::history_of(session);
   const auto found = found_already(session, requests, history);
@@ -70,10 +69,8 @@ void notice_violations(const explain::ChecksView& checks, bool elsewhere, UiStat
       state.inspector_folded = true;
     }
     state.alarm = state.reduced_motion ? 0 : kAlarmSeconds;
-    state.stale = true;
   }
   state.unexpected_seen = checks.unexpected;
-  if (checks.checking) state.stale = true;  // the check continues in the next frame
 }
 
 }  // namespace ui

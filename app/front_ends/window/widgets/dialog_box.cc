@@ -108,12 +108,11 @@ void DialogBox::end_content() {
   ImGui::PopClipRect();
   surface().set_height(room_.bottom());
   const float height = kPaddingBelow + used().h, seen = bottom_ - room_.y;
-  const float before = dialog.scroll, page = std::max(kListRow, seen - 2 * kListRow);
+  const float page = std::max(kListRow, seen - 2 * kListRow);
   if (key_pressed(key::kPageDown)) dialog.scroll += page;
   if (key_pressed(key::kPageUp)) dialog.scroll -= page;
   dialog.scroll -= ImGui::GetIO().MouseWheel * kRowsPerNotch * kListRow;
   dialog.scroll = std::clamp(dialog.scroll, 0.0f, std::max(0.0f, height - seen));
-  if (height != dialog.body_height || dialog.scroll != before) c_.state.stale = true;
   dialog.body_height = height;
   bottom_ = std::min(bottom_, room_.y + height);
 }
@@ -123,7 +122,6 @@ void DialogBox::foot(const Pieces& pieces) {
   Column column(surface(), {used().x, bottom_ + kPaddingBelow}, width());
   column.flow(pieces);
   const float height = column.used().h + 2 * kPaddingBelow;
-  if (height != c_.state.dialog.foot_height) c_.state.stale = true;
   c_.state.dialog.foot_height = height;
   bottom_ += height;
 }

@@ -60,7 +60,8 @@ Piece lesson_picture(PanelContext& c, const LessonEntry& entry) {
   return piece::picture(LessonPictures::kSize, [&c, &entry](Surface& s, const scene::Box& box) {
     if (!s.visible(box)) return;
     s.list().rect(box, length(Gap::kSmall), {.fill = s.t().canvas, .stroke = s.t().divider});
-    if (!c.learning.pictures().draw(s.pen(), entry.path, {box.x, box.y})) c.state.stale = true;
+    if (!c.learning.pictures().draw(s.pen(), entry.path, {box.x, box.y}))
+      c.out.emplace_back(Unfinished{});
   });
 }
 

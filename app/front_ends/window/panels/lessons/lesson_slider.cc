@@ -129,7 +129,6 @@ void add_slider(PanelContext& c, Column& column, LessonRun& run, const lesson::S
                 const scene::Style& style) {
   if (!run.sliders) run.sliders = std::make_shared<LessonSliders>();
   LessonSliders::Slider& now = run.sliders->of(slider);
-  const std::size_t before = now.at;
   const bool working = !now.work.done();
   if (working) now.work.follow(now.at);
   SliderView view(column, now, slider);
@@ -141,7 +140,7 @@ void add_slider(PanelContext& c, Column& column, LessonRun& run, const lesson::S
     column.paragraph(now.work.error(), colored(column.type().body, column.theme().danger));
   }
   column.gap(Gap::kSmall);
-  if (working || now.at != before) c.state.stale = true;
+  if (working) c.out.emplace_back(Unfinished{});
 }
 
 void finish_sliders(LessonRun* run) {
