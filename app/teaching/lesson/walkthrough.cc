@@ -60,16 +60,13 @@ bool Walkthrough::decided(const Predict& predict) const {
   if (!answers_.contains(predict.index)) return false;
   const Step& step = lesson_.steps[predict.step];
   const Part* by = decides(step, predict);
-  if (by != nullptr) return by < step.parts.data() + progress_[predict.step].cursor;
-  // A condition waits for the commands of a later step.
-  return judged_.contains(predict.index) ||
-         std::none_of(predict.choices.begin(), predict.choices.end(),
-                      [](const Choice& choice) { return choice.holds.has_value(); });
+  return by == nullptr || by < step.parts.data() + progress_[predict.step].cursor;
 }
 
 bool Walkthrough::has_verdict(const Predict& predict) const {
   const auto answer = answer_to(predict);
-  return answer && (!predict.choices[*answer].holds || decided(predict));
+  return answer &&
+         (!predict.choices[*answer].holds || (decided(predict) && judged_.contains(predict.index)));
 }
 
 Score Walkthrough::score() const {
