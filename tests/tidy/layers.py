@@ -63,6 +63,9 @@ SEES = {
 }
 MAY_SEE = {PATH[name]: {PATH[other] for other in others} for name, others in SEES.items()}
 
+# Each of the window's folders sees itself and the earlier ones. "App" stands for the files beside them.
+WINDOW_ORDER = ("widgets", "state", "learning", "actions", "panels", "App", "platform")
+
 # These folders observe the simulation. They see its values, never the cluster that makes them.
 VALUES_ONLY = {PATH[name] for name in ("words", "checks", "readers", "scene")}
 SIM_VALUES = {f"{PATH['cluster']}/{name}" for name in (
@@ -105,12 +108,27 @@ def is_in(path, folders):
     return any(path.startswith(folder + "/") for folder in folders)
 
 
+def check_in_window(path: str, name: str) -> str | None:
+    below = [file.removeprefix(PATH["window"] + "/") for file in (path, name)]
+    if below[1] == "window.h":  # it only declares what the command line may call
+        return None
+    source, target = (file.split("/")[0] if "/" in file else "App" for file in below)
+    for folder in (source, target):
+        if folder not in WINDOW_ORDER:
+            return f"the window's folder {folder} has no place in WINDOW_ORDER"
+    if WINDOW_ORDER.index(target) > WINDOW_ORDER.index(source):
+        return f"in the window, {source} must not see {target}: {name}"
+    return None
+
+
 def check_include(path, name):
     """What is wrong with file `path` including `name`, or None."""
     for pattern, library, owners in LIBRARIES:
         if pattern.search(name) and not is_in(path, owners):
             return f"only {' and '.join(owners)} may see {library}: {name}"
     source, target = folder_of(path), folder_of(name)
+    if source == target == PATH["window"]:
+        return check_in_window(path, name)
     if source not in MAY_SEE or target is None or target == source:
         return None
     if target == "tests":

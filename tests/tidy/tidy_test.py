@@ -151,7 +151,7 @@ constexpr std::array kCommands = {
     CommandSpec{"lesson list", "", "list", "raftarium lesson list", {}, 0, 0, lesson_list_command},
 };
 """)
-        self.write("app/front_ends/window/actions/actions.cc", """
+        self.write("app/front_ends/window/action_table.cc", """
     {Action::kOpen, Menu::kFile, "file.open", "Open…", "Ctrl+O", 'O', true, "Open a file", "",
      OnWindow{.act = open}},
     {Action::kCrash, Menu::kNone, "node.crash", "Crash the chosen node", "C", 'C', false, "It crashes", "",
@@ -187,10 +187,10 @@ raftarium walk
 """)
 
     def test_a_table_that_has_moved(self):
-        self.assert_bad(manual, "app/front_ends/window/actions/actions.cc", "\n", "app/front_ends/window/actions/actions.cc:1", "no table")
+        self.assert_bad(manual, "app/front_ends/window/action_table.cc", "\n", "app/front_ends/window/action_table.cc:1", "no table")
         row = """    {Action::kOpen, Menu::kFile, "file.open", "Open…", "Ctrl+O", 'O', true, "Open a file", "", OnWindow{open}},\n"""
-        self.assert_bad(manual, "app/front_ends/window/actions/actions.cc", "\n" + row,
-                        "app/front_ends/window/actions/actions.cc:2", "cannot read this action")
+        self.assert_bad(manual, "app/front_ends/window/action_table.cc", "\n" + row,
+                        "app/front_ends/window/action_table.cc:2", "cannot read this action")
 
 
 class Layers(TreeTest):
@@ -209,6 +209,12 @@ class Layers(TreeTest):
     def test_only_the_presenter_fills_the_input_of_a_scene(self):
         self.assert_bad(layers, "app/front_ends/pages/a.cc", "scene::RingInput input;\n", "app/front_ends/pages/a.cc:1", "pictures.h")
         self.assert_good(layers, "app/presenting/pictures.cc", "scene::RingInput input;\n")
+
+    def test_the_windows_folders_have_an_order(self):
+        for low, high in (("widgets/a.h", "state/a.h"), ("state/a.h", "panels/pages/a.h"), ("actions/a.h", "app.h"), ("app.h", "platform/a.h")):
+            low, high = f"app/front_ends/window/{low}", f"app/front_ends/window/{high}"
+            self.assert_bad(layers, low, f'#include "{high}"\n', f"{low}:1", high)
+            self.assert_good(layers, high, f'#include "{low}"\n')
 
     def test_observers_see_values_not_the_cluster(self):
         for path in ("app/checking/checks/a.cc", "app/pictures/scene/a.cc"):

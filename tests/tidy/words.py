@@ -20,7 +20,7 @@ PLACE = re.compile(r"{([1-9])}")
 
 # Texts of a table that is handed to tr() row by row. The first line of an action has the name of its widget, label, keys,
 # and the two texts of its tooltip; the second what it does, where tr_later() marks what is to be translated.
-ACTIONS = "app/front_ends/window/actions/actions.cc"
+ACTIONS = "app/front_ends/window/action_table.cc"
 ACTION_ROW = re.compile(r"^ *\{Action::k\w+, Menu::k(\w+), (.*),\n(.*\}),$", re.M)
 
 # The rules of a table that a panel hands to tr().

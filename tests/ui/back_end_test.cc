@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "app/front_ends/window/platform/rasteriser.h"
 #include "app/front_ends/window/widgets/face_for.h"
 #include "app/front_ends/window/widgets/fonts.h"
 #include "app/front_ends/window/widgets/kept_drawings.h"
+#include "app/front_ends/window/widgets/rasteriser.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 #include "tests/ui/harness.h"
 

@@ -10,8 +10,8 @@
 
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/input.h"
-#include "app/front_ends/window/platform/rasteriser.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
+#include "app/front_ends/window/widgets/rasteriser.h"
 #include "app/simulation/session/session.h"
 
 namespace ui {

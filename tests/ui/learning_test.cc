@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/learning/puzzling.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/progress/file_store.h"
 #include "app/teaching/progress/hand_in.h"

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <vector>
 
-#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/simulation/session/recording.h"
 #include "app/support/files/whole_file.h"
 #include "tests/source_tree.h"

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <set>
 
-#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

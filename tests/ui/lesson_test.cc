@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/platform/png.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/teaching/lesson/library.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"

@@ -5,9 +5,9 @@
 #include <fstream>
 
 #include "app/front_ends/window/learning/learning.h"
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
 #include "app/front_ends/window/platform/png.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/teaching/progress/file_store.h"
 #include "app/teaching/progress/text.h"
 #include "tests/source_tree.h"

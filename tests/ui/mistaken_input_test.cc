@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/platform/png.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 

@@ -7,7 +7,7 @@
 #include <fstream>
 #include <set>
 
-#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/pictures/explain/pace.h"
 #include "app/teaching/lesson/library.h"
 #include "tests/source_tree.h"

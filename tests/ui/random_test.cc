@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "raft/rng.h"
 #include "tests/source_tree.h"
 #include "tests/ui/same_moment.h"

@@ -1,4 +1,4 @@
-#include "app/front_ends/window/platform/rasteriser.h"
+#include "app/front_ends/window/widgets/rasteriser.h"
 
 #include <gtest/gtest.h>
 

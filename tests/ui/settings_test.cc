@@ -9,8 +9,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/front_ends/window/app_layout.h"
-#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/state/layout.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/simulation/scenario/parser.h"
 #include "tests/ui/harness.h"
 

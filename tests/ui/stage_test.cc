@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "app/front_ends/window/actions/node_actions.h"
-#include "app/front_ends/window/app_layout.h"
+#include "app/front_ends/window/state/layout.h"
 #include "app/pictures/scene/logs.h"
 #include "app/simulation/scenario/parser.h"
 #include "kv/server.h"

@@ -4,7 +4,7 @@
 #include <cstdio>
 #include <fstream>
 
-#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "tests/source_tree.h"
 #include "tests/ui/harness.h"
 

@@ -1,5 +1,5 @@
 // Implements window/platform/outside.h for a browser.
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/outside.h"
 
 #include "app/front_ends/web/browser.h"
 #include "app/support/words/tr.h"

@@ -4,7 +4,7 @@
 #include <cstdlib>
 
 #include "app/classroom/host/line.h"
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/support/words/tr.h"
 
 // These bodies are JavaScript, which the formatter would damage.

@@ -1,17 +1,16 @@
 # The browser build leaves out these files, which draw without a display or start other programs.
-set(on_desktops platform/bench_frames.cc platform/outside.cc platform/rasteriser.cc platform/shot.cc)
+set(on_desktops platform/bench_frames.cc state/outside.cc widgets/rasteriser.cc platform/shot.cc)
 if(EMSCRIPTEN)
   set(on_desktops)
 endif()
 
 raftarium_library(ui
   PRECOMPILED app/front_ends/window/panels/panels.h
+  action_table.cc
   app.cc
   app_actions.cc
   app_keys.cc
-  app_layout.cc
   app_requests.cc
-  actions/actions.cc
   actions/choosing.cc
   actions/commands.cc
   actions/completion.cc
@@ -25,15 +24,14 @@ raftarium_library(ui
   learning/learning.cc
   learning/lecture.cc
   learning/lesson_pictures.cc
-  learning/lesson_run.cc
   learning/missing_time.cc
-  learning/puzzle_run.cc
   learning/puzzling.cc
   panels/comparison.cc
   panels/console.cc
   panels/context_menu.cc
   panels/cutting.cc
   panels/demo.cc
+  panels/dialog_box.cc
   panels/header.cc
   panels/history.cc
   panels/logs.cc
@@ -49,32 +47,37 @@ raftarium_library(ui
   panels/waiting.cc
   panels/wall.cc
   panels/window.cc
-  platform/clipboard.cc
   platform/composing.cc
-  platform/imgui_versions.cc
   platform/input.cc
   platform/keyboard.cc
   platform/png.cc
   platform/settling.cc
   platform/ui_dump.cc
   state/changes.cc
+  state/file_dialog.cc
   state/files.cc
   state/folder.cc
+  state/layout.cc
+  state/lesson_run.cc
   state/look.cc
   state/playback.cc
+  state/program.cc
+  state/puzzle_run.cc
   state/session_run.cc
   state/settings.cc
   state/traced_run.cc
   state/ui_state.cc
   state/violations.cc
+  widgets/clipboard.cc
   widgets/code_boxes.cc
   widgets/column.cc
-  widgets/dialog_box.cc
   widgets/discs.cc
   widgets/fonts.cc
   widgets/gui.cc
   widgets/imgui_back_end.cc
+  widgets/imgui_versions.cc
   widgets/kept_drawings.cc
+  widgets/keys.cc
   widgets/pictures.cc
   widgets/pieces.cc
   widgets/rich_text.cc

@@ -4,7 +4,7 @@
 
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
-#include "app/front_ends/window/platform/input.h"
+#include "app/front_ends/window/widgets/keys.h"
 
 namespace ui {
 namespace {

@@ -2,7 +2,7 @@
 #include <filesystem>
 
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/violations.h"
 #include "app/simulation/session/link.h"
 

@@ -9,6 +9,9 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include "app/front_ends/window/state/needs.h"
+#include "app/front_ends/window/state/pages.h"
+#include "app/front_ends/window/widgets/keys.h"
 
 namespace sim {
 struct ClusterView;
@@ -154,28 +157,10 @@ enum class Action : std::uint8_t {
 
 enum class Menu : std::uint8_t { kFile, kSession, kView, kLesson, kHelp, kNone };
 
-// The page of a node's context menu that lists the action.
-enum class NodePage : std::uint8_t { kNone, kFirst, kCrash, kDisk, kMembers };
-
-// Key codes are GLFW's, which are ASCII for letters and digits.
-namespace key {
-inline constexpr int kSpace = 32, kSlash = 47, k0 = 48, k1 = 49, k9 = 57, kMinus = 45, kEqual = 61;
-inline constexpr int kEscape = 256, kEnter = 257, kTab = 258, kBackspace = 259, kInsert = 260,
-                     kDelete = 261;
-inline constexpr int kRight = 262, kLeft = 263, kDown = 264, kUp = 265, kPageUp = 266,
-                     kPageDown = 267;
-inline constexpr int kHome = 268, kEnd = 269, kF1 = 290, kF2 = 291, kF3 = 292, kF4 = 293, kF6 = 295,
-                     kF7 = 296, kF9 = 298, kF11 = 300;
-inline constexpr int kFirstModifier = 340, kLastModifier = 347;
-}  // namespace key
-
 // The situation in which a shortcut applies. A key can have another meaning in four situations: a
 // message is selected, the inbox is shown, two branches are compared, or the lecturer's notes are
 // shown.
 enum class KeyScope : std::uint8_t { kAlways, kMessage, kInbox, kCompare, kLecture };
-
-// What the shown run must support for an action. A trace supports neither commands nor saving.
-enum class Needs : std::uint8_t { kNothing, kActing, kSaving };
 
 // In all of these structs, `why_off` returns why the action is disabled, or an empty string if it
 // is enabled. A null `why_off` means that it is always enabled.

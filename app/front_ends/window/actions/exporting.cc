@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "app/front_ends/window/actions/choosing.h"
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/export/job.h"
 #include "app/simulation/session/session.h"

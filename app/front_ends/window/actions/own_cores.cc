@@ -4,8 +4,8 @@
 #include <chrono>
 #include <filesystem>
 
-#include "app/front_ends/window/platform/outside.h"
 #include "app/front_ends/window/state/files.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/explain/moments.h"
 #include "raft/assert.h"
@@ -39,25 +39,6 @@ sim::Position again_at(const session::Session& session) {
   const session::Milestone* first = explain::first_difference(session.milestones());
   const sim::Position here = session.position();
   return first != nullptr && first->at.events <= here.events ? first->at : here;
-}
-
-Status check_program(session::Session& started) {
-  const auto& nodes = started.view().nodes;
-  const bool none = std::all_of(nodes.begin(), nodes.end(), [](const sim::NodeView& node) {
-    return node.state == sim::NodeState::kHalted;
-  });
-  if (!none || nodes.empty()) return ok();
-  return Error{Code::kUnavailable, words::trouble(nodes.front()).text()};
-}
-
-bool lacks_program(const session::Session* session) {
-  if (session == nullptr) return false;
-  const auto& program = session::program_of(*session);
-  return program != nullptr && !program->may_run();
-}
-
-bool ends_here(const session::Session* session) {
-  return lacks_program(session) && session->position().events >= session->tip().events;
 }
 
 OwnCores::OwnCores(session::Session& session, UiState& state, Files& files, Wait wait)

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 
+#include "app/front_ends/window/state/program.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/session/own_program.h"
 #include "raft/result.h"
@@ -68,13 +69,5 @@ class OwnCores {
 // Returns where a replay with a new build stops: at the program's first deviation from Raft's rules
 // or at the current position, whichever comes first.
 sim::Position again_at(const session::Session& session);
-
-// If all nodes have halted, fails with the reason why the first node halted.
-Status check_program(session::Session& started);
-
-// Returns true if the run needs a program that the user has not allowed to run.
-bool lacks_program(const session::Session* session);
-// Returns true if lacks_program(), and the run is at the end of its recording.
-bool ends_here(const session::Session* session);
 
 }  // namespace ui

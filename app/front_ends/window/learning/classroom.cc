@@ -4,7 +4,7 @@
 
 #include "app/front_ends/window/learning/guide.h"
 #include "app/front_ends/window/learning/lecture.h"
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/support/characters/meant.h"

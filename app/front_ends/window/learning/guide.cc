@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/window/app_layout.h"
 #include "app/front_ends/window/state/files.h"
+#include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/state/look.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"

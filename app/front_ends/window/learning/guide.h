@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/learning/missing_time.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/teaching/lesson/walkthrough.h"
 
 namespace ui {

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "app/front_ends/window/learning/guide.h"
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/learning/puzzling.h"
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "app/front_ends/window/learning/guide.h"
-#include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/platform/outside.h"
 #include "app/front_ends/window/state/files.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/session/journal.h"

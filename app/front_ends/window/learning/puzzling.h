@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "app/front_ends/window/learning/puzzle_run.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/support/words/tr.h"
 
 namespace ui {

@@ -3,12 +3,13 @@
 #pragma once
 
 #include "app/front_ends/window/actions/message_actions.h"
-#include "app/front_ends/window/app_layout.h"
+#include "app/front_ends/window/panels/pages/pages.h"
 #include "app/front_ends/window/panels/panel_context.h"
-#include "app/front_ends/window/platform/input.h"
+#include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/state/shown_run.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/front_ends/window/widgets/column.h"
+#include "app/front_ends/window/widgets/keys.h"
 
 namespace explain {
 struct Differences;

@@ -4,9 +4,9 @@
 #include <cmath>
 #include <set>
 
-#include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/explain/checks.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/pictures/scene/ring.h"

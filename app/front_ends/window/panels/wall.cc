@@ -4,8 +4,8 @@
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/hands.h"
 #include "app/front_ends/window/learning/lecture.h"
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/panels.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/pictures.h"
 #include "app/teaching/lesson/library.h"
 

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/platform/imgui_versions.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/window.h"
 #include "app/simulation/scenario/parser.h"
 

@@ -10,8 +10,8 @@
 
 #include "app/front_ends/window/app.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
-#include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/platform/opengl.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/window.h"
 
 namespace ui {

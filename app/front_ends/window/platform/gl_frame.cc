@@ -3,8 +3,8 @@
 #include <imgui_impl_opengl3.h>
 
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/platform/opengl.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/widgets/pictures.h"
 
 namespace ui {

@@ -11,15 +11,15 @@
 #include <utility>
 
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/platform/clipboard.h"
 #include "app/front_ends/window/platform/composing.h"
 #include "app/front_ends/window/platform/gl_frame.h"
 #include "app/front_ends/window/platform/glfw_platform.h"
-#include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/platform/input.h"
 #include "app/front_ends/window/platform/keyboard.h"
 #include "app/front_ends/window/platform/second_window.h"
 #include "app/front_ends/window/platform/x_keyboard.h"
+#include "app/front_ends/window/widgets/clipboard.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/window.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/journal.h"

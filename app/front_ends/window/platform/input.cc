@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/window/platform/imgui_versions.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 
 namespace ui {
 namespace {
@@ -22,8 +22,6 @@ void give(const Keyboard::Event& event) {
   imgui::add_modifiers(modifiers_after(event));
   imgui::add_key(event.code, event.down);
 }
-
-bool key_pressed(int code, bool repeat) { return ImGui::IsKeyPressed(imgui::key_of(code), repeat); }
 
 void Pointer::leave() {
   // A drag continues outside the window.

@@ -13,9 +13,6 @@ namespace ui {
 // Passes a key or a character to ImGui.
 void give(const Keyboard::Event& event);
 
-// Returns true if the key with this code (actions.h) was pressed or repeated in this frame.
-bool key_pressed(int code, bool repeat = true);
-
 // Collects mouse input between two frames.
 class Pointer {
  public:

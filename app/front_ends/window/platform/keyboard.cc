@@ -5,6 +5,7 @@
 #include <set>
 #include <string_view>
 
+#include "app/front_ends/window/actions/actions.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 
 namespace ui {

@@ -8,13 +8,10 @@
 #include <map>
 
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/front_ends/window/widgets/keys.h"
 
 namespace ui {
 
-// The bits of Keyboard::Event::mods, with GLFW's values.
-namespace mod {
-inline constexpr int kShift = 1, kControl = 2, kAlt = 4, kSuper = 8;
-}
 // Returns the bit that a key sets in `mods`, or 0 if the key is not a modifier.
 int modifier_of(int code);
 

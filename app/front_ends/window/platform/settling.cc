@@ -5,7 +5,7 @@
 #include <string_view>
 #include <utility>
 
-#include "app/front_ends/window/platform/imgui_versions.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 
 namespace ui {
 namespace {

@@ -4,11 +4,11 @@
 #include <functional>
 
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
-#include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/platform/png.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/window.h"
 
 namespace ui {

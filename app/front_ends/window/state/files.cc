@@ -5,13 +5,12 @@
 #include <utility>
 
 #include "app/checking/explore/interaction_trace.h"
-#include "app/front_ends/window/actions/actions.h"
-#include "app/front_ends/window/actions/choosing.h"
-#include "app/front_ends/window/actions/own_cores.h"
-#include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/learning/puzzle_run.h"
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/file_dialog.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/playback.h"
+#include "app/front_ends/window/state/program.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/simulation/session/journal.h"
 #include "app/simulation/session/link.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/front_ends/window/app_layout.h"
+#include "app/front_ends/window/state/layout.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/front_ends/window/widgets/fonts.h"
 #include "app/front_ends/window/widgets/gui.h"

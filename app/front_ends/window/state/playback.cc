@@ -4,7 +4,7 @@
 #include <chrono>
 
 #include <limits>
-#include "app/front_ends/window/actions/own_cores.h"
+#include "app/front_ends/window/state/program.h"
 #include "app/front_ends/window/state/ui_state.h"
 #include "app/pictures/explain/moments.h"
 #include "app/pictures/explain/trace_run.h"

@@ -2,9 +2,9 @@
 #include <chrono>
 #include <iterator>
 
-#include "app/front_ends/window/actions/own_cores.h"
-#include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/learning/puzzle_run.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/program.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/state/run.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "app/front_ends/window/state/needs.h"
 #include "app/simulation/cluster/fact.h"
 #include "app/simulation/cluster/view.h"
 #include "app/support/words/narrate.h"
@@ -29,8 +30,6 @@ struct Milestone;
 }  // namespace session
 
 namespace ui {
-
-enum class Needs : std::uint8_t;  // defined in actions.h
 
 // Kinds of data that a trace may lack.
 enum class Part : std::uint8_t { kRequests, kDisks, kStores };

@@ -1,7 +1,6 @@
 // Shows a trace file as a run.
 #include <algorithm>
 
-#include "app/front_ends/window/actions/actions.h"
 #include "app/front_ends/window/state/run.h"
 #include "app/pictures/explain/plain_words.h"
 #include "app/pictures/explain/run_words.h"

@@ -12,9 +12,8 @@
 #include <string>
 #include <vector>
 
-#include "app/front_ends/window/actions/actions.h"
-#include "app/front_ends/window/panels/pages/pages.h"
 #include "app/front_ends/window/state/folder.h"
+#include "app/front_ends/window/state/pages.h"
 #include "app/pictures/explain/checks.h"
 #include "app/pictures/explain/event_filter.h"
 #include "app/pictures/export/format.h"

@@ -4,7 +4,7 @@
 #include <array>
 #include <cmath>
 
-#include "app/front_ends/window/platform/imgui_versions.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 
 namespace ui {
 namespace {

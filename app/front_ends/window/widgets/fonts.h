@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/widgets/discs.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/pictures/scene/display_list.h"
 #include "raft/result.h"
 

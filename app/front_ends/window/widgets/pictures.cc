@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "app/front_ends/window/platform/imgui_versions.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/window.h"
 #include "app/support/files/whole_file.h"
 

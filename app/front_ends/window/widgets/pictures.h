@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/front_ends/window/platform/rasteriser.h"
+#include "app/front_ends/window/widgets/rasteriser.h"
 #include "raft/result.h"
 
 namespace ui {

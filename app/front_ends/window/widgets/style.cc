@@ -2,8 +2,8 @@
 
 #include <imgui.h>
 
-#include "app/front_ends/window/platform/imgui_versions.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 
 namespace ui {
 

@@ -5,9 +5,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "app/front_ends/window/actions/actions.h"
-#include "app/front_ends/window/platform/clipboard.h"
-#include "app/front_ends/window/platform/input.h"
+#include "app/front_ends/window/widgets/clipboard.h"
+#include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
 #include "app/teaching/lesson/wrap.h"
 

@@ -1,7 +1,7 @@
 // The dialogs. dialogs.cc has the table of their titles and widths.
 #pragma once
 
-#include "app/front_ends/window/widgets/dialog_box.h"
+#include "app/front_ends/window/panels/dialog_box.h"
 
 namespace ui {
 

@@ -6,7 +6,7 @@
 
 #include "app/front_ends/window/actions/choosing.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/support/files/text_file.h"
 
 namespace ui {

@@ -3,8 +3,8 @@
 #include <cctype>
 
 #include "app/front_ends/window/actions/node_actions.h"
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/scenario/print.h"
 

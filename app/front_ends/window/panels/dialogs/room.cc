@@ -2,7 +2,7 @@
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/outside.h"
 
 namespace ui {
 namespace {

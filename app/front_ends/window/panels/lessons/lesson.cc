@@ -3,12 +3,12 @@
 #include <utility>
 #include <variant>
 
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lesson_slider.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
 #include "app/front_ends/window/panels/lessons/prediction.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/simulation/scenario/print.h"
 #include "app/teaching/lesson/lesson.h"

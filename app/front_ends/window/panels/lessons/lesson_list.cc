@@ -3,11 +3,11 @@
 #include <utility>
 
 #include "app/front_ends/window/learning/learning.h"
-#include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/outside.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/teaching/lesson/contents.h"
 #include "app/teaching/lesson/library.h"
 

@@ -5,11 +5,11 @@
 #include <memory>
 
 #include "app/front_ends/window/actions/actions.h"
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/drawings/slider_plot.h"
 #include "app/front_ends/window/panels/panel_context.h"
-#include "app/front_ends/window/platform/input.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/front_ends/window/widgets/keys.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 
 namespace ui {

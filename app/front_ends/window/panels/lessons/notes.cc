@@ -7,10 +7,10 @@
 #include "app/front_ends/window/learning/classroom.h"
 #include "app/front_ends/window/learning/hands.h"
 #include "app/front_ends/window/learning/lecture.h"
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/teaching/lesson/lesson.h"
 

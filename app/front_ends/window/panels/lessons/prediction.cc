@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <optional>
 
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/teaching/lesson/verdict.h"
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/lessons/drawings/marks.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/front_ends/window/widgets/rich_text.h"
 #include "app/pictures/explain/move_words.h"
 #include "app/pictures/scene/ring.h"

@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "app/front_ends/window/learning/learning.h"
-#include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/learning/puzzling.h"
 #include "app/front_ends/window/panels/lessons/guide_pane.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 
 namespace ui {
 namespace {

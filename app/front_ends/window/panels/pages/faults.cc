@@ -3,10 +3,10 @@
 #include <optional>
 #include <utility>
 
-#include "app/front_ends/window/learning/lesson_run.h"
-#include "app/front_ends/window/learning/puzzle_run.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
+#include "app/front_ends/window/state/lesson_run.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
 #include "app/presenting/offers.h"

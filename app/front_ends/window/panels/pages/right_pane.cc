@@ -12,9 +12,27 @@ namespace ui {
 namespace {
 
 void draw_page(PanelContext& c, Page page, const scene::Box& box) {
-  const PageInfo& row = info(page);
-  if (row.draw == nullptr) return row.fill(c, box);
-  draw_scrolling(c, row.name, box, row.draw);
+  const auto scrolling = [&](DrawPage draw) { draw_scrolling(c, info(page).name, box, draw); };
+  switch (page) {
+    case Page::kLogs:
+      return draw_logs(c, box);
+    case Page::kInspector:
+      return scrolling(draw_inspector);
+    case Page::kStore:
+      return scrolling(draw_store);
+    case Page::kDisk:
+      return scrolling(draw_disk);
+    case Page::kClients:
+      return scrolling(draw_clients);
+    case Page::kChecks:
+      return scrolling(draw_checks);
+    case Page::kEvents:
+      return draw_events(c, box);
+    case Page::kFaults:
+      return scrolling(draw_faults);
+    case Page::kProgram:
+      return scrolling(draw_program);
+  }
 }
 
 const char* tab_title(const PanelContext& c, Page page) {

@@ -1,8 +1,8 @@
 // Highlights the panels that a lesson's step points at.
 #include <algorithm>
 
-#include "app/front_ends/window/learning/lesson_run.h"
 #include "app/front_ends/window/panels/lessons/lessons.h"
+#include "app/front_ends/window/state/lesson_run.h"
 #include "app/front_ends/window/widgets/imgui_back_end.h"
 #include "app/teaching/lesson/lesson.h"
 

@@ -1,4 +1,4 @@
-#include "app/front_ends/window/learning/puzzle_run.h"
+#include "app/front_ends/window/state/puzzle_run.h"
 
 #include <utility>
 

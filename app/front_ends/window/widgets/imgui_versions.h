@@ -38,7 +38,7 @@ void configure();
 // Sets the two colours whose names differ between versions.
 void color_caret_and_focus(ImGuiStyle& style, ImVec4 caret, ImVec4 focus);
 
-// --- Input. Key codes are defined in actions.h, and modifier bits in keyboard.h.
+// --- Input. Key codes and modifier bits are defined in keys.h.
 
 ImGuiKey key_of(int code);
 void add_key(int code, bool down);

@@ -1,4 +1,4 @@
-#include "app/front_ends/window/platform/clipboard.h"
+#include "app/front_ends/window/widgets/clipboard.h"
 
 #include <string>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "app/front_ends/window/platform/imgui_versions.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 
 #include <imgui_impl_opengl3.h>
 #include <imgui_internal.h>
@@ -6,9 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "app/front_ends/window/actions/actions.h"
-#include "app/front_ends/window/platform/clipboard.h"
-#include "app/front_ends/window/platform/keyboard.h"
+#include "app/front_ends/window/widgets/clipboard.h"
+#include "app/front_ends/window/widgets/keys.h"
 
 namespace ui::imgui {
 namespace {

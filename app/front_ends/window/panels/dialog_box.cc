@@ -1,4 +1,4 @@
-#include "app/front_ends/window/widgets/dialog_box.h"
+#include "app/front_ends/window/panels/dialog_box.h"
 
 #include <algorithm>
 #include <cmath>

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/front_ends/window/panels/pages/pages.h"
+#include "app/front_ends/window/state/pages.h"
 #include "app/teaching/lesson/walkthrough.h"
 #include "app/teaching/lesson/wall.h"
 

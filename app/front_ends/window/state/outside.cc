@@ -1,4 +1,4 @@
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/outside.h"
 
 #include <sys/wait.h>
 

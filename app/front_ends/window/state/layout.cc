@@ -1,4 +1,4 @@
-#include "app/front_ends/window/app_layout.h"
+#include "app/front_ends/window/state/layout.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,10 +1,10 @@
-#include "app/front_ends/window/platform/rasteriser.h"
+#include "app/front_ends/window/widgets/rasteriser.h"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
 
-#include "app/front_ends/window/platform/imgui_versions.h"
+#include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/widgets/pictures.h"
 
 namespace ui {

@@ -1,3 +1,4 @@
+// The rows of the table that actions/actions.h describes. They work on the whole App.
 #include "app/front_ends/window/actions/actions.h"
 
 #include <algorithm>
@@ -8,7 +9,7 @@
 #include "app/front_ends/window/actions/message_actions.h"
 #include "app/front_ends/window/actions/node_actions.h"
 #include "app/front_ends/window/app.h"
-#include "app/front_ends/window/platform/outside.h"
+#include "app/front_ends/window/state/outside.h"
 #include "app/pictures/explain/causes.h"
 #include "app/pictures/scene/fact_sign.h"
 #include "app/simulation/own_core/program.h"

@@ -1,4 +1,4 @@
-#include "app/front_ends/window/learning/lesson_run.h"
+#include "app/front_ends/window/state/lesson_run.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,0 +1,30 @@
+#include "app/front_ends/window/state/program.h"
+
+#include <algorithm>
+
+#include "app/simulation/own_core/program.h"
+#include "app/simulation/session/own_program.h"
+#include "app/support/words/narrate.h"
+
+namespace ui {
+
+Status check_program(session::Session& started) {
+  const auto& nodes = started.view().nodes;
+  const bool none = std::all_of(nodes.begin(), nodes.end(), [](const sim::NodeView& node) {
+    return node.state == sim::NodeState::kHalted;
+  });
+  if (!none || nodes.empty()) return ok();
+  return Error{Code::kUnavailable, words::trouble(nodes.front()).text()};
+}
+
+bool lacks_program(const session::Session* session) {
+  if (session == nullptr) return false;
+  const auto& program = session::program_of(*session);
+  return program != nullptr && !program->may_run();
+}
+
+bool ends_here(const session::Session* session) {
+  return lacks_program(session) && session->position().events >= session->tip().events;
+}
+
+}  // namespace ui
