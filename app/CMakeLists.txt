@@ -1,10 +1,10 @@
 set(folders
   support/characters support/files support/words
-  simulation/own_core simulation/cluster simulation/scenario simulation/session simulation/bench
-  checking/checks checking/readers checking/interact checking/explore checking/fuzz checking/core_check
+  simulation/own_core simulation/cluster simulation/checks simulation/scenario simulation/session simulation/bench
+  checking/readers checking/interact checking/explore checking/fuzz checking/core_check
   teaching/lesson teaching/progress teaching/puzzle
   pictures/scene pictures/explain
-  presenting pictures/export
+  presenting export
   classroom/room classroom/host classroom/wall classroom/network
   front_ends/pages front_ends/window front_ends/desk front_ends/cli)
 if(EMSCRIPTEN)

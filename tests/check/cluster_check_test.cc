@@ -1,12 +1,12 @@
 // Real clusters under faults: Raft is right, so no check may say otherwise.
 #include <gtest/gtest.h>
 
-#include "app/checking/checks/checker_set.h"
-#include "app/checking/checks/history.h"
-#include "app/checking/checks/linearizability.h"
-#include "app/checking/checks/trace.h"
 #include "app/checking/readers/history_file.h"
 #include "app/checking/readers/trace_file.h"
+#include "app/simulation/checks/checker_set.h"
+#include "app/simulation/checks/history.h"
+#include "app/simulation/checks/linearizability.h"
+#include "app/simulation/checks/trace.h"
 #include "app/simulation/cluster/cluster.h"
 #include "raft/rng.h"
 

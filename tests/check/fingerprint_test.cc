@@ -1,4 +1,4 @@
-#include "app/checking/checks/fingerprint.h"
+#include "app/simulation/checks/fingerprint.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "app/checking/checks/history.h"
+#include "app/simulation/checks/history.h"
 #include "app/checking/readers/history_file.h"
 
 #include <gtest/gtest.h>

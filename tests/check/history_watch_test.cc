@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "app/checking/checks/history_watch.h"
-#include "app/checking/checks/linearizability.h"
 #include "app/checking/readers/history_file.h"
+#include "app/simulation/checks/history_watch.h"
+#include "app/simulation/checks/linearizability.h"
 #include "raft/rng.h"
 
 namespace {

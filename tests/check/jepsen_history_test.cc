@@ -1,7 +1,7 @@
 #include "app/checking/readers/jepsen_history.h"
 
-#include "app/checking/checks/linearizability.h"
 #include "app/checking/readers/history_file.h"
+#include "app/simulation/checks/linearizability.h"
 #include "tests/check/told.h"
 
 namespace check_test {

@@ -1,4 +1,4 @@
-#include "app/checking/checks/linearizability.h"
+#include "app/simulation/checks/linearizability.h"
 
 #include <gtest/gtest.h>
 

@@ -3,8 +3,8 @@
 
 #include <utility>
 
-#include "app/checking/checks/checker_set.h"
-#include "app/checking/checks/liveness.h"
+#include "app/simulation/checks/checker_set.h"
+#include "app/simulation/checks/liveness.h"
 
 namespace check_test {
 namespace {

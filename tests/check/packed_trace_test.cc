@@ -1,4 +1,4 @@
-#include "app/checking/checks/packed_trace.h"
+#include "app/simulation/checks/packed_trace.h"
 
 #include <gtest/gtest.h>
 

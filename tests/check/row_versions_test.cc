@@ -1,7 +1,7 @@
 // The checks' own state machine knows each row as it was after any entry.
 #include <gtest/gtest.h>
 
-#include "app/checking/checks/state_machine.h"
+#include "app/simulation/checks/state_machine.h"
 #include "raft/rng.h"
 
 namespace check {

@@ -1,4 +1,4 @@
-#include "app/checking/checks/smallest.h"
+#include "app/simulation/checks/smallest.h"
 
 #include <gtest/gtest.h>
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/checking/checks/checker_set.h"
+#include "app/simulation/checks/checker_set.h"
 #include "kv/command.h"
 #include "kv/server.h"
 

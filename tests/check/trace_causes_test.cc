@@ -1,4 +1,4 @@
-#include "app/checking/checks/trace_causes.h"
+#include "app/simulation/checks/trace_causes.h"
 
 #include "tests/check/told.h"
 

@@ -1,4 +1,4 @@
-#include "app/checking/checks/trace_holders.h"
+#include "app/simulation/checks/trace_holders.h"
 
 #include "tests/check/told.h"
 

@@ -1,4 +1,4 @@
-#include "app/checking/checks/trace.h"
+#include "app/simulation/checks/trace.h"
 
 #include <gtest/gtest.h>
 

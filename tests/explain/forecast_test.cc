@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "app/checking/checks/trace.h"
 #include "app/checking/readers/trace_file.h"
 #include "app/pictures/explain/trace_run.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/checks/trace.h"
 #include "app/simulation/session/session.h"
 
 namespace explain {

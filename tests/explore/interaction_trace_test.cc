@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "app/checking/checks/trace.h"
 #include "app/checking/readers/trace_file.h"
+#include "app/simulation/checks/trace.h"
 
 namespace explore {
 namespace {

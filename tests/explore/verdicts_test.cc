@@ -1,4 +1,4 @@
-// Raft's safety rules are written three times: in app/checking/checks, in the search, and in
+// Raft's safety rules are written three times: in app/simulation/checks, in the search, and in
 // check-safety of interaction files. On a run that breaks a rule, all three must name that rule.
 // Leader-append-only is left out, because no mistake and no message makes a core break it.
 // Durable-before-ack has no common run: the checks look at replies, and check-safety looks at
@@ -9,12 +9,12 @@
 #include <string>
 #include <string_view>
 
-#include "app/checking/checks/trace.h"
 #include "app/checking/explore/interaction.h"
 #include "app/checking/explore/interaction_trace.h"
 #include "app/checking/explore/schedule.h"
 #include "app/checking/interact/run.h"
 #include "app/checking/readers/trace_file.h"
+#include "app/simulation/checks/trace.h"
 
 namespace explore {
 namespace {

@@ -1,5 +1,5 @@
 // What takes the place of a font that is missing or damaged.
-#include "app/pictures/export/font_files.h"
+#include "app/export/font_files.h"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 #include <gtest/gtest.h>
 
-#include "app/pictures/export/options.h"
+#include "app/export/options.h"
 
-#include "app/pictures/export/film.h"
+#include "app/export/film.h"
 
 namespace exporter {
 namespace {

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "app/pictures/export/page_shapes.h"
+#include "app/export/page_shapes.h"
 
 namespace exporter {
 namespace {

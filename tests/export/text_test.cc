@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "app/pictures/export/markup.h"
-#include "app/pictures/export/picture.h"
+#include "app/export/markup.h"
+#include "app/export/picture.h"
 
 namespace exporter {
 namespace {

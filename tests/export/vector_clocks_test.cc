@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "app/pictures/export/vector_clocks.h"
+#include "app/export/vector_clocks.h"
 
 namespace exporter {
 namespace {

@@ -1,7 +1,7 @@
 #include "tests/lab/lab.h"
 
-#include "app/checking/checks/history.h"
-#include "app/checking/checks/linearizability.h"
+#include "app/simulation/checks/history.h"
+#include "app/simulation/checks/linearizability.h"
 
 namespace lab {
 

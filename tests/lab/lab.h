@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "app/checking/checks/checker_set.h"
+#include "app/simulation/checks/checker_set.h"
 #include "app/simulation/cluster/cluster.h"
 #include "raft/rng.h"
 

@@ -9,7 +9,7 @@
 #include "app/classroom/host/host.h"
 #include "app/classroom/room/room.h"
 #include "app/classroom/room/wire.h"
-#include "app/pictures/export/font_files.h"
+#include "app/export/font_files.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/state_json.h"
 #include "app/teaching/lesson/library.h"

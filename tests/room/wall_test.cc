@@ -5,7 +5,7 @@
 
 #include <cmath>
 
-#include "app/pictures/export/font_files.h"
+#include "app/export/font_files.h"
 #include "app/pictures/scene/seats.h"
 #include "app/pictures/scene/tape.h"
 #include "app/presenting/pictures.h"

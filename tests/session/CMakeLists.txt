@@ -22,7 +22,7 @@ raftarium_test(session_tests
   state_json_test.cc
   violation_test.cc
   wire_test.cc
-  LIBS session raft_wire nlohmann_json::nlohmann_json ZLIB::ZLIB)
+  LIBS session readers raft_wire nlohmann_json::nlohmann_json ZLIB::ZLIB)
 
 # A second reader, written from docs/formats.md alone, reads what the program writes.
 add_test(NAME session.second_reader

@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "app/checking/checks/history.h"
 #include "app/checking/readers/history_file.h"
+#include "app/simulation/checks/history.h"
 #include "tests/session/session_test.h"
 
 namespace session {

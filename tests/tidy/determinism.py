@@ -8,7 +8,7 @@ import re
 
 from sources import Problem, code_only, files, read
 
-FOLDERS = ("raft", "kv", "storage", "app/simulation/cluster", "app/checking/checks", "app/checking/readers",
+FOLDERS = ("raft", "kv", "storage", "app/simulation/cluster", "app/simulation/checks", "app/checking/readers",
            "app/simulation/scenario")
 
 # Word, pattern, why.

@@ -7,19 +7,20 @@ from sources import Problem, code_only, files, read
 # The folders of `app` by group. A folder is known by its last name.
 GROUPS = {
     "support": ("characters", "files", "words"),
-    "simulation": ("own_core", "cluster", "scenario", "session", "bench"),
-    "checking": ("checks", "readers", "interact", "explore", "fuzz", "core_check"),
+    "simulation": ("own_core", "cluster", "checks", "scenario", "session", "bench"),
+    "checking": ("readers", "interact", "explore", "fuzz", "core_check"),
     "teaching": ("lesson", "progress", "puzzle"),
-    "pictures": ("scene", "explain", "export"),
+    "pictures": ("scene", "explain"),
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "cli", "web", "node"),
 }
 CORE = ("raft", "kv", "storage", "os")
 PATH = {name: name for name in CORE} | {name: f"app/{group}/{name}" for group, names in GROUPS.items() for name in names}
-PATH["presenting"] = "app/presenting"
+PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
-SESSION = (*CLUSTER, "files", "words", "checks", "readers", "scenario", "session")
+SIMULATION = (*CLUSTER, "files", "words", "checks", "scenario", "session")
+SESSION = (*SIMULATION, "readers")
 PRESENTING = (*SESSION, "lesson", "scene", "explain", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
 WINDOW = (*HOST, "explore", "progress", "puzzle", "wall", "network", "window")
@@ -38,8 +39,8 @@ SEES = {
     "checks": (*CLUSTER, "words"),
     "readers": (*CLUSTER, "words", "checks"),
     "scenario": (*CLUSTER, "words", "checks"),
-    "session": SESSION,
-    "bench": SESSION,
+    "session": SIMULATION,
+    "bench": SIMULATION,
     "core_check": SESSION,
     "fuzz": SESSION,
     "explore": (*SESSION, "interact"),

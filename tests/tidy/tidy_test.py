@@ -197,11 +197,12 @@ class Layers(TreeTest):
     def test_an_include_against_the_arrows(self):
         for path, name in [
                 ("raft/a.cc", "kv/server.h"), ("raft/a.cc", "app/simulation/cluster/view.h"), ("kv/a.h", "storage/sim_disk.h"),
-                ("storage/a.cc", "app/simulation/cluster/cluster.h"), ("app/simulation/cluster/a.cc", "app/checking/checks/check.h"),
+                ("storage/a.cc", "app/simulation/cluster/cluster.h"), ("app/simulation/cluster/a.cc", "app/simulation/checks/check.h"),
                 ("app/simulation/scenario/a.cc", "app/simulation/session/session.h"),
-                ("app/checking/checks/a.cc", "app/simulation/scenario/parser.h"),
+                ("app/simulation/checks/a.cc", "app/simulation/scenario/parser.h"),
                 ("app/teaching/lesson/a.cc", "app/front_ends/window/window.h"), ("app/pictures/scene/a.cc", "app/simulation/session/session.h"),
-                ("app/pictures/export/a.cc", "app/front_ends/window/window.h"), ("app/front_ends/window/a.cc", "app/front_ends/cli/main.h"),
+                ("app/export/a.cc", "app/front_ends/window/window.h"), ("app/front_ends/window/a.cc", "app/front_ends/cli/main.h"),
+                ("app/simulation/session/a.cc", "app/checking/readers/json_lines.h"),
                 ("raft/a.cc", "tests/raft/cluster.h")]:
             with self.subTest(path=path, name=name):
                 self.assert_bad(layers, path, f'// x\n#include "{name}"\n', f"{path}:2", name)
@@ -217,7 +218,7 @@ class Layers(TreeTest):
             self.assert_good(layers, high, f'#include "{low}"\n')
 
     def test_observers_see_values_not_the_cluster(self):
-        for path in ("app/checking/checks/a.cc", "app/pictures/scene/a.cc"):
+        for path in ("app/simulation/checks/a.cc", "app/pictures/scene/a.cc"):
             self.assert_bad(layers, path, '#include "app/simulation/cluster/cluster.h"\n', f"{path}:1", "app/simulation/cluster/cluster.h")
             self.assert_good(layers, path, '#include "app/simulation/cluster/view.h"\n')
 
@@ -227,7 +228,7 @@ class Layers(TreeTest):
 
     def test_libraries_have_one_owner(self):
         for path, name in [("app/front_ends/cli/a.cc", "imgui.h"), ("app/pictures/scene/a.cc", "backends/imgui_impl_glfw.h"),
-                           ("app/pictures/export/a.cc", "GLFW/glfw3.h"), ("app/pictures/scene/a.h", "glad/gl.h"),
+                           ("app/export/a.cc", "GLFW/glfw3.h"), ("app/pictures/scene/a.h", "glad/gl.h"),
                            ("app/simulation/cluster/a.cc", "sqlite3.h"), ("raft/a.cc", "gtest/gtest.h")]:
             with self.subTest(path=path, name=name):
                 self.assert_bad(layers, path, f"#include <{name}>\n", f"{path}:1", name)
@@ -244,7 +245,7 @@ class Layers(TreeTest):
     def test_good_ones(self):
         for path, name in [("kv/a.cc", "raft/types.h"), ("storage/a.cc", "kv/store.h"), ("app/simulation/cluster/a.cc", "storage/sim_disk.h"),
                            ("app/simulation/session/a.cc", "app/simulation/scenario/parser.h"),
-                           ("app/pictures/export/a.cc", "app/pictures/scene/display_list.h"),
+                           ("app/export/a.cc", "app/pictures/scene/display_list.h"),
                            ("tests/ui/a_test.cc", "app/simulation/cluster/cluster.h"), ("app/front_ends/cli/a.cc", "app/checking/fuzz/fuzz.h")]:
             with self.subTest(path=path, name=name):
                 self.assert_good(layers, path, f'#include "{name}"\n')
@@ -408,7 +409,7 @@ class Words(TreeTest):
         self.assertIn("Later", self.found('f(tr_later("Later"));\n', "")[0])
 
     def test_sentences_and_reasons_to_halt_need_chinese_wherever_they_are_made(self):
-        for path, source in (("app/checking/checks/a.cc", 'f(phrase("{1} is lost", m));\n'),
+        for path, source in (("app/simulation/checks/a.cc", 'f(phrase("{1} is lost", m));\n'),
                              ("raft/a.cc", 'return halt("it is lost");\n')):
             with self.subTest(path=path):
                 found = self.messages(words, {path: source, "app/support/words/zh.txt": ""})

@@ -3,8 +3,8 @@
 
 #include <set>
 
-#include "app/checking/checks/checker_set.h"
 #include "app/pictures/explain/causes.h"
+#include "app/simulation/checks/checker_set.h"
 #include "app/simulation/session/run_scenario.h"
 #include "tests/ui/harness.h"
 

@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "app/checking/checks/trace.h"
 #include "app/checking/readers/trace_file.h"
 #include "app/pictures/explain/trace_run.h"
+#include "app/simulation/checks/trace.h"
 #include "tests/ui/harness.h"
 
 namespace ui {

@@ -17,4 +17,4 @@ raftarium_library(explore
   search.cc
   world.cc
 )
-target_link_libraries(explore PUBLIC session interact PRIVATE raftarium::xxhash)
+target_link_libraries(explore PUBLIC readers session interact PRIVATE raftarium::xxhash)

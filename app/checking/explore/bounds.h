@@ -4,8 +4,8 @@
 
 #include <cstdint>
 
-#include "app/checking/checks/violation.h"
 #include "app/checking/explore/defence.h"
+#include "app/simulation/checks/violation.h"
 #include "raft/mistakes.h"
 
 namespace explore {

@@ -301,7 +301,8 @@ void Member::apply(const std::vector<raft::EntryPtr>& entries, Effects& out) {
   applied_ = entries.back()->index;
 }
 
-// Checks that a message acknowledges only what is durable, like app/checking/checks/durability.cc.
+// Checks that a message acknowledges only what is durable, like
+// app/simulation/checks/durability.cc.
 void Member::look_at(const Message& message, Effects& out) {
   if (message.reject) return;
   const raft::HardState& state = disk_.state;

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "app/checking/checks/violation.h"
 #include "app/checking/explore/bounds.h"
 #include "app/checking/explore/offer.h"
+#include "app/simulation/checks/violation.h"
 #include "raft/driver.h"
 #include "raft/memory_storage.h"
 #include "raft/raw_node.h"

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "app/checking/checks/violation.h"
 #include "app/checking/explore/search.h"
+#include "app/simulation/checks/violation.h"
 
 namespace explore {
 

@@ -7,9 +7,9 @@
 #include <optional>
 #include <vector>
 
-#include "app/checking/checks/violation.h"
 #include "app/checking/explore/question.h"
 #include "app/checking/explore/world.h"
+#include "app/simulation/checks/violation.h"
 
 namespace explore {
 

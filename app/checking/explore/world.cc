@@ -169,7 +169,7 @@ void Rules::look_at_reads(const World& world, const Reaction& reaction, Next& ou
 }
 
 // Checks the properties that involve several members, after `node` has changed. This is a compact
-// form of app/checking/checks; tests/explore/verdicts_test.cc compares the two.
+// form of app/simulation/checks; tests/explore/verdicts_test.cc compares the two.
 void Rules::look_at(World& world, std::uint8_t node, const MemberFacts& before, Next& out) const {
   const MemberFacts& now = atlas_.facts(world.members[node]);
   if (now.last > most_entries_) out.outside = true;

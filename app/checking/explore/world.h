@@ -8,9 +8,9 @@
 #include <optional>
 #include <vector>
 
-#include "app/checking/checks/violation.h"
 #include "app/checking/explore/atlas.h"
 #include "app/checking/explore/question.h"
+#include "app/simulation/checks/violation.h"
 
 namespace explore {
 

@@ -6,7 +6,7 @@
 #include <functional>
 #include <string>
 
-#include "app/checking/checks/violation.h"
+#include "app/simulation/checks/violation.h"
 #include "app/simulation/session/recording.h"
 #include "app/simulation/session/session.h"
 

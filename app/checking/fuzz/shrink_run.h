@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/checking/checks/violation.h"
+#include "app/simulation/checks/violation.h"
 #include "app/simulation/session/session.h"
 
 namespace fuzz {

@@ -1,5 +1,5 @@
 // Checks Raft's safety properties (paper figure 3) after each command.
-// tests/explore/verdicts_test.cc compares the verdicts with those of app/checking/checks.
+// tests/explore/verdicts_test.cc compares the verdicts with those of app/simulation/checks.
 #pragma once
 
 #include <cstdint>

@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "app/checking/checks/operations.h"
 #include "app/checking/readers/jepsen_history.h"
 #include "app/checking/readers/json_lines.h"
+#include "app/simulation/checks/operations.h"
 
 namespace check {
 namespace {

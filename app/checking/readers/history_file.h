@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "app/checking/checks/history.h"
+#include "app/simulation/checks/history.h"
 #include "raft/result.h"
 
 namespace check {

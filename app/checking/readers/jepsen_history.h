@@ -10,7 +10,7 @@
 
 #include <string_view>
 
-#include "app/checking/checks/history.h"
+#include "app/simulation/checks/history.h"
 #include "raft/result.h"
 
 namespace check {

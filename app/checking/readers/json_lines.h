@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "app/simulation/cluster/time.h"
+#include "app/support/characters/json_text.h"
 #include "raft/result.h"
 
 namespace check {
@@ -84,12 +85,7 @@ Status for_each_line(std::string_view file,
                      const std::function<Status(std::uint64_t, std::string_view)>& each,
                      std::uint64_t lines_before = 0);
 
-// Returns the bytes as a JSON string, with its quotes.
-std::string json_text(std::string_view bytes);
-
-// Returns one member of an object, such as "term":7. Many programs round numbers beyond 2^53, so
-// such a number is repeated as a text: "term_text":"9007199254740993".
-std::string json_number(std::string_view name, std::uint64_t value);
-inline constexpr std::uint64_t kMostExact = 1ull << 53;
+using characters::json_number;
+using characters::json_text;
 
 }  // namespace check

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "app/checking/checks/trace.h"
+#include "app/simulation/checks/trace.h"
 #include "raft/result.h"
 
 namespace check {

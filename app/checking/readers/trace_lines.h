@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "app/checking/checks/packed_trace.h"
 #include "app/checking/readers/server_names.h"
 #include "app/checking/readers/trace_clock.h"
+#include "app/simulation/checks/packed_trace.h"
 
 namespace check {
 

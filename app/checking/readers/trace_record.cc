@@ -14,13 +14,13 @@ using Kind = JsonValue::Kind;
 std::string large_number(const std::string& text) {
   const std::size_t sign = text.starts_with('-') ? 1 : 0;
   if (text.find_first_not_of("0123456789", sign) == std::string::npos) {
-    const std::string limit = std::to_string(kMostExact);
+    const std::string limit = std::to_string(characters::kMostExact);
     const std::size_t digits = text.size() - sign;
     const bool above = digits == limit.size() && text.compare(sign, digits, limit) > 0;
     return digits > limit.size() || above ? text : "";
   }
   const auto value = scaled_number(text, 0, true);
-  return value && *value > kMostExact ? std::to_string(*value) : "";
+  return value && *value > characters::kMostExact ? std::to_string(*value) : "";
 }
 
 // Returns true for a "…_text" member, which json_number() writes beside a large number. json_of()

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "app/checking/checks/packed_trace.h"
 #include "app/checking/readers/trace_lines.h"
+#include "app/simulation/checks/packed_trace.h"
 
 namespace check {
 

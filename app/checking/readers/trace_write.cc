@@ -1,8 +1,8 @@
 #include <utility>
 
-#include "app/checking/checks/model.h"
 #include "app/checking/readers/json_lines.h"
 #include "app/checking/readers/trace_file.h"
+#include "app/simulation/checks/model.h"
 #include "app/support/words/narrate.h"
 #include "kv/command.h"
 

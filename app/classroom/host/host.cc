@@ -7,8 +7,8 @@
 
 #include "app/classroom/room/limits.h"
 #include "app/classroom/room/wire.h"
+#include "app/export/svg.h"
 #include "app/pictures/explain/sentences.h"
-#include "app/pictures/export/svg.h"
 #include "app/presenting/pictures.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "app/classroom/room/limits.h"
-#include "app/pictures/export/page.h"
+#include "app/export/page.h"
 #include "app/simulation/own_core/base64.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/session/link.h"

@@ -3,8 +3,8 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
-#include "app/pictures/export/font_files.h"
-#include "app/pictures/export/page.h"
+#include "app/export/font_files.h"
+#include "app/export/page.h"
 #include "app/support/words/tr.h"
 
 namespace network {

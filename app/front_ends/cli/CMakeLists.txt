@@ -34,7 +34,7 @@ raftarium_library(raftarium_cli COLD
   trace_report.cc
   ${on_desktops})
 target_link_libraries(raftarium_cli
-  PUBLIC session
+  PUBLIC readers session
   PRIVATE core_check fuzz explore exporter interact lesson pages progress puzzle)
 target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 if(EMSCRIPTEN)

@@ -1,11 +1,11 @@
 // raftarium export: writes a run as a web page, a picture, a film or data.
 
+#include "app/export/export.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/pages/page.h"
-#include "app/pictures/export/export.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/support/files/whole_file.h"
 #include "app/support/words/tr.h"

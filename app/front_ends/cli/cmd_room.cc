@@ -4,12 +4,12 @@
 #include <thread>
 
 #include "app/classroom/network/server.h"
+#include "app/export/font_files.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
 #include "app/front_ends/desk/talk.h"
-#include "app/pictures/export/font_files.h"
 #include "app/teaching/lesson/library.h"
 
 namespace cli {

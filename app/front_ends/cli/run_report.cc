@@ -4,12 +4,12 @@
 
 #include <iostream>
 
-#include "app/checking/checks/history.h"
-#include "app/checking/checks/trace.h"
 #include "app/checking/readers/history_file.h"
 #include "app/checking/readers/trace_file.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
+#include "app/simulation/checks/history.h"
+#include "app/simulation/checks/trace.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/support/files/whole_file.h"
 

@@ -1,7 +1,7 @@
 // The wall as one SVG picture.
 #include "app/classroom/wall/wall.h"
+#include "app/export/svg.h"
 #include "app/front_ends/desk/talk.h"
-#include "app/pictures/export/svg.h"
 #include "app/presenting/pictures.h"
 
 namespace desk {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "app/pictures/export/markup.h"
+#include "app/export/markup.h"
 #include "app/teaching/lesson/markdown.h"
 
 namespace pages {

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "app/export/font_files.h"
+#include "app/export/page.h"
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/shell.h"
-#include "app/pictures/export/font_files.h"
-#include "app/pictures/export/page.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "app/export/svg.h"
 #include "app/front_ends/pages/html.h"
-#include "app/pictures/export/svg.h"
 
 namespace pages {
 namespace {

@@ -5,11 +5,11 @@
 #include <string>
 #include <utility>
 
+#include "app/export/font_files.h"
 #include "app/front_ends/pages/html.h"
 #include "app/front_ends/pages/live.h"
 #include "app/front_ends/pages/page.h"
 #include "app/front_ends/web/browser.h"
-#include "app/pictures/export/font_files.h"
 
 namespace web {
 namespace {

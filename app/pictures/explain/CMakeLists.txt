@@ -23,5 +23,5 @@ raftarium_library(explain
   trace_words.cc
   wire_fields.cc
 )
-target_link_libraries(explain PUBLIC words scene session scenario check sim
+target_link_libraries(explain PUBLIC readers words scene session scenario check sim
   PRIVATE protobuf::libprotobuf)

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <variant>
 
-#include "app/checking/checks/newer.h"
 #include "app/pictures/scene/ring.h"
+#include "app/simulation/checks/newer.h"
 #include "app/simulation/session/history_known.h"
 #include "app/support/words/tr.h"
 

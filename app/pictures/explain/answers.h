@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "app/checking/checks/violation.h"
+#include "app/simulation/checks/violation.h"
 #include "app/simulation/cluster/view.h"
 #include "app/support/words/phrase.h"
 

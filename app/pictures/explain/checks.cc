@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "app/checking/checks/checker_set.h"
-#include "app/checking/checks/trace.h"
 #include "app/pictures/scene/display_list.h"
+#include "app/simulation/checks/checker_set.h"
+#include "app/simulation/checks/trace.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"
 

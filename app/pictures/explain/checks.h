@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "app/checking/checks/linearizability.h"
-#include "app/checking/checks/violation.h"
+#include "app/simulation/checks/linearizability.h"
+#include "app/simulation/checks/violation.h"
 
 namespace check {
 struct TraceReport;

@@ -5,8 +5,8 @@
 #include <set>
 #include <vector>
 
-#include "app/checking/checks/trace.h"
 #include "app/pictures/explain/knowledge.h"
+#include "app/simulation/checks/trace.h"
 #include "app/simulation/cluster/view.h"
 
 namespace explain {

@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-#include "app/checking/checks/trace.h"
 #include "app/pictures/explain/forecast.h"
 #include "app/pictures/explain/knowledge.h"
+#include "app/simulation/checks/trace.h"
 #include "app/simulation/cluster/view.h"
 #include "app/simulation/session/session.h"
 #include "app/support/words/narrate.h"

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "app/checking/checks/history_watch.h"
-#include "app/checking/checks/linearizability.h"
 #include "app/simulation/bench/bench.h"
+#include "app/simulation/checks/history_watch.h"
+#include "app/simulation/checks/linearizability.h"
 #include "raft/rng.h"
 
 namespace bench {

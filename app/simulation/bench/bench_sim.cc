@@ -2,8 +2,8 @@
 // its default delays, and the nodes' databases on simulated disks.
 #include <memory>
 
-#include "app/checking/checks/checker_set.h"
 #include "app/simulation/bench/bench.h"
+#include "app/simulation/checks/checker_set.h"
 #include "app/simulation/session/session.h"
 
 namespace bench {

@@ -6,7 +6,7 @@
 #include <string>
 #include <variant>
 
-#include "app/checking/checks/violation.h"
+#include "app/simulation/checks/violation.h"
 #include "app/simulation/cluster/command.h"
 #include "app/simulation/scenario/predicate.h"
 

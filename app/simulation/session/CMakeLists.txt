@@ -45,5 +45,5 @@ raftarium_library(session
 raftarium_messages(recording_generated recording.proto .)
 
 target_link_libraries(session
-  PUBLIC check files readers scenario sim
+  PUBLIC characters check files scenario sim
   PRIVATE os recording_generated ZLIB::ZLIB nlohmann_json::nlohmann_json)

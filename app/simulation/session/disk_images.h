@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "app/checking/checks/history.h"
+#include "app/simulation/checks/history.h"
 #include "app/simulation/session/recording.h"
 #include "app/simulation/session/session.h"
 #include "raft/result.h"

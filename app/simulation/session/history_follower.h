@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/checking/checks/history_watch.h"
+#include "app/simulation/checks/history_watch.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/line.h"
 

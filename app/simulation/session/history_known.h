@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "app/checking/checks/history_watch.h"
+#include "app/simulation/checks/history_watch.h"
 
 namespace session {
 

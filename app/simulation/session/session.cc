@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "app/checking/checks/operations.h"
+#include "app/simulation/checks/operations.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/print.h"
 #include "app/simulation/session/disk_images.h"

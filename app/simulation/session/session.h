@@ -11,8 +11,8 @@
 #include <variant>
 #include <vector>
 
-#include "app/checking/checks/linearizability.h"
-#include "app/checking/checks/violation.h"
+#include "app/simulation/checks/linearizability.h"
+#include "app/simulation/checks/violation.h"
 #include "app/simulation/cluster/cluster.h"
 #include "app/simulation/scenario/statement.h"
 #include "app/simulation/session/recording.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "app/checking/checks/history_watch.h"
+#include "app/simulation/checks/history_watch.h"
 #include "app/simulation/scenario/names.h"
 #include "app/support/characters/unicode.h"
 #include "kv/command.h"
@@ -284,7 +284,7 @@ void add_texts(OrderedJson& json) {
   }
   if (!json.is_object()) return;
   const auto is_large = [](const OrderedJson& value) {
-    return value.is_number_unsigned() && value.get<std::uint64_t>() > check::kMostExact;
+    return value.is_number_unsigned() && value.get<std::uint64_t>() > characters::kMostExact;
   };
   bool large = false;
   for (OrderedJson& value : json) {

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "app/checking/readers/json_lines.h"
 #include "app/simulation/session/session.h"
+#include "app/support/characters/json_text.h"
 
 namespace session {
 
@@ -22,7 +22,7 @@ std::string json_string(std::string_view bytes);
 // Escapes control characters and direction marks in a JSON text as \uHHHH.
 std::string without_unseen(std::string_view json);
 
-using check::json_number;
+using characters::json_number;
 // Returns the seed as two JSON fields, such as "seed":7,"seed_text":"7". The string is needed
 // because some JSON readers round 64-bit numbers.
 std::string json_seed(std::uint64_t seed);

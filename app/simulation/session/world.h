@@ -5,7 +5,7 @@
 #include <memory>
 #include <vector>
 
-#include "app/checking/checks/checker_set.h"
+#include "app/simulation/checks/checker_set.h"
 #include "app/simulation/cluster/cluster.h"
 
 namespace session {

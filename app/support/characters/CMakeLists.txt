@@ -1,3 +1,4 @@
 raftarium_library(characters
+  json_text.cc
   meant.cc
   unicode.cc)

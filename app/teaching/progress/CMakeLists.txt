@@ -7,4 +7,4 @@ raftarium_library(progress COLD
   report.cc
   schedule.cc
   text.cc)
-target_link_libraries(progress PUBLIC lesson session PRIVATE os)
+target_link_libraries(progress PUBLIC readers lesson session PRIVATE os)

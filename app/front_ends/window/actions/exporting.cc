@@ -2,10 +2,10 @@
 
 #include <filesystem>
 
+#include "app/export/job.h"
 #include "app/front_ends/window/actions/choosing.h"
 #include "app/front_ends/window/state/outside.h"
 #include "app/front_ends/window/state/ui_state.h"
-#include "app/pictures/export/job.h"
 #include "app/simulation/session/session.h"
 #include "app/support/files/new_file.h"
 

@@ -12,11 +12,11 @@
 #include <string>
 #include <vector>
 
+#include "app/export/format.h"
 #include "app/front_ends/window/state/folder.h"
 #include "app/front_ends/window/state/pages.h"
 #include "app/pictures/explain/checks.h"
 #include "app/pictures/explain/event_filter.h"
-#include "app/pictures/export/format.h"
 #include "app/pictures/scene/target.h"
 #include "app/pictures/scene/theme.h"
 #include "app/support/words/tr.h"

@@ -4,9 +4,9 @@
 #include <map>
 #include <optional>
 
-#include "app/checking/checks/operations.h"
-#include "app/checking/checks/smallest.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/simulation/checks/operations.h"
+#include "app/simulation/checks/smallest.h"
 #include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/history_known.h"
 #include "app/simulation/session/session.h"

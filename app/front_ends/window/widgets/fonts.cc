@@ -6,10 +6,10 @@
 #include <cfloat>
 #include <cmath>
 
+#include "app/export/font_files.h"
 #include "app/front_ends/window/widgets/code_boxes.h"
 #include "app/front_ends/window/widgets/face_for.h"
 #include "app/front_ends/window/widgets/stand_ins.h"
-#include "app/pictures/export/font_files.h"
 
 namespace ui {
 namespace {

@@ -1,7 +1,7 @@
 // The dialog File > Export. The user chooses a format, a part of the run, and the file to write.
+#include "app/export/page.h"
 #include "app/front_ends/window/panels/dialogs/dialogs.h"
 #include "app/front_ends/window/state/outside.h"
-#include "app/pictures/export/page.h"
 
 namespace ui {
 namespace {

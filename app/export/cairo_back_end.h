@@ -1,0 +1,28 @@
+// Draws a display list with Cairo, for bitmaps, vector files and the frames of films.
+#pragma once
+
+#include <cairo.h>
+
+#include "app/export/font_set.h"
+
+namespace exporter {
+
+// Owns a surface, and the context that draws on it.
+struct Canvas {
+  explicit Canvas(cairo_surface_t* made) : surface(made), to(cairo_create(made)) {}
+  ~Canvas() {
+    cairo_destroy(to);
+    cairo_surface_destroy(surface);
+  }
+  Canvas(const Canvas&) = delete;
+  Canvas& operator=(const Canvas&) = delete;
+  cairo_surface_t* surface;
+  cairo_t* to;
+};
+
+// `scale` is the size of a scene unit on the surface. If `pixels` is set, rectangles and straight
+// lines snap to whole pixels, so that they are sharp.
+void draw(const scene::DisplayList& list, cairo_t* to, const FontSet& fonts, double scale,
+          bool pixels);
+
+}  // namespace exporter

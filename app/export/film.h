@@ -1,0 +1,16 @@
+// Exports a run as a film. Cairo draws the frames, and ffmpeg reads them from a pipe.
+#pragma once
+
+#include "app/export/options.h"
+
+namespace exporter {
+
+// Returns the number of frames for the range, plus one second of frames that repeat the last one.
+std::uint64_t film_frames(const Options& options, const Range& range);
+
+// Writes `path` completely or not at all. Errors: kIo if ffmpeg is missing or fails, or the file
+// cannot be written; kUnavailable if `progress` returns false; those of approach().
+Status write_film(session::Session& session, const Options& options, const Range& range,
+                  const std::string& path, const session::Progress& progress);
+
+}  // namespace exporter

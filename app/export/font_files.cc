@@ -1,0 +1,106 @@
+#include "app/export/font_files.h"
+
+#include <stb/stb_truetype.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "os/system_fonts.h"
+
+namespace exporter {
+namespace {
+
+std::vector<std::filesystem::path> font_folders() {
+  std::vector<std::filesystem::path> folders;
+  const char* home = std::getenv("HOME");
+  const char* data_home = std::getenv("XDG_DATA_HOME");
+  if (data_home != nullptr && *data_home != '\0') {
+    folders.emplace_back(std::filesystem::path(data_home) / "fonts");
+  } else if (home != nullptr && *home != '\0') {
+    folders.emplace_back(std::filesystem::path(home) / ".local/share/fonts");
+  }
+  const char* data_dirs = std::getenv("XDG_DATA_DIRS");
+  std::string list =
+      data_dirs != nullptr && *data_dirs != '\0' ? data_dirs : "/usr/local/share:/usr/share";
+  for (std::size_t start = 0; start <= list.size();) {
+    const std::size_t end = std::min(list.find(':', start), list.size());
+    if (end > start)
+      folders.emplace_back(std::filesystem::path(list.substr(start, end - start)) / "fonts");
+    start = end + 1;
+  }
+  const std::filesystem::path system = "/usr/share/fonts";
+  if (std::find(folders.begin(), folders.end(), system) == folders.end()) folders.push_back(system);
+  return folders;
+}
+
+// Returns nullopt if the file is missing, or if stb_truetype, which ImGui uses, cannot read it.
+std::optional<FontData> read_font(const os::FontFile& file) {
+  constexpr std::uint64_t kLeastBytes = 1024, kMostBytes = 128u << 20;
+  std::error_code error;
+  const std::uintmax_t size = std::filesystem::file_size(file.path, error);
+  if (error || size < kLeastBytes || size > kMostBytes) return std::nullopt;
+  FontData font{file.path, file.index, std::string(size, '\0')};
+  if (!std::ifstream(file.path, std::ios::binary)
+           .read(font.bytes.data(), static_cast<std::streamsize>(size)))
+    return std::nullopt;
+  const auto* const bytes = reinterpret_cast<const unsigned char*>(font.bytes.data());
+  const int offset = stbtt_GetFontOffsetForIndex(bytes, file.index);
+  stbtt_fontinfo info{};
+  if (offset < 0 || stbtt_InitFont(&info, bytes, offset) == 0) return std::nullopt;
+  font.line = stbtt_ScaleForMappingEmToPixels(&info, 1) / stbtt_ScaleForPixelHeight(&info, 1);
+  return font;
+}
+
+std::optional<FontData> find_font(const FaceFile& face) {
+  for (const std::filesystem::path& root : font_folders()) {
+    for (const std::filesystem::path& place : {root / face.folder / face.file, root / face.file}) {
+      if (auto font = read_font({place.string()})) return font;
+    }
+  }
+  for (const os::FontFile& other : os::fonts_like(face.like, face.must_have)) {
+    if (auto font = read_font(other)) return font;
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::size_t face_index(scene::Face face, int weight) {
+  if (face == scene::Face::kMono) return weight >= 600 ? 4 : 3;
+  return weight >= 600 ? 2 : weight >= 500 ? 1 : 0;
+}
+
+char32_t next_character(std::string_view& text, int& bytes) {
+  const auto byte = [&](std::size_t i) {
+    return i < text.size() ? static_cast<unsigned char>(text[i]) : 0u;
+  };
+  const unsigned head = byte(0);
+  bytes = head < 0x80 ? 1 : head < 0xE0 ? 2 : head < 0xF0 ? 3 : 4;
+  char32_t out = head;
+  if (bytes > 1) {
+    out = head & (0xFFu >> (bytes + 1));
+    for (int i = 1; i < bytes; ++i) out = out << 6 | (byte(static_cast<std::size_t>(i)) & 0x3Fu);
+  }
+  bytes = std::min(bytes, static_cast<int>(text.size()));
+  text.remove_prefix(static_cast<std::size_t>(bytes));
+  return out;
+}
+
+Result<const FontData*> font_for(const FaceFile& face) {
+  static std::map<std::string, FontData> found;
+  if (const auto known = found.find(face.file); known != found.end()) return &known->second;
+  if (auto font = find_font(face)) return &found.emplace(face.file, *std::move(font)).first->second;
+  std::string searched;
+  for (const std::filesystem::path& root : font_folders())
+    searched += (searched.empty() ? "" : ", ") + root.string();
+  return Error{Code::kNotFound, "font " + std::string(face.file) + " not found in " + searched +
+                                    ", and no other font can take its place; install the package " +
+                                    face.package};
+}
+
+}  // namespace exporter

@@ -1,0 +1,54 @@
+#include "app/export/markup.h"
+
+#include "app/pictures/scene/display_list.h"
+
+namespace exporter {
+
+std::string escaped(std::string_view text) {
+  std::string out;
+  const std::string clean = scene::printable(text);
+  for (std::size_t i = 0; i < clean.size(); ++i) {
+    // XML does not allow U+FFFE and U+FFFF, so they become U+FFFD.
+    const std::string_view next = std::string_view(clean).substr(i, 3);
+    if (next == "\xEF\xBF\xBE" || next == "\xEF\xBF\xBF") {
+      out += "\xEF\xBF\xBD";
+      i += 2;
+      continue;
+    }
+    switch (clean[i]) {
+      case '&':
+        out += "&amp;";
+        break;
+      case '<':
+        out += "&lt;";
+        break;
+      case '>':
+        out += "&gt;";
+        break;
+      case '"':
+        out += "&quot;";
+        break;
+      case '\'':
+        out += "&#39;";
+        break;
+      default:
+        out += clean[i];
+    }
+  }
+  return out;
+}
+
+std::string attribute(std::string_view name, std::string_view value) {
+  return " " + std::string(name) + "=\"" + escaped(value) + "\"";
+}
+
+std::string element(std::string_view name, std::string_view attributes_html,
+                    std::string_view html) {
+  std::string out = "<";
+  for (const std::string_view piece :
+       std::initializer_list<std::string_view>{name, attributes_html, ">", html, "</", name, ">"})
+    out += piece;
+  return out;
+}
+
+}  // namespace exporter

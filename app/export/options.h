@@ -1,0 +1,46 @@
+// What is to be exported, and how.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "app/export/format.h"
+#include "app/pictures/scene/theme.h"
+#include "app/simulation/session/session.h"
+
+namespace exporter {
+
+struct Options {
+  Format format = Format::kHtml;
+  View view = View::kRing;
+  // The moment that a picture shows (default: the end), or at which a page opens.
+  std::optional<session::Target> at;
+  // The part of the run to export (default: all of it).
+  std::optional<session::Target> from, to;
+  int width = 0, height = 0;               // in pixels; 0: the format's default
+  const scene::Theme* theme = nullptr;     // null: the format's default
+  std::uint64_t fps = 25;                  // frames per second, for films
+  std::uint64_t millis_per_second = 1000;  // thousandths of a tick per second of playback
+};
+
+// Returns the options of a film that is small enough for a chat or a slide. It shows the last key
+// moments before the session's position, in ten seconds at most.
+Options short_film(const session::Session& session, Options options);
+
+// Checks that the options fit together. Errors: kInvalidArgument, naming the option.
+Status check(const Options& options);
+
+struct Range {
+  sim::Position from, to, at;
+  bool contains(const sim::Position& position) const {
+    return !session::is_before(position, from) && !session::is_before(to, position);
+  }
+};
+// Finds the positions in the run that the options name, and leaves the session at `to`. Errors:
+// those of Session::seek(); kInvalidArgument if `from` lies after `to`, or `at` is not between
+// them.
+Result<Range> find_range(session::Session& session, const Options& options,
+                         const session::Progress& progress);
+
+}  // namespace exporter

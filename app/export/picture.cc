@@ -1,0 +1,204 @@
+#include "app/export/picture.h"
+
+#include <algorithm>
+
+#include "app/pictures/scene/leadership.h"
+#include "app/pictures/scene/ring.h"
+#include "app/pictures/scene/sequence.h"
+#include "app/presenting/caption.h"
+#include "app/presenting/pictures.h"
+#include "app/simulation/session/line.h"
+
+namespace exporter {
+namespace {
+
+constexpr float kMargin = 24, kHead = 44, kLine = 26, kFoot = 44;
+// In a picture of this size, one scene unit is one pixel.
+constexpr double kWidth = 1200, kHeight = 750;
+
+const scene::Style kNoteStyle{.size = 17, .weight = 500};
+
+const scene::Theme& theme_of(const Options& options) {
+  if (options.theme != nullptr) return *options.theme;
+  return options.format == Format::kPdf ? scene::light_theme() : scene::dark_theme();
+}
+
+std::pair<int, int> pixels_of(const Options& options) {
+  if (options.width != 0) return {options.width, options.height};
+  if (options.format == Format::kPdf) return {1123, 794};  // A4 landscape at 96 dpi
+  if (is_film(options.format)) return {1280, 720};
+  return {1600, 1000};
+}
+
+}  // namespace
+
+std::string summary_of(const sim::ClusterView& view) {
+  const std::string leader =
+      view.leader == raft::kNoNode ? "no leader" : "leader " + scene::leader_words(view).english();
+  return "term " + std::to_string(view.term.value) + " · " + leader + " · commit " +
+         std::to_string(view.commit.value);
+}
+
+std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Position& at) {
+  std::string_view text;
+  for (const session::Mark& note : notes) {
+    if (session::is_before(at, note.at)) break;
+    text = note.text;
+  }
+  return text;
+}
+
+std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
+                                 float room, std::size_t most, const scene::Style& style) {
+  std::vector<std::string> lines;
+  std::string line;
+  while (!text.empty() && lines.size() < most) {
+    const std::size_t end = std::min(text.find_first_of(" \n"), text.size());
+    const std::string longer = line + (line.empty() ? "" : " ") + std::string(text.substr(0, end));
+    if (!line.empty() && measure.width_in(scene::printable(longer), style) > room) {
+      if (lines.size() + 1 == most) {  // the last line takes the rest
+        line += " " + std::string(text);
+        break;
+      }
+      lines.push_back(std::move(line));
+      line = std::string(text.substr(0, end));
+    } else {
+      line = longer;
+    }
+    text.remove_prefix(std::min(text.size(), end + 1));
+  }
+  if (!line.empty()) lines.push_back(std::move(line));
+  if (lines.empty()) return lines;
+  std::replace(lines.back().begin(), lines.back().end(), '\n', ' ');
+  return lines;
+}
+
+Picture::Picture(const scene::TextMeasure& measure, const Options& options, const Range& range,
+                 const session::Recording& recording)
+    : view_(options.view),
+      film_(is_film(options.format)),
+      theme_(theme_of(options)),
+      width_(pixels_of(options).first),
+      height_(pixels_of(options).second),
+      title_(recording.title),
+      notes_(session::Line(recording, recording.active).marks()),
+      list_(measure) {
+  std::erase_if(notes_, [](const auto& mark) { return mark.kind != session::MarkKind::kNote; });
+  if (options.from && !film_) from_ = range.from;
+  const double natural = std::min(width_ / kWidth, height_ / kHeight);
+  // Do not scale down too far, so that the text stays readable.
+  scale_ = std::max(natural, 0.75) * static_cast<double>(theme_.zoom);
+  page_ = {0, 0, static_cast<float>(width_ / scale_), static_cast<float>(height_ / scale_)};
+  small_ = page_.w < 960 || page_.h < 600;
+}
+
+const scene::DisplayList& Picture::build(session::Session& session) {
+  list_.clear();
+  list_.rect(page_, 0, {.fill = theme_.canvas});
+  const float head = title_.empty() ? 0 : kHead;
+  std::vector<std::string> note;
+  const std::string_view said = note_at(notes_, session.position());
+  if (!said.empty()) note = wrapped(list_.measure(), said, page_.w - 2 * kMargin, 2, kNoteStyle);
+  // In a film, the caption keeps its height from frame to frame.
+  const std::size_t lines = film_ && !notes_.empty() ? 2 : note.size();
+  const float foot = kFoot + (lines == 0 ? 0 : 8) + kLine * static_cast<float>(lines);
+  const scene::Box stage{0, head, page_.w, std::max(1.0f, page_.h - head - foot)};
+  draw_view(session, stage);
+  if (head > 0) draw_head(session, {0, 0, page_.w, head});
+  draw_caption(session, {0, page_.h - foot, page_.w, foot}, note);
+  return list_;
+}
+
+void Picture::draw_view(session::Session& session, const scene::Box& box) {
+  stage_.show(session);
+  const sim::ClusterView& view = stage_.view();
+  const scene::Pen pen{list_, theme_};
+  switch (view_) {
+    case View::kRing:
+      presenting::draw_ring(
+          pen, view, stage_.marks(),
+          {.box = box, .kind = presenting::RingKind::kAlone, .small = small_, .labels = true});
+      return;
+    case View::kSequence:
+      return draw_sequence(session, box);
+    case View::kLogs: {
+      // The rows have a largest height, and the legend should stay near them.
+      const float high = std::min(box.h, 150 + 48 * static_cast<float>(view.nodes.size()));
+      const scene::Box rows{box.x, box.y + (box.h - high) / 2, box.w, high};
+      list_.rect(box, 0, {.fill = theme_.panel});
+      presenting::draw_logs(pen, view, stage_.marks(),
+                            {.box = rows, .small = small_, .legend = true});
+      return;
+    }
+  }
+}
+
+void Picture::draw_sequence(session::Session& session, const scene::Box& box) {
+  const sim::ClusterView& view = session.view();
+  sequence_.update(session.facts());
+  sequence_.add_stopped_nodes(view);
+  const scene::TimeAxis axis(sequence_, view.position.at, true);
+  scene::SequenceInput input;
+  input.stage = box;
+  input.small = small_;
+  input.model = &sequence_;
+  input.facts = &session.facts();
+  input.axis = &axis;
+  for (const sim::NodeView& node : view.nodes) input.nodes.push_back(node.id);
+  input.now = view.position.at;
+  const double wide = static_cast<double>(scene::layout_sequence(input).plot.w);
+  const double now = axis.place_of(input.now);
+  if (from_) {
+    const double first = axis.place_of(from_->at);
+    input.ticks = std::max(0.5, (now - first) * 1.04);
+    input.left = first - (now - first) * 0.01;
+  } else {
+    constexpr double kUnitsPerTick = 84;
+    input.ticks = wide / kUnitsPerTick;
+    input.left = now - input.ticks * 0.94;
+  }
+  std::vector<scene::HitRegion> hits;
+  scene::build_sequence(input, theme_, list_, hits);
+}
+
+void Picture::draw_head(session::Session& session, const scene::Box& box) {
+  const sim::ClusterView& view = session.view();
+  list_.rect(box, 0, {.fill = theme_.panel});
+  list_.line({box.x, box.bottom()}, {box.right(), box.bottom()}, {.stroke = theme_.divider});
+  const std::string state = summary_of(view);
+  const scene::Style muted{.size = 14, .color = theme_.ink2, .anchor = scene::Anchor::kEnd};
+  list_.text(box.right() - kMargin, box.y + 28, state, muted);
+  const float room = box.w - 2 * kMargin - list_.width(state, muted) - 24;
+  if (room > 40) {
+    list_.text_within(kMargin, box.y + 28, title_, room,
+                      {.size = 16, .color = theme_.ink, .weight = 600});
+  }
+}
+
+void Picture::draw_caption(session::Session& session, const scene::Box& box,
+                           const std::vector<std::string>& note) {
+  list_.rect(box, 0, {.fill = theme_.panel});
+  list_.line({box.x, box.y}, {box.right(), box.y}, {.stroke = theme_.divider});
+  float y = box.y + 8;
+  scene::Style said = kNoteStyle;
+  said.color = theme_.ink;
+  for (const std::string& line : note) {
+    y += kLine;
+    list_.text_within(kMargin, y, line, box.w - 2 * kMargin, said);
+  }
+  const float foot = box.bottom() - 17;
+  const sim::Position at = session.position();
+  const scene::Style when{
+      .size = 14, .color = theme_.ink2, .face = scene::Face::kMono, .anchor = scene::Anchor::kEnd};
+  const std::string clock = "tick " + sim::screen_text(at.at);
+  list_.text(box.right() - kMargin, foot, clock, when);
+  const float end = box.right() - kMargin - list_.width(clock, when) - 20;
+  const scene::Told told = presenting::caption_of(session);
+  if (told.what.empty()) return;
+  const float x = list_.text_within(kMargin, foot, told.what.text(), end - kMargin,
+                                    {.size = 15, .color = theme_.ink, .weight = 600});
+  if (!told.why.empty() && end - x > 80)
+    list_.text_within(x, foot, "; " + told.why.text(), end - x, {.size = 15, .color = theme_.ink2});
+}
+
+}  // namespace exporter

@@ -1,0 +1,60 @@
+// Draws one moment of a run as a display list, for stills and films.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "app/export/options.h"
+#include "app/pictures/scene/display_list.h"
+#include "app/pictures/scene/sequence_model.h"
+#include "app/presenting/stage.h"
+
+namespace exporter {
+
+// Returns the headline of a picture or page, such as "term 2 · leader n3 · commit 7".
+std::string summary_of(const sim::ClusterView& view);
+
+// Returns the author's last note at or before `at`, or an empty text if there is none.
+std::string_view note_at(const std::vector<session::Mark>& notes, const sim::Position& at);
+// Wraps the text into at most `most` lines of width `room`. The last line takes all the rest.
+std::vector<std::string> wrapped(const scene::TextMeasure& measure, std::string_view text,
+                                 float room, std::size_t most, const scene::Style& style);
+
+class Picture {
+ public:
+  // `measure` must outlive the picture.
+  Picture(const scene::TextMeasure& measure, const Options& options, const Range& range,
+          const session::Recording& recording);
+
+  // Width and height are in pixels. The scale is the number of pixels in a scene unit.
+  int width() const { return width_; }
+  int height() const { return height_; }
+  double scale() const { return scale_; }
+  // Draws the session's current moment. A film calls this in time order. The result is valid until
+  // the next call.
+  const scene::DisplayList& build(session::Session& session);
+
+ private:
+  void draw_view(session::Session& session, const scene::Box& box);
+  void draw_sequence(session::Session& session, const scene::Box& box);
+  void draw_head(session::Session& session, const scene::Box& box);
+  void draw_caption(session::Session& session, const scene::Box& box,
+                    const std::vector<std::string>& note);
+
+  View view_;
+  bool film_;
+  const scene::Theme& theme_;
+  int width_, height_;
+  std::string title_;                  // shown above the picture; may be empty
+  std::vector<session::Mark> notes_;   // the author's `say` commands, by position
+  std::optional<sim::Position> from_;  // the start of the sequence view in a still picture
+  double scale_ = 1;
+  bool small_ = false;
+  scene::Box page_;
+  scene::DisplayList list_;
+  scene::SequenceModel sequence_;
+  presenting::Stage stage_;
+};
+
+}  // namespace exporter

@@ -1,0 +1,64 @@
+#include "app/simulation/checks/violation.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/support/words/narrate.h"
+
+namespace check {
+
+FactNote note_of(const sim::Fact& fact) {
+  return {fact.id, fact.node, fact.at, words::narrate(fact).what};
+}
+
+Violation violation_at(Property property, const sim::Fact& now, words::Phrase text,
+                       FactNote earlier, std::vector<sim::NodeId> nodes) {
+  return {property,           now.event,    now.at,          std::move(text),
+          std::move(earlier), note_of(now), std::move(nodes)};
+}
+
+void Findings::add(Property property, const sim::Fact& now, words::Phrase text, FactNote earlier,
+                   std::vector<sim::NodeId> nodes) {
+  add(violation_at(property, now, std::move(text), std::move(earlier), std::move(nodes)));
+}
+
+void Findings::add(Violation violation) {
+  const auto which = static_cast<std::uint8_t>(violation.property);
+  if (++counts_[which] > kMaxPerProperty) return;
+  std::sort(violation.nodes.begin(), violation.nodes.end());
+  violation.nodes.erase(std::unique(violation.nodes.begin(), violation.nodes.end()),
+                        violation.nodes.end());
+  violation.expected = violation.ordered || expected_[which];
+  for (const std::string& cause : causes_)
+    violation.text = words::phrase("{1}; cause: {2}", violation.text, cause);
+  auto place = list_.end();
+  const auto later = [&violation](const Violation& known) {
+    return known.event != violation.event ? known.event > violation.event
+                                          : known.property > violation.property;
+  };
+  while (place != list_.begin() && later(*std::prev(place))) --place;
+  list_.insert(place, std::move(violation));
+}
+
+void Findings::expect(std::optional<Property> property) {
+  for (std::uint8_t i = 0; i < kProperties; ++i) {
+    if (!property || static_cast<Property>(i) == *property) expected_[i] = true;
+  }
+  for (Violation& violation : list_) {
+    violation.expected =
+        violation.ordered || expected_[static_cast<std::uint8_t>(violation.property)];
+  }
+}
+
+void Findings::expect_nothing() {
+  for (bool& expected : expected_) expected = false;
+  for (Violation& violation : list_) violation.expected = violation.ordered;
+}
+
+void Findings::add_cause(std::string line) {
+  if (std::find(causes_.begin(), causes_.end(), line) == causes_.end()) {
+    causes_.push_back(std::move(line));
+  }
+}
+
+}  // namespace check
