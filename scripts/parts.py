@@ -17,10 +17,13 @@ import xml.etree.ElementTree
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import IO, Sequence
+from typing import Sequence
 
 ROOT = Path(__file__).resolve().parent.parent
 SKIPPED = 77
+# How ctest, ninja, Go and Python's unittest begin to report a failure.
+FAILURE = re.compile(r"\*\*\*(Failed|Exception|Timeout)|^(FAILED|FAIL|ERROR|--- FAIL): ")
+CAUSE_LINES = 30
 
 
 @dataclass(frozen=True)
@@ -68,6 +71,7 @@ class Outcome:
     skipped: list[str] = field(default_factory=list)  # each with its reason
     seconds: float = 0
     cpu_seconds: float = 0
+    cause: list[str] = field(default_factory=list)
 
     def add_skip(self, name: str, excuses: Sequence[Excuse]) -> None:
         reason = next((excuse.reason for excuse in excuses if excuse.covers(name)), None)
@@ -135,23 +139,32 @@ def judge(part: Part, status: int) -> Outcome:
 class Exit:
     status: int
     cpu_seconds: float  # with those of the children that the command waited for
-    output: bytes = b""
+    output: str
 
 
-def execute(part: Part, prefix: Sequence[str] = (), output: IO[bytes] | None = None) -> Exit:
-    with subprocess.Popen([*prefix, *part.command], cwd=ROOT, env={**os.environ, **part.environment},
-                          stdin=subprocess.DEVNULL, stdout=output, stderr=output) as process:
-        _, status, usage = os.wait4(process.pid, 0)
-        process.returncode = os.waitstatus_to_exitcode(status)
-    return Exit(process.returncode, usage.ru_utime + usage.ru_stime)
+def execute(part: Part) -> Exit:
+    """Prints the output as it comes, unless the part runs beside others. A pipe would wait for processes that it leaves."""
+    command = ["nice", "-n", "19", *part.command] if part.beside else part.command
+    ended, status, output = 0, 0, ""
+    with tempfile.NamedTemporaryFile("ab") as log, open(log.name, encoding="utf-8", errors="replace") as reader:
+        with subprocess.Popen(command, cwd=ROOT, env={**os.environ, **part.environment},
+                              stdin=subprocess.DEVNULL, stdout=log, stderr=log) as process:
+            while not ended:
+                time.sleep(0.1)
+                ended, status, usage = os.wait4(process.pid, os.WNOHANG)
+                news = reader.read()
+                output += news
+                if not part.beside:
+                    print(news, end="", flush=True)
+            process.returncode = os.waitstatus_to_exitcode(status)
+    return Exit(process.returncode, usage.ru_utime + usage.ru_stime, output)
 
 
-def execute_beside(part: Part) -> Exit:
-    with tempfile.TemporaryFile() as output:
-        ended = execute(part, ["nice", "-n", "19"], output)
-        output.seek(0)
-        ended.output = output.read()
-    return ended
+def cause_in(output: str) -> list[str]:
+    """The lines from the first report of a failure on, or else the last lines."""
+    lines = [line[:200] for line in output.splitlines() if line.strip()]
+    first = next((number for number, line in enumerate(lines) if FAILURE.search(line)), -CAUSE_LINES)
+    return lines[first:][:CAUSE_LINES]
 
 
 def run(part: Part, started: Future[Exit] | None) -> Outcome:
@@ -160,8 +173,10 @@ def run(part: Part, started: Future[Exit] | None) -> Outcome:
         part.junit.unlink(missing_ok=True)
     start = time.monotonic()
     ended = started.result() if started else execute(part)
-    print(ended.output.decode(errors="replace"), end="", flush=True)
+    if started:
+        print(ended.output, end="", flush=True)
     outcome = judge(part, ended.status)
+    outcome.cause = cause_in(ended.output) if outcome.failed else []
     outcome.seconds = time.monotonic() - start
     outcome.cpu_seconds = ended.cpu_seconds
     print(f"=== {part.name}: {outcome.failed} failed, {outcome.seconds:.0f} s, {outcome.cpu_seconds:.0f} s of CPU", flush=True)
@@ -174,6 +189,10 @@ def print_table(rows: Sequence[tuple[Part, Outcome]], limit: int) -> None:
         print(f"{name:<16}{outcome.passed:>8}{outcome.failed:>8}{len(outcome.skipped):>9}"
               f"{outcome.cpu_seconds:>8.0f}{outcome.seconds:>9.0f}{budget:>8}{late}")
 
+    # Often only the end of a long log is kept.
+    for part, outcome in rows:
+        if outcome.cause:
+            print(f"\n=== why {part.name} failed", *outcome.cause, sep="\n")
     print(f"\n{'part':<16}{'passed':>8}{'failed':>8}{'skipped':>9}{'CPU':>8}{'seconds':>9}{'budget':>8}")
     total = Outcome()
     for part, outcome in rows:
@@ -200,7 +219,7 @@ def with_needs(parts: Sequence[Part], names: Sequence[str]) -> list[Part]:
 
 def run_all(parts: Sequence[Part], lane: ThreadPoolExecutor) -> list[tuple[Part, Outcome]]:
     rows: list[tuple[Part, Outcome]] = []
-    started = {part.name: lane.submit(execute_beside, part) for part in parts if part.beside}
+    started = {part.name: lane.submit(execute, part) for part in parts if part.beside}
     for part in parts:
         broken = [earlier.name for earlier, outcome in rows if earlier.name in part.needs and outcome.failed]
         if broken:

@@ -59,6 +59,9 @@ def _without_moved(first: int, run: list[str], old: set[str]) -> Iterator[int]:
 def new_lines(root: Path, base: str = BASE) -> dict[str, set[int]]:
     """The numbers of the new lines of each file that has some; those not committed count, too."""
     old = {line.strip() for line in _git(root, "grep", "-hI", "-e", "", base, "--", *CODE).split("\n")}
+    # An #include that follows its header to another folder is not new.
+    moved = _git(root, "diff", "--find-renames", "--name-only", "--diff-filter=R", base, "--", "*.h")
+    old |= {f'#include "{header}"' for header in moved.splitlines()}
     found: dict[str, set[int]] = {}
     diff = _git(root, "-c", "core.quotePath=false", "diff", "--unified=0", "--find-renames", "--no-color",
                 "--no-ext-diff", "--src-prefix=a/", "--dst-prefix=b/", base, "--", *CODE)

@@ -145,6 +145,17 @@ class ContinuousIntegration(unittest.TestCase):
                 command = load("alone").syntax_check("c++ -Winvalid-pch -include pch.h -o a.o -c a.cc")
                 self.assertEqual(subprocess.run(command, cwd=folder, capture_output=True, check=False).returncode == 0, compiles)
 
+    def test_the_cause_of_a_failure_is_repeated_near_the_end(self):
+        fails = ["sh", "-c", "seq 500; echo FAIL: test_x; seq 500; exit 1"]
+        _, lines = self.run_parts(self.ci.Part("a", 9, fails), self.ci.Part("b", 9, ["seq", "500"]))
+        self.assertEqual(lines.count("FAIL: test_x"), 2)
+        self.assertIn("FAIL: test_x", lines[-50:])
+
+    def test_a_header_that_has_only_moved_changes_no_source(self):
+        diff = ('+++ b/a.cc\n-#include "old/x.h"\n+#include "new/x.h"\n+++ b/b.h\n-#include "old/x.h"\n+#include "old/y.h"\n'
+                '+++ b/c.cc\n-f();\n+f();\n')
+        self.assertEqual(load("alone").real_changes(diff, {"old/x.h": "new/x.h"}), {"b.h": True, "c.cc": False})
+
     def test_all_pass(self):
         status, lines = self.run_parts(self.ci.Part("a", 9, ["true"]), self.ci.Part("b", 9, ["true"], ["a"]))
         self.assertEqual((status, lines[-1]), (0, "2 passed, 0 failed"))
