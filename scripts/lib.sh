@@ -19,6 +19,9 @@ skip() { die 77 "$@"; }
 # shellcheck source=packages.sh
 source "$root/scripts/packages.sh"
 
+# with_display COMMAND...: without -noreset, Xvfb restarts when one browser leaves, and may refuse the next.
+with_display() { xvfb-run --auto-servernum --server-args='-screen 0 1280x1024x24 -noreset' "$@"; }
+
 core_count() { nproc 2>/dev/null || getconf _NPROCESSORS_ONLN; }
 
 # How many compilers at once: one a core, and up to 2 GB of memory each.
