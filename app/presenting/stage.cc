@@ -45,7 +45,8 @@ void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointe
   for (const check::Violation& violation : run.violations) {
     if (violation.event > run.event) continue;
     if (!alarm_) alarm_ = violation;
-    if (!violation.expected && marks_.broken.empty()) marks_.broken = violation.nodes;
+    // An expected one counts, too. Otherwise a later `expect violation` would change this moment.
+    if (!violation.ordered && marks_.broken.empty()) marks_.broken = violation.nodes;
   }
 }
 

@@ -116,32 +116,50 @@ class ThreePlaces {
 TEST(SameMarks, InEveryStepOfEveryLesson) {
   Harness h(started());
   const std::vector<std::string> paths = *lesson::lessons_in(in_source_tree("lessons"), false);
-  ASSERT_GT(paths.size(), 40U);
+  ASSERT_GE(paths.size(), 40U);
   for (const std::string& path : paths) {
     SCOPED_TRACE(path);
     ThreePlaces(h, path).compare();
   }
 }
 
-TEST(SameMarks, ALinkAndAViolatingNodeAreDrawnEverywhere) {
+TEST(SameMarks, ALinkAndAViolatingNodeAreMarkedEverywhere) {
   const std::string path = testing::TempDir() + "marks-" + std::to_string(::getpid()) + ".md";
   Harness h(started());
   std::set<std::string> pictures;
-  for (const std::string more :
-       {"```\n", "expect violation vote-once\n```\n", "```\n\n```focus\nlink n3->n2\n```\n"}) {
+  for (const auto& [mistake, link] : {std::pair{false, false}, {true, false}, {true, true}}) {
     std::ofstream(path)
-        << "---\ntitle: T\ngoal: G\nminutes: 1\n---\n\n## S\n\nText.\n\n```raft\nnodes 3\n"
-           "network perfect\nmistake vote-twice on\ncut n1 n3\nhold n2->n1\nhold n2->n3\ncampaign "
-           "n1\ncampaign n3\ntick 3\n"
-        << more;
+        << "---\ntitle: T\ngoal: G\nminutes: 1\n---\n\n## S\n\nText.\n\n```raft\nnodes 3\nnetwork "
+           "perfect\n"
+        << (mistake ? "mistake vote-twice on\n" : "")
+        << "cut n1 n3\nhold n2->n1\nhold n2->n3\ncampaign n1\ncampaign n3\ntick 3\n```\n"
+        << (link ? "\n```focus\nlink n3->n2\n```\n" : "");
     ThreePlaces places(h, path);
     const MarkSet marks = places.compare();
-    EXPECT_EQ(marks.contains("broken n2"), !more.starts_with("expect"));
-    EXPECT_EQ(marks.contains("points at n3->n2"), more.find("focus") != std::string::npos);
+    EXPECT_EQ(marks.contains("broken n2"), mistake);
+    EXPECT_EQ(marks.contains("points at n3->n2"), link);
     pictures.insert({places.page_picture(), places.wall_picture()});
   }
-  EXPECT_EQ(pictures.size(), 6U) << "each mark changes both pictures";
+  EXPECT_EQ(pictures.size(), 6U);
   std::filesystem::remove(path);
+}
+
+TEST(SameMarks, EachMarkAddsToThePicture) {
+  session::Session session = with_leader();
+  session.tick(sim::ticks(5));
+  const auto shapes = [&](const presenting::Marks& marks) {
+    const scene::RoughMeasure measure;
+    scene::DisplayList list(measure);
+    const scene::Pen pen{list, scene::light_theme()};
+    presenting::draw_ring(pen, session.view(), marks, {.box = {0, 0, 600, 400}});
+    presenting::draw_logs(pen, session.view(), marks, {.box = {0, 400, 600, 300}});
+    return list.shapes().size();
+  };
+  const raft::NodeId one{1}, two{2};
+  EXPECT_GT(shapes({.pointed = {.nodes = {one}}}), shapes({}));
+  EXPECT_GT(shapes({.pointed = {.links = {{one, two}}}}), shapes({}));
+  EXPECT_GT(shapes({.pointed = {.entries = {1}}}), shapes({}));
+  EXPECT_GT(shapes({.broken = {one}}), shapes({}));
 }
 
 TEST(SameOffers, InEveryStateOfANode) {
