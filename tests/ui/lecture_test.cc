@@ -45,7 +45,8 @@ TEST_F(LectureWindow, TheHealthyClusterHasItsFirstLeader) {
 }
 
 TEST_F(LectureWindow, PageUpGoesBackThroughARunsBookmarksBeforeItLeavesTheScene) {
-  std::ofstream(folder_ + "/a.scenario") << "tick 5\nbookmark one\ntick 30\nbookmark two\ntick 1\n";
+  std::ofstream(folder_ + "/a.scenario")
+      << "tick 5\nbookmark \"one\"\ntick 30\nbookmark \"two\"\ntick 1\n";
   Harness h(started());
   ASSERT_TRUE(h.app().open_file(playlist("5 Hello\n5 a.scenario at bookmark:two\n")));
   h.key(key::kPageDown);
