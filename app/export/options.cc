@@ -81,7 +81,7 @@ Status check(const Options& options) {
                  "--view sequence, pages and films");
   }
   if (ranged && options.format == Format::kApp)
-    return wrong("--app holds the whole run: give the moment at which it stands with --at");
+    return wrong("--app holds the whole run: use --at to choose the moment at which it opens");
   if (ranged && options.at && !is_page(options.format))
     return wrong("--at names one moment, --from and --to a part of the run: give one of them");
   if (is_film(options.format) && options.at)
@@ -121,8 +121,7 @@ Result<Range> find_range(session::Session& session, const Options& options,
   if (!page || !options.at) out.at = page ? out.from : out.to;
   if (session::is_before(out.to, out.from)) {
     return Error{Code::kInvalidArgument, "--from, " + session::position_text(out.from) +
-                                             ", lies behind --to, " +
-                                             session::position_text(out.to)};
+                                             ", is after --to, " + session::position_text(out.to)};
   }
   if (!out.contains(out.at)) {
     return Error{Code::kInvalidArgument, "--at, " + session::position_text(out.at) +

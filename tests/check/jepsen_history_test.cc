@@ -98,11 +98,12 @@ TEST(JepsenHistory, AsItIsPrinted) {
 
 TEST(JepsenHistory, WhatIsWrongIsSaidWithItsLine) {
   const std::pair<std::string, std::string> cases[] = {
-      {kWrite + "{:process 1, :type :invoke, :f :txn, :value []}", "line 3: ':f :txn' is none of"},
+      {kWrite + "{:process 1, :type :invoke, :f :txn, :value []}",
+       "line 3: ':f :txn' is not one of"},
       {kWrite + "{:process 1, :type :ok, :f :read, :value 1}",
        "line 3: process 1 has an answer without a call"},
       {"[{:process 1, :type", "line 1: has a name without a value"},
-      {"[" + kWrite + "7]", "line 3: is no map with :process, :type and :f"},
+      {"[" + kWrite + "7]", "line 3: is not a map with :process, :type and :f"},
       {"[{:a " + std::string(40, '['), "line 1: is nested too deeply"},
       {"[{:a \"b", "line 1: ends within a text"},
   };

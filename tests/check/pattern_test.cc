@@ -64,10 +64,10 @@ TEST(Pattern, WhatIsWrongIsSaidWithItsPlace) {
       {"\\q", "invalid escape sequence: \\q"},
       {"任(?=a)",
        "a pattern cannot look ahead or behind; a `skip` rule can leave lines out (character 2)"},
-      {"(?<Term>a)", "a name has small letters, digits and '_' (character 4)"},
+      {"(?<Term>a)", "a name may have lowercase letters, digits and '_' (character 4)"},
       {"(?<x>?:a)", "nothing to repeat (character 6)"},
       {"(a{1000}){1000}", "invalid repetition size: {1000}"},
-      {std::string(60, '('), "too many groups in each other (character 51)"},
+      {std::string(60, '('), "the groups are nested too deeply (character 51)"},
   };
   for (const auto& c : cases) EXPECT_EQ(caught(c[0], ""), c[1]) << c[0];
 }
@@ -79,7 +79,7 @@ TEST(Pattern, NoPatternTakesForEver) {
   EXPECT_EQ(caught("(a|a)*b", many), "");
   EXPECT_EQ(caught("(.*)(.*)(.*)(.*)(.*)x$", many), "");
   EXPECT_EQ(caught("^" + std::string(60, '(') + "a", many),
-            "too many groups in each other (character 52)");
+            "the groups are nested too deeply (character 52)");
 }
 
 }  // namespace

@@ -61,7 +61,7 @@ TEST(PrintRules, WhatIsWrongIsSaidWithItsLine) {
   const std::pair<std::string, std::string> cases[] = {
       {"", "there is no rule"},
       {"\nrole leader", "line 2: expected KIND FIELD=VALUE … : PATTERN"},
-      {"rule : x", "line 1: 'rule' is no kind of line in a trace"},
+      {"rule : x", "line 1: 'rule' is not a kind of line in a trace"},
       {"role leader : x", "line 1: expected FIELD=VALUE, found 'leader'"},
       {"role rank=1 : x", "line 1: there is no field 'rank'"},
       {"role : (?<rank>x)", "line 1: there is no field 'rank'"},

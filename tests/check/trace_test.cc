@@ -267,14 +267,14 @@ TEST(Trace, WhatIsWrongIsSaidWithItsLine) {
     return "{\"tick\":1,\"node\":1,\"term\":1," + std::string(rest) + "}";
   };
   const std::pair<std::string, std::string> cases[] = {
-      {"garbage", "line 1: is no JSON near its byte 1"},
-      {"\n\n7", "line 3: is no JSON object"},
+      {"garbage", "line 1: is not valid JSON near byte 1"},
+      {"\n\n7", "line 3: is not a JSON object"},
       {line("\"kind\":7"), "line 1: 'kind' must be a text"},
       {"{\"tick\":\"soon\"}", "line 1: 'tick' must be a number of ticks such as 12.5"},
       {"{\"tick\":1e300}", "line 1: 'tick' must be a number of ticks such as 12.5"},
       {"{\"tick\":1,\"node\":70000}", "line 1: 'node' is above 1000"},
       {"{\"tick\":1,\"node\":1,\"kind\":\"term\"}",
-       "line 1: 'term' must be a whole number from 0 on"},
+       "line 1: 'term' must be a whole number of 0 or more"},
       {line("\"kind\":\"append\",\"entries\":[[1]]"),
        "line 1: 'entries' must be a list of [index, term, content]"},
       {line("\"kind\":\"append\",\"entries\":[[1,1,\"a\"],[3,1,\"b\"]]"),
@@ -283,8 +283,8 @@ TEST(Trace, WhatIsWrongIsSaidWithItsLine) {
       {line("\"kind\":\"send\",\"to\":\"x9\""),
        "line 1: 'to' must be a node's number, or a client such as \"c1\""},
       {line("\"kind\":\"commit\",\"commit\":18446744073709551615"),
-       "line 1: 'commit' must be a whole number from 0 on"},
-      {std::string("{\"tick\":1,\0", 11), "line 1: is no JSON"},
+       "line 1: 'commit' must be a whole number of 0 or more"},
+      {std::string("{\"tick\":1,\0", 11), "line 1: is not valid JSON"},
   };
   for (const auto& [file, message] : cases) {
     const auto trace = check::read_trace(file);

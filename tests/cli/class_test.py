@@ -57,7 +57,7 @@ class Class(CliCase):
 
     def test_hand_in(self) -> None:
         out = self.path("ana.json")
-        self.check(7, "no lesson was begun", "lesson", "hand-in", out)
+        self.check(7, "no lesson has been started", "lesson", "hand-in", out)
         self.learn({"lesson": "01-first-election", "step": 3, "steps": 7, "finished": False, "at": 1700000000},
                    {"lesson": "01-first-election", "question": "ab", "step": 2, "number": 1, "choice": 3, "right": False,
                     "at": 1700000000})
@@ -111,7 +111,7 @@ class Class(CliCase):
         result = self.run_cli("lesson", "report", self.folder.name, self.path("none.json"), "--json")
         self.assertEqual(result.exit, 2)
         self.assertEqual(json.loads(result.out.splitlines()[0])["answered"], 1)
-        for path, why in ((cut, "no JSON"), (foreign, "nothing that `lesson hand-in` writes"), (newer, "newer version"),
+        for path, why in ((cut, "not valid JSON"), (foreign, "`lesson hand-in` did not write it"), (newer, "newer version"),
                           (bad, "'choice'"), (self.path("none.json"), "no such file"), (copy, "is left out")):
             with self.subTest(path):
                 self.assertTrue(any(path in line and why.lower() in line.lower() for line in result.err.splitlines()), result.err)

@@ -110,7 +110,7 @@ class ExploreTest(CliCase):
         self.check(1, "--nodes expects 1 to 5, found '6'", "explore", "--nodes", "6")
         self.check(1, "--memory expects a size such as 500M or 4G, found 'much'", "explore", "--memory", "much")
         self.check(1, "there is no mistake 'vote-twise'; did you mean vote-twice?", "explore", "--mistake", "vote-twise")
-        self.check(1, "a search knows nothing of 'value n1 x = 1'", "explore", "--until", "value n1 x = 1")
+        self.check(1, "a search cannot test 'value n1 x = 1'", "explore", "--until", "value n1 x = 1")
         self.check(1, "--at needs --from", "explore", "--at", "end")
         run = self.path("quorum.scenario")
         with open(run, "w", encoding="utf-8") as file:

@@ -50,7 +50,7 @@ class Traces(Case):
 
     def test_a_value_that_cannot_be_read_is_named(self):
         trace = self.write("a.jsonl", '{"tick":1,"node":1,"kind":"commit","term":1,"commit":"many"}\n')
-        self.check(2, 'a.jsonl: line 1: \'commit\' must be a whole number from 0 on, found "many"', "view", "--check", trace)
+        self.check(2, 'a.jsonl: line 1: \'commit\' must be a whole number of 0 or more, found "many"', "view", "--check", trace)
 
     def test_a_role_that_is_none_is_no_verdict(self):
         leads = '{"tick":1,"node":1,"kind":"role","term":1,"role":"leader"}\n'
@@ -84,7 +84,7 @@ class Histories(Case):
         self.assertIn("by process 12 ", self.ends(5, "check", stale))
         self.check(2, "line 7: expected process, type, function and value, found '12", "check",
                    self.write("history.txt", "\n".join(lines + ["12\t:ok"])))
-        self.check(2, "line 1: a process must be a whole number from 0 on, found x7", "check",
+        self.check(2, "line 1: a process must be a whole number of 0 or more, found x7", "check",
                    self.write("history.txt", "x7\t:invoke\t:read\tnil\n"))
 
     def test_no_operation_is_no_verdict(self):

@@ -91,7 +91,7 @@ class FuzzTest(CliCase):
         self.assertEqual((empty.exit, empty.out), (0, '{"seeds":0,"failures":0}\n'))
 
     def test_wrong_usage(self):
-        self.check(1, "--seeds A..B says which runs to make", "fuzz")
+        self.check(1, "give the seeds to run with --seeds A..B", "fuzz")
         for seeds in ("4..2", "x", "1..", "1..99999999999999999999"):
             self.check(1, "--seeds expects A..B", "fuzz", "--seeds", seeds)
         self.check(1, "--profile expects calm, network", "fuzz", "--seeds", "1", "--profile", "x")

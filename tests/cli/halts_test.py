@@ -95,7 +95,7 @@ class Verdicts(HaltCase):
 
     def test_searches_refuse_what_they_cannot_find(self):
         self.check(1, "this can never be true", "replay", self.record()[0], "--find", "in-flight vote n1->n1 > 0")
-        self.check(1, "a search knows nothing of", "explore", "--terms", "1", "--until", "in-flight request c1->n1 > 0")
+        self.check(1, "a search cannot test", "explore", "--terms", "1", "--until", "in-flight request c1->n1 > 0")
         self.assertEqual(self.run_cli("explore", "--terms", "1", "--changes", "1", "--crashes", "0", "--until", "role n3 = none").exit, 0)
 
 

@@ -96,7 +96,7 @@ class HostileTest(CliCase):
             "a disk of no node": (PREAMBLE + header(model) + record(7, number(1, 9) + message(2, b"x")), "a disk image of no node"),
             "disks of some nodes": (PREAMBLE + header(model) + record(7, number(1, 1) + message(2, b"x")) + BRANCH, "of some nodes and not of all"),
             "disks that are none": (PREAMBLE + header(model, 1) + record(7, number(1, 1) + message(2, b"x")) + BRANCH + END, "the database of n1: is not an SQLite database"),
-            "more behind the end": (good + END + b"x", "more behind the end"),
+            "more data after the end": (good + END + b"x", "more data after the end"),
         }
         self.assertGreaterEqual(len(bad), 10)
         for name, (data, sentence) in bad.items():

@@ -66,7 +66,7 @@ class Lessons(CliCase):
 
     def test_pictures(self):
         for where, message in [("nothing.png", "there is no picture"), ("01-tiny.md", "is no picture that can be read"),
-                               ("../../secret.png", "lies beside the lesson")]:
+                               ("../../secret.png", "must be in the lesson's folder")]:
             with self.subTest(where):
                 shutil.copy(os.path.join(TINY, "01-tiny.md"), self.english)
                 with open(self.english, encoding="utf-8") as file:

@@ -201,7 +201,7 @@ class Texts(CliCase):
         lesson, out = self.write("mine.md", "---\ntitle: Mine\n"), self.path("mine.html")
         self.check(1, "export to one file at a time", "export", lesson, "--article", out, "--png", out)
         self.check(1, "--theme does not apply to --article", "export", lesson, "--article", out, "--theme", "dark")
-        self.check(1, "would overwrite what is exported", "export", lesson, "--article", lesson)
+        self.check(1, "would overwrite the input file", "export", lesson, "--article", lesson)
         self.check(2, "nothing.md", "export", self.path("nothing.md"), "--article", out)
         self.assertFalse(os.path.exists(out))
 
@@ -255,7 +255,7 @@ class Texts(CliCase):
     def test_only_a_last_line_that_was_cut_off_is_left_out(self):
         cut = self.run_cli("view", "--check", self.write("a.jsonl", TRACE[:-9]))
         self.assertEqual((cut.exit, "line 4: the file ends within it" in cut.out), (0, True))
-        self.check(2, "line 4: is no JSON near its byte 61, at ';'", "view", "--check",
+        self.check(2, "line 4: is not valid JSON near byte 61, at ';'", "view", "--check",
                    self.write("a.jsonl", TRACE.rstrip("\n") + ";"))
 
     def test_no_command_is_passed_over_behind_a_line_that_looks_empty(self):
@@ -318,7 +318,7 @@ class Texts(CliCase):
                 (["check"], "a.jsonl", b'{"key":"caf\xe9"}\n', 2, "column 12 has a byte that is no UTF-8"),
                 (["check"], "a.edn", "{:process 0, :type :invoke, :f :write, :value “a”}", 2, "a curly quote “ (U+201C)"),
                 (["view", "--rules", "{}"], "a.rules", "role role=“x” : a\n", 2, "line 1: column 11 has a curly quote"),
-                (["run"], "a.scenario", "put x 'a b'\n", 1, "a text stands between two \""),
+                (["run"], "a.scenario", "put x 'a b'\n", 1, "put a text between two \""),
                 (["run"], "a.scenario", "set N2 sync-latency 1\n", 1, ":1:5: did you mean n2?"),
                 (["run"], "a.scenario", "\u200etick\n", 1, ":1:1: a mark of direction (U+200E)"),
                 (["run"], "a.scenario", "say \"a\"\v\n", 1, ":1:8: a control character"),

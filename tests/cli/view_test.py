@@ -85,7 +85,7 @@ class View(CliCase):
         call = "{:process 0, :type :invoke, :f :read, :value nil}\n"
         edn = self.write("history.edn", call + "{:process 0, :type :ok, :f :read, :value 3}\n")
         self.check(5, 'gave "3"', "check", edn)
-        self.check(2, "line 2: ':f :txn' is none of", "check",
+        self.check(2, "line 2: ':f :txn' is not one of", "check",
                    self.write("txn.edn", call + "{:process 1, :type :invoke, :f :txn, :value []}\n"))
 
 

@@ -55,7 +55,7 @@ TEST(CoverBlock, BadLinesAreRefusedWithTheirPlace) {
   const std::vector<std::pair<std::string, std::string>> cases = {
       {"vote n2, vot n3", "f.md:8:10: expected what to cover: term vote log"},
       {"log x3", "f.md:8:5: expected a node, such as log n2, found 'x3'"},
-      {"checks n1", "f.md:8:8: checks is of the whole run"},
+      {"checks n1", "f.md:8:8: checks applies to the whole run"},
       {"", "f.md:7: a cover says what the next question asks for"},
       {"nothing, checks", "f.md:7: nothing stands alone"},
   };

@@ -140,7 +140,7 @@ TEST(Lesson, IsTheSameAsPeopleTypeIt) {
 TEST(Lesson, ErrorsNameFileAndLine) {
   const std::vector<std::pair<std::string, std::string>> cases = {
       {"", "f.md:1: expected ---"},
-      {"---\ntitle: x\n", "f.md:1: no second ---"},
+      {"---\ntitle: x\n", "f.md:1: the header that begins here has no closing ---"},
       {"---\ntitle: x\ngoal: y\n---\n## S\n", "f.md:1: minutes is missing"},
       {"---\ntitle: x\ngoal: y\nminutes: 0\n---\n## S\n", "f.md:4: minutes expects"},
       {"---\ntitel: x\ntitle: x\ngoal: y\nminutes: 1\n---\n## S\n",
@@ -155,18 +155,18 @@ TEST(Lesson, ErrorsNameFileAndLine) {
       {small("```raft do hidden\ntick\n```\n"), "f.md:8: expected nothing, do, hidden, notes"},
       {small("```raft\ntick\n\ncrush n1\n```\n"),
        "f.md:11:1: expected a command; did you mean crash?"},
-      {small("```raft\ntick\n"), "f.md:8: no fence ends the block"},
+      {small("```raft\ntick\n"), "f.md:8: the block that begins here has no closing fence"},
       {small("```raft\ntick\n```\n```raft\nnodes 3\n```\n"), "f.md:12:1: nodes is a header line"},
       {small("```raft do\nseed 3\ntick\n```\n```goal\nup n1\n```\n"),
        "f.md:9:1: seed is a header line"},
       {small("```raft\nset n1 pre-vote perhaps\n```\n"), "f.md:9:"},
-      {small("- ```raft\n  tick\n  ```\n"), "f.md:8: a block `raft` stands by itself"},
+      {small("- ```raft\n  tick\n  ```\n"), "f.md:8: a block `raft` must not be inside a list"},
       {small("```goal\nleader\n```\n"), "f.md:9:7: expected"},
       {small("```goal\n  leader n1 n2\n```\n"), "f.md:9:13: "},
       {small("```goal\nviolation vote-once\n```\n"), "f.md:9:1: expected a predicate"},
       {small("```goal\n\n```\n"), "f.md:8: expected a predicate in the goal"},
       {small("```goal\nup n1\nup n2\n```\n"), "f.md:10: a goal is one predicate"},
-      {small("```goal now\nup n1\n```\n"), "f.md:8: nothing stands behind goal"},
+      {small("```goal now\nup n1\n```\n"), "f.md:8: expected nothing after goal"},
       {small("```goal\nup n1\n```\n```goal\nup n1\n```\n"), "f.md:11: the step has a goal already"},
       {small("```raft do\ntick\n```\n"), "f.md:8: `raft do` needs a block `goal`"},
       {small("```raft do\n# nothing\n```\n```goal\nup n1\n```\n"),
@@ -181,7 +181,7 @@ TEST(Lesson, ErrorsNameFileAndLine) {
       {small("```predict\nQ: q\n- [x] ä | ö | holds: lead n1\n- [ ] b\n```\n```raft\ntick\n```\n"),
        "f.md:10:22: "},
       {small("```predict\nQ: q\n- [x] a | holds: up n1\n- [ ] b\n```\n"),
-       "f.md:10: holds: is tested behind"},
+       "f.md:10: holds: is tested after"},
       {small("```focus\nnode n3, lnk n1\n```\n"), "f.md:9: expected node nX"},
       {small("```focus\npanel rings\n```\n"), "f.md:9: there is no panel 'rings'"},
       {small("```focus\nlink n3->n3\n```\n"), "f.md:9: link expects two nodes"},
@@ -211,13 +211,13 @@ TEST(Lesson, ReadsWhatItShould) {
 TEST(Lesson, HostileFilesAreRefusedOrRead) {
   std::string deep;
   for (int i = 0; i < 200; ++i) deep += std::string(static_cast<std::size_t>(2 * i), ' ') + "- x\n";
-  EXPECT_NE(first_error(small(deep)).find("f.md:27: lists and quotes lie in one another"),
+  EXPECT_NE(first_error(small(deep)).find("f.md:27: lists and quotes are nested"),
             std::string::npos)
       << first_error(small(deep));
   EXPECT_NE(first_error(small(std::string(100'000, '>'))).find("more than 20 deep"),
             std::string::npos);
   EXPECT_EQ(first_error(small(std::string("a\nb\0c", 5))),
-            "f.md:9: a control character, which is no text: byte 0");
+            "f.md:9: a control character is not allowed here: byte 0");
   EXPECT_EQ(first_error(small("a\n\xFF\n")), "f.md:9: a byte that is not UTF-8");
   EXPECT_EQ(first_error(small(std::string(kMaxLessonBytes, 'x'))).substr(0, 19),
             "f.md:1: is larger t");

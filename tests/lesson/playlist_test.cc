@@ -44,12 +44,11 @@ TEST(Playlist, SaysWhatIsWrongAndWhere) {
   };
   EXPECT_EQ(message("8 01.md\nten 02.md\n"),
             "a.playlist:2: a scene begins with its minutes, 1 to 600, found 'ten'");
-  EXPECT_EQ(message("8\n"),
-            "a.playlist:1: behind the minutes stands a lesson, a run, or what is to be said");
+  EXPECT_EQ(message("8\n"), "a.playlist:1: expected a lesson, a run or a title after the minutes");
   EXPECT_EQ(message("8 01.md step two\n"),
-            "a.playlist:1: behind step stands its number, from 1 on");
+            "a.playlist:1: expected a number of 1 or more after step");
   EXPECT_EQ(message("title: nothing\n"),
-            "a.playlist:1: no scene is in it: a line such as 8 01-first-election.md");
+            "a.playlist:1: the playlist has no scene: add a line such as 8 01-first-election.md");
   EXPECT_NE(message(std::string(kMaxPlaylistBytes + 1, '#')), "");
   std::string many;
   for (std::size_t i = 0; i <= kMostScenes; ++i) many += "1 x\n";

@@ -89,7 +89,7 @@ TEST(Slider, ErrorsSayWhereAndWhatToWrite) {
       {"5..20 step 5 at 10", "5..90 at 10", "f.md:11:15: a slider has at most 40 values"},
       {"5..20 step 5 at 10", "5..20 step 0", "f.md:11:15: the step is above 0"},
       {"at 10", "at 11", "f.md:11:31: 11 is none of the values"},
-      {"value timer", "value n3", "f.md:11:7: a name has letters, figures and -"},
+      {"value timer", "value n3", "f.md:11:7: a name has letters, digits and -"},
       {"count split", "count timer", "f.md:13:7: the name timer is taken"},
       {"runs 12", "runs 0", "f.md:12:6: expected how many runs each value gets, 1 to 1000"},
       {"runs 12", "runs 1000", "f.md:10: all runs together may take more than 1000000 ticks"},
@@ -106,7 +106,7 @@ TEST(Slider, ErrorsSayWhereAndWhatToWrite) {
       {"tick 3\n", "trick 3\n",
        "f.md:22:1: expected value, count, average, runs or a command; did you mean tick?"},
       {"nodes 3", "seed 3", "f.md:18:1: the runs of a slider have the seeds from 1 on"},
-      {"tick 3\n", "say \"x\"\n", "f.md:22:1: the runs of a slider are not looked at"},
+      {"tick 3\n", "say \"x\"\n", "f.md:22:1: the runs of a slider are not shown"},
   };
   for (const auto& [piece, other, error] : cases) {
     EXPECT_EQ(slider_error(replaced(kSlider, piece, other)).substr(0, error.size()), error)
@@ -118,7 +118,7 @@ TEST(Slider, ErrorsSayWhereAndWhatToWrite) {
             "f.md:22:14: e");
   const std::string late = slider_error(replaced(kSlider, "nodes 3\n", "nodes {timer}\n"));
   EXPECT_EQ(late.substr(0, 12), "f.md:18:7: e") << late;
-  EXPECT_NE(late.find("that is so where timer is 10"), std::string::npos) << late;
+  EXPECT_NE(late.find("this happens when timer is 10"), std::string::npos) << late;
 }
 
 // What a session makes of the same lines with the same seeds.

@@ -197,7 +197,7 @@ TEST(LessonText, EndsWithALineThatIsNone) {
   const Status status = play_as_text(tiny_lesson(), in, [](std::string_view) {}, {"en", 60});
   ASSERT_FALSE(status);
   EXPECT_EQ(status.error().message,
-            "a line of the input has more than 16 MiB, which no command has");
+            "a line of the input has more than 16 MiB, the limit for a command");
 }
 
 TEST(LessonText, TakesAnswersHintsAndCommands) {

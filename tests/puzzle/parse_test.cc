@@ -52,7 +52,7 @@ TEST(PuzzleFile, SaysWhatIsWrongAndWhere) {
            {"elections 9\ngoal no leader\n", "p.md:13: elections expects a number from 1 to 7"},
            {"elections 1\ngoal violation x\n", "p.md:14: there is no property 'x'"},
            {"elections 1\ngoal refused x\n", "p.md:14: there is no rule 'x'; there is older-log"},
-           {"elections 1\ngoal value n1 x = 1\n", "p.md:14: a search knows nothing of"},
+           {"elections 1\ngoal value n1 x = 1\n", "p.md:14: a search cannot test"},
            {"elections 1\nmistake x\n", "p.md:14: there is no mistake 'x'"},
            {"elections 1\ndisks wet\n", "p.md:14: disks are sure"},
            {"elections 1\nlives 3\n", "p.md:14: expected nodes, elections,"},
@@ -63,7 +63,7 @@ TEST(PuzzleFile, SaysWhatIsWrongAndWhere) {
     EXPECT_EQ(error.substr(0, one.error.size()), one.error) << one.rules;
   }
   EXPECT_EQ(error_of(file_with(kTwoCrowns, "```solution\ntick 5\n```\n")),
-            "p.md:20: only moves stand here, and time is none");
+            "p.md:20: only moves are allowed here, and passing time is not a move");
   EXPECT_EQ(error_of(file_with(kTwoCrowns, "```solution\ncampain n1\n```\n")).substr(0, 10),
             "p.md:20:1:");
 }
@@ -71,7 +71,7 @@ TEST(PuzzleFile, SaysWhatIsWrongAndWhere) {
 TEST(PuzzleFile, TakesNoControlCharacters) {
   std::string text = file_with(kTwoCrowns);
   text.insert(text.find("story"), 1, '\0');
-  EXPECT_EQ(error_of(text), "p.md:6: a control character, which is no text");
+  EXPECT_EQ(error_of(text), "p.md:6: a control character is not allowed here");
 }
 
 TEST(PuzzleFile, ATranslationHasTheSameRulesAndMoves) {

@@ -55,9 +55,9 @@ TEST(Script, SetBehindACommandIsACommand) {
 
 TEST(Script, HeaderLinesStandBeforeTheFirstCommand) {
   EXPECT_EQ(error_of("say \"a\"\nseed 1"),
-            "f:2:1: seed is a header line: it stands before the first command");
+            "f:2:1: seed is a header line: put it before the first command");
   EXPECT_EQ(error_of("tick\n\n  nodes 3"),
-            "f:3:3: nodes is a header line: it stands before the first command");
+            "f:3:3: nodes is a header line: put it before the first command");
   EXPECT_EQ(error_of("seed 1\nseed 2"), "f:2:1: seed was given before");
 }
 

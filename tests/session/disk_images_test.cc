@@ -142,7 +142,7 @@ TEST(DiskImagesLine, IsAHeaderLine) {
   const auto late = scenario::parse_script("tick\ndisk-images d\n", "f");
   ASSERT_FALSE(late.has_value());
   EXPECT_EQ(late.error().message,
-            "f:2:1: disk-images is a header line: it stands before the first command");
+            "f:2:1: disk-images is a header line: put it before the first command");
   const auto twice = scenario::parse_script("disk-images d\ndisk-images e\n", "f");
   ASSERT_FALSE(twice.has_value());
   EXPECT_EQ(twice.error().message, "f:2:1: disk-images was given before");

@@ -117,8 +117,7 @@ TEST_F(NewFileTest, WhatCannotBeWrittenIsKnownBeforeThereIsAnythingToWrite) {
   ASSERT_EQ(::chmod((folder_ + "/f").c_str(), 0444), 0);
   const Status refused = files::check_can_write(folder_ + "/f");
   ASSERT_FALSE(refused.has_value());
-  EXPECT_EQ(refused.error().message,
-            folder_ + "/f: is protected against writing; nothing was written");
+  EXPECT_EQ(refused.error().message, folder_ + "/f: is read-only; nothing was written");
 }
 
 TEST_F(NewFileTest, PrivateFoldersAreForTheUserAlone) {

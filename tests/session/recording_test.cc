@@ -80,7 +80,7 @@ TEST(RecordingFile, RefusesImpossibleValues) {
             std::string::npos);
   EXPECT_NE(error_of(preamble() + record(3, "", 0)).message.find("header is missing"),
             std::string::npos);
-  EXPECT_NE(error_of(sample() + "x").message.find("more behind the end"), std::string::npos);
+  EXPECT_NE(error_of(sample() + "x").message.find("more data after the end"), std::string::npos);
   Recording bad = finished_run().recording();
   bad.main.commands[1].at = {};
   EXPECT_NE(error_of(encode_recording(bad)).message.find("lies before"), std::string::npos);

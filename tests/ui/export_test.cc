@@ -135,7 +135,7 @@ TEST_F(ExportDialog, SaysWhatIsWrongAndStaysOpen) {
   h.frame(2);
   ASSERT_TRUE(h.click("dialog.yes"));
   EXPECT_EQ(h.state().dialog.open, Dialog::kExport);
-  EXPECT_NE(h.state().dialog.error.find("From: 'soon' is no position"), std::string::npos);
+  EXPECT_NE(h.state().dialog.error.find("From: 'soon' is not a position"), std::string::npos);
   // What only the work itself finds out.
   h.state().exporting.from = "bookmark:nowhere";
   h.frame(2);

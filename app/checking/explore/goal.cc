@@ -61,7 +61,7 @@ const kv::Rows kNoRows;
 Status check_goal(const scenario::Predicate& goal) {
   const std::string part = unknown_part(goal);
   if (part.empty()) return ok();
-  return Error{Code::kInvalidArgument, "a search knows nothing of '" + part +
+  return Error{Code::kInvalidArgument, "a search cannot test '" + part +
                                            "': it has cores and disks, no clients and no keys"};
 }
 

@@ -130,7 +130,7 @@ Status Hand::deliver(const Step& step) {
     if (step.kind == MoveKind::kDuplicate) RAFT_TRY(act(sim::Duplicate{selector}));
     return act(sim::Deliver{selector});
   }
-  return Error{Code::kNotFound, "whole nodes did not send that " + selector.type + " of " +
+  return Error{Code::kNotFound, "the full simulation did not send that " + selector.type + " of " +
                                     raft::node_name(step.message.from) + " to " +
                                     raft::node_name(step.message.to)};
 }

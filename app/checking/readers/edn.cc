@@ -82,7 +82,7 @@ Result<JsonValue> EdnReader::value() {
   }
   const std::string_view found = word();
   if (found.empty()) {
-    return Error{Code::kCorruption, std::string("has a '") + c + "' that nothing belongs to"};
+    return Error{Code::kCorruption, std::string("has a '") + c + "' that does not belong there"};
   }
   // Reject characters that only look like ASCII. A curly quote would become part of the word.
   if (const std::string other = characters::first_meant_otherwise(found); !other.empty()) {

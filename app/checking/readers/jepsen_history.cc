@@ -87,7 +87,7 @@ class JepsenReader {
     if (!op) {
       return bad_op(
           "':f " + event.f +
-          "' is none of :read, :write, :cas, :get, :put, :append, :delete; other kinds of "
+          "' is not one of :read, :write, :cas, :get, :put, :append, :delete; other kinds of "
           "data are not checked");
     }
     Operation operation;
@@ -96,7 +96,7 @@ class JepsenReader {
     open_[event.process] = history_.operations.size();
     const auto process = scaled_number(event.process, 0, true);
     if (!process)
-      return bad_op("a process must be a whole number from 0 on, found " + event.process);
+      return bad_op("a process must be a whole number of 0 or more, found " + event.process);
     operation.client = *process;
     operation.call = now_;
     const JsonValue* value = event.value;
@@ -154,7 +154,7 @@ class JepsenReader {
 };
 
 Status take_map(const JsonValue& map, std::uint64_t line, JepsenReader& reader) {
-  if (!map.is(Kind::kObject)) return bad_op("is no map with :process, :type and :f");
+  if (!map.is(Kind::kObject)) return bad_op("is not a map with :process, :type and :f");
   const JsonValue& process = map[":process"];
   if (process.is(Kind::kText)) return ok();  // :nemesis injects faults and is not a client
   if (!process.is(Kind::kNumber)) return bad_op("':process' must be a number");

@@ -52,7 +52,7 @@ class Builder : public nlohmann::json_sax<nlohmann::json> {
   bool parse_error(std::size_t position, const std::string&,
                    const nlohmann::detail::exception&) override {
     wrong_byte = position;
-    if (problem.empty()) problem = "is no JSON near its byte " + std::to_string(position);
+    if (problem.empty()) problem = "is not valid JSON near byte " + std::to_string(position);
     return false;
   }
 
@@ -249,7 +249,7 @@ Result<std::uint64_t> JsonValue::number(std::string_view what) const {
   // Numbers are limited to 63 bits, so that arithmetic on them does not overflow. Many programs
   // print 3 as 3.0, and a million as 1e+06.
   const auto number = kind == Kind::kNumber ? scaled_number(text, 0, true) : std::nullopt;
-  if (!number) return wrong_number(*this, what, "a whole number from 0 on");
+  if (!number) return wrong_number(*this, what, "a whole number of 0 or more");
   return *number;
 }
 
@@ -359,7 +359,7 @@ Result<JsonValue> parse_json_object(std::string_view line) {
   Builder builder;
   const bool parsed = nlohmann::json::sax_parse(line.begin(), line.end(), &builder);
   if (!parsed) {
-    const std::string problem = builder.problem.empty() ? "is no JSON" : builder.problem;
+    const std::string problem = builder.problem.empty() ? "is not valid JSON" : builder.problem;
     const bool goes_on = line == "[" || line == "{";
     if (goes_on)
       return Error{Code::kCorruption,
@@ -371,7 +371,7 @@ Result<JsonValue> parse_json_object(std::string_view line) {
     return Error{Code::kCorruption, problem + why};
   }
   if (!builder.root.is(Kind::kObject)) {
-    return Error{Code::kCorruption, "is no JSON object"};
+    return Error{Code::kCorruption, "is not a JSON object"};
   }
   return std::move(builder.root);
 }

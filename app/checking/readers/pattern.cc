@@ -119,7 +119,7 @@ class Translator {
   }
 
   Status open_group() {
-    if (++depth_ > kDeepest) return wrong("too many groups in each other");
+    if (++depth_ > kDeepest) return wrong("the groups are nested too deeply");
     if (next_is("(?=") || next_is("(?!") || next_is("(?<=") || next_is("(?<!")) {
       return wrong("a pattern cannot look ahead or behind; a `skip` rule can leave lines out");
     }
@@ -137,7 +137,7 @@ class Translator {
     const std::string_view name = text_.substr(at_, end - at_);
     constexpr std::string_view kAllowed = "abcdefghijklmnopqrstuvwxyz0123456789_";
     if (name.empty() || name.find_first_not_of(kAllowed) != std::string_view::npos) {
-      return wrong("a name has small letters, digits and '_'");
+      return wrong("a name may have lowercase letters, digits and '_'");
     }
     groups_.emplace_back(name);
     at_ = end + 1;

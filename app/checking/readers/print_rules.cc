@@ -46,7 +46,7 @@ Status read_head(std::string_view head, PrintRule& rule, PrintRules& rules) {
     head = trimmed(head.substr(end));
     if (rule.kind.empty()) {
       if (!is_kind(word))
-        return bad_rule("'" + std::string(word) + "' is no kind of line in a trace");
+        return bad_rule("'" + std::string(word) + "' is not a kind of line in a trace");
       rule.kind = word;
       continue;
     }

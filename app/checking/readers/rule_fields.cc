@@ -68,7 +68,7 @@ std::string_view expected_instead(FieldForm form, std::string_view value, bool n
   const std::string_view server = names ? "a server's number or one word" : "a server's number";
   switch (form) {
     case Form::kNumber:
-      return is_whole(value) ? "" : "a whole number from 0 on";
+      return is_whole(value) ? "" : "a whole number of 0 or more";
     case Form::kIndex:
     case Form::kTerm:
       return is_whole(value) || is_negative(value) ? "" : "a whole number";

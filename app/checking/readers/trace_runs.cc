@@ -92,7 +92,7 @@ Result<PackedTrace> one_order(std::vector<TraceFile> files) {
     if (!file.lines.clock.compares_with(files.front().lines.clock)) {
       return Error{Code::kInvalidArgument,
                    file.name + ": its ticks and those of " + files.front().name +
-                       " are of different clocks, and lines are put in order by them"};
+                       " come from different clocks, so their lines cannot be put in order"};
     }
     if (file.lines.clock.wall_clock().empty()) {
       parts.push_back(parts_by_clock(std::move(file.lines.records)));

@@ -75,7 +75,7 @@ Result<Arguments> Arguments::parse(const CommandSpec& command,
     if (name == "--disk") {
       // This option takes two words: the kind of disk, and the folder.
       if (value != "files") return bad_value(name, "files DIR", value);
-      if (i + 1 >= words.size()) return usage_error("--disk=files needs a folder behind it");
+      if (i + 1 >= words.size()) return usage_error("--disk=files needs a folder after it");
       value = words[++i];
     }
     if (!out.options_.emplace(name, std::move(value)).second) {

@@ -28,7 +28,7 @@ Result<exporter::Format> format_of(const Arguments& arguments, std::string& out)
     RAFT_TRY_ASSIGN(out, arguments.path(option, "file"));
     found = format;
   }
-  if (!found) return usage_error("nothing says what to write: give one of " + all);
+  if (!found) return usage_error("the output file is missing: give one of " + all);
   return *found;
 }
 
@@ -87,7 +87,7 @@ Result<Exit> export_article(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const std::string out, arguments.path("--article", "file"));
   const auto path = lesson::find_lesson(arguments.rest().front(), lesson::lessons_folder());
   if (!path) return fail(Exit::kFile, path.error());
-  if (same_file(*path, out)) return fail(Exit::kUsage, out + ": would overwrite what is exported");
+  if (same_file(*path, out)) return fail(Exit::kUsage, out + ": would overwrite the input file");
   RAFT_TRY(check_writable(out));
   const words::LanguageScope language(lesson::is_translation(*path) ? words::Language::kChinese
                                                                     : words::Language::kEnglish);
@@ -106,7 +106,7 @@ Result<Exit> export_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   std::string out;
   RAFT_TRY_ASSIGN(auto options, options_of(arguments, out));
-  if (same_file(file, out)) return fail(Exit::kUsage, out + ": would overwrite what is exported");
+  if (same_file(file, out)) return fail(Exit::kUsage, out + ": would overwrite the input file");
   RAFT_TRY(check_writable(out));
   Opened opened = open_recording(file, session::AtEnd{});
   if (!opened.session) return opened.exit;

@@ -45,7 +45,7 @@ struct Campaign {
 
 Status read_seeds(const Arguments& arguments, Campaign& out) {
   const auto text = arguments.value("--seeds");
-  if (!text) return usage_error("--seeds A..B says which runs to make");
+  if (!text) return usage_error("give the seeds to run with --seeds A..B");
   constexpr std::uint64_t kLast = 1ull << 62;
   auto seeds = number_pair(*text, "..");
   if (const auto one = scenario::to_number(*text)) seeds.emplace(*one, *one);
@@ -232,7 +232,7 @@ Result<Exit> shrink_command(const Arguments& arguments) {
   const std::string& file = arguments.rest().front();
   RAFT_TRY_ASSIGN(std::string out, arguments.path("--out", "file"));
   if (out.empty()) out = std::filesystem::path(file).replace_extension(".min.raftrec").string();
-  if (same_file(out, file)) return usage_error("--out would overwrite what is read, " + file);
+  if (same_file(out, file)) return usage_error("--out would overwrite the input file, " + file);
   RAFT_TRY(check_writable(out));
   RAFT_TRY_ASSIGN(const auto recording, load_recording(file));
 

@@ -23,7 +23,7 @@ Result<Exit> link_command(const Arguments& arguments) {
       session::link_to(page, opened.session->recording(), opened.session->position(), sentence);
   if (link.size() > session::kLongestLink)
     message("This link has " + std::to_string(link.size()) +
-            " characters, and many programs cut it; hand on the recording instead.");
+            " characters, and many programs cut it; send the recording instead.");
   print_line(link);
   return Exit::kOk;
 }

@@ -10,7 +10,7 @@ namespace cli {
 Result<Exit> recover_command(const Arguments& arguments) {
   const std::string folder = session::journal_folder();
   if (folder.empty()) {
-    return fail(Exit::kFile, "there is no home folder, so that no session was kept");
+    return fail(Exit::kFile, "there is no home folder, so no session was kept");
   }
   const std::vector<session::LeftBehind> found = session::left_behind(folder);
   if (arguments.has("--json")) {

@@ -14,7 +14,7 @@ Result<Exit> run_command(const Arguments& arguments) {
 
   if (arguments.has("--disk") && arguments.has("--record")) {
     return fail(Exit::kUsage,
-                "a run on plain files cannot be recorded: what lies there would be missing");
+                "a run on plain files cannot be recorded: the recording would lack their contents");
   }
 
   const session::RunOptions options{

@@ -33,7 +33,7 @@ Exit show(const check::PackedRun& run, const std::string& name) {
   // mkdtemp() picks a name that cannot be guessed, and other users cannot read the folder.
   std::string folder = std::filesystem::temp_directory_path(failed) / "raftarium-view-XXXXXX";
   if (failed || ::mkdtemp(folder.data()) == nullptr) {
-    return fail(Exit::kFile, "there can be no folder for what was put together, " + folder + ": " +
+    return fail(Exit::kFile, "cannot make a folder for the merged trace, " + folder + ": " +
                                  std::strerror(errno));
   }
   const std::string path = folder + "/" + name + ".jsonl";

@@ -50,7 +50,7 @@ Status RunReport::check_options(const std::string& source) const {
     RAFT_TRY_ASSIGN(const std::string path, arguments_->path(option, "file"));
     if (path.empty()) continue;
     if (same_file(path, source)) {
-      return usage_error(std::string(option) + " would overwrite what is read, " + source);
+      return usage_error(std::string(option) + " would overwrite the input file, " + source);
     }
     for (const char* other : kFileOptions) {
       if (other == option) break;

@@ -80,7 +80,7 @@ void Cursor::fail_here(std::string_view what) {
   const bool single = next_word().starts_with('\'') || next_word().ends_with('\'');
   fail_at(column(), "expected " + std::string(what) +
                         (token ? " here, found " + described(*token) : " here, the line ends") +
-                        (single ? "; a text stands between two \"" : ""));
+                        (single ? "; put a text between two \"" : ""));
 }
 
 void Cursor::finish() {

@@ -57,7 +57,7 @@ class Lexer {
       fail(column_,
            "this byte is not UTF-8; write it as \\xHH inside quotes, or save the file in UTF-8");
     } else if ((byte < 0x20 && byte != '\t') || byte == 0x7F) {
-      fail(column_, "a control character may not stand here; write it as \\xHH inside quotes");
+      fail(column_, "a control character is not allowed here; write it as \\xHH inside quotes");
     }
     at_ += length == 0 ? 1 : length;
     ++column_;
@@ -84,7 +84,7 @@ class Lexer {
     advance();
     const bool closing = kind == TokenKind::kCloseBrace || kind == TokenKind::kCloseParen;
     if (closing && !done() && here() == '#') {
-      fail(column_, "expected a blank before the comment");
+      fail(column_, "expected a space before the comment");
     }
   }
 
@@ -137,12 +137,12 @@ class Lexer {
     if (done())
       return fail(token.column, "this quote is not closed on its line" + other_end(token));
     advance();
-    if (!done() && here() == '#') return fail(column_, "expected a blank before the comment");
+    if (!done() && here() == '#') return fail(column_, "expected a space before the comment");
     if (!done() && !at_blank() && !bracket_kind(here())) {
       const std::uint64_t column = column_;
       refuse_other_than_meant();
       advance();  // if this is a control character, advance() reports that error instead
-      return fail(column, "expected a blank behind the closing quote");
+      return fail(column, "expected a space after the closing quote");
     }
     out_.tokens.push_back(std::move(token));
   }
@@ -187,7 +187,7 @@ class Lexer {
     const std::string_view digits = line_.substr(at_, 2);
     unsigned char byte = 0;
     const char* end = std::from_chars(digits.data(), digits.data() + digits.size(), byte, 16).ptr;
-    if (end - digits.data() != 2) return fail(column, "expected two hexadecimal digits behind \\x");
+    if (end - digits.data() != 2) return fail(column, "expected two hexadecimal digits after \\x");
     advance();
     advance();
     text += static_cast<char>(byte);

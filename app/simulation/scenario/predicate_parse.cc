@@ -226,7 +226,7 @@ class PredicateParser {
       const std::uint64_t column = c_.column();
       const NodeId node = c_.node("a node or a closing brace");
       if (std::find(out.voters.begin(), out.voters.end(), node) != out.voters.end()) {
-        c_.fail_at(column, raft::node_name(node) + " stands in the set twice");
+        c_.fail_at(column, raft::node_name(node) + " is in the set twice");
       }
       out.voters.push_back(node);
     }

@@ -95,7 +95,7 @@ class ScriptParser {
   // Checks that a header line comes before the first command, and only once.
   Status header_line(const Place& place, const std::string& word) {
     if (header_closed_) {
-      return error_at(place, word + " is a header line: it stands before the first command");
+      return error_at(place, word + " is a header line: put it before the first command");
     }
     if (!header_words_.insert(word).second) return error_at(place, word + " was given before");
     return ok();

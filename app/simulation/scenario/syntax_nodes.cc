@@ -241,7 +241,7 @@ sim::SetOption read_set(Cursor& c) {
   const std::uint64_t column = c.column();
   command.key = c.word("the name of an option");
   if (const std::string node = characters::as_meant(command.key); to_node(node))
-    c.fail_at(column, "did you mean " + node + "? Names of nodes have small letters");
+    c.fail_at(column, "did you mean " + node + "? Names of nodes are lowercase");
   command.value = c.word("the option's value");
   return command;
 }

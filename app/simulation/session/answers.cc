@@ -105,7 +105,7 @@ Status decode_answers(std::string_view body, std::shared_ptr<own::Program>& prog
     step.failure = call.failure();
     step.not_repeated = call.not_repeated();
     if (step.before != nullptr && step.before->node != step.node) {
-      return damaged("an answer behind one of another node");
+      return damaged("an answer that follows one of another node");
     }
     program->add_known(std::move(step));
   }

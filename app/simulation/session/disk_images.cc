@@ -112,7 +112,8 @@ Result<DiskImages> read_disk_images(const std::string& folder) {
       return Error{Code::kIo, file + ": is a link to another file; put the database itself there"};
     }
     RAFT_TRY_ASSIGN(std::string image, read_settled(file, kMaxImagesBytes));
-    if (image.empty()) return Error{Code::kCorruption, file + ": is empty, and no database"};
+    if (image.empty())
+      return Error{Code::kCorruption, file + ": is empty, so it is not a database"};
     bytes += image.size();
     if (bytes > kMaxImagesBytes) {
       return Error{Code::kIo, folder + ": its databases have more than " +

@@ -112,7 +112,7 @@ struct Executor {
   static Error failure(std::string message) { return {Code::kUnavailable, std::move(message)}; }
 
   static Error not_in_header(const std::string& word) {
-    return failure(word + " is a header line: it stands before the first command of a file");
+    return failure(word + " is a header line: put it before the first command of a file");
   }
 
   static Status check_text(const std::string& text) {

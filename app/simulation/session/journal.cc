@@ -79,7 +79,7 @@ Result<std::unique_ptr<Journal>> Journal::create(const std::string& folder,
                                                  std::function<double()> seconds) {
   if (folder.empty()) {
     return Error{Code::kIo,
-                 "there is no home folder, so that sessions are not kept; a crash of "
+                 "there is no home folder, so sessions are not kept; a crash of "
                  "the program would lose them"};
   }
   RAFT_TRY(files::make_private_folder(folder));
@@ -89,8 +89,7 @@ Result<std::unique_ptr<Journal>> Journal::create(const std::string& folder,
     return ::mkostemps(path.data(), static_cast<int>(std::strlen(kEnding)), O_CLOEXEC);
   });
   if (!file) {
-    constexpr const char* kWhat =
-        "no file can be made and locked in it, so that sessions are not kept";
+    constexpr const char* kWhat = "no file can be made and locked in it, so sessions are not kept";
     return Error{Code::kIo, files::io_error(folder, kWhat, errno).message};
   }
   files::sync_folder_of(path);

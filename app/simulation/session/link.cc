@@ -41,7 +41,7 @@ Status check_for_link(const Recording& recording) {
   if (last.millis <= sim::ticks(kMostLinkTicks).millis) return ok();
   return Error{Code::kInvalidArgument,
                "the run has " + sim::short_text({last.millis}) + " ticks, and a link takes " +
-                   std::to_string(kMostLinkTicks) + " at most; hand on the recording instead"};
+                   std::to_string(kMostLinkTicks) + " at most; send the recording instead"};
 }
 
 std::string link_fragment(const Recording& recording, const sim::Position& at) {

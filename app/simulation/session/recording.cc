@@ -32,7 +32,8 @@ class Reader {
         return bad_record("more than " + std::to_string(kMaxRecords) + " records");
       RAFT_TRY(read_record());
     }
-    if (ended_ && at_ != bytes_.size()) return corrupt(at_, "there is more behind the end record");
+    if (ended_ && at_ != bytes_.size())
+      return corrupt(at_, "there is more data after the end record");
     RAFT_TRY(check_forks());
     // The writer uses the lowest format version that the content allows. A higher version therefore
     // means that the file is damaged.
@@ -138,7 +139,7 @@ class Reader {
   Status read_disk_image() {
     RAFT_TRY_ASSIGN(recording::DiskImage image, parse<recording::DiskImage>());
     DiskImages& images = out_.recording.disk_images;
-    if (!places_.empty()) return bad_record("a disk image behind the first branch");
+    if (!places_.empty()) return bad_record("a disk image after the first branch");
     if (image.node() > out_.recording.config.nodes || image.data().empty()) {
       return bad_record("a disk image of no node, or an empty one");
     }
@@ -186,7 +187,7 @@ class Reader {
 
   Status read_about() {
     RAFT_TRY_ASSIGN(const recording::About about, parse<recording::About>());
-    if (!places_.empty()) return bad_record("a title that stands too late");
+    if (!places_.empty()) return bad_record("a title that comes too late in the file");
     if (about.title().size() > kMaxTitleBytes || about.author().size() > kMaxTitleBytes) {
       return bad_record("a title or an author that is too long, of more than " +
                         std::to_string(kMaxTitleBytes) + " bytes");
@@ -217,7 +218,7 @@ class Reader {
     }
     if (!is_branch_name(in.name())) return bad_record("a branch with an impossible name");
     const auto parent = recording.find_branch(in.parent());
-    if (!parent || !in.has_fork()) return bad_record("a branch that comes from none");
+    if (!parent || !in.has_fork()) return bad_record("a branch without a parent");
     RAFT_TRY_ASSIGN(const sim::Position fork, instant(in.fork()));
     const Branch& from = recording.branch(*parent);
     if (from.fork && is_before(fork, from.fork->at)) {
@@ -322,7 +323,7 @@ class Reader {
       Branch& parent = recording.branch(fork.parent);
       if (!is_before(end_position(parent), fork.at)) continue;
       if (parent.end || ended_) {
-        return corrupt(places_[i].offset, "a branch that begins behind the end of its parent");
+        return corrupt(places_[i].offset, "a branch that begins after the end of its parent");
       }
       parent.reached = fork.at;
     }

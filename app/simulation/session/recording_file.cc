@@ -23,8 +23,8 @@ Result<LoadedRecording> read_recording(const std::string& path) {
   const bool is_text = text && text->find('\0') == std::string::npos;
   if (is_text && text->find("#r=") != std::string::npos) {
     return Error{Code::kCorruption, path +
-                                        ": holds a link among other words; leave the link alone in "
-                                        "it, or open the link itself"};
+                                        ": holds a link among other words; remove everything but "
+                                        "the link, or open the link itself"};
   }
   return Error{Code::kCorruption, loaded.error().message + "; use an undamaged copy of it"};
 }

@@ -23,7 +23,7 @@ Result<Target> parse_target(std::string_view text) {
   }
   return Error{Code::kInvalidArgument,
                "'" + std::string(text) +
-                   "' is no position: give a tick, or write tick:T, event:N, "
+                   "' is not a position: give a tick, or write tick:T, event:N, "
                    "bookmark:TEXT or end"};
 }
 

@@ -81,7 +81,7 @@ Result<NewFile> NewFile::begin(const std::string& path) {
     return Error{Code::kIo, path + ": is not a regular file; nothing was written"};
   }
   if (replaces && ::access(path.c_str(), W_OK) != 0) {
-    return Error{Code::kIo, path + ": is protected against writing; nothing was written"};
+    return Error{Code::kIo, path + ": is read-only; nothing was written"};
   }
   // Pick a unique name, so that two programs or threads never write to the same temporary file.
   for (unsigned number = 0; file.descriptor_ < 0; ++number) {

@@ -117,7 +117,7 @@ class PredictReader {
       }
       if (begins) question_line_ = number;
       join(question_, begins ? trimmed(question) : text);
-      if (question_.empty()) complain(number, "the question says nothing");
+      if (question_.empty()) complain(number, "the question is empty");
       return;
     }
     // A long option continues in the next line.
@@ -265,7 +265,7 @@ Status read_cover_item(std::string_view line, std::string_view item, std::vector
   if (item.empty()) {
     out.push_back({what, {}});
   } else if (what > Coverable::kMatch) {
-    return wrong(item, std::string(word) + " is of the whole run: nothing stands behind it");
+    return wrong(item, std::string(word) + " applies to the whole run: write nothing after it");
   }
   while (!item.empty()) {
     const std::string_view name = take_word(item);

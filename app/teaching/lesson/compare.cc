@@ -60,9 +60,9 @@ class Comparison {
       complain(extra.line, "the block `" + extra.name + "` is not in " + original_.file);
     } else if (theirs.size() > ours.size()) {
       const Shared& missing = theirs[ours.size()];
-      complain(
-          ours.empty() ? 1 : ours.back().line,
-          "behind this the block `" + missing.name + "` of " + place(missing.line) + " is missing");
+      complain(ours.empty() ? 1 : ours.back().line, "after this line the block `" + missing.name +
+                                                        "` of " + place(missing.line) +
+                                                        " is missing");
     }
     if (errors_.empty() && original_.steps.size() != translation_.steps.size()) {
       complain(translation_.steps.back().line, "has " + std::to_string(translation_.steps.size()) +

@@ -132,16 +132,17 @@ FrontMatter read_front_matter(std::string_view text, std::vector<Complaint>& com
   if (begin == lines.size() || trimmed(lines[begin]) != "---") {
     const std::string other =
         begin == lines.size() ? "" : characters::first_meant_otherwise(lines[begin]);
-    reader.complain(begin == lines.size() ? 1 : begin + 1,
-                    "expected --- and then title, goal, minutes and needs: a lesson begins so" +
-                        (other.empty() ? "" : "; " + other));
+    reader.complain(
+        begin == lines.size() ? 1 : begin + 1,
+        "expected --- and then title, goal, minutes and needs: every lesson begins with them" +
+            (other.empty() ? "" : "; " + other));
     return reader.out;
   }
   std::size_t end = begin + 1;
   while (end < lines.size() && trimmed(lines[end]) != "---") ++end;
   if (end == lines.size()) {
-    reader.complain(begin + 1,
-                    "no second --- ends what begins here" + other_dashes(lines, begin + 1));
+    reader.complain(begin + 1, "the header that begins here has no closing ---" +
+                                   other_dashes(lines, begin + 1));
     return reader.out;
   }
   reader.out.lines = end + 1;

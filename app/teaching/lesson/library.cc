@@ -101,7 +101,7 @@ Result<std::string> picture_path(const std::string& lesson, const std::string& p
   const fs::path file = fs::path(picture).lexically_normal();
   if (picture.empty() || file.is_absolute() || *file.begin() == "..") {
     return Error{Code::kInvalidArgument,
-                 "a picture lies beside the lesson, not at '" + picture + "'"};
+                 "a picture must be in the lesson's folder, not at '" + picture + "'"};
   }
   const fs::path beside = fs::path(lesson).parent_path() / file;
   std::error_code ignored;

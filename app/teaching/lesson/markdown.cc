@@ -348,7 +348,7 @@ Result<std::vector<Block>> parse_markdown(std::string_view text, std::string_vie
   MarkdownReader reader(text, first_line);
   if (md_parse(text.data(), static_cast<MD_SIZE>(text.size()), &parser, &reader) != 0) {
     const std::string what =
-        "lists and quotes lie in one another more than " + std::to_string(kMaxDepth) + " deep";
+        "lists and quotes are nested more than " + std::to_string(kMaxDepth) + " deep";
     return Error{Code::kInvalidArgument, at_line(file, reader.line(), what)};
   }
   return reader.take();

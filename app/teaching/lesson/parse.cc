@@ -17,7 +17,7 @@ std::optional<Complaint> not_text(std::string_view text) {
     const auto byte = static_cast<unsigned char>(text[i]);
     if ((byte < 0x20 && byte != '\n' && byte != '\t') || byte == 0x7F) {
       return Complaint{line_of(text, i),
-                       "a control character, which is no text: byte " + std::to_string(byte)};
+                       "a control character is not allowed here: byte " + std::to_string(byte)};
     }
     const std::size_t length = characters::character_at(text, i).bytes;
     if (length == 0) return Complaint{line_of(text, i), "a byte that is not UTF-8"};
@@ -55,7 +55,7 @@ class LessonReader {
   void read_structure() {
     if (text_.size() > kMaxLessonBytes) {
       return complain(1, "is larger than " + std::to_string(kMaxLessonBytes >> 10) +
-                             " KiB, which no lesson is");
+                             " KiB, the limit for a lesson");
     }
     if (const auto wrong = not_text(text_)) return complaints_.push_back(*wrong);
     FrontMatter front = read_front_matter(text_, complaints_);
@@ -90,7 +90,7 @@ class LessonReader {
       headed_ = true;
       lesson_.steps.push_back({block.line, std::string(trimmed(plain(block.text))), {}, {}, {}});
       if (lesson_.steps.back().title.empty())
-        complain(block.line, "the heading of a step says nothing");
+        complain(block.line, "the heading of a step is empty");
       return;
     }
     // Skip a level 1 heading at the top. It only repeats the title for readers on the web.
@@ -108,7 +108,7 @@ class LessonReader {
   // Reads a special block, such as `raft` or `goal`. Returns false if the block is plain code.
   bool take_code(const Block& block) {
     if (!block.closed) {
-      complain(block.line, "no fence ends the block that begins here");
+      complain(block.line, "the block that begins here has no closing fence");
       return true;
     }
     const std::string info =
@@ -118,7 +118,7 @@ class LessonReader {
     const std::string_view rest = trimmed(std::string_view(info).substr(blank));
     if (!is_special(word)) return false;
     if (block.depth != 0) {
-      complain(block.line, "a block `" + word + "` stands by itself, not in a list or quote");
+      complain(block.line, "a block `" + word + "` must not be inside a list or quote");
       return true;
     }
     if (word == "raft" && rest == "opening") {
@@ -130,7 +130,7 @@ class LessonReader {
     if (word == "raft") {
       take_commands(block, rest, to);
     } else if (!rest.empty()) {
-      complain(block.line, "nothing stands behind " + word + ", found '" +
+      complain(block.line, "expected nothing after " + word + ", found '" +
                                std::string(rest.substr(0, 40)) + "'");
     } else if (word == "goal") {
       if (to.goal()) complain(block.line, "the step has a goal already; begin another step");
@@ -247,7 +247,7 @@ class LessonReader {
     for (const Choice& choice : open->choices) {
       if (choice.holds)
         return complain(choice.line,
-                        "holds: is tested behind the next block of commands, and none follows");
+                        "holds: is tested after the next block of commands, and none follows");
     }
   }
 

@@ -54,21 +54,21 @@ Result<Scene> parse_scene(std::string_view line) {
       const auto step = scenario::to_number(number);
       if (!step || *step == 0) {
         const bool meant = scenario::to_number(characters::as_meant(number)).has_value();
-        return wrong("behind step stands its number, from 1 on" +
+        return wrong("expected a number of 1 or more after step" +
                      (meant ? ", found '" + std::string(number) + "'" : ""));
       }
       scene.step = static_cast<std::size_t>(*step);
       line = rest;
     } else if (!lesson && how == "at") {
       // A bookmark's name may contain blanks, so the target takes the rest of the line.
-      if (rest.empty()) return wrong("behind at stands a moment: tick:30, event:7, bookmark:NAME");
+      if (rest.empty()) return wrong("expected a moment after at: tick:30, event:7, bookmark:NAME");
       scene.at = rest;
       line = {};
     }
   }
   scene.title = line;
   if (scene.file.empty() && scene.title.empty())
-    return wrong("behind the minutes stands a lesson, a run, or what is to be said");
+    return wrong("expected a lesson, a run or a title after the minutes");
   return scene;
 }
 
@@ -86,7 +86,7 @@ Result<Playlist> parse_playlist(std::string_view text, const std::string& file) 
   };
   if (text.size() > kMaxPlaylistBytes) {
     return wrong(1, "is larger than " + std::to_string(kMaxPlaylistBytes >> 10) +
-                        " KiB, which no playlist is");
+                        " KiB, the limit for a playlist");
   }
   Playlist out;
   out.file = file;
@@ -110,7 +110,7 @@ Result<Playlist> parse_playlist(std::string_view text, const std::string& file) 
   }
   if (out.scenes.empty())
     return wrong(std::max<std::size_t>(1, number),
-                 "no scene is in it: a line such as 8 01-first-election.md");
+                 "the playlist has no scene: add a line such as 8 01-first-election.md");
   if (out.title.empty()) out.title = name_of(file);
   return out;
 }

@@ -131,7 +131,7 @@ Result<std::string> skeleton(const session::Recording& recording,
   if (text.size() <= kMaxLessonBytes) return text;
   return Error{Code::kInvalidArgument, "the run is too long for a lesson: it would have " +
                                            std::to_string(text.size() >> 10) +
-                                           " KiB, at most are " +
+                                           " KiB, and the limit is " +
                                            std::to_string(kMaxLessonBytes >> 10)};
 }
 

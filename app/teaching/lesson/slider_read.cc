@@ -136,7 +136,8 @@ class SliderReader {
                        std::any_of(out_.measures.begin(), out_.measures.end(),
                                    [&](const Measure& measure) { return measure.name == name; });
     if (slots.empty() || slots.front().name != name) {
-      cursor.fail_at(column, "a name has letters, figures and -, and is no node's or client's");
+      cursor.fail_at(column,
+                     "a name has letters, digits and -, and must not be that of a node or client");
     }
     if (taken) cursor.fail_at(column, "the name " + name + " is taken");
     return name;
@@ -207,8 +208,8 @@ class SliderReader {
     const std::size_t line = out_.line + 1;
     for (const std::string_view brace : {"｛", "｝"}) {
       if (sentence.find(brace) == std::string::npos) continue;
-      return complain(
-          line, "names stand between { and }, and the sentence has '" + std::string(brace) + "'");
+      return complain(line,
+                      "write names between { and }; the sentence has '" + std::string(brace) + "'");
     }
     auto text = parse_inline(sentence, out_.file, line);
     if (!text) return complain(line, "lists and quotes do not belong here");
@@ -244,7 +245,7 @@ class SliderReader {
     }
     if (!missing.empty()) {
       complain(line, "the sentence has no place for " + std::string(missing.front()) + "; write {" +
-                         std::string(missing.front()) + "} where it is to stand");
+                         std::string(missing.front()) + "} where it should appear");
     }
   }
 
@@ -295,9 +296,9 @@ class SliderReader {
     const bool plays = std::holds_alternative<sim::Command>(statement.what) ||
                        std::holds_alternative<scenario::Expect>(statement.what);
     if (!plays) {
-      complain(statement.place.line, std::to_string(statement.place.column) +
-                                         ": the runs of a slider are not looked at, so this has "
-                                         "no place in them");
+      complain(statement.place.line,
+               std::to_string(statement.place.column) +
+                   ": the runs of a slider are not shown, so leave this line out");
     }
     return 0;
   }

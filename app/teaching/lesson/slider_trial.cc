@@ -71,7 +71,7 @@ class TrialReader {
  private:
   void complain(std::size_t line, std::size_t column, std::string what) {
     // The slider's earlier values caused no error, so say which value causes this one.
-    if (!first_) what += "; that is so where " + slider_.name + " is " + value_;
+    if (!first_) what += "; this happens when " + slider_.name + " is " + value_;
     complaints_.emplace_back(line, std::to_string(column) + ": " + std::move(what));
   }
 

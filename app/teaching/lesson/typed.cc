@@ -10,7 +10,7 @@ std::optional<std::string> Typed::line() {
     if (out.size() == kMostTypedBytes) {
       ended_ = Error{Code::kInvalidArgument, "a line of the input has more than " +
                                                  std::to_string(kMostTypedBytes >> 20) +
-                                                 " MiB, which no command has"};
+                                                 " MiB, the limit for a command"};
       return std::nullopt;
     }
     out += c;

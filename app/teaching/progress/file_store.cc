@@ -85,8 +85,10 @@ Status FileStore::change(const Make& make) {
   RAFT_TRY(files::make_private_folder(fs::path(path_).parent_path().string()));
   const Turn turn(files::with_tail(path_, ".lock"));
   if (!turn.wait()) {
-    return Error{Code::kUnavailable,
-                 path_ + ": another program writes into it; what is new is kept with the next"};
+    return Error{
+        Code::kUnavailable,
+        path_ +
+            ": another program is writing it; your progress will be saved with the next change"};
   }
   RAFT_TRY_ASSIGN(const std::string before, read());
   RAFT_TRY_ASSIGN(const std::string text, make(before));
@@ -105,8 +107,10 @@ Status FileStore::set_aside(const std::string& damaged) {
     const auto there = files::read_file(aside(i), kMostBytes);
     if (there && *there == damaged) return ok();
   }
-  return Error{Code::kIo, path_ + ": is damaged, and " + std::to_string(kMostAside) +
-                              " damaged ones lie beside it; delete those, so that it can be kept"};
+  return Error{
+      Code::kIo,
+      path_ + ": is damaged, and " + std::to_string(kMostAside) +
+          " damaged copies are in its folder; delete those, so that progress can be saved"};
 }
 
 Status FileStore::forget_set_aside() {

@@ -92,7 +92,7 @@ std::string answers_of(const Question& question) {
 Result<HandedIn> hand_in(const Learnt& learnt, const std::string& name) {
   if (learnt.lessons.empty()) {
     return Error{Code::kUnavailable,
-                 "no lesson was begun on this machine so far: there is nothing to hand in"};
+                 "no lesson has been started on this machine: there is nothing to hand in"};
   }
   if (name.size() > kMostWriterBytes) {
     return Error{Code::kInvalidArgument,
@@ -128,7 +128,7 @@ std::string print_handed_in(const HandedIn& handed_in) {
 Result<HandedIn> read_handed_in(std::string_view text) {
   RAFT_TRY_ASSIGN(const JsonValue object, check::parse_json_object(text));
   if (object["raftarium"].text != kAnswersFormat)
-    return Error{Code::kInvalidArgument, "is JSON, but nothing that `lesson hand-in` writes"};
+    return Error{Code::kInvalidArgument, "is JSON, but `lesson hand-in` did not write it"};
   RAFT_TRY_ASSIGN(const std::uint64_t version, object["version"].number("version"));
   if (version > kHandedInVersion)
     return Error{Code::kVersion, "was written by a newer version of Raftarium"};

@@ -58,12 +58,12 @@ class Check {
       complain("a shortest way has " + moves(found));
       out_.shortest = told(*outcome);
     } else if (found == 0 && outcome->end == explore::End::kWhole) {
-      complain(puzzle_.solution.empty() ? "the player cannot reach the goal, whatever he does"
+      complain(puzzle_.solution.empty() ? "the player cannot reach the goal with any moves"
                                         : "bare cores never reach the goal, though whole nodes do");
     } else if (found == 0 && puzzle_.proven) {
       complain("ways of " + moves(outcome->survey.depth) +
-               " were searched and no more, so that nothing proves the fewest: write fewest " +
-               std::to_string(puzzle_.fewest) + " known, or give the player less");
+               " were searched and no more, so the fewest moves are not proven: write fewest " +
+               std::to_string(puzzle_.fewest) + " known, or allow fewer kinds of moves");
     } else if (found > 0 && !puzzle_.proven) {
       complain("the fewest are proven; leave `known` out");
     }
@@ -79,7 +79,7 @@ class Check {
       complain("it does not hold: " + std::string(check::property_name(*outcome->broken)) +
                " breaks after " + moves(outcome->schedule.size()));
     } else if (outcome->end != explore::End::kWhole) {
-      complain("not all that can happen was searched; give the player less");
+      complain("the search did not cover all moves; allow fewer kinds of moves");
     }
   }
 

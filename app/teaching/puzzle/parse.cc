@@ -85,11 +85,11 @@ class Reader {
   void read_blocks() {
     if (text_.size() > lesson::kMaxLessonBytes) {
       return complain(1, "is larger than " + std::to_string(lesson::kMaxLessonBytes >> 10) +
-                             " KiB, which no puzzle is");
+                             " KiB, the limit for a puzzle");
     }
     if (const auto at = std::find_if(text_.begin(), text_.end(), is_control); at != text_.end()) {
       return complain(lesson::line_of(text_, static_cast<std::size_t>(at - text_.begin())),
-                      "a control character, which is no text");
+                      "a control character is not allowed here");
     }
     lesson::FrontMatter front = lesson::read_front_matter(text_, complaints_);
     out_.title = std::move(front.title);
@@ -126,7 +126,7 @@ class Reader {
     } else {
       return false;
     }
-    if (!block.closed) complain(block.line, "no fence ends the block that begins here");
+    if (!block.closed) complain(block.line, "the block that begins here has no closing fence");
     return true;
   }
 
@@ -219,7 +219,7 @@ class Reader {
     const std::string number = take_keyword(rest);
     out_.proven = rest != "known";
     if (!rest.empty() && out_.proven)
-      complain(line, "fewest expects a number, and `known` behind it if it is not proven");
+      complain(line, "fewest expects a number, and `known` after it if it is not proven");
     if (const auto value = number_in(line, "fewest", number, 1, kMostMoves)) out_.fewest = *value;
   }
 
@@ -233,7 +233,8 @@ class Reader {
       }
       const auto* command =
           parsed.statement ? std::get_if<sim::Command>(&parsed.statement->what) : nullptr;
-      if (command == nullptr) return complain(number, "only moves stand here, and time is none");
+      if (command == nullptr)
+        return complain(number, "only moves are allowed here, and passing time is not a move");
       out.push_back({number, std::string(line), *command});
     });
   }
@@ -243,7 +244,7 @@ class Reader {
     if (block_line_ == 0) return complain(1, "expected a block `puzzle`");
     if (out_.goal.source.empty()) return complain(block_line_, "goal is missing");
     if (out_.task.empty()) {
-      return complain(block_line_, "expected a block `task`: what is the player to bring about?");
+      return complain(block_line_, "expected a block `task`: what should the player achieve?");
     }
     // `fewest` and the solution may both be missing. `lesson check` finds them for the author.
     if (out_.fewest == 0 && !out_.solution.empty()) {
