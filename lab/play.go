@@ -110,19 +110,26 @@ func (p *player) play(ctx context.Context, seed int, recorded bool) (result, err
 // followClock reads the run's reports of its time until the run ends. If they stop coming, it asks
 // the run for its stacks, which also ends it.
 func (p *player) followClock(beats *os.File, process *os.Process) (elapsed time.Duration, spins bool) {
+	fresh := silence{proc: fmt.Sprint("/proc/", process.Pid)}
+	quiet, slice := fresh, max(p.patience/10, time.Millisecond)
 	for reader := bufio.NewReader(beats); ; {
-		_ = beats.SetReadDeadline(time.Now().Add(p.patience))
-		line, err := reader.ReadString('\n')
-		switch {
-		case err == nil:
-			nanoseconds, _ := strconv.ParseInt(line[:len(line)-1], 10, 64)
-			elapsed = time.Duration(nanoseconds)
-		case !os.IsTimeout(err):
+		_ = beats.SetReadDeadline(time.Now().Add(slice))
+		// Peek loses nothing if the deadline comes. A report is written in one piece.
+		if _, err := reader.Peek(1); err == nil {
+			_ = beats.SetReadDeadline(time.Time{})
+			line, _ := reader.ReadString('\n')
+			nanoseconds, _ := strconv.ParseInt(strings.TrimSpace(line), 10, 64)
+			elapsed, quiet = time.Duration(nanoseconds), fresh
+			continue
+		} else if !os.IsTimeout(err) {
 			return elapsed, spins
+		}
+		switch quiet.add(slice); {
+		case quiet.length < p.patience:
 		case spins:
 			_ = process.Kill()
 		default:
-			spins = true
+			spins, quiet = true, fresh
 			_ = process.Signal(syscall.SIGQUIT)
 		}
 	}

@@ -1870,19 +1870,26 @@ func (p *player) play(ctx context.Context, seed int, recorded bool) (result, err
 // followClock reads the run's reports of its time until the run ends. If they stop coming, it asks
 // the run for its stacks, which also ends it.
 func (p *player) followClock(beats *os.File, process *os.Process) (elapsed time.Duration, spins bool) {
+	fresh := silence{proc: fmt.Sprint("/proc/", process.Pid)}
+	quiet, slice := fresh, max(p.patience/10, time.Millisecond)
 	for reader := bufio.NewReader(beats); ; {
-		_ = beats.SetReadDeadline(time.Now().Add(p.patience))
-		line, err := reader.ReadString('\n')
-		switch {
-		case err == nil:
-			nanoseconds, _ := strconv.ParseInt(line[:len(line)-1], 10, 64)
-			elapsed = time.Duration(nanoseconds)
-		case !os.IsTimeout(err):
+		_ = beats.SetReadDeadline(time.Now().Add(slice))
+		// Peek loses nothing if the deadline comes. A report is written in one piece.
+		if _, err := reader.Peek(1); err == nil {
+			_ = beats.SetReadDeadline(time.Time{})
+			line, _ := reader.ReadString('\n')
+			nanoseconds, _ := strconv.ParseInt(strings.TrimSpace(line), 10, 64)
+			elapsed, quiet = time.Duration(nanoseconds), fresh
+			continue
+		} else if !os.IsTimeout(err) {
 			return elapsed, spins
+		}
+		switch quiet.add(slice); {
+		case quiet.length < p.patience:
 		case spins:
 			_ = process.Kill()
 		default:
-			spins = true
+			spins, quiet = true, fresh
 			_ = process.Signal(syscall.SIGQUIT)
 		}
 	}
@@ -2606,6 +2613,47 @@ func rootOf(e ast.Expr) *ast.Ident {
 		return rootOf(e.X)
 	}
 	return nil
+}
+
+// ---- silence.go
+
+// A silence measures for how long a run has not reported its clock. Time in which the run only waits
+// for a core does not count, or a busy machine would make correct code look like an endless loop.
+type silence struct {
+	proc    string // the run's folder in /proc; without it, all time counts
+	length  time.Duration
+	cpu     time.Duration // what the run had used at the last call of add
+	sampled bool
+}
+
+// add counts the time that has passed since its last call.
+func (s *silence) add(passed time.Duration) {
+	cpu, wantsCore := usageIn(s.proc)
+	switch {
+	case !wantsCore:
+		s.length += passed
+	case s.sampled:
+		s.length += max(0, min(passed, cpu-s.cpu))
+	}
+	s.cpu, s.sampled = cpu, true
+}
+
+// usageIn returns a process's CPU time, and whether one of its threads runs or is ready to.
+func usageIn(proc string) (cpu time.Duration, wantsCore bool) {
+	const state, userTicks, systemTicks, tick = 0, 11, 12, 10 * time.Millisecond // see proc(5)
+	threads, _ := filepath.Glob(proc + "/task/*/stat")
+	for _, thread := range threads {
+		line, _ := os.ReadFile(thread)
+		fields := strings.Fields(string(line[strings.LastIndex(string(line), ")")+1:]))
+		if len(fields) <= systemTicks {
+			continue
+		}
+		user, _ := strconv.Atoi(fields[userTicks])
+		system, _ := strconv.Atoi(fields[systemTicks])
+		cpu += time.Duration(user+system) * tick
+		wantsCore = wantsCore || fields[state] == "R"
+	}
+	return cpu, wantsCore
 }
 
 // ---- source.go
