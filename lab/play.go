@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 )
 
@@ -130,7 +129,7 @@ func (p *player) followClock(beats *os.File, process *os.Process) (elapsed time.
 			_ = process.Kill()
 		default:
 			spins, quiet = true, fresh
-			_ = process.Signal(syscall.SIGQUIT)
+			quiet.askForStacks(process)
 		}
 	}
 }

@@ -1890,7 +1890,7 @@ func (p *player) followClock(beats *os.File, process *os.Process) (elapsed time.
 			_ = process.Kill()
 		default:
 			spins, quiet = true, fresh
-			_ = process.Signal(syscall.SIGQUIT)
+			quiet.askForStacks(process)
 		}
 	}
 }
@@ -2628,9 +2628,9 @@ type silence struct {
 
 // add counts the time that has passed since its last call.
 func (s *silence) add(passed time.Duration) {
-	cpu, wantsCore := usageIn(s.proc)
+	cpu, busiest := usageIn(s.proc)
 	switch {
-	case !wantsCore:
+	case busiest == 0:
 		s.length += passed
 	case s.sampled:
 		s.length += max(0, min(passed, cpu-s.cpu))
@@ -2638,9 +2638,10 @@ func (s *silence) add(passed time.Duration) {
 	s.cpu, s.sampled = cpu, true
 }
 
-// usageIn returns a process's CPU time, and whether one of its threads runs or is ready to.
-func usageIn(proc string) (cpu time.Duration, wantsCore bool) {
+// usageIn returns a process's CPU time, and the busiest of its threads that run or are ready to, or 0.
+func usageIn(proc string) (cpu time.Duration, busiest int) {
 	const state, userTicks, systemTicks, tick = 0, 11, 12, 10 * time.Millisecond // see proc(5)
+	most := -1
 	threads, _ := filepath.Glob(proc + "/task/*/stat")
 	for _, thread := range threads {
 		line, _ := os.ReadFile(thread)
@@ -2651,9 +2652,23 @@ func usageIn(proc string) (cpu time.Duration, wantsCore bool) {
 		user, _ := strconv.Atoi(fields[userTicks])
 		system, _ := strconv.Atoi(fields[systemTicks])
 		cpu += time.Duration(user+system) * tick
-		wantsCore = wantsCore || fields[state] == "R"
+		if fields[state] == "R" && user+system > most {
+			most = user + system
+			busiest, _ = strconv.Atoi(filepath.Base(filepath.Dir(thread)))
+		}
 	}
-	return cpu, wantsCore
+	return cpu, busiest
+}
+
+// askForStacks ends the run. Go prints a running goroutine's stack only on the thread that gets the
+// signal, and Linux prefers the thread whose id the sender names.
+func (s *silence) askForStacks(process *os.Process) {
+	if _, busiest := usageIn(s.proc); busiest != 0 {
+		if thread, err := os.FindProcess(busiest); err == nil && thread.Signal(syscall.SIGQUIT) == nil {
+			return
+		}
+	}
+	_ = process.Signal(syscall.SIGQUIT)
 }
 
 // ---- source.go
