@@ -211,7 +211,12 @@ class User:
     def wait(self, expression: str, *values: Any, seconds: float = 60, pause: float = 0.1) -> Any:
         end = time.monotonic() + seconds
         while time.monotonic() < end:
-            found = self.get(expression, *values)
+            try:
+                found = self.get(expression, *values)
+            except RuntimeError as error:
+                if "unloaded" not in str(error):  # a link was followed, so ask the next page
+                    raise
+                found = None
             if found:
                 return found
             time.sleep(pause)
@@ -240,8 +245,9 @@ class User:
         """"Control+s", "Enter", "a"."""
         names = ["+"] if keys == "+" else keys.split("+")
         codes = [KEYS.get(name, name) for name in names]
+        # Without a pause, because a key that stays down for two slow frames repeats.
         self.act({"type": "key", "id": "keys", "actions": [
-            *({"type": "keyDown", "value": code} for code in codes), {"type": "pause", "duration": 40},
+            *({"type": "keyDown", "value": code} for code in codes),
             *({"type": "keyUp", "value": code} for code in reversed(codes))]})
         if until_drawn:
             self.rest()
@@ -249,7 +255,7 @@ class User:
     def type(self, text: str) -> None:
         steps = [{"type": step, "value": character} for character in text for step in ("keyDown", "keyUp")]
         self.act({"type": "key", "id": "keys", "actions": steps})
-        self.rest()
+        self.rest(more_frames=len(text))  # the window takes one key in a frame
 
     def touch(self, widget: str, milliseconds: int = 60) -> None:
         """With a finger."""
@@ -280,11 +286,12 @@ class User:
     def act(self, source: dict[str, Any]) -> None:
         self.browser.call("actions", {"actions": [source]})
 
-    def rest(self) -> None:
+    def rest(self, more_frames: int = 0) -> None:
         """Until what was done has been drawn."""
         # Firefox never answers a script that waits while a link is followed, so this asks again and again.
         try:
-            self.get("(window.resting = 8, requestAnimationFrame(function on() { if (--window.resting > 0) requestAnimationFrame(on); }))")
+            self.get("(window.resting = 8 + arguments[0], "
+                     "requestAnimationFrame(function on() { if (--window.resting > 0) requestAnimationFrame(on); }))", more_frames)
             self.wait("!(window.resting > 0)", pause=0.03)
         except RuntimeError as error:
             if "unloaded" not in str(error):  # a link was followed

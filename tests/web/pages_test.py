@@ -246,6 +246,7 @@ class Pages(Visit):
         digest = self.user.state()["digest"]
         self.use("Open this moment")
         self.user.wait("document.documentElement.classList.contains('window')")
+        self.user.ready()
         self.assertEqual(self.user.state()["digest"], digest)
 
     def test_a_phone_shows_the_sentence_of_a_link(self) -> None:

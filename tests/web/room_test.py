@@ -151,7 +151,8 @@ class InChromium(unittest.TestCase):
                 break
             notes.front().press("PageDown")
             until(lambda: room.wall() != before)
-            until(lambda: (watcher.wait(lambda _: True)["slide"]["question"] or {}).get("stand") == "open" or "have voted" not in room.wall())
+            # The phones hear of a change up to a tenth of a second after the wall.
+            until(lambda: ((watcher.wait(lambda _: True)["slide"]["question"] or {}).get("stand") == "open") == ("have voted" in room.wall()))
             number += 1
         rows = csv.DictReader(room.desk()["tallies"].lstrip("\ufeff").splitlines())
         self.assertEqual([(row["first_vote"], row["second_vote"]) for row in rows], cast)
