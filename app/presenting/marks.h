@@ -23,7 +23,7 @@ struct Pointed {
 
 struct Marks {
   Pointed pointed{};
-  std::vector<raft::NodeId> broken{};  // the nodes of the first violation
+  std::vector<raft::NodeId> broken{};  // the nodes of all violations so far
   std::vector<scene::LostMessage> lost{};
   std::vector<scene::GoneEntry> gone{};
   std::map<raft::NodeId, float> tick_share{};  // see scene::RingInput

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include <algorithm>
 #include "app/pictures/explain/run_words.h"
 
 namespace presenting {
@@ -46,7 +47,11 @@ void Stage::mark(const RunNow& run, const lesson::Covers& covers, Pointed pointe
     if (violation.event > run.event) continue;
     if (!alarm_) alarm_ = violation;
     // An expected one counts, too. Otherwise a later `expect violation` would change this moment.
-    if (!violation.ordered && marks_.broken.empty()) marks_.broken = violation.nodes;
+    if (violation.ordered) continue;
+    for (const raft::NodeId node : violation.nodes) {
+      if (std::count(marks_.broken.begin(), marks_.broken.end(), node) == 0)
+        marks_.broken.push_back(node);
+    }
   }
 }
 

@@ -162,6 +162,20 @@ TEST(SameMarks, EachMarkAddsToThePicture) {
   EXPECT_GT(shapes({.broken = {one}}), shapes({}));
 }
 
+TEST(SameMarks, AnExpectedViolationDoesNotHideALaterOne) {
+  session::Session session = with_leader();
+  std::vector<check::Violation> violations(2);
+  violations[0].nodes = {raft::NodeId{1}};
+  violations[0].expected = true;
+  violations[1].nodes = {raft::NodeId{1}, raft::NodeId{4}};
+  violations[1].event = 9;
+  presenting::Stage stage;
+  for (const std::uint64_t event : {8U, 9U}) {
+    stage.show({session.view(), session.facts(), session.milestones(), violations, event}, {}, {});
+    EXPECT_EQ(stage.marks().broken, violations[event - 8].nodes);
+  }
+}
+
 TEST(SameOffers, InEveryStateOfANode) {
   Harness h(started());
   for (const char* line : {"campaign n1", "tick 5", "disk n2 write-error", "put x 1", "tick 5",
