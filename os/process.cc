@@ -38,14 +38,14 @@ void connect_stream(posix_spawn_file_actions_t& files, int ours, int theirs) {
 Result<Pipe> make_pipe() {
   int ends[2] = {-1, -1};
   if (::pipe(ends) != 0)
-    return Error{Code::kIo, std::string("a pipe cannot be made: ") + std::strerror(errno)};
+    return Error{Code::kIo, std::string("a pipe cannot be created: ") + std::strerror(errno)};
   return kept_from_children(ends[0], ends[1]);
 }
 
 Result<Pipe> make_quiet_pipe() {
   int ends[2] = {-1, -1};
   if (::socketpair(AF_UNIX, SOCK_STREAM, 0, ends) != 0)
-    return Error{Code::kIo, std::string("a socket cannot be made: ") + std::strerror(errno)};
+    return Error{Code::kIo, std::string("a socket cannot be created: ") + std::strerror(errno)};
 #ifdef SO_NOSIGPIPE
   const int on = 1;
   ::setsockopt(ends[1], SOL_SOCKET, SO_NOSIGPIPE, &on, sizeof on);

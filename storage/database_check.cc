@@ -55,12 +55,12 @@ std::string plain(std::string_view message) {
 
 // Checks the header before SQLite reads the file.
 Status check_header(std::string_view bytes) {
-  if (bytes.empty()) return refused("is empty, and no database");
+  if (bytes.empty()) return refused("is empty, so it is not a database");
   if (bytes.size() > kMaxDatabaseBytes) {
-    return refused("is larger than 256 MiB, which no node database is");
+    return refused("is larger than 256 MiB, the limit for a node database");
   }
   if (bytes.substr(0, kMagic.size()) != kMagic) return refused("is not an SQLite database");
-  if (bytes.size() < kHeaderBytes) return refused("ends within its header");
+  if (bytes.size() < kHeaderBytes) return refused("is cut off: it ends within its header");
   if (bytes[kWriteVersionAt] == kWriteAheadLog || bytes[kReadVersionAt] == kWriteAheadLog) {
     return refused(
         "is in WAL mode, so part of it may lie in another file; turn it into one file with: "
@@ -95,16 +95,16 @@ Status check_schema(Connection& connection) {
       return refused("lacks the table " + shown_key(table.name) + " of a node database");
     }
     if (name != table.name) {
-      return refused("holds " + shown_key(name) + ", which does not belong into a node database");
+      return refused("holds " + shown_key(name) + ", which does not belong in a node database");
     }
     if (objects.bytes(1) != "table" || objects.bytes(2) != name || objects.bytes(3) != table.sql) {
-      return refused("has a table " + shown_key(name) + " with other columns than a node database");
+      return refused("has a table " + shown_key(name) + " whose columns differ from a node's");
     }
   }
   RAFT_TRY_ASSIGN(const bool more, objects.step());
   if (more) {
     return refused("holds " + shown_key(objects.bytes(0)) +
-                   ", which does not belong into a node database");
+                   ", which does not belong in a node database");
   }
   return ok();
 }
@@ -144,11 +144,11 @@ Status check_sense(const NodeStore& store) {
   const raft::HardState& hard_state = store.hard_state();
   if (std::max({hard_state.term.value, hard_state.vote.value, store.last_index().value,
                 store.truncated_term().value}) > kNumbersMost) {
-    return refused("has a term, a vote or an index that no run reaches");
+    return refused("has a term, a vote or an index that is too large for any run");
   }
   if (hard_state.commit > store.last_index()) {
     return refused("table hard_state: commit index " + std::to_string(hard_state.commit.value) +
-                   " lies behind the end of the log, " + std::to_string(store.last_index().value));
+                   " is after the end of the log, " + std::to_string(store.last_index().value));
   }
   RAFT_TRY(check_members(store.config()));
   raft::Term last = store.truncated_term();
@@ -169,7 +169,7 @@ Status check_sense(const NodeStore& store) {
                    " is lower than the last entry's, " + std::to_string(last.value));
   }
   if (store.applied() > store.initial_state()->hard_state.commit) {
-    return refused("table meta: more is applied than committed");
+    return refused("table meta: the applied index is higher than the commit index");
   }
   return ok();
 }
@@ -184,7 +184,7 @@ DatabaseReport check_database(std::string_view bytes) {
     return report;
   };
   if (const Status header = check_header(bytes); !header) return fail(header.error());
-  if (!register_sim_vfs()) return fail({Code::kIo, "cannot be checked: sqlite does not start"});
+  if (!register_sim_vfs()) return fail({Code::kIo, "cannot be checked: SQLite does not start"});
   const HeapLimit limit;
   SimDisk disk;
   disk.put_file(NodeStore::kFileName, bytes);

@@ -35,7 +35,7 @@ Error folder_in_use(const std::string& folder) {
                                     ": is in use: another run keeps its databases there; wait "
                                     "until it has ended, or name another folder"};
   }
-  return {Code::kIo, folder + ": cannot be locked, so that a second run could destroy what is " +
+  return {Code::kIo, folder + ": cannot be locked, so a second run could destroy what is " +
                          "written there: " + std::strerror(errno)};
 }
 

@@ -1,4 +1,6 @@
 // A store's connection with its statements, and how its errors read. Internal to storage.
+// A store's error becomes the reason why its node halts, and that enters digests. Do not reword
+// one.
 #pragma once
 
 #include <cstddef>

@@ -196,7 +196,7 @@ Result<std::unique_ptr<NodeStore>> NodeStore::create(const std::string& path,
                                                      const Options& options) {
   if (std::filesystem::exists(path)) {
     auto before = open(path, options);
-    if (before) return Error{Code::kInvalidArgument, path + " is there already"};
+    if (before) return Error{Code::kInvalidArgument, path + " already exists"};
     if (before.error().code != Code::kNotFound) return before.error();
     remove(path);
   }
@@ -251,7 +251,7 @@ Result<std::unique_ptr<NodeStore>> NodeStore::open(SimDisk& disk, const Options&
 
 Result<std::unique_ptr<NodeStore>> NodeStore::open(const std::string& path,
                                                    const Options& options) {
-  if (!std::filesystem::exists(path)) return Error{Code::kNotFound, path + " is not there"};
+  if (!std::filesystem::exists(path)) return Error{Code::kNotFound, path + " does not exist"};
   FrozenFile::remove_leftovers(path);
   return opened(std::unique_ptr<NodeStore>(new NodeStore(nullptr, path, options)));
 }

@@ -178,8 +178,9 @@ TEST_F(JournalTest, NothingGoesBehindWhatCouldNotBeRewritten) {
 TEST_F(JournalTest, FoldersThatCannotBeAreSaid) {
   const auto seconds = [] { return 0.0; };
   EXPECT_NE(Journal::create("", seconds).error().message.find("no home"), std::string::npos);
-  EXPECT_NE(Journal::create("/proc/nothing/here", seconds).error().message.find("cannot be made"),
-            std::string::npos);
+  EXPECT_NE(
+      Journal::create("/proc/nothing/here", seconds).error().message.find("cannot be created"),
+      std::string::npos);
   EXPECT_TRUE(left_behind(folder_ + "/none").empty());
 }
 

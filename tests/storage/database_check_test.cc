@@ -78,9 +78,9 @@ TEST(DatabaseCheck, AWholeDatabaseHasNoProblem) {
 
 TEST(DatabaseCheck, WhatIsNoDatabaseIsRefusedBeforeItIsOpened) {
   const std::string good = file_of(disk_with({}));
-  EXPECT_EQ(first_problem(""), "is empty, and no database");
+  EXPECT_EQ(first_problem(""), "is empty, so it is not a database");
   EXPECT_EQ(first_problem("seed 42\n"), "is not an SQLite database");
-  EXPECT_EQ(first_problem(good.substr(0, 60)), "ends within its header");
+  EXPECT_EQ(first_problem(good.substr(0, 60)), "is cut off: it ends within its header");
   std::string wal = good;
   wal[18] = wal[19] = 2;
   EXPECT_NE(first_problem(wal).find("PRAGMA journal_mode=DELETE"), std::string::npos);
@@ -105,20 +105,20 @@ TEST(DatabaseCheck, ForeignObjectsAreRefused) {
       "ANALYZE",
   };
   for (const char* sql : added) {
-    EXPECT_NE(first_problem(tampered(sql)).find("does not belong into a node database"),
+    EXPECT_NE(first_problem(tampered(sql)).find("does not belong in a node database"),
               std::string::npos)
         << sql;
   }
   EXPECT_NE(first_problem(tampered("DROP TABLE sessions")).find("lacks the table \"sessions\""),
             std::string::npos);
-  EXPECT_NE(first_problem(tampered("ALTER TABLE kv ADD COLUMN more BLOB")).find("other columns"),
+  EXPECT_NE(first_problem(tampered("ALTER TABLE kv ADD COLUMN more BLOB")).find("columns differ"),
             std::string::npos);
   EXPECT_NE(
       first_problem(
           tampered(
               "PRAGMA writable_schema=ON; UPDATE sqlite_schema SET sql = replace(sql, 'NOT NULL) "
               "STRICT', 'NOT NULL, g BLOB AS (NULL)) STRICT') WHERE name = 'log'"))
-          .find("other columns"),
+          .find("columns differ"),
       std::string::npos);
 }
 
@@ -165,7 +165,7 @@ TEST(DatabaseCheck, WhatNoNodeWouldWriteIsRefused) {
   EXPECT_NE(problem(left).find("table log, row 2: "), std::string::npos);
   left = {};
   left.hard_state.term = {UINT64_MAX};
-  EXPECT_NE(problem(left).find("that no run reaches"), std::string::npos);
+  EXPECT_NE(problem(left).find("too large for any run"), std::string::npos);
   left = {};
   left.entries[0] = entry(1, 0, "");
   EXPECT_NE(problem(left).find("row 1: its term is 0"), std::string::npos);

@@ -173,7 +173,7 @@ void choose_cause(App& app) {
   const sim::Fact* fact = scene::find_fact(facts, app.state().selected.fact);
   const sim::Fact* cause = fact == nullptr ? nullptr : scene::find_fact(facts, fact->cause);
   if (cause == nullptr) {
-    app.state().notice = tr("none of the kept facts caused it");
+    app.state().notice = tr("Its cause is not among the events that are still in memory");
     return;
   }
   app.state().selected = explain::target_of(*cause);

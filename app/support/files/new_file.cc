@@ -195,7 +195,7 @@ Status make_private_folder(const std::string& path) {
   if (::mkdir(path.c_str(), 0700) == 0) return ok();
   const int why = errno;
   if (std::filesystem::is_directory(folder, error)) return ok();  // another program created it
-  return Error{Code::kIo, path + ": cannot be made: " + std::strerror(why)};
+  return Error{Code::kIo, path + ": cannot be created: " + std::strerror(why)};
 }
 
 }  // namespace files

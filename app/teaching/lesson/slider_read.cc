@@ -183,7 +183,7 @@ class SliderReader {
     const sim::Duration value = cursor.duration(what);
     const auto found = std::find(out_.values.begin(), out_.values.end(), value);
     if (found == out_.values.end())
-      cursor.fail_at(column, sim::short_text(value) + " is none of the values");
+      cursor.fail_at(column, sim::short_text(value) + " is not one of the values");
     return static_cast<std::size_t>(found - out_.values.begin());
   }
 

@@ -102,7 +102,7 @@ void Commands::run_line(const std::string& line) {
   }
   const std::optional<std::string> whole = with_leader_named(line, playback_.run().view());
   if (!whole) {
-    console.error = tr("no leader is known that could compact: name a node, as in compact n1");
+    console.error = tr("there is no leader that could compact: name a node, as in compact n1");
     return;
   }
   const scenario::ParsedLine parsed = scenario::parse_line(*whole, "console");

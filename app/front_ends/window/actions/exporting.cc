@@ -42,8 +42,7 @@ void Exporting::open_dialog() {
 
 Status Exporting::begin() {
   ExportState& state = state_.exporting;
-  if (state.path.empty())
-    return Error{Code::kInvalidArgument, "type where the file shall be written"};
+  if (state.path.empty()) return Error{Code::kInvalidArgument, "type a name for the file"};
   exporter::Options options;
   options.format = state.format;
   options.view = state.view;

@@ -29,7 +29,7 @@ Status try_to_start(const std::string& command) {
   if (process.error().code != Code::kNotFound || kInBrowser) return process.error();
   std::error_code ignored;
   return Error{Code::kNotFound,
-               tr("There is no program {1}. Name it as seen from {2}, or with its whole path.",
+               tr("Cannot find the program {1}. Give its full path, or a path relative to {2}.",
                   words.front(), std::filesystem::current_path(ignored).string())};
 }
 
@@ -106,7 +106,7 @@ void OwnCores::remember(const std::string& command) {
 Status OwnCores::allow(const std::string& command) {
   if (!there()) {
     return Error{Code::kInvalidArgument,
-                 tr("This run was made with the built-in core, and goes on with that")};
+                 tr("This run was made with the built-in core, so it continues with that core")};
   }
   RAFT_TRY(try_to_start(command));
   RAFT_TRY(session::program_of(session_)->allow(command));

@@ -23,7 +23,7 @@ Status read_bound(const std::string& text, const char* field, std::uint64_t leas
   const char* end = text.data() + text.size();
   const auto [read, error] = std::from_chars(text.data(), end, out);
   if (error == std::errc() && read == end && out >= least && out <= most) return ok();
-  return Error{Code::kInvalidArgument, tr("{1}: a number from {2} to {3}", tr(field),
+  return Error{Code::kInvalidArgument, tr("{1}: enter a number from {2} to {3}", tr(field),
                                           std::to_string(least), std::to_string(most))};
 }
 

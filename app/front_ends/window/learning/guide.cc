@@ -268,7 +268,7 @@ Status Guide::read_again() {
   run.shown_step = before->walk().step();
   state_.pane_open = pane;
   after(run.walk().resume(session_, before->walk()), true);
-  state_.notice = tr("read again: {1}", run.path());
+  state_.notice = tr("Reloaded {1}", run.path());
   return ok();
 }
 
@@ -309,7 +309,7 @@ void Guide::next() {
   // Stay on the last step, so that an extra key press does not close the summary.
   state_.notice = lesson()->next_path().empty()
                       ? tr("This was the last step")
-                      : tr("This was the last step; “Next lesson” opens the one that follows");
+                      : tr("This was the last step. Click “Next lesson” to continue");
 }
 
 void Guide::back() {
@@ -323,7 +323,7 @@ void Guide::next_lesson() {
   if (lesson() == nullptr) return;
   const std::string path = lesson()->next_path();
   if (path.empty()) {
-    state_.notice = tr("No lesson follows this one");
+    state_.notice = tr("This is the last lesson");
   } else {
     files_.leave([this, path] { return open(path); });
   }

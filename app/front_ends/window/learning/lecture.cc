@@ -29,7 +29,7 @@ Status Lecture::open(const std::string& path) {
   plan_ = std::move(plan);
   start_clock();
   state_.presenter.notes = true;
-  state_.notice = tr("{1}: {2} scenes, {3} minutes; Page Down goes on", playlist()->title,
+  state_.notice = tr("{1}: {2} scenes, {3} minutes. Press Page Down to continue", playlist()->title,
                      playlist()->scenes.size(), playlist()->minutes());
   return ok();
 }
@@ -126,7 +126,7 @@ Status Lecture::keep_run() {
   while (fs::exists(path(), ignored)) ++number;
   RAFT_TRY(files_.save(path()));
   fs::permissions(path(), fs::perms::owner_read | fs::perms::owner_write, ignored);
-  state_.notice = tr("What you did is kept in {1}", path());
+  state_.notice = tr("Your run is saved in {1}", path());
   return ok();
 }
 
@@ -158,7 +158,7 @@ void Lecture::healthy_cluster() {
     if (milestone.kind != session::MilestoneKind::kLeader) continue;
     return playback_.go_to(session::AtPosition{milestone.at});
   }
-  state_.notice = tr("Nobody has led in this run so far");
+  state_.notice = tr("This run has had no leader yet");
 }
 
 }  // namespace ui

@@ -96,7 +96,7 @@ void Puzzling::next() {
   if (puzzle() == nullptr) return;
   const std::string path = puzzle()->next_path();
   if (path.empty()) {
-    state_.notice = tr("No puzzle follows this one");
+    state_.notice = tr("This is the last puzzle");
     return;
   }
   files_.forgive();

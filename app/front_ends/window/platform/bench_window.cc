@@ -26,7 +26,7 @@ using Show = std::function<void()>;
 Result<double> first_picture(Status (*content)(const Show& show)) {
   const auto start = std::chrono::steady_clock::now();
   if (glfwInit() == GLFW_FALSE)
-    return Error{Code::kUnavailable, "no display, so that no window can be opened"};
+    return Error{Code::kUnavailable, "cannot open a window, because there is no display"};
   struct Ended {
     ~Ended() { glfwTerminate(); }
   } const ended;

@@ -49,7 +49,8 @@ bool start_glfw() {
   struct sigaction before {};
   explain.sa_handler = [](int) {
     constexpr std::string_view kWhy =
-        "raftarium: no window: GLFW crashed at its start, as 3.4 does under Wayland without a "
+        "raftarium: cannot open a window: GLFW crashed at its start, as 3.4 does under Wayland "
+        "without a "
         "keyboard or a mouse; `raftarium shot` draws without a display\n";
     [[maybe_unused]] const ssize_t written = ::write(STDERR_FILENO, kWhy.data(), kWhy.size());
     ::_exit(2);
@@ -86,7 +87,7 @@ Result<GLFWwindow*> open_gl_window(int width, int height) {
 #endif
   GLFWwindow* const window = glfwCreateWindow(width, height, "Raftarium", nullptr, nullptr);
   if (window == nullptr)
-    return Error{Code::kUnavailable, "no window with OpenGL 3.3: " + glfw_error()};
+    return Error{Code::kUnavailable, "cannot open a window with OpenGL 3.3: " + glfw_error()};
   glfwMakeContextCurrent(window);
 #ifndef __APPLE__
   if (gladLoadGL(glfwGetProcAddress) == 0)

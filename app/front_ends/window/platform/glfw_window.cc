@@ -333,7 +333,8 @@ void listen(GLFWwindow* window) {
 int show(App& app, const Settings& kept) {
   const Glfw glfw;
   if (!glfw.running)
-    return fail("no window: " + glfw_error() + "; `raftarium shot` draws without a display");
+    return fail("cannot open a window: " + glfw_error() +
+                "; `raftarium shot` draws without a display");
   const Size size = fit_to_screen(kept);
   const Result<GLFWwindow*> opened = open_gl_window(size.width, size.height);
   if (!opened) return fail(opened.error().message + "; `raftarium shot` draws without it");

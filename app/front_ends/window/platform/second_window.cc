@@ -42,7 +42,7 @@ void SecondWindow::open() {
     const char* why = nullptr;
     glfwGetError(&why);
     app_.state().presenter.wall = false;
-    app_.state().notice = tr("No second window: {1}", why == nullptr ? "–" : why);
+    app_.state().notice = tr("Cannot open a second window: {1}", why == nullptr ? "–" : why);
     return;
   }
   glfwSetWindowUserPointer(window_, glfwGetWindowUserPointer(first_));

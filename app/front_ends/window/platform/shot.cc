@@ -17,14 +17,15 @@ namespace {
 Status check_options(const ShotOptions& options) {
   if (scene::find_theme(options.theme) == nullptr)
     return Error{Code::kInvalidArgument,
-                 "theme '" + options.theme + "' is none of dark, light, projector"};
+                 "theme '" + options.theme + "' is unknown: use dark, light or projector"};
   if (!stage_named(options.view) && options.view != "demo" && options.view != "notes")
     return Error{
         Code::kInvalidArgument,
-        "view '" + options.view + "' is none of ring, sequence, both, history, demo, notes"};
+        "view '" + options.view + "' is unknown: use ring, sequence, both, history, demo or notes"};
   const auto language = words::find_language(options.language);
   if (!language)
-    return Error{Code::kInvalidArgument, "language '" + options.language + "' is none of en, zh"};
+    return Error{Code::kInvalidArgument,
+                 "language '" + options.language + "' is unknown: use en or zh"};
   if (*language == words::Language::kChinese) RAFT_TRY(Fonts::find_han());
   if (options.width < 64 || options.height < 64 || options.width > 16384 ||
       options.height > 16384) {

@@ -46,7 +46,7 @@ bool Look::speak() {
 Status Look::prepare(float width, float height) {
   const double room = scale_with_room(width, height);
   if (state_.scale > room + 0.005 && (room != state_.room || state_.scale != scaled_)) {
-    state_.notice = tr("{1} % is more than this window has room for: it is shown at {2} %",
+    state_.notice = tr("This window is too small for {1} %, so it uses {2} %",
                        std::lround(state_.scale * 100), std::lround(room * 100));
   }
   state_.room = room;

@@ -296,7 +296,7 @@ void Playback::go_on_seeking() {
     state_.notice.clear();
     arrive();
   } else {
-    state_.notice = tr("going there: {1} %, Esc cancels", session_.seek_permille() / 10);
+    state_.notice = tr("Jumping: {1} %. Press Esc to cancel", session_.seek_permille() / 10);
   }
 }
 
@@ -358,7 +358,7 @@ void Playback::undo() {
   // Undoing a command moves the run. Undoing a bookmark or a caption does not.
   state_.notice = session_.position() == before
                       ? tr("undone: the last bookmark or caption [Ctrl+Y: back]")
-                      : tr("undone: {1}; a new branch goes on without it [Ctrl+Y: back]", last);
+                      : tr("undone: {1}; a new branch continues without it [Ctrl+Y: back]", last);
 }
 
 void Playback::redo() {
@@ -410,7 +410,7 @@ void Playback::go_on_comparing() {
 
 void Playback::go_to_first_difference() {
   if (compare_ && compare_->first()) return go_to(session::AtPosition{compare_->first()->at});
-  state_.notice = tr("no difference is found so far");
+  state_.notice = tr("No difference found yet");
 }
 
 }  // namespace ui

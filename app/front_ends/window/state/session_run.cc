@@ -177,7 +177,7 @@ Status SessionRun::step() {
   if (session_.step_event()) return ok();
   if (ends_here(&session_)) return Error{Code::kUnavailable, tr(kEndsHere)};
   return Error{Code::kUnavailable,
-               tr("nothing more will happen: no node runs and no client waits")};
+               tr("nothing more will happen: no node is running and no client is waiting")};
 }
 
 void SessionRun::tick() {

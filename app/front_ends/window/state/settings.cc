@@ -177,7 +177,7 @@ LoadedSettings load_settings() {
 
 Status save_settings(const Settings& settings, const std::string& path) {
   if (path.empty())
-    return Error{Code::kIo, "there is no home folder, so that settings are not kept"};
+    return Error{Code::kIo, "there is no home folder, so the settings cannot be saved"};
   RAFT_TRY(files::make_private_folder(std::filesystem::path(path).parent_path().string()));
   return files::write_file(path, print_settings(settings));
 }

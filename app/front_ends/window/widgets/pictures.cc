@@ -18,7 +18,7 @@ Result<Image> read_picture(const std::string& path) {
   int channels = 0;
   // Read the header first, so that a picture that is too large is never decoded.
   if (stbi_info_from_memory(data, size, &image.width, &image.height, &channels) == 0) {
-    return Error{Code::kCorruption, path + ": is no picture that can be read (PNG or JPEG)"};
+    return Error{Code::kCorruption, path + ": is not a PNG or JPEG picture"};
   }
   if (image.width > kMaxPictureSide || image.height > kMaxPictureSide) {
     return Error{Code::kInvalidArgument, path + ": has " + std::to_string(image.width) + "x" +
