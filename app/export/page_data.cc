@@ -11,16 +11,14 @@
 #include "app/presenting/stage.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/line.h"
-#include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 #include "raft/node_name.h"
 
 namespace exporter {
 namespace {
 
-// Returns a JSON string in which invisible characters are escaped.
-std::string page_string(std::string_view text) {
-  return session::json_string(scenario::printable_lines(text));
-}
+// Makes invisible characters visible.
+json::Value page_string(std::string_view text) { return scenario::printable_lines(text); }
 
 constexpr float kLogsWidth = 420;
 constexpr scene::Box kTape{0, 0, 760, 64};
@@ -99,15 +97,6 @@ bool is_listed(const sim::Fact& fact) {
   }
 }
 
-class Numbers {
- public:
-  void add(std::uint64_t value) { out_ += (out_.empty() ? "" : ",") + std::to_string(value); }
-  std::string json() const { return "[" + out_ + "]"; }
-
- private:
-  std::string out_;
-};
-
 class PageData {
  public:
   PageData(const Options& options, const Range& range, const scene::TextMeasure& measure)
@@ -118,7 +107,7 @@ class PageData {
         sprites_(book_) {}
 
   Status make(session::Session& session, const session::Progress& progress);
-  std::string json(session::Session& session);
+  std::string to_json(session::Session& session);
 
  private:
   static Themes themes_of(const Options& options) {
@@ -132,8 +121,8 @@ class PageData {
   void take_table(const sim::ClusterView& view);
   void take_facts(session::Session& session, const std::deque<sim::Fact>& fresh);
   std::size_t string(std::string_view text) { return strings_.number(page_string(text)); }
-  std::string marks_json(const session::Recording& recording);
-  std::string colors_json() const;
+  json::List marks_json(const session::Recording& recording);
+  json::List colors_json() const;
 
   const Options& options_;
   const Range& range_;
@@ -147,13 +136,13 @@ class PageData {
   std::size_t moments_ = 0;
   std::size_t violations_ = 0;
   sim::Instant before_;
-  Numbers times_;
-  Numbers event_moments_, event_what_, event_why_, event_weight_;
-  Numbers told_;
+  json::List times_;
+  json::List event_moments_, event_what_, event_why_, event_weight_;
+  json::List told_;
   std::vector<std::vector<std::string>> table_;
-  std::string table_changes_;
+  json::List table_changes_;
   std::string summary_;
-  Numbers summaries_;
+  json::List summaries_;
 };
 
 Status PageData::make(session::Session& session, const session::Progress& progress) {
@@ -193,11 +182,12 @@ void PageData::moment(session::Session& session, const std::deque<sim::Fact>& fr
 }
 
 void PageData::take_table(const sim::ClusterView& view) {
-  std::string change;
+  json::List change{moments_};
+  bool changed = false;
   const auto put = [&](std::size_t row, std::size_t column, const std::string& text) {
     if (row < table_.size() && table_[row][column] == text) return;
-    change += "," + std::to_string(row * (std::size(kColumns) + 1) + column) + "," +
-              std::to_string(string(text));
+    change.add(row * (std::size(kColumns) + 1) + column).add(string(text));
+    changed = true;
     if (row < table_.size()) table_[row][column] = text;
   };
   for (std::size_t i = 0; i < view.nodes.size(); ++i) {
@@ -206,9 +196,7 @@ void PageData::take_table(const sim::ClusterView& view) {
     for (std::size_t c = 0; c < cells.size(); ++c) put(i, c, cells[c]);
     if (i == table_.size()) table_.push_back(cells);
   }
-  if (!change.empty())
-    table_changes_ +=
-        (table_changes_.empty() ? "[" : ",[") + std::to_string(moments_) + change + "]";
+  if (changed) table_changes_.add(change);
   const std::string summary = summary_of(view);
   if (summary == summary_) return;
   summary_ = summary;
@@ -245,24 +233,22 @@ void PageData::take_facts(session::Session& session, const std::deque<sim::Fact>
 }
 
 // Lists the notes and bookmarks, each with its moment and time.
-std::string PageData::marks_json(const session::Recording& recording) {
-  std::string out;
+json::List PageData::marks_json(const session::Recording& recording) {
+  json::List out;
   for (const session::Mark& mark : session::Line(recording, recording.active).marks()) {
     if (mark.kind == session::MarkKind::kExpectation || !range_.contains(mark.at)) continue;
-    out += (out.empty() ? "[" : ",[") + std::to_string(mark.at.events - range_.from.events) + "," +
-           std::to_string(mark.at.at.millis) + "," +
-           (mark.kind == session::MarkKind::kNote ? "0," : "1,") +
-           std::to_string(string(mark.text)) + "]";
+    out.add(json::List{mark.at.events - range_.from.events, mark.at.at.millis,
+                       mark.kind == session::MarkKind::kNote ? 0 : 1, string(mark.text)});
   }
-  return "[" + out + "]";
+  return out;
 }
 
 // The colours of the page around the pictures.
-std::string PageData::colors_json() const {
-  std::string out;
+json::List PageData::colors_json() const {
+  json::List out;
   for (const scene::Theme* theme : book_.themes()) {
-    out += out.empty() ? "" : ",";
-    out += "{\"name\":\"" + std::string(theme->name) + "\"";
+    json::Object colors;
+    colors.add("name", theme->name);
     for (const auto& [name, color] : {std::pair{"canvas", theme->canvas},
                                       {"panel", theme->panel},
                                       {"raised", theme->raised},
@@ -275,14 +261,14 @@ std::string PageData::colors_json() const {
                                       {"accent", theme->accent},
                                       {"on-accent", theme->on_accent},
                                       {"danger", theme->danger}}) {
-      out += ",\"" + std::string(name) + "\":" + color_json(color);
+      colors.add(name, color_text(color));
     }
-    out += "}";
+    out.add(colors);
   }
-  return "[" + out + "]";
+  return out;
 }
 
-std::string PageData::json(session::Session& session) {
+std::string PageData::to_json(session::Session& session) {
   const session::Recording recording = session.recording();
   explain::TapeBuilder tape;
   tape.update(session.milestones(), range_.to.at, range_.to.at);
@@ -292,34 +278,42 @@ std::string PageData::json(session::Session& session) {
   const Ids tape_ids = book_.ids([&](const scene::Theme& theme, scene::DisplayList& list) {
     scene::build_tape(tape.input, theme, list);
   });
-  std::string columns = "\"Node\"";
-  for (const std::string_view column : kColumns) columns += ",\"" + std::string(column) + "\"";
-  const auto tenths = [](float value) { return std::to_string(static_cast<long>(value * 10)); };
-  std::string out =
-      "{\"version\":1,\"title\":" + page_string(recording.title) +
-      ",\"author\":" + page_string(recording.author) + ",\"about\":" +
-      page_string("seed " + std::to_string(recording.config.seed) + " · " +
-                  std::to_string(recording.config.nodes) + " nodes · branch " +
-                  recording.branch(recording.active).name) +
-      ",\"fixed\":" + (options_.theme == nullptr ? "false" : "true") + ",\"view\":\"" +
-      std::string(view_name(options_.view)) +
-      "\",\"speed\":" + std::to_string(options_.millis_per_second) +
-      ",\"events\":" + std::to_string(range_.from.events) +
-      ",\"from\":" + std::to_string(range_.from.at.millis) +
-      ",\"to\":" + std::to_string(range_.to.at.millis) + ",\"at\":[" +
-      std::to_string(range_.at.events - range_.from.events) + "," +
-      std::to_string(range_.at.at.millis) + "],\n\"themes\":" + colors_json() +
-      ",\n\"times\":" + times_.json() + ",\n\"layers\":[" + ring_.json() + "," + logs_->json() +
-      "],\n" + sprites_.json() + ",\n\"tape\":{\"w\":" + tenths(kTape.w) +
-      ",\"h\":" + tenths(kTape.h) + ",\"x0\":" + tenths(scale.x0) + ",\"x1\":" + tenths(scale.x1) +
-      ",\"span\":" + std::to_string(scale.span) + ",\"shapes\":" + list_json(tape_ids) +
-      "},\n\"columns\":[" + columns + "],\"table\":[" + table_changes_ +
-      "],\n\"list\":{\"moments\":" + event_moments_.json() + ",\"what\":" + event_what_.json() +
-      ",\"why\":" + event_why_.json() + ",\"weight\":" + event_weight_.json() +
-      "},\n\"told\":" + told_.json() + ",\"summaries\":" + summaries_.json() +
-      ",\"marks\":" + marks_json(recording);
-  out += ",\n\"strings\":" + strings_.json() + ",\n" + book_.json() + "}";
-  return out;
+  json::List columns{"Node"};
+  for (const std::string_view column : kColumns) columns.add(column);
+  const auto tenths = [](float value) { return static_cast<long>(value * 10); };
+  json::Object out{
+      {"version", 1},
+      {"title", page_string(recording.title)},
+      {"author", page_string(recording.author)},
+      {"about", page_string("seed " + std::to_string(recording.config.seed) + " · " +
+                            std::to_string(recording.config.nodes) + " nodes · branch " +
+                            recording.branch(recording.active).name)},
+      {"fixed", options_.theme != nullptr},
+      {"view", view_name(options_.view)},
+      {"speed", options_.millis_per_second},
+      {"events", range_.from.events},
+      {"from", range_.from.at.millis},
+      {"to", range_.to.at.millis},
+      {"at", json::List{range_.at.events - range_.from.events, range_.at.at.millis}}};
+  out.add_line("themes", colors_json());
+  out.add_line("times", times_);
+  out.add_line("layers", json::List{ring_.to_json(), logs_->to_json()});
+  sprites_.add_to(out);
+  out.add_line("tape", json::Object{{"w", tenths(kTape.w)},
+                                    {"h", tenths(kTape.h)},
+                                    {"x0", tenths(scale.x0)},
+                                    {"x1", tenths(scale.x1)},
+                                    {"span", scale.span},
+                                    {"shapes", tape_ids}});
+  out.add_line("columns", columns).add("table", table_changes_);
+  out.add_line("list", json::Object{{"moments", event_moments_},
+                                    {"what", event_what_},
+                                    {"why", event_why_},
+                                    {"weight", event_weight_}});
+  out.add_line("told", told_).add("summaries", summaries_).add("marks", marks_json(recording));
+  out.add_line("strings", strings_.list());  // after the marks, which add strings
+  book_.add_to(out);
+  return out.text();
 }
 
 }  // namespace
@@ -329,7 +323,7 @@ Result<std::string> page_data(session::Session& session, const Options& options,
                               const session::Progress& progress) {
   PageData data(options, range, measure);
   RAFT_TRY(data.make(session, progress));
-  return data.json(session);
+  return data.to_json(session);
 }
 
 }  // namespace exporter

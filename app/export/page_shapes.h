@@ -10,14 +10,15 @@
 
 #include "app/pictures/scene/display_list.h"
 #include "app/pictures/scene/theme.h"
+#include "app/support/characters/json_writer.h"
 
 namespace exporter {
 
 // Stores each distinct JSON value once, and gives it a number.
 class Dictionary {
  public:
-  std::size_t number(const std::string& json);
-  std::string json() const;  // all values as a JSON array
+  std::size_t number(const json::Value& value);
+  json::List list() const;
 
  private:
   std::map<std::string, std::size_t> numbers_;
@@ -29,9 +30,8 @@ using Themes = std::vector<const scene::Theme*>;
 using Build = std::function<void(const scene::Theme&, scene::DisplayList&)>;
 using Ids = std::vector<std::size_t>;
 
-std::string list_json(const Ids& ids);
-// Returns the colour as the JSON string "#rrggbb", or "#rrggbbaa" if it is not opaque.
-std::string color_json(scene::Color c);
+// Returns "#rrggbb", or "#rrggbbaa" if the colour is not opaque.
+std::string color_text(scene::Color c);
 
 class ShapeBook {
  public:
@@ -47,21 +47,21 @@ class ShapeBook {
   // `build` draws in the first theme.
   void append_ids(const scene::DisplayList& main, std::size_t first, std::size_t end,
                   const Build& build, Ids& out);
-  // Returns the JSON fields geoms, paints, forms, looks, texts and colors. The geometry of shape i
+  // Adds the fields geoms, paints, forms, looks, texts and colors. The geometry of shape i
   // is geoms[forms[0] + … + forms[i]]. Its paint is paints[looks[i]]; a look of -1 means no paint.
-  std::string json() const;
+  void add_to(json::Object& page) const;
 
  private:
   std::vector<scene::DisplayList> others(const Build& build) const;
   std::size_t id(const scene::DisplayList& main, const std::vector<scene::DisplayList>& others,
                  std::size_t i);
-  std::string paint_json(const scene::Shape& shape);
+  json::List paint_json(const scene::Shape& shape);
 
   const scene::TextMeasure* measure_;
   Themes themes_;  // not empty
   Dictionary geoms_, paints_, shapes_, texts_, colors_;
-  Ids forms_;          // for each shape, its number in geoms_
-  std::string looks_;  // for each shape, its number in paints_, separated by commas
+  Ids forms_;         // for each shape, its number in geoms_
+  json::List looks_;  // for each shape, its number in paints_
 };
 
 // A picture that changes from moment to moment.
@@ -73,7 +73,7 @@ class Layer {
   // Records how the picture has changed. Call this for each moment in order. It calls `build` for
   // the first theme, and for the other themes only if the picture has changed.
   void add(std::size_t moment, const Build& build);
-  std::string json() const;
+  json::Object to_json() const;
 
  private:
   ShapeBook* book_;
@@ -81,7 +81,7 @@ class Layer {
   float w_, h_;
   scene::DisplayList shown_;  // in the first theme
   Ids ids_;
-  std::string changes_;   // as JSON; each starts with the number of moments since the last one
+  json::List changes_;    // each starts with the number of moments since the last one
   std::size_t last_ = 0;  // the moment of the last change
 };
 

@@ -118,16 +118,15 @@ std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
   };
   const Pose begin = poses(0), end = poses(1);
   if (begin.first == begin.end && end.first == end.end) return std::nullopt;
-  std::string json;
+  json::List stretches;
   const auto ids_of = [&](const Pose& pose) {
     go_to(pose.share);
     Ids ids;
     book_->append_ids(pose.list, pose.first, pose.end, build, ids);
-    return list_json(ids);
+    return ids;
   };
   const auto emit = [&](const Pose& a, const Pose& b) {
-    json += (json.empty() ? "[" : ",[") + std::to_string(std::lround(b.share * 1000)) + "," +
-            ids_of(a) + "," + ids_of(b) + "]";
+    stretches.add(json::List{std::lround(b.share * 1000), ids_of(a), ids_of(b)});
   };
   // A message with no flight time does not move.
   if (message.due->millis <= message.sent.millis) {
@@ -135,7 +134,7 @@ std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
   } else {
     split(poses, begin, end, emit);
   }
-  known->second = sprites_.number("[" + json + "]");
+  known->second = sprites_.number(stretches);
   return known->second;
 }
 
@@ -154,7 +153,7 @@ std::optional<std::size_t> Sprites::sprite_of(const sim::ClusterView& view,
   if (list.shapes().size() <= empty.shapes().size()) return std::nullopt;
   Ids ids;
   book_->append_ids(list, empty.shapes().size() - 1, list.shapes().size() - 1, build, ids);
-  return sprites_.number("[[1000," + list_json(ids) + "," + list_json(ids) + "]]");
+  return sprites_.number(json::List().add(json::List{1000, ids, ids}));
 }
 
 void Sprites::add(std::size_t moment, session::Session& session) {
@@ -192,26 +191,26 @@ void Sprites::add(std::size_t moment, session::Session& session) {
   }
 }
 
-std::string Sprites::json() const {
+void Sprites::add_to(json::Object& page) const {
   // Write one array for each field, mostly of differences. Compressed, that takes less than half
   // the space of one array for each object.
-  std::string sprites, firsts, lengths, ages, lasts;
+  json::List sprites, firsts, lengths, ages, lasts;
   std::size_t before = 0;
   for (const Object& object : objects_) {
-    const auto add = [&](std::string& column, std::int64_t value) {
-      column += (column.empty() ? "" : ",") + std::to_string(value);
-    };
     const auto signed_of = [](std::uint64_t value) { return static_cast<std::int64_t>(value); };
-    add(sprites, signed_of(object.sprite));
-    add(firsts, signed_of(object.first - before));
-    add(lengths, object.end ? signed_of(*object.end - object.first) : -1);
-    add(ages, signed_of(object.begun.millis) - signed_of(object.from.millis));
-    add(lasts, signed_of(object.to.millis - object.from.millis));
+    sprites.add(object.sprite);
+    firsts.add(object.first - before);
+    lengths.add(object.end ? signed_of(*object.end - object.first) : -1);
+    ages.add(signed_of(object.begun.millis) - signed_of(object.from.millis));
+    lasts.add(signed_of(object.to.millis - object.from.millis));
     before = object.first;
   }
-  return "\"sprites\":" + sprites_.json() + ",\"objects\":{\"sprites\":[" + sprites +
-         "],\"firsts\":[" + firsts + "],\"lengths\":[" + lengths + "],\"ages\":[" + ages +
-         "],\"lasts\":[" + lasts + "]}";
+  page.add_line("sprites", sprites_.list());
+  page.add("objects", json::Object{{"sprites", sprites},
+                                   {"firsts", firsts},
+                                   {"lengths", lengths},
+                                   {"ages", ages},
+                                   {"lasts", lasts}});
 }
 
 }  // namespace exporter

@@ -25,9 +25,9 @@ class Sprites {
 
   // Call this for each moment in order, with the session at that moment.
   void add(std::size_t moment, session::Session& session);
-  // Returns the JSON fields sprites and objects. An object is one appearance of a sprite. It has a
+  // Adds the fields sprites and objects. An object is one appearance of a sprite. It has a
   // first moment, a number of moments (-1: until the end), and the times between which it moves.
-  std::string json() const;
+  void add_to(json::Object& page) const;
 
  private:
   struct Object {

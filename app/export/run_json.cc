@@ -9,24 +9,20 @@
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/state_json.h"
 #include "app/simulation/session/world.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/words/narrate.h"
 
 namespace exporter {
 namespace {
 
-using session::json_string;
-
-std::string position_json(const sim::Position& at) {
-  return "\"tick\":" + sim::short_text({at.at.millis}) + ",\"event\":" + std::to_string(at.events);
+json::Object position_json(const sim::Position& at) {
+  return {{"tick", json::thousandths(at.at.millis)}, {"event", at.events}};
 }
 
-// Returns the fact as a line of a trace. It adds the fields in `more`, and a field "text" that
-// describes the fact in English.
-std::string fact_json(const sim::Fact& fact, const std::string& more) {
-  std::string line = check::write_trace(fact);
-  line.pop_back();
-  return session::without_unseen(line) + more +
-         ",\"text\":" + json_string(words::english_sentence(fact)) + "}";
+// Completes a line of a trace with a field "text" that describes the fact in English.
+json::Object described(json::Object line, const sim::Fact& fact) {
+  line.add("text", words::english_sentence(fact));
+  return line;
 }
 
 std::string_view mark_word(session::MarkKind kind) {
@@ -80,59 +76,46 @@ std::string_view milestone_word(session::MilestoneKind kind) {
   return "";
 }
 
-class List {
- public:
-  void add(std::string_view item) {
-    out_ += out_.empty() ? "" : ",\n";
-    out_ += item;
-  }
-  std::string text() const { return "[\n" + out_ + "]"; }
-
- private:
-  std::string out_;
-};
-
 }  // namespace
 
 Result<std::string> run_json(session::Session& session, const Range& range,
                              const session::Progress& progress) {
   const session::Recording recording = session.recording();
   const session::Line line(recording, recording.active);
-  std::string out =
-      "{\"raftarium\":\"run\",\"version\":1,\"model\":" + std::to_string(recording.config.rules) +
-      "," + session::json_seed(recording.config.seed) +
-      ",\"nodes\":" + std::to_string(recording.config.nodes) +
-      ",\"title\":" + json_string(recording.title) +
-      ",\"author\":" + json_string(recording.author) +
-      ",\"branch\":" + json_string(recording.branch(recording.active).name) + ",\n\"from\":{" +
-      position_json(range.from) + "},\"to\":{" + position_json(range.to) + "}";
-  List commands, marks, milestones, facts;
+  json::List commands, marks, milestones, facts;
   for (std::size_t i = 0; i < line.commands(); ++i) {
     const session::RecordedCommand& command = line.command(i);
     if (!range.contains(command.at)) continue;
-    commands.add("{" + position_json(command.at) + ",\"command\":" + json_string(command.line) +
-                 "}");
+    commands.add_line(position_json(command.at).add("command", command.line));
   }
   for (const session::Mark& mark : line.marks()) {
     if (!range.contains(mark.at)) continue;
-    marks.add("{" + position_json(mark.at) + ",\"kind\":\"" + std::string(mark_word(mark.kind)) +
-              "\",\"text\":" + json_string(mark.text) + "}");
+    marks.add_line(position_json(mark.at).add("kind", mark_word(mark.kind)).add("text", mark.text));
   }
   RAFT_TRY(walk(session, range, progress, [&](const std::deque<sim::Fact>& fresh) {
-    for (const sim::Fact& fact : fresh) facts.add(fact_json(fact, ""));
+    for (const sim::Fact& fact : fresh) facts.add_line(described(check::trace_line(fact), fact));
   }));
   for (const session::Milestone& milestone : session.milestones()) {
     if (!range.contains(milestone.at) || milestone_word(milestone.kind).empty()) continue;
-    milestones.add("{" + position_json(milestone.at) + ",\"kind\":\"" +
-                   std::string(milestone_word(milestone.kind)) +
-                   "\",\"node\":" + std::to_string(milestone.node.value) + "," +
-                   session::json_number("term", milestone.term.value) +
-                   ",\"text\":" + json_string(milestone.text) + "}");
+    milestones.add_line(position_json(milestone.at)
+                            .add("kind", milestone_word(milestone.kind))
+                            .add("node", milestone.node.value)
+                            .add("term", milestone.term.value)
+                            .add("text", milestone.text));
   }
-  out += ",\n\"commands\":" + commands.text() + ",\n\"marks\":" + marks.text() +
-         ",\n\"milestones\":" + milestones.text() + ",\n\"facts\":" + facts.text() +
-         ",\n\"state\":" + session::state_json(session, {}) + "}\n";
-  return out;
+  json::Object out{{"raftarium", "run"}, {"version", 1}, {"model", recording.config.rules}};
+  out.add_with_text("seed", recording.config.seed);
+  out.add("nodes", recording.config.nodes);
+  out.add("title", recording.title);
+  out.add("author", recording.author);
+  out.add("branch", recording.branch(recording.active).name);
+  out.add_line("from", position_json(range.from)).add("to", position_json(range.to));
+  out.add_line("commands", commands);
+  out.add_line("marks", marks);
+  out.add_line("milestones", milestones);
+  out.add_line("facts", facts);
+  out.add_line("state", json::raw(session::state_json(session, {})));
+  return out.text() + '\n';
 }
 
 Result<std::string> run_trace(session::Session& session, const Range& range,
@@ -141,10 +124,10 @@ Result<std::string> run_trace(session::Session& session, const Range& range,
   VectorClocks clocks;
   const auto write = [&](const sim::Fact& fact) {
     const std::string clock = clocks.count(fact);
-    std::string more;
+    json::Object line = check::trace_line(fact);
     // The regular expression for ShiViz relies on this order (docs/formats.md).
-    if (!clock.empty()) more = ",\"host\":\"" + VectorClocks::host(fact) + "\",\"clock\":" + clock;
-    out += fact_json(fact, more) + "\n";
+    if (!clock.empty()) line.add("host", VectorClocks::host(fact)).add("clock", json::raw(clock));
+    out += described(std::move(line), fact).text() + '\n';
   };
   bool boots = range.from.events == 0;
   RAFT_TRY(walk(session, range, progress, [&](const std::deque<sim::Fact>& fresh) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/support/characters/json_writer.h"
 #include "raft/node_name.h"
 
 namespace exporter {
@@ -36,9 +37,9 @@ std::string VectorClocks::count(const sim::Fact& fact) {
     }
     ++clock[name];
     if (fact.kind == FactKind::kSend) sent_[fact.id] = clock;
-    for (const auto& [place, count] : clock)
-      out += (out.empty() ? "{\"" : ",\"") + place + "\":" + std::to_string(count);
-    out += "}";
+    json::Object counts;
+    for (const auto& [place, count] : clock) counts.add(place, count);
+    out = counts.text();
   }
   if (ends && carried != sent_.end()) sent_.erase(carried);
   return out;

@@ -1,3 +1,3 @@
 raftarium_test(characters_tests
-  meant_test.cc unicode_test.cc
+  json_writer_test.cc meant_test.cc unicode_test.cc
   LIBS characters)

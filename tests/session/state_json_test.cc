@@ -43,19 +43,11 @@ TEST(StateJson, HasTheKeysOfTheContract) {
 }
 
 TEST(StateJson, EscapesBytesAndBackslashes) {
-  EXPECT_EQ(json_string("a\\b\"\xFF\né"), R"("a\\\\b\"\\xff\né")");
   Session session =
       finished_run("put \"\\xff\\\\\" \"v\" via n1\ntick 60\nput k \"\\x80\"\ntick 60");
   const OrderedJson state = OrderedJson::parse(state_json(session, {}));
   EXPECT_EQ(state["requests"][0]["key"], "\\xff\\\\");
   EXPECT_EQ(state["nodes"][0]["kv"]["k"], "\\x80");
-}
-
-TEST(StateJson, NumbersBeyondADoubleStandAgainAsText) {
-  EXPECT_EQ(json_number("term", 9007199254740992), R"("term":9007199254740992)");
-  EXPECT_EQ(json_number("term", 9007199254740993),
-            R"("term":9007199254740993,"term_text":"9007199254740993")");
-  EXPECT_EQ(json_seed(~0ull), R"("seed":18446744073709551615,"seed_text":"18446744073709551615")");
 }
 
 TEST(StateJson, AClientMayHaveAnyNumber) {
@@ -68,12 +60,6 @@ TEST(StateJson, AClientMayHaveAnyNumber) {
 }
 
 TEST(StateJson, WhatNobodySeesIsEscaped) {
-  // C1 controls, a line separator, an override and an isolate of direction, a byte order mark.
-  EXPECT_EQ(json_string("a\x7F\u009b31m\u2028\u202e\u2066\ufeff"),
-            R"("a\u007f\u009b31m\u2028\u202e\u2066\ufeff")");
-  const std::string seen = "\u00a0é\u2027\u202f\u2065中\U0001F600";
-  EXPECT_EQ(json_string(seen), '"' + seen + '"');
-  EXPECT_EQ(OrderedJson::parse(json_string("\u202e")), "\u202e");
   Session session =
       finished_run("timer n1 2\nuntil leader n1\nput \"\u202ek\" \"\u009bv\"\ntick 10");
   const std::string text = state_json(session, {});

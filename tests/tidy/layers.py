@@ -51,7 +51,7 @@ SEES = {
     "explain": (*SESSION, "scene"),
     "presenting": PRESENTING,
     "export": PRESENTING,
-    "room": ("raft", "files"),
+    "room": ("raft", "characters", "files"),
     "host": HOST,
     "wall": HOST,
     "network": HOST,
@@ -83,6 +83,9 @@ LIBRARIES = [
     (re.compile(r"^(glad|KHR|GL)/"), "OpenGL", ("app/front_ends/window", "tests/ui")),
     (re.compile(r"^(dbus/|fontconfig/|spawn\.h$|linux/|mach-o/)"), "the system's own libraries", ("os",)),
     (re.compile(r"^(microhttpd|curl/|qrcodegen)"), "the network", ("app/classroom/network", "tests")),
+    # These parse JSON. Everything is written with app/support/characters/json_writer.h.
+    (re.compile(r"^nlohmann/"), "the JSON parser",
+     ("app/checking/readers", "app/classroom/room", "app/simulation/own_core", "app/simulation/session", "tests")),
     (re.compile(r"^re2/"), "RE2", ("app/checking/readers",)),
     (re.compile(r"^md4c"), "md4c", ("app/teaching/lesson",)),
     (re.compile(r"^sqlite3\.h$"), "SQLite", ("storage", "tests/storage", "tests/bench")),

@@ -31,5 +31,5 @@ raftarium_library(readers
   trace_terms.cc
   trace_write.cc
 )
-target_link_libraries(readers PUBLIC check PRIVATE characters nlohmann_json::nlohmann_json ${re2})
+target_link_libraries(readers PUBLIC characters check PRIVATE nlohmann_json::nlohmann_json ${re2})
 target_include_directories(readers SYSTEM PRIVATE ${RE2_INCLUDE_DIRS})

@@ -5,6 +5,7 @@
 #include "app/checking/readers/jepsen_history.h"
 #include "app/checking/readers/json_lines.h"
 #include "app/simulation/checks/operations.h"
+#include "app/support/characters/json_writer.h"
 
 namespace check {
 namespace {
@@ -16,10 +17,6 @@ std::optional<HistoryOp> history_op_of(std::string_view word) {
     if (history_op_name(static_cast<HistoryOp>(i)) == word) return static_cast<HistoryOp>(i);
   }
   return std::nullopt;
-}
-
-std::string text_or_null(const std::optional<std::string>& text) {
-  return text ? json_text(*text) : "null";
 }
 
 Result<std::optional<std::string>> bytes_or_null(const JsonValue& value, std::string_view what) {
@@ -92,25 +89,23 @@ Result<Operation> read_operation(const JsonValue& line) {
 std::string write_history(const History& history) {
   std::string out;
   for (const Operation& operation : history.operations) {
-    out += "{" + json_number("client", operation.client) + ",\"op\":\"";
-    out += history_op_name(operation.op);
-    out += "\",\"key\":" + json_text(operation.key);
-    if (operation.op == HistoryOp::kCas) out += ",\"expect\":" + text_or_null(operation.expect);
-    if (has_value(operation.op)) out += ",\"value\":" + json_text(operation.value);
-    out += "," + json_number("call", operation.call);
+    json::Object line{{"client", operation.client},
+                      {"op", history_op_name(operation.op)},
+                      {"key", operation.key}};
+    if (operation.op == HistoryOp::kCas) line.add("expect", operation.expect);
+    if (has_value(operation.op)) line.add("value", operation.value);
+    line.add("call", operation.call);
     if (operation.effect == Effect::kUnknown) {
-      out += ",\"ok\":\"unknown\"";
+      line.add("ok", "unknown");
     } else {
-      out += "," + json_number("return", operation.returned) + ",\"ok\":";
-      out += operation.effect == Effect::kDone ? "true" : "false";
+      line.add("return", operation.returned).add("ok", operation.effect == Effect::kDone);
     }
     if (operation.has_output) {
-      out += ",\"output\":";
-      out += answers_with_bool(operation.op) ? (operation.truth ? "true" : "false")
-                                             : text_or_null(operation.output);
+      line.add("output", answers_with_bool(operation.op) ? json::Value(operation.truth)
+                                                         : json::Value(operation.output));
     }
-    if (operation.scan != 0) out += "," + json_number("scan", operation.scan);
-    out += "}\n";
+    if (operation.scan != 0) line.add("scan", operation.scan);
+    out += line.text() + '\n';
   }
   return out;
 }

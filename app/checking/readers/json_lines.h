@@ -1,4 +1,4 @@
-// Reads and writes files with one JSON object per line: histories and traces. The input is
+// Reads files with one JSON object per line: histories and traces. The input is
 // untrusted. A line that is too long, too deeply nested or not JSON gives an error with its number.
 // In texts, an invalid UTF-8 byte is written as \xHH and a backslash is doubled
 // (docs/trace-your-own.md).
@@ -12,7 +12,6 @@
 #include <vector>
 
 #include "app/simulation/cluster/time.h"
-#include "app/support/characters/json_text.h"
 #include "raft/result.h"
 
 namespace check {
@@ -84,8 +83,5 @@ std::string meant_word(std::string_view text);
 Status for_each_line(std::string_view file,
                      const std::function<Status(std::uint64_t, std::string_view)>& each,
                      std::uint64_t lines_before = 0);
-
-using characters::json_number;
-using characters::json_text;
 
 }  // namespace check

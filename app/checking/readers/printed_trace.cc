@@ -9,6 +9,7 @@
 #include "app/checking/readers/print_rules.h"
 #include "app/checking/readers/rule_fields.h"
 #include "app/checking/readers/trace_lines.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 
@@ -213,27 +214,26 @@ class Printer {
     if (kind == "start" && out_.titles > 0 && server.printed && !has_term) kind = "restart";
     if (kind == "start") server = {};
     server.printed = true;
-    if (has_term) server.term = json(FieldForm::kTerm, term->second);
-    std::string& out = out_.text;
-    out += "{\"tick\":" + tick_ + ",\"node\":" + json(FieldForm::kNode, node->second) +
-           ",\"kind\":\"" + kind + "\",\"term\":" +
-           (has_term           ? server.term
-            : kind == kRunKind ? "0"
-                               : "null");
-    if (kind == "role" && has_term && may_be_early(server, values)) out += ",\"term_guessed\":true";
+    if (has_term) server.term = json_of(FieldForm::kTerm, term->second).text();
+    const std::string no_term = kind == kRunKind ? "0" : "null";
+    json::Object out{{"tick", tick_},
+                     {"node", json_of(FieldForm::kNode, node->second)},
+                     {"kind", kind},
+                     {"term", json::raw(has_term ? server.term : no_term)}};
+    if (kind == "role" && has_term && may_be_early(server, values)) out.add("term_guessed", true);
     if (kind == "vote" && values.contains("candidate") && values["candidate"] != node->second) {
       server.voted_in = server.term;
     }
-    add_entry(values);
+    add_entry(values, out);
     for (const auto& [name, value] : values) {
       if (name == "tick" || name == "node" || name == "term") continue;
       const FieldForm form = form_of(name, kind);
       const bool end = form == FieldForm::kChoice && (name == "from" || name == "to");
       if (end && is_nobody(value)) continue;
-      out += ",\"" + name + "\":" + json(form, name == "role" ? role_word(value) : value);
+      out.add(name, json_of(form, name == "role" ? role_word(value) : value));
     }
-    if (!values.contains("reason")) out += ",\"reason\":" + json_text(line);
-    out += '}';
+    if (!values.contains("reason")) out.add("reason", line);
+    out_.text += out.text();
     if (kind == kRunKind) {
       ++out_.titles;
       known_.clear();
@@ -257,20 +257,22 @@ class Printer {
     if (std::exchange(has_tick_, true) && form != tick_form_) return;
     tick_form_ = form;
     if (clock) {
-      tick_ = json_text(time);
+      tick_ = time;
     } else {
-      tick_ = plain_number(time);
-      if (rules_.tick_power != 0) tick_ += "e" + std::to_string(rules_.tick_power);
+      const std::string power =
+          rules_.tick_power == 0 ? "" : "e" + std::to_string(rules_.tick_power);
+      tick_ = json::raw(plain_number(time) + power);
     }
   }
 
-  void add_entry(Values& values) {
+  void add_entry(Values& values, json::Object& out) {
     const auto entry = values.find("entry");
     if (entry == values.end()) return;
     const auto own = values.find("entry_term");
-    out_.text += ",\"entries\":[[" + json(FieldForm::kIndex, entry->second) + ',' +
-                 (own == values.end() ? "null" : json(FieldForm::kTerm, own->second)) +
-                 (values.contains("content") ? ',' + json_text(values["content"]) : "") + "]]";
+    json::List item{json_of(FieldForm::kIndex, entry->second),
+                    own == values.end() ? nullptr : json_of(FieldForm::kTerm, own->second)};
+    if (values.contains("content")) item.add(values["content"]);
+    out.add("entries", json::List().add(item));
     values.erase("entry");
     values.erase("entry_term");
     values.erase("content");
@@ -283,57 +285,58 @@ class Printer {
     return plain_number(digits).size() > kMostDigitsOfNode;
   }
 
-  std::string json(FieldForm form, const std::string& value) {
+  json::Value json_of(FieldForm form, const std::string& value) {
     switch (form) {
       case FieldForm::kNode:
         return server(value);
       case FieldForm::kChoice:
-        return is_nobody(value) ? "-1" : server(value);
+        return is_nobody(value) ? json::Value(-1) : server(value);
       case FieldForm::kNodes:
         return list_of(value);
       case FieldForm::kIndex:
-        return is_negative(value) ? "-1" : plain_number(value);
+        return json::raw(is_negative(value) ? "-1" : plain_number(value));
       case FieldForm::kTerm:
-        return is_negative(value) ? "0" : plain_number(value);
+        return json::raw(is_negative(value) ? "0" : plain_number(value));
       case FieldForm::kNumber:
       case FieldForm::kTime:
-        return plain_number(value);
+        return json::raw(plain_number(value));
       case FieldForm::kTruth:
-        return truth_of(value) == true ? "true" : "false";
+        return truth_of(value) == true;
       case FieldForm::kText:
         break;
     }
-    return json_text(value);
+    return value;
   }
 
   // Members of a real cluster have random 64-bit ids. They get small numbers in order of
   // appearance.
-  std::string server(const std::string& name) {
+  json::Value server(const std::string& name) {
     if (!is_digits(name)) {
       if (const auto same = servers_.find(decimal_of(name)); same != servers_.end()) {
-        return std::to_string(same->second);
+        return same->second;
       }
       words_.insert(name);
       other_is_named_ = true;
-      return json_text(name);
+      return name;
     }
     std::string number = plain_number(name);
-    if (!is_long(number)) return number;
-    return std::to_string(servers_.try_emplace(number, servers_.size() + 1).first->second);
+    if (!is_long(number)) return json::raw(number);
+    return servers_.try_emplace(number, servers_.size() + 1).first->second;
   }
 
   // If the servers are numbered, any character but a digit separates the items of the list.
-  std::string list_of(const std::string& value) {
+  json::List list_of(const std::string& value) {
     constexpr std::string_view kSeparators = " \t,;[](){}\"'";
-    std::string list, item;
+    json::List list;
+    std::string item;
     for (const char c : value + ' ') {
       if (names_ ? kSeparators.find(c) == std::string_view::npos : c >= '0' && c <= '9') {
         item += c;
       } else if (!item.empty()) {
-        list += (list.empty() ? "" : ",") + server(std::exchange(item, {}));
+        list.add(server(std::exchange(item, {})));
       }
     }
-    return '[' + list + ']';
+    return list;
   }
 
   const PrintRules& rules_;
@@ -342,7 +345,7 @@ class Printer {
   PrintedTrace out_;
   Values of_file_;
   std::vector<UnreadValue> unread_;  // the invalid values of the current line
-  std::string tick_ = "0";           // the most recent time
+  json::Value tick_ = 0;             // the most recent time
   bool has_tick_ = false;
   std::optional<sim::Duration> tick_form_;  // the clock's period; nullopt: times are plain numbers
   std::map<std::pair<std::string, std::string>, Server> known_;  // by group and name

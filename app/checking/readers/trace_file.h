@@ -6,11 +6,13 @@
 #include <vector>
 
 #include "app/simulation/checks/trace.h"
+#include "app/support/characters/json_writer.h"
 #include "raft/result.h"
 
 namespace check {
 
-// Returns one line, without a newline.
+json::Object trace_line(const sim::Fact& fact);
+// Returns the text of trace_line(), without a newline.
 std::string write_trace(const sim::Fact& fact);
 // Returns the last run in the file; trace_runs.h returns all. Errors: kCorruption or
 // kInvalidArgument, "line N: …".

@@ -3,6 +3,7 @@
 
 #include "app/checking/readers/json_lines.h"
 #include "app/checking/readers/trace_runs.h"
+#include "app/support/characters/json_writer.h"
 
 namespace check {
 namespace {
@@ -10,20 +11,20 @@ namespace {
 using Kind = JsonValue::Kind;
 
 // Returns the digits of a whole number beyond 2^53. Returns an empty text for any other number,
-// which needs no copy as text (see json_number()).
+// which needs no copy as text (see json::Object::add()).
 std::string large_number(const std::string& text) {
   const std::size_t sign = text.starts_with('-') ? 1 : 0;
   if (text.find_first_not_of("0123456789", sign) == std::string::npos) {
-    const std::string limit = std::to_string(characters::kMostExact);
+    const std::string limit = std::to_string(json::kMostExact);
     const std::size_t digits = text.size() - sign;
     const bool above = digits == limit.size() && text.compare(sign, digits, limit) > 0;
     return digits > limit.size() || above ? text : "";
   }
   const auto value = scaled_number(text, 0, true);
-  return value && *value > characters::kMostExact ? std::to_string(*value) : "";
+  return value && *value > json::kMostExact ? std::to_string(*value) : "";
 }
 
-// Returns true for a "…_text" member, which json_number() writes beside a large number. json_of()
+// Returns true for a "…_text" member, which json::Object writes beside a large number. json_of()
 // drops the member and writes it again from the number.
 bool is_text_of_number(const JsonValue& object, const std::string& name) {
   constexpr std::string_view kEnding = "_text";
@@ -31,27 +32,23 @@ bool is_text_of_number(const JsonValue& object, const std::string& name) {
   return object[name.substr(0, name.size() - kEnding.size())].is(Kind::kNumber);
 }
 
-std::string json_of(const JsonValue& value) {
-  if (value.is(Kind::kNumber)) return value.text;
+json::Value json_of(const JsonValue& value) {
+  if (value.is(Kind::kNumber)) return json::raw(value.text);
   if (value.is(Kind::kText)) {
     const auto bytes = value.bytes("");
-    return json_text(bytes ? *bytes : value.text);
+    return bytes ? *bytes : value.text;
   }
-  const bool object = value.is(Kind::kObject);
-  if (!object && !value.is(Kind::kList)) return shown_value(value);  // null, false or true
-  std::string out;
+  if (value.is(Kind::kList)) return json::list_of(value.items, json_of);
+  if (!value.is(Kind::kObject)) return json::raw(shown_value(value));  // null, false or true
+  json::Object out;
   for (std::size_t i = 0; i < value.items.size(); ++i) {
     const JsonValue& item = value.items[i];
-    if (object && is_text_of_number(value, value.names[i])) continue;
-    if (!out.empty()) out += ',';
-    if (object) out += json_text(value.names[i]) + ':';
-    out += json_of(item);
-    if (!object || !item.is(Kind::kNumber)) continue;
-    if (const std::string large = large_number(item.text); !large.empty()) {
-      out += ',' + json_text(value.names[i] + "_text") + ":\"" + large + '"';
-    }
+    if (is_text_of_number(value, value.names[i])) continue;
+    out.add(value.names[i], json_of(item));
+    const std::string large = item.is(Kind::kNumber) ? large_number(item.text) : "";
+    if (!large.empty()) out.add(value.names[i] + "_text", large);
   }
-  return object ? '{' + out + '}' : '[' + out + ']';
+  return out;
 }
 
 JsonValue number(std::uint64_t value) { return {Kind::kNumber, std::to_string(value), {}, {}}; }
@@ -124,7 +121,7 @@ std::string write_record(const TraceRecord& record) {
              {Kind::kNumber, sim::short_text(sim::Duration{record.at.millis}), {}, {}});
   set_member(line, "node", number(record.node.value));
   if (record.cuts) set_member(line, "cuts", list_of(*record.cuts));
-  if (!record.known) return json_of(line);
+  if (!record.known) return json_of(line).text();
   if (line["term"].is(Kind::kNull) && !record.term_unknown) {
     // Mark even a certain term, so that a later reader draws the same conclusions from the line.
     set_member(line, "term", number(record.term.value));
@@ -160,7 +157,7 @@ std::string write_record(const TraceRecord& record) {
   if (!record.id) forget_member(line, "id");
   if (!record.cause) forget_member(line, "cause");
   if (!record.event) forget_member(line, "event");
-  return json_of(line);
+  return json_of(line).text();
 }
 
 }  // namespace check

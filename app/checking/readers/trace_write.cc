@@ -1,8 +1,7 @@
-#include <utility>
 
-#include "app/checking/readers/json_lines.h"
 #include "app/checking/readers/trace_file.h"
 #include "app/simulation/checks/model.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/words/narrate.h"
 #include "kv/command.h"
 
@@ -52,28 +51,9 @@ std::string content_text(const raft::Entry& entry) {
   return text;
 }
 
-class Line {
- public:
-  void number(std::string_view key, std::uint64_t value) {
-    out_ += (out_.empty() ? "{" : ",") + json_number(key, value);
-  }
-  void text(std::string_view key, std::string_view value) { raw(key, json_text(value)); }
-  void flag(std::string_view key, bool value) { raw(key, value ? "true" : "false"); }
-  void raw(std::string_view key, std::string_view value) {
-    out_ += out_.empty() ? "{\"" : ",\"";
-    out_ += key;
-    out_ += "\":";
-    out_ += value;
-  }
-  std::string finish() { return std::move(out_) + "}"; }
-
- private:
-  std::string out_;
-};
-
-std::string end_text(const sim::Endpoint& end) {
-  return end.client != 0 ? "\"c" + std::to_string(end.client) + "\""
-                         : std::to_string(end.node.value);
+json::Value end_json(const sim::Endpoint& end) {
+  return end.client != 0 ? json::Value("c" + std::to_string(end.client))
+                         : json::Value(end.node.value);
 }
 
 std::string_view word(Role role) {
@@ -81,91 +61,80 @@ std::string_view word(Role role) {
   return kWords[static_cast<std::uint8_t>(role)];
 }
 
-std::string list_text(const std::vector<raft::NodeId>& nodes) {
-  std::string out;
-  for (const raft::NodeId id : nodes) out += (out.empty() ? "" : ",") + std::to_string(id.value);
-  return '[' + out + ']';
-}
-
-void write_config(const sim::Fact& fact, Line& line) {
-  line.raw("voters", list_text(fact.config.voters));
-  line.raw("outgoing", list_text(fact.config.outgoing));
-  line.raw("learners", list_text(fact.config.learners));
+void write_config(const sim::Fact& fact, json::Object& line) {
+  line.add("voters", json::ids(fact.config.voters));
+  line.add("outgoing", json::ids(fact.config.outgoing));
+  line.add("learners", json::ids(fact.config.learners));
   if (fact.config.learners_next.empty()) return;
-  line.raw("learners_next", list_text(fact.config.learners_next));
+  line.add("learners_next", json::ids(fact.config.learners_next));
 }
 
-void write_entries(const sim::Fact& fact, Line& line) {
-  std::string list;
-  for (const raft::EntryPtr& entry : fact.entries) {
-    list += list.empty() ? "[[" : ",[";
-    list += std::to_string(entry->index.value) + ',' + std::to_string(entry->term.value) + ',' +
-            json_text(content_text(*entry)) + ']';
-  }
-  if (!list.empty()) line.raw("entries", list + ']');
+void write_entries(const sim::Fact& fact, json::Object& line) {
+  const json::List list = json::list_of(fact.entries, [](const raft::EntryPtr& entry) {
+    return json::List{entry->index.value, entry->term.value, content_text(*entry)};
+  });
+  if (!list.empty()) line.add("entries", list);
 }
 
 // Writes the arguments of a vote request or an append, as in the paper's figure 2.
-void write_request(const raft::Message& message, Line& line) {
+void write_request(const raft::Message& message, json::Object& line) {
   const bool appends = message.type == raft::MessageType::kAppend;
   if (appends || message.type == raft::MessageType::kVote ||
       message.type == raft::MessageType::kPreVote) {
-    line.number("index", message.index.value);
-    line.number("entry_term", message.log_term.value);
+    line.add("index", message.index.value);
+    line.add("entry_term", message.log_term.value);
   }
   if (appends || message.type == raft::MessageType::kHeartbeat) {
-    line.number("leader_commit", message.commit.value);
+    line.add("leader_commit", message.commit.value);
   }
-  std::string list;
-  for (const raft::EntryPtr& entry : message.entries) {
-    list += (list.empty() ? "[" : ",[") + std::to_string(entry->index.value) + ',' +
-            std::to_string(entry->term.value) + ']';
-  }
-  if (appends && !list.empty()) line.raw("entries", '[' + list + ']');
+  const json::List list = json::list_of(message.entries, [](const raft::EntryPtr& entry) {
+    return json::List{entry->index.value, entry->term.value};
+  });
+  if (appends && !list.empty()) line.add("entries", list);
 }
 
-void write_message(const sim::Fact& fact, Line& line) {
-  line.number("message", fact.message);
-  line.text("type", fact.message_type);
-  line.raw("from", end_text(fact.from));
-  line.raw("to", end_text(fact.to));
+void write_message(const sim::Fact& fact, json::Object& line) {
+  line.add("message", fact.message);
+  line.add("type", fact.message_type);
+  line.add("from", end_json(fact.from));
+  line.add("to", end_json(fact.to));
   if (!fact.content) return;
-  line.number("message_term", fact.content->term.value);
+  line.add("message_term", fact.content->term.value);
   if (!raft::is_reply(fact.content->type)) {
     if (fact.kind == FactKind::kSend) write_request(*fact.content, line);
     return;
   }
-  line.flag("reject", fact.content->reject);
+  line.add("reject", fact.content->reject);
   if (fact.content->type == raft::MessageType::kAppendReply) {
-    line.number("index", fact.content->index.value);
+    line.add("index", fact.content->index.value);
   }
 }
 
 }  // namespace
 
-std::string write_trace(const sim::Fact& fact) {
-  Line line;
-  line.number("id", fact.id);
-  if (fact.cause != 0) line.number("cause", fact.cause);
-  line.number("event", fact.event);
-  line.raw("tick", sim::short_text(sim::Duration{fact.at.millis}));
-  line.number("node", fact.node.value);
-  line.text("kind", sim::fact_kind_name(fact.kind));
+json::Object trace_line(const sim::Fact& fact) {
+  json::Object line;
+  line.add("id", fact.id);
+  if (fact.cause != 0) line.add("cause", fact.cause);
+  line.add("event", fact.event);
+  line.add("tick", json::thousandths(fact.at.millis));
+  line.add("node", fact.node.value);
+  line.add("kind", sim::fact_kind_name(fact.kind));
   const std::string reason = words::narrate(fact).reason.english();
-  if (!reason.empty()) line.text("reason", reason);
-  line.number("term", fact.term.value);
+  if (!reason.empty()) line.add("reason", reason);
+  line.add("term", fact.term.value);
   if (tells_state(fact)) {
-    line.text("role", word(fact.role));
-    line.number("vote", fact.vote.value);
-    line.number("commit", fact.commit.value);
-    line.number("applied", fact.applied.value);
-    if (fact.kind != FactKind::kDurable) line.number("last", fact.last.value);
+    line.add("role", word(fact.role));
+    line.add("vote", fact.vote.value);
+    line.add("commit", fact.commit.value);
+    line.add("applied", fact.applied.value);
+    if (fact.kind != FactKind::kDurable) line.add("last", fact.last.value);
   }
   switch (fact.kind) {
     case FactKind::kVote:
-      line.number("candidate", fact.core.peer.value);
-      line.flag("granted", fact.core.granted);
-      if (fact.core.pre_vote) line.flag("pre_vote", true);
+      line.add("candidate", fact.core.peer.value);
+      line.add("granted", fact.core.granted);
+      if (fact.core.pre_vote) line.add("pre_vote", true);
       break;
     case FactKind::kAppend:
     case FactKind::kApply:
@@ -177,22 +146,22 @@ std::string write_trace(const sim::Fact& fact) {
       write_entries(fact, line);
       break;
     case FactKind::kCommit:
-      if (!fact.core.members.empty()) line.raw("holders", list_text(fact.core.members));
+      if (!fact.core.members.empty()) line.add("holders", json::ids(fact.core.members));
       break;
     case FactKind::kNote:
-      if (counts_vote(fact)) line.number("counted", fact.core.peer.value);
+      if (counts_vote(fact)) line.add("counted", fact.core.peer.value);
       break;
     case FactKind::kTruncate:
-      line.number("from", fact.core.index.value);
+      line.add("from", fact.core.index.value);
       break;
     case FactKind::kDurable:
-      line.number("last", fact.core.index.value);
-      line.number("stored_term", fact.durable_term.value);
-      line.number("stored_vote", fact.durable_vote.value);
+      line.add("last", fact.core.index.value);
+      line.add("stored_term", fact.durable_term.value);
+      line.add("stored_vote", fact.durable_vote.value);
       break;
     case FactKind::kSnapshot:
-      line.number("index", fact.core.index.value);
-      line.number("entry_term", fact.core.term.value);
+      line.add("index", fact.core.index.value);
+      line.add("entry_term", fact.core.term.value);
       break;
     case FactKind::kSend:
     case FactKind::kReceive:
@@ -205,7 +174,7 @@ std::string write_trace(const sim::Fact& fact) {
       break;
     case FactKind::kCommand:
     case FactKind::kRequest:
-      if (fact.client != 0) line.number("client", fact.client);
+      if (fact.client != 0) line.add("client", fact.client);
       break;
     case FactKind::kCrash:
     case FactKind::kPause:
@@ -215,8 +184,10 @@ std::string write_trace(const sim::Fact& fact) {
     case FactKind::kRole:
       break;
   }
-  if (const std::string text = words::trace_text(fact); !text.empty()) line.text("text", text);
-  return line.finish();
+  if (const std::string text = words::trace_text(fact); !text.empty()) line.add("text", text);
+  return line;
 }
+
+std::string write_trace(const sim::Fact& fact) { return trace_line(fact).text(); }
 
 }  // namespace check

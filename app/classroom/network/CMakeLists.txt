@@ -14,7 +14,7 @@ raftarium_library(network COLD
 )
 find_package(Threads REQUIRED)
 target_link_libraries(network PUBLIC host room
-  PRIVATE exporter os raftarium::qrcodegen nlohmann_json::nlohmann_json Threads::Threads)
+  PRIVATE characters exporter os raftarium::qrcodegen Threads::Threads)
 # Only their headers: the libraries are loaded when a room is opened.
 target_include_directories(network SYSTEM PRIVATE ${MICROHTTPD_INCLUDE_DIRS} ${CURL_INCLUDE_DIRS})
 target_compile_definitions(network PRIVATE RAFTARIUM_MICROHTTPD_FOLDER="${MICROHTTPD_LIBDIR}")

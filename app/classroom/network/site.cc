@@ -1,10 +1,10 @@
 #include "app/classroom/network/site.h"
 
 #include <array>
-#include <nlohmann/json.hpp>
 
 #include "app/export/font_files.h"
 #include "app/export/page.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/words/tr.h"
 
 namespace network {
@@ -71,9 +71,9 @@ constexpr std::array kPageTexts = {
 
 std::string script_of(std::string_view name) {
   const words::LanguageScope chinese(words::Language::kChinese);
-  nlohmann::json table;
-  for (const char* text : kPageTexts) table[text] = words::tr(text);
-  return "'use strict';\nconst CHINESE = " + table.dump() + ";\n" + page_file("shared.js") +
+  json::Object table;
+  for (const char* text : kPageTexts) table.add_verbatim(text, words::tr(text));
+  return "'use strict';\nconst CHINESE = " + table.text() + ";\n" + page_file("shared.js") +
          page_file(name);
 }
 

@@ -3,4 +3,4 @@ raftarium_library(room COLD
   routes.cc
   wire.cc
 )
-target_link_libraries(room PRIVATE files nlohmann_json::nlohmann_json)
+target_link_libraries(room PRIVATE characters files nlohmann_json::nlohmann_json)

@@ -1,4 +1,5 @@
 #include "app/classroom/room/wire.h"
+#include "app/support/characters/json_writer.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -73,33 +74,35 @@ constexpr bool kIsPlain =
     std::is_same_v<T, bool> || std::is_same_v<T, std::uint64_t> || std::is_same_v<T, std::string>;
 
 struct JsonWriter {
-  Json json = Json::object();
+  json::Object object;
 
   template <class T>
   JsonWriter& operator()(const char* name, T& value) {
-    json[name] = of(value);
+    object.add(name, of(value));
     return *this;
   }
   template <class T>
-  static Json of(std::optional<T>& value) {
-    return value ? of(*value) : Json();
+  static json::Value of(std::optional<T>& value) {
+    return value ? of(*value) : nullptr;
   }
   template <class T>
-  static Json of(std::vector<T>& values) {
-    Json list = Json::array();
-    for (T& value : values) list.push_back(of(value));
+  static json::Value of(std::vector<T>& values) {
+    json::List list;
+    for (T& value : values) list.add(of(value));
     return list;
   }
   template <class T>
-  static Json of(T& value) {
-    if constexpr (kIsPlain<T>) {
+  static json::Value of(T& value) {
+    if constexpr (std::is_same_v<T, std::string>) {
+      return json::verbatim(value);
+    } else if constexpr (kIsPlain<T>) {
       return value;
     } else if constexpr (std::is_enum_v<T>) {
-      return std::string(names_of(value)[static_cast<std::size_t>(value)]);
+      return names_of(value)[static_cast<std::size_t>(value)];
     } else {
       JsonWriter inner;
       fields(inner, value);
-      return std::move(inner.json);
+      return inner.object;
     }
   }
 };
@@ -168,9 +171,10 @@ bool is_page_address(std::string_view text) {
 template <class Message>
 std::string to_json(const Message& message) {
   Message copy = message;
-  Json json = JsonWriter::of(copy);
-  if constexpr (kHasVersion<Message>) json["raftarium_room"] = kWireVersion;
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+  JsonWriter writer;
+  if constexpr (kHasVersion<Message>) writer.object.add("raftarium_room", kWireVersion);
+  fields(writer, copy);
+  return writer.object.text();
 }
 
 template <class Message>

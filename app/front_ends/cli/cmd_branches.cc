@@ -5,26 +5,27 @@
 #include "app/simulation/session/difference.h"
 #include "app/simulation/session/position_text.h"
 #include "app/simulation/session/recording.h"
-#include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 
 namespace cli {
 namespace {
 
 using session::position_text;
 
-std::string branch_json(const session::Recording& recording, const session::Branch& branch) {
-  std::string parent = "null";
+json::Object branch_json(const session::Recording& recording, const session::Branch& branch) {
+  std::optional<std::string> parent;
   sim::Position from;
   if (branch.fork) {
-    parent = session::json_string(recording.branch(branch.fork->parent).name);
+    parent = recording.branch(branch.fork->parent).name;
     from = branch.fork->at;
   }
   const sim::Position end = session::end_position(branch);
-  return "{\"name\":" + session::json_string(branch.name) + ",\"parent\":" + parent +
-         ",\"tick\":" + sim::short_text({from.at.millis}) + "," +
-         session::json_number("event", from.events) +
-         ",\"end\":" + sim::short_text({end.at.millis}) + "," +
-         session::json_number("end_event", end.events) + "}";
+  return {{"name", branch.name},
+          {"parent", parent},
+          {"tick", json::thousandths(from.at.millis)},
+          {"event", from.events},
+          {"end", json::thousandths(end.at.millis)},
+          {"end_event", end.events}};
 }
 
 std::string branch_text(const session::Recording& recording, std::size_t number) {
@@ -57,11 +58,13 @@ std::string text_of(const session::Difference& found, const std::string& a, cons
          found.first + " in " + a + ", " + found.second + " in " + b;
 }
 
-std::string json_of(const session::Difference& found) {
-  if (found.equal) return R"({"equal":true,"tick":null,"event":null,"field":null})";
-  return R"({"equal":false,"tick":)" + sim::short_text({found.at.at.millis}) + "," +
-         session::json_number("event", found.at.events) +
-         ",\"field\":" + session::json_string(found.field) + "}";
+json::Object json_of(const session::Difference& found) {
+  if (found.equal)
+    return {{"equal", true}, {"tick", nullptr}, {"event", nullptr}, {"field", nullptr}};
+  return {{"equal", false},
+          {"tick", json::thousandths(found.at.at.millis)},
+          {"event", found.at.events},
+          {"field", found.field}};
 }
 
 }  // namespace
@@ -69,11 +72,11 @@ std::string json_of(const session::Difference& found) {
 Result<Exit> branches_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const auto recording, load_recording(arguments.rest().front()));
   if (arguments.has("--json")) {
-    std::string list;
+    json::List list;
     for (std::size_t i = 0; i < recording.branches(); ++i) {
-      list += (list.empty() ? "" : ",") + branch_json(recording, recording.branch(i));
+      list.add(branch_json(recording, recording.branch(i)));
     }
-    print_line("[" + list + "]");
+    print_line(list.text());
     return Exit::kOk;
   }
   if (!recording.title.empty()) print_line(recording.title);
@@ -100,7 +103,7 @@ Result<Exit> diff_command(const Arguments& arguments) {
                 rest[0] + ", " + rest[1] + ": " + found.error().message);
   }
   if (arguments.has("--json")) {
-    print_line(json_of(*found));
+    print_line(json_of(*found).text());
   } else {
     print_line(text_of(*found, rest[one_file ? 1 : 0], rest[one_file ? 2 : 1]));
   }

@@ -8,7 +8,7 @@
 #include "app/simulation/checks/linearizability.h"
 #include "app/simulation/checks/operations.h"
 #include "app/simulation/session/recording.h"
-#include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/characters/meant.h"
 #include "app/support/characters/unicode.h"
 #include "app/support/files/text_file.h"
@@ -58,9 +58,9 @@ Result<Exit> check_command(const Arguments& arguments) {
   const bool linearizable = report.verdict == check::Verdict::kLinearizable;
   const bool unknown = report.verdict == check::Verdict::kUnknown;
   if (arguments.has("--json")) {
-    const std::string verdict = linearizable ? "true" : unknown ? "null" : "false";
-    print_line("{\"linearizable\":" + verdict +
-               ",\"key\":" + (linearizable ? "null" : session::json_string(report.key)) + "}");
+    const json::Object verdict{{"linearizable", unknown ? nullptr : json::Value(linearizable)},
+                               {"key", linearizable ? nullptr : json::Value(report.key)}};
+    print_line(verdict.text());
   } else if (linearizable) {
     print_line(std::to_string(history->operations.size()) + " operations are linearizable");
   }

@@ -9,7 +9,7 @@
 
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
-#include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
 #include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/library.h"
@@ -148,20 +148,20 @@ Told told(const progress::QuestionReport& report, const lesson::Lesson* lesson) 
 }
 
 void print_json(const progress::LessonReport& lesson, const Told& question) {
-  std::string wrong;
-  for (const progress::WrongAnswer& answer : question.report.wrong) {
-    wrong += std::string(wrong.empty() ? "" : ",") + "{" +
-             session::json_number("choice", answer.choice) +
-             ",\"text\":" + json_or_null(question.choice(answer.choice)) +
-             ",\"learners\":" + std::to_string(answer.learners) + "}";
-  }
-  print_line("{\"lesson\":" + session::json_string(lesson.lesson) + "," +
-             session::json_number("step", question.step) + "," +
-             session::json_number("number", question.number) +
-             ",\"question\":" + session::json_string(question.report.marks) +
-             ",\"text\":" + json_or_null(question.text()) +
-             ",\"answered\":" + std::to_string(question.report.answered) +
-             ",\"right\":" + std::to_string(question.report.right) + ",\"wrong\":[" + wrong + "]}");
+  const auto wrong_json = [&](const progress::WrongAnswer& answer) {
+    return json::Object{{"choice", answer.choice},
+                        {"text", json::text_or_null(question.choice(answer.choice))},
+                        {"learners", answer.learners}};
+  };
+  const json::Object line{{"lesson", lesson.lesson},
+                          {"step", question.step},
+                          {"number", question.number},
+                          {"question", question.report.marks},
+                          {"text", json::text_or_null(question.text())},
+                          {"answered", question.report.answered},
+                          {"right", question.report.right},
+                          {"wrong", json::list_of(question.report.wrong, wrong_json)}};
+  print_line(line.text());
 }
 
 void print_text(const Told& question) {

@@ -11,7 +11,7 @@
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
-#include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 
 namespace cli {
 namespace {
@@ -33,14 +33,15 @@ std::string json_line(const Row& row) {
   const Outcome& outcome = row.outcome;
   const std::string why =
       row.stopped_by ? "not checked: first mend what fails in " + *row.stopped_by : outcome.why;
-  return "{\"name\":" + session::json_string(row.behaviour.name) +
-         ",\"part\":" + session::json_string(row.behaviour.part) +
-         ",\"holds\":" + (outcome.holds ? "true" : "false") +
-         ",\"text\":" + session::json_string(row.behaviour.title) +
-         ",\"why\":" + json_or_null(why) +
-         ",\"event\":" + (outcome.holds ? "null" : std::to_string(outcome.event)) +
-         ",\"recording\":" + json_or_null(row.recording) +
-         (outcome.holds || row.fails() ? "}" : ",\"checked\":false}");
+  json::Object line{{"name", row.behaviour.name},
+                    {"part", row.behaviour.part},
+                    {"holds", outcome.holds},
+                    {"text", row.behaviour.title},
+                    {"why", json::text_or_null(why)},
+                    {"event", outcome.holds ? nullptr : json::Value(outcome.event)},
+                    {"recording", json::text_or_null(row.recording)}};
+  if (!outcome.holds && !row.fails()) line.add("checked", false);
+  return line.text();
 }
 
 std::string plain_line(const Row& row) {

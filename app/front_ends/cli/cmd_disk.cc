@@ -6,7 +6,7 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/disk_images.h"
-#include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 #include "storage/database_check.h"
 
 namespace cli {
@@ -57,8 +57,7 @@ Result<Exit> disk_extract_command(const Arguments& arguments) {
   }
   RAFT_TRY(or_file_error(session::write_database(out, *database)));
   if (arguments.has("--json")) {
-    print_line("{\"file\":" + session::json_string(out) +
-               ",\"bytes\":" + std::to_string(database->size()) + "}");
+    print_line(json::Object{{"file", out}, {"bytes", database->size()}}.text());
   } else {
     print_line(out + ": the database of n" + std::to_string(node.value) + ", " +
                std::to_string(database->size()) + " bytes");
@@ -71,8 +70,7 @@ Result<Exit> disk_check_command(const Arguments& arguments) {
   RAFT_TRY_ASSIGN(const auto bytes, or_file_error(session::read_database(file)));
   const storage::DatabaseReport report = storage::check_database(bytes);
   if (arguments.has("--json")) {
-    print_line(std::string("{\"ok\":") + (report.problems.empty() ? "true" : "false") +
-               ",\"problems\":" + json_strings(report.problems) + "}");
+    print_line(json::Object{{"ok", report.problems.empty()}, {"problems", report.problems}}.text());
   }
   if (report.problems.empty()) {
     if (!arguments.has("--json")) print_line(file + ": a whole database of a node");

@@ -12,7 +12,7 @@
 #include "app/front_ends/cli/system.h"
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/impossible.h"
-#include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/files/whole_file.h"
 
 namespace cli {
@@ -130,17 +130,18 @@ std::string json_of(const explore::Outcome& outcome, const explore::Played* play
   constexpr std::array<std::string_view, 5> kEnds = {"whole", "reached", "violation", "memory",
                                                      "stopped"};
   const explore::Survey& survey = outcome.survey;
-  std::string out = "{\"end\":\"" + std::string(kEnds[static_cast<std::size_t>(outcome.end)]) +
-                    "\",\"states\":" + std::to_string(survey.states) +
-                    ",\"depth\":" + std::to_string(survey.depth) +
-                    ",\"moves\":" + std::to_string(survey.tried);
-  if (played == nullptr) return out + "}";
+  json::Object out{{"end", kEnds[static_cast<std::size_t>(outcome.end)]},
+                   {"states", survey.states},
+                   {"depth", survey.depth},
+                   {"moves", survey.tried}};
+  if (played == nullptr) return out.text();
   const std::optional<check::Property> broken = played->broken ? played->broken : outcome.broken;
-  return out + ",\"property\":" + json_or_null(broken ? check::property_name(*broken) : "") +
-         ",\"schedule\":" + std::to_string(outcome.schedule.size()) +
-         ",\"file\":" + json_or_null(file) +
-         ",\"scenario\":" + session::json_string(played->scenario) +
-         (interaction.empty() ? "" : ",\"interaction\":" + session::json_string(interaction)) + "}";
+  out.add("property", json::text_or_null(broken ? check::property_name(*broken) : ""));
+  out.add("schedule", outcome.schedule.size());
+  out.add("file", json::text_or_null(file));
+  out.add("scenario", played->scenario);
+  if (!interaction.empty()) out.add("interaction", interaction);
+  return out.text();
 }
 
 // Reports a violation that occurs on bare Raft cores, but not on nodes with a server and a disk.

@@ -12,7 +12,7 @@
 #include "app/simulation/own_core/answer.h"
 #include "app/simulation/own_core/program.h"
 #include "app/simulation/scenario/cursor.h"
-#include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/files/whole_file.h"
 #include "storage/plain_database.h"
 
@@ -134,9 +134,9 @@ class Findings {
   Exit finish() {
     progress_.hide();
     if (campaign_.json) {
-      print_line_now("{\"seeds\":" + std::to_string(seeds_) +
-                     ",\"failures\":" + std::to_string(failures_) +
-                     (undecided_ == 0 ? "" : ",\"undecided\":" + std::to_string(undecided_)) + "}");
+      json::Object summary{{"seeds", seeds_}, {"failures", failures_}};
+      if (undecided_ != 0) summary.add("undecided", undecided_);
+      print_line_now(summary.text());
     } else {
       print_line_now(counted(seeds_, "seed") + ", " + counted(failures_, "failure") +
                      (undecided_ == 0 ? "" : ", " + std::to_string(undecided_) + " undecided"));
@@ -170,11 +170,14 @@ class Findings {
     const std::string command = fuzz::command_of(spec);
     const std::string property(outcome.property ? check::property_name(*outcome.property) : "");
     if (campaign_.json) {
-      print_line_now("{" + session::json_seed(spec.seed) +
-                     ",\"exit\":" + std::to_string(static_cast<int>(outcome.exit)) +
-                     ",\"property\":" + json_or_null(property) + ",\"event\":" +
-                     std::to_string(outcome.event) + ",\"file\":" + json_or_null(file) +
-                     ",\"command\":" + session::json_string(command) + "}");
+      json::Object line;
+      line.add_with_text("seed", spec.seed);
+      line.add("exit", static_cast<int>(outcome.exit));
+      line.add("property", json::text_or_null(property));
+      line.add("event", outcome.event);
+      line.add("file", json::text_or_null(file));
+      line.add("command", command);
+      print_line_now(line.text());
       return;
     }
     std::string where;

@@ -7,7 +7,7 @@
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
 #include "app/front_ends/cli/system.h"
-#include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
 #include "app/support/words/tr.h"
 #include "app/teaching/lesson/library.h"
@@ -51,15 +51,10 @@ std::string padded(std::string text, std::size_t width) {
 }
 
 std::string json_line(const std::string& path, const lesson::Lesson& read) {
-  std::string needs;
-  for (const std::uint64_t need : read.needs) {
-    needs += (needs.empty() ? "" : ",") + std::to_string(need);
-  }
-  return "{\"lesson\":" + session::json_string(lesson::name_of(path)) +
-         ",\"title\":" + session::json_string(read.title) +
-         ",\"goal\":" + session::json_string(read.goal) +
-         ",\"minutes\":" + std::to_string(read.minutes) + ",\"needs\":[" + needs +
-         "],\"file\":" + session::json_string(path) + "}";
+  const json::Object line{
+      {"lesson", lesson::name_of(path)}, {"title", read.title}, {"goal", read.goal},
+      {"minutes", read.minutes},         {"needs", read.needs}, {"file", path}};
+  return line.text();
 }
 
 // The result of checking one file.
@@ -224,11 +219,10 @@ Result<std::vector<std::string>> files_of(const std::vector<std::string>& words)
 
 void print_verdict(const Verdict& verdict, bool json) {
   if (json) {
-    const std::string solution =
-        verdict.shortest.empty() ? "" : ",\"solution\":" + session::json_string(verdict.shortest);
-    print_line_now("{\"lesson\":" + session::json_string(verdict.path) +
-                   ",\"ok\":" + (verdict.errors.empty() ? "true" : "false") +
-                   ",\"errors\":" + json_strings(verdict.errors) + solution + "}");
+    json::Object line{
+        {"lesson", verdict.path}, {"ok", verdict.errors.empty()}, {"errors", verdict.errors}};
+    if (!verdict.shortest.empty()) line.add("solution", verdict.shortest);
+    print_line_now(line.text());
   } else {
     print_line_now((verdict.errors.empty() ? "true   " : "FALSE  ") + verdict.path);
   }

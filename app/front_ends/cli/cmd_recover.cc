@@ -3,7 +3,7 @@
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/session/journal.h"
 #include "app/simulation/session/position_text.h"
-#include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 
 namespace cli {
 
@@ -14,16 +14,13 @@ Result<Exit> recover_command(const Arguments& arguments) {
   }
   const std::vector<session::LeftBehind> found = session::left_behind(folder);
   if (arguments.has("--json")) {
-    std::vector<std::string> list;
-    for (const session::LeftBehind& left : found) {
-      list.push_back("{\"file\":" + session::json_string(left.path) +
-                     ",\"title\":" + session::json_string(left.title) +
-                     ",\"commands\":" + std::to_string(left.commands) +
-                     ",\"tick\":" + sim::short_text({left.at.at.millis}) + "," +
-                     session::json_number("event", left.at.events) +
-                     ",\"problem\":" + json_or_null(left.problem) + "}");
-    }
-    print_line("[" + joined(list, ",") + "]");
+    const auto json_of = [](const session::LeftBehind& left) {
+      return json::Object{
+          {"file", left.path},         {"title", left.title},
+          {"commands", left.commands}, {"tick", json::thousandths(left.at.at.millis)},
+          {"event", left.at.events},   {"problem", json::text_or_null(left.problem)}};
+    };
+    print_line(json::list_of(found, json_of).text());
     return Exit::kOk;
   }
   if (found.empty()) message("no session was left behind");

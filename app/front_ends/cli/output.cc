@@ -8,6 +8,7 @@
 #include "app/simulation/scenario/cursor.h"
 #include "app/simulation/scenario/text.h"
 #include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/characters/meant.h"
 
 namespace cli {
@@ -54,10 +55,12 @@ bool print_as_json(const Arguments& arguments, session::Session& session, Exit e
     print_line(session::state_json(session, {log_tail.value_or(session::StateOptions().log_tail)}));
   } else if (arguments.has("--json")) {
     const sim::Position at = session.position();
-    print_line("{\"exit\":" + std::to_string(static_cast<int>(exit)) + ",\"message\":" +
-               json_or_null(text) + ",\"tick\":" + sim::short_text({at.at.millis}) +
-               ",\"event\":" + std::to_string(at.events) + ",\"digest\":\"" +
-               session.cluster().digest().text() + "\"}");
+    const json::Object outcome{{"exit", static_cast<int>(exit)},
+                               {"message", json::text_or_null(text)},
+                               {"tick", json::thousandths(at.at.millis)},
+                               {"event", at.events},
+                               {"digest", session.cluster().digest().text()}};
+    print_line(outcome.text());
   }
   return arguments.has("--state") || arguments.has("--json");
 }
@@ -98,15 +101,6 @@ std::string joined(const std::vector<std::string>& parts, std::string_view betwe
 std::string did_you_mean(std::string_view word, const std::vector<std::string_view>& names) {
   const std::string_view near = scenario::nearest_word(word, names);
   return near.empty() ? "" : "; did you mean " + std::string(near) + "?";
-}
-
-std::string json_or_null(std::string_view text) {
-  return text.empty() ? "null" : session::json_string(text);
-}
-
-std::string json_strings(std::vector<std::string> texts) {
-  for (std::string& text : texts) text = session::json_string(text);
-  return "[" + joined(texts, ",") + "]";
 }
 
 }  // namespace cli

@@ -53,7 +53,4 @@ std::string joined(const std::vector<std::string>& parts, std::string_view betwe
 // Returns "; did you mean NAME?" if the word looks like a typo for one of the names, and else "".
 std::string did_you_mean(std::string_view word, const std::vector<std::string_view>& names);
 
-std::string json_or_null(std::string_view text);
-std::string json_strings(std::vector<std::string> texts);
-
 }  // namespace cli

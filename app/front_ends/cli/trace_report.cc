@@ -5,7 +5,6 @@
 #include <map>
 
 #include "app/front_ends/cli/output.h"
-#include "app/simulation/session/state_json.h"
 
 namespace cli {
 namespace {

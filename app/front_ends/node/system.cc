@@ -1,12 +1,12 @@
 // Implements cli/system.h with Module.system of lib/program.js.
 #include "app/front_ends/cli/system.h"
+#include "app/support/characters/json_writer.h"
 
 #include <emscripten.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <cstdlib>
-#include <nlohmann/json.hpp>
 
 // These bodies are JavaScript, which the formatter would damage.
 // clang-format off
@@ -42,8 +42,10 @@ std::string own_command() {
 
 Error become(const std::vector<std::string>& words, const std::string& name,
              const std::string& value) {
-  const nlohmann::json wish = {{"words", words}, {"name", name}, {"value", value}};
-  const bool found = system_become(wish.dump().c_str());
+  const json::Object wish{{"words", json::list_of(words, json::verbatim)},
+                          {"name", json::verbatim(name)},
+                          {"value", json::verbatim(value)}};
+  const bool found = system_become(wish.text().c_str());
   return {found ? Code::kIo : Code::kNotFound, "the system refuses to start it"};
 }
 

@@ -5,11 +5,11 @@
 #include <emscripten.h>
 
 #include <filesystem>
-#include <nlohmann/json.hpp>
 
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/own_core/process.h"
 #include "app/simulation/session/link.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/lesson/playlist.h"
@@ -64,7 +64,7 @@ std::string target_text(const session::Target& target) {
   return "end";
 }
 
-Result<nlohmann::json> wish_of(const std::string& file, const WindowOptions& options) {
+Result<json::Object> wish_of(const std::string& file, const WindowOptions& options) {
   if (!options.room.empty())
     return Error{Code::kUnavailable,
                  "--room: the npm package has no room; the desktop program has"};
@@ -77,17 +77,17 @@ Result<nlohmann::json> wish_of(const std::string& file, const WindowOptions& opt
   if (is_file) RAFT_TRY(add_files(file, needed));
   // Only a link can name such a position, and the page then reads it from there.
   const bool as_linked = std::holds_alternative<session::AtPosition>(options.target);
-  return nlohmann::json{{"file", is_file     ? needed.front()
-                                 : as_linked ? ""
-                                             : file},
-                        {"link", as_linked ? file : ""},
-                        {"files", needed},
-                        {"at", target_text(options.target)},
-                        {"trace", options.trace},
-                        {"language", options.language.value_or("")},
-                        {"core", options.core},
-                        {"words", words},
-                        {"progress", progress::learning_path()}};
+  json::Object wish;
+  wish.add_verbatim("file", is_file ? needed.front() : as_linked ? "" : file);
+  wish.add_verbatim("link", as_linked ? file : "");
+  wish.add("files", json::list_of(needed, json::verbatim));
+  wish.add_verbatim("at", target_text(options.target));
+  wish.add("trace", options.trace);
+  wish.add_verbatim("language", options.language.value_or(""));
+  wish.add_verbatim("core", options.core);
+  wish.add("words", json::list_of(words, json::verbatim));
+  wish.add_verbatim("progress", progress::learning_path());
+  return wish;
 }
 
 }  // namespace
@@ -95,7 +95,7 @@ Result<nlohmann::json> wish_of(const std::string& file, const WindowOptions& opt
 int run_window(std::optional<std::string> file, const WindowOptions& options) {
   const auto wish = wish_of(file.value_or(""), options);
   if (!wish) return static_cast<int>(cli::fail(cli::Exit::kFile, wish.error()));
-  system_open_window(wish->dump().c_str());
+  system_open_window(wish->text().c_str());
   return 0;
 }
 

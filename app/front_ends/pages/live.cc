@@ -4,38 +4,25 @@
 #include <cmath>
 
 #include "app/simulation/scenario/cursor.h"
+#include "app/support/characters/json_writer.h"
 #include "app/teaching/lesson/lines.h"
 
 namespace pages {
 
-std::string json_quoted(std::string_view text) {
-  std::string out = "\"";
-  for (const char c : text) {
-    if (c == '"' || c == '\\') out += '\\';
-    if (c == '\n') {
-      out += "\\n";
-    } else {
-      out += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
-    }
-  }
-  return out + "\"";
-}
-
 std::string json_of(const Frame& frame) {
-  std::string parts, state, veiled, chosen;
-  for (const auto& [id, html] : frame.parts)
-    parts += (parts.empty() ? "" : ",") + json_quoted(id) + ":" + json_quoted(html);
+  json::Object parts;
+  for (const auto& [id, html] : frame.parts) parts.add_verbatim(id, html);
+  std::string state;
   for (const std::string& word : frame.state) state += (state.empty() ? "" : " ") + word;
-  for (const std::size_t section : frame.veiled)
-    veiled += (veiled.empty() ? "" : ",") + std::to_string(section);
-  for (const std::string& answer : frame.chosen)
-    chosen += (chosen.empty() ? "" : ",") + json_quoted(answer);
-  return "{\"picture\":" + json_quoted(frame.picture) + ",\"parts\":{" + parts +
-         "},\"state\":" + json_quoted(state) +
-         ",\"permille\":" + std::to_string(std::lround(frame.share * 1000)) +
-         ",\"moving\":" + (frame.moving ? "true" : "false") +
-         ",\"section\":" + std::to_string(frame.section) + ",\"veiled\":[" + veiled +
-         "],\"chosen\":[" + chosen + "]}";
+  const json::Object out{{"picture", json::verbatim(frame.picture)},
+                         {"parts", parts},
+                         {"state", json::verbatim(state)},
+                         {"permille", std::lround(frame.share * 1000)},
+                         {"moving", frame.moving},
+                         {"section", frame.section},
+                         {"veiled", frame.veiled},
+                         {"chosen", json::list_of(frame.chosen, json::verbatim)}};
+  return out.text();
 }
 
 std::size_t take_number(std::string_view& line) {

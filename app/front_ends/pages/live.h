@@ -24,8 +24,6 @@ struct Frame {
   std::vector<std::string> chosen;  // in a lesson: the reader's answers, as "QUESTION OPTION"
 };
 std::string json_of(const Frame& frame);
-// Quotes valid UTF-8 for JSON.
-std::string json_quoted(std::string_view text);
 
 class Live {
  public:

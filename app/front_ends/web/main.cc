@@ -24,6 +24,7 @@
 #include "app/simulation/scenario/parser.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 #include "app/teaching/lesson/library.h"
 #include "app/teaching/puzzle/library.h"
 
@@ -428,15 +429,13 @@ EMSCRIPTEN_KEEPALIVE const char* web_story() { return web::answer(web::story(win
 
 // Returns where widgets and drawn items are, in screen pixels: {"play":[x,y,width,height],…}.
 EMSCRIPTEN_KEEPALIVE const char* web_places() {
-  std::string json = "{";
+  json::Object places;
   for (const auto& [name, place] : window->app.gui().widgets.all()) {
-    json += json.size() > 1 ? "," : "";
-    json += session::json_string(name) + ":[";
-    for (const float value : {place.min.x, place.min.y, place.max.x - place.min.x})
-      json += std::to_string(std::lround(value)) + ",";
-    json += std::to_string(std::lround(place.max.y - place.min.y)) + "]";
+    places.add(name, json::List{std::lround(place.min.x), std::lround(place.min.y),
+                                std::lround(place.max.x - place.min.x),
+                                std::lround(place.max.y - place.min.y)});
   }
-  return web::answer(json + "}");
+  return web::answer(places.text());
 }
 
 }  // extern "C"

@@ -10,6 +10,7 @@
 #include "app/front_ends/pages/live.h"
 #include "app/front_ends/pages/page.h"
 #include "app/front_ends/web/browser.h"
+#include "app/support/characters/json_writer.h"
 
 namespace web {
 namespace {
@@ -17,14 +18,14 @@ namespace {
 Result<std::string> page_json(const std::string& name) {
   RAFT_TRY_ASSIGN(const std::unique_ptr<scene::TextMeasure> measure, exporter::load_text_measure());
   RAFT_TRY_ASSIGN(const pages::Page page, pages::page_named(name, *measure));
-  std::string json = "{\"name\":" + pages::json_quoted(page.name);
-  for (const auto& [field, text] : {std::pair{"file", pages::file_of(page.name)},
-                                    {"title", page.title},
-                                    {"description", page.description},
-                                    {"body", page.body},
-                                    {"preview", page.preview}})
-    json += "," + pages::json_quoted(field) + ":" + pages::json_quoted(text);
-  return json + "}";
+  json::Object out;
+  out.add_verbatim("name", page.name);
+  out.add_verbatim("file", pages::file_of(page.name));
+  out.add_verbatim("title", page.title);
+  out.add_verbatim("description", page.description);
+  out.add_verbatim("body", page.body);
+  out.add_verbatim("preview", page.preview);
+  return out.text();
 }
 
 }  // namespace
@@ -42,9 +43,9 @@ EMSCRIPTEN_KEEPALIVE const char* web_page_names() {
 // Returns the fields of a pages::Page and its `file` as JSON, or an object with a `problem`.
 EMSCRIPTEN_KEEPALIVE const char* web_page_written(const char* name, const char* language) {
   web::speak(language);
-  const auto json = web::page_json(name);
-  return web::answer(json ? *json
-                          : "{\"problem\":" + pages::json_quoted(json.error().message) + "}");
+  const auto page = web::page_json(name);
+  if (page) return web::answer(*page);
+  return web::answer(json::Object().add_verbatim("problem", page.error().message).text());
 }
 
 }  // extern "C"

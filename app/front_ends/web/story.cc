@@ -7,7 +7,7 @@
 #include "app/pictures/scene/log_cells.h"
 #include "app/pictures/scene/node_glyph.h"
 #include "app/pictures/scene/ring.h"
-#include "app/simulation/session/state_json.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/words/server_names.h"
 #include "app/support/words/tr.h"
 
@@ -42,13 +42,6 @@ std::string sentence(const words::Phrase& phrase) {
   return phrase.empty() ? "" : " " + phrase.capitalised().text() + ".";
 }
 
-std::string list(const std::vector<std::string>& lines) {
-  std::string json = "[";
-  for (const std::string& line : lines)
-    json += (json.size() > 1 ? "," : "") + session::json_string(line);
-  return json + "]";
-}
-
 }  // namespace
 
 std::string story(ui::App& app) {
@@ -69,8 +62,7 @@ std::string story(ui::App& app) {
                      sentence(words.reason));
   }
   for (const sim::NodeView& node : view.nodes) nodes.push_back(of_node(node));
-  return "{\"now\":" + session::json_string(now) + ",\"events\":" + list(events) +
-         ",\"nodes\":" + list(nodes) + "}";
+  return json::Object{{"now", now}, {"events", events}, {"nodes", nodes}}.text();
 }
 
 }  // namespace web

@@ -8,4 +8,4 @@ raftarium_library(bench
   bench_sim.cc
   bench_storage.cc
 )
-target_link_libraries(bench PUBLIC session PRIVATE os raft_wire nlohmann_json::nlohmann_json)
+target_link_libraries(bench PUBLIC session PRIVATE os raft_wire)

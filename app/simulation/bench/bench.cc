@@ -1,8 +1,10 @@
 #include "app/simulation/bench/bench.h"
+#include "app/support/characters/json_writer.h"
 
 #include <array>
+#include <cmath>
+#include <cstdio>
 #include <ctime>
-#include <nlohmann/json.hpp>
 
 namespace bench {
 namespace {
@@ -32,9 +34,10 @@ std::span<const Group> groups() { return kGroups; }
 
 std::string figure(std::string_view name, std::string_view metric, double value,
                    std::string_view peer) {
-  return nlohmann::ordered_json{
-      {"peer", peer}, {"case", name}, {"metric", metric}, {"value", value}}
-      .dump();
+  std::array<char, 32> digits{};
+  (void)std::snprintf(digits.data(), digits.size(), "%.15g", value);
+  const json::Value number = std::isfinite(value) ? json::raw(digits.data()) : nullptr;
+  return json::Object{{"peer", peer}, {"case", name}, {"metric", metric}, {"value", number}}.text();
 }
 
 Stopwatch::Stopwatch(const char* peer)

@@ -279,7 +279,8 @@ json written(const raft::Snapshot& snapshot) {
             {"term", snapshot.term.value}}}};
 }
 
-// Returns a call as JSON. The field `call` comes first, so that people can read it easily.
+// Returns a call as JSON. The field `call` comes first, so that people can read it easily. The
+// bytes enter digests, so the library keeps writing them, with its sorted names.
 std::string call(std::string_view name, const json& fields) {
   const std::string rest = fields.dump();
   return "{\"call\":\"" + std::string(name) + (fields.empty() ? "\"" : "\",") + rest.substr(1);

@@ -1,4 +1,4 @@
 raftarium_library(characters
-  json_text.cc
+  json_writer.cc
   meant.cc
   unicode.cc)

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/checking/readers/json_lines.h"
+#include "app/support/characters/json_writer.h"
 
 namespace progress {
 namespace {
@@ -78,13 +79,8 @@ Status read_lesson(const JsonValue& object, HandedIn& out) {
   return wrong("the lesson " + name + " is there twice");
 }
 
-std::string answers_of(const Question& question) {
-  std::string out;
-  for (const Answer& answer : question.answers) {
-    out += std::string(out.empty() ? "" : ",") + "{" + check::json_number("choice", answer.choice) +
-           ",\"right\":" + (answer.right ? "true" : "false") + "}";
-  }
-  return out;
+json::Object answer_json(const Answer& answer) {
+  return {{"choice", answer.choice}, {"right", answer.right}};
 }
 
 }  // namespace
@@ -102,27 +98,24 @@ Result<HandedIn> hand_in(const Learnt& learnt, const std::string& name) {
 }
 
 std::string print_handed_in(const HandedIn& handed_in) {
-  std::string out = "{\"raftarium\":" + check::json_text(kAnswersFormat) +
-                    ",\"version\":" + std::to_string(kHandedInVersion);
-  if (!handed_in.name.empty()) out += ",\"name\":" + check::json_text(handed_in.name);
-  out += ",\"copy\":" + check::json_text(handed_in.copy) + ",\"lessons\":[";
-  const char* between = "\n";
+  json::List lessons;
   for (const auto& [name, lesson] : handed_in.lessons) {
-    out += std::exchange(between, ",\n");
-    out += "{\"lesson\":" + check::json_text(name) + "," + check::json_number("step", lesson.step) +
-           "," + check::json_number("steps", lesson.steps) +
-           ",\"finished\":" + (lesson.finished ? "true" : "false") + ",\"questions\":[";
-    const char* next = "\n ";
+    json::List questions;
     for (const auto& [marks, question] : lesson.questions) {
-      out += std::exchange(next, ",\n ");
-      out += "{\"question\":" + check::json_text(marks) + "," +
-             check::json_number("step", question.step) + "," +
-             check::json_number("number", question.number) + ",\"answers\":[" +
-             answers_of(question) + "]}";
+      questions.add_line(json::Object{{"question", marks},
+                                      {"step", question.step},
+                                      {"number", question.number},
+                                      {"answers", json::list_of(question.answers, answer_json)}});
     }
-    out += "]}";
+    lessons.add_line(json::Object{{"lesson", name},
+                                  {"step", lesson.step},
+                                  {"steps", lesson.steps},
+                                  {"finished", lesson.finished},
+                                  {"questions", questions}});
   }
-  return out + "]}\n";
+  json::Object out{{"raftarium", kAnswersFormat}, {"version", kHandedInVersion}};
+  if (!handed_in.name.empty()) out.add("name", handed_in.name);
+  return out.add("copy", handed_in.copy).add("lessons", lessons).text() + '\n';
 }
 
 Result<HandedIn> read_handed_in(std::string_view text) {

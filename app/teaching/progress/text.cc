@@ -1,6 +1,7 @@
 #include "app/teaching/progress/text.h"
 
 #include "app/checking/readers/json_lines.h"
+#include "app/support/characters/json_writer.h"
 #include "app/support/files/text_file.h"
 #include "app/teaching/lesson/lines.h"
 
@@ -76,26 +77,23 @@ bool read_line(const JsonValue& object, Learnt& out) {
   return line.whole;
 }
 
-std::string member(std::string_view name, std::uint64_t value) {
-  return "," + check::json_number(name, value);
-}
-std::string member(std::string_view name, bool value) {
-  return ",\"" + std::string(name) + "\":" + (value ? "true" : "false");
-}
-
 void print_lesson(const std::string& name, const LessonLearnt& lesson, std::string& out) {
-  const std::string begin = "{\"lesson\":" + check::json_text(name);
   if (lesson.step > 0) {
-    out += begin + member("step", lesson.step) + member("steps", lesson.steps) +
-           member("finished", lesson.finished) + member("at", lesson.at);
-    if (!lesson.file.empty()) out += ",\"file\":" + check::json_text(lesson.file);
-    out += "}\n";
+    json::Object line{{"lesson", name},
+                      {"step", lesson.step},
+                      {"steps", lesson.steps},
+                      {"finished", lesson.finished},
+                      {"at", lesson.at}};
+    if (!lesson.file.empty()) line.add("file", lesson.file);
+    out += line.text() + '\n';
   }
   for (const auto& [marks, question] : lesson.questions) {
     for (const Answer& answer : question.answers) {
-      out += begin + ",\"question\":" + check::json_text(marks) + member("step", question.step) +
-             member("number", question.number) + member("choice", answer.choice) +
-             member("right", answer.right) + member("at", answer.at) + "}\n";
+      const json::Object line{{"lesson", name},          {"question", marks},
+                              {"step", question.step},   {"number", question.number},
+                              {"choice", answer.choice}, {"right", answer.right},
+                              {"at", answer.at}};
+      out += line.text() + '\n';
     }
   }
 }
@@ -122,12 +120,10 @@ Read read_learnt(std::string_view kept) {
 
 std::string print_learnt(const Learnt& learnt) {
   if (learnt.empty()) return "";
-  std::string out =
-      "{\"raftarium\":" + check::json_text(kFormat) + member("version", kVersion) + "}\n";
+  std::string out = json::Object{{"raftarium", kFormat}, {"version", kVersion}}.text() + '\n';
   for (const auto& [name, lesson] : learnt.lessons) print_lesson(name, lesson, out);
   for (const auto& [name, puzzle] : learnt.puzzles) {
-    out += "{\"puzzle\":" + check::json_text(name) + member("moves", puzzle.moves) +
-           member("at", puzzle.at) + "}\n";
+    out += json::Object{{"puzzle", name}, {"moves", puzzle.moves}, {"at", puzzle.at}}.text() + '\n';
   }
   return out;
 }

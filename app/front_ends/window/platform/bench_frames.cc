@@ -16,6 +16,7 @@
 #include "app/front_ends/window/widgets/imgui_versions.h"
 #include "app/front_ends/window/window.h"
 #include "app/simulation/scenario/parser.h"
+#include "app/support/characters/json_writer.h"
 
 namespace ui {
 namespace {
@@ -208,17 +209,18 @@ Result<session::Session> busy_session() {
 // append events.
 Status write_trace(const std::string& path, std::uint64_t entries, std::uint64_t appends) {
   std::ofstream out(path);
-  for (int node = 1; node <= 5; ++node)
-    out << "{\"tick\":0,\"node\":" << node << ",\"kind\":\"term\",\"term\":1}\n";
-  out << "{\"tick\":1,\"node\":1,\"kind\":\"role\",\"term\":1,\"role\":\"leader\"}\n";
+  const auto line = [](std::uint64_t tick, int node, std::string_view kind) {
+    return json::Object{{"tick", tick}, {"node", node}, {"kind", kind}, {"term", 1}};
+  };
+  for (int node = 1; node <= 5; ++node) out << line(0, node, "term").text() << '\n';
+  out << line(1, 1, "role").add("role", "leader").text() << '\n';
   const std::uint64_t piece = entries / appends;
   for (int node = 1; node <= 5; ++node) {
     for (std::uint64_t first = 1; first <= entries; first += piece) {
-      out << "{\"tick\":" << 2 + first / piece << ",\"node\":" << node
-          << ",\"kind\":\"append\",\"term\":1,\"entries\":[";
+      json::List list;
       for (std::uint64_t i = first; i < first + piece && i <= entries; ++i)
-        out << (i == first ? "" : ",") << "[" << i << ",1,\"e\"]";
-      out << "]}\n";
+        list.add(json::List{i, 1, "e"});
+      out << line(2 + first / piece, node, "append").add("entries", list).text() << '\n';
     }
   }
   out.close();
@@ -306,7 +308,7 @@ Status bench_logs(const BenchEmit& emit) {
                              std::to_string(::getpid());
   std::error_code error;
   std::filesystem::create_directories(folder, error);
-  if (error) return Error{Code::kIo, folder + ": cannot be made: " + error.message()};
+  if (error) return Error{Code::kIo, folder + ": cannot be created: " + error.message()};
   struct Removed {
     std::string folder;
     ~Removed() {
