@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # Together these are all parts of scripts/ci.py; a test checks that. Each brings the builds that it needs.
+        # Together these are all parts of scripts/ci/ci.py; a test checks that. Each brings the builds that it needs.
         include:
           - name: tree
             parts: format shell workflows lint alone
@@ -39,7 +39,7 @@ jobs:
       LANG: C.UTF-8
       CCACHE_DIR: /tmp/ccache
       CCACHE_MAXSIZE: 500M
-      RAFTARIUM_BASE: ${{ github.event.pull_request.base.sha || github.event.before }} # for scripts/alone
+      RAFTARIUM_BASE: ${{ github.event.pull_request.base.sha || github.event.before }} # for scripts/ci/alone
     steps:
       # Without git, the checkout has no history. scripts/test installs the other packages.
       - name: Install git

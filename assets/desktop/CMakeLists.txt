@@ -6,7 +6,7 @@ set(made ${CMAKE_CURRENT_BINARY_DIR}/made)
 install(TARGETS raftarium)
 # Made when installing, so that nobody waits for it when building.
 install(CODE "
-  execute_process(COMMAND \"${Python3_EXECUTABLE}\" \"${PROJECT_SOURCE_DIR}/scripts/desktop-files\"
+  execute_process(COMMAND \"${Python3_EXECUTABLE}\" \"${PROJECT_SOURCE_DIR}/scripts/tools/desktop-files\"
                           \"$<TARGET_FILE:raftarium>\" \"${made}\" COMMAND_ERROR_IS_FATAL ANY)")
 install(DIRECTORY ${made}/icons/ DESTINATION ${share}/icons/hicolor)
 install(FILES ${made}/raftarium.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)

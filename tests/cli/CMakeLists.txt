@@ -5,11 +5,11 @@ foreach(name class cli core disk explore faults files fuzz halts hostile lesson 
             ${PROJECT_SOURCE_DIR}/tests/hostile)
 endforeach()
 add_test(NAME cli.golden
-  COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/golden --binary $<TARGET_FILE:raftarium>)
-# A few of the deaths of scripts/kill-files, which tries as many as one likes.
+  COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/checks/golden --binary $<TARGET_FILE:raftarium>)
+# A few of the deaths of scripts/checks/kill-files, which tries as many as one likes.
 add_test(NAME cli.kill_files
-  COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/kill-files 2
+  COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/checks/kill-files 2
           --binary $<TARGET_FILE:raftarium>)
 add_test(NAME cli.kill_runs
-  COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/kill-runs 6
+  COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/checks/kill-runs 6
           --binary $<TARGET_FILE:raftarium>)

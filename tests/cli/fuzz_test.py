@@ -9,7 +9,7 @@ import unittest
 
 from cli_case import LEADER_CRASH, PROGRAM, SCENARIOS, CliCase
 
-CAMPAIGN = os.path.abspath(os.path.join(SCENARIOS, "..", "..", "scripts", "campaign"))
+CAMPAIGN = os.path.abspath(os.path.join(SCENARIOS, "..", "..", "scripts", "checks", "campaign"))
 # A mistake that every seed finds within moments.
 WRONG = ("--mistake", "vote-twice", "--profile", "network", "--ticks", "300")
 

@@ -75,7 +75,7 @@ class PackageTest(CliCase):
     def test_files_for_the_desktop_are_made_alike_each_time(self):
         made = []
         for name in ("a", "b"):
-            done = run(ROOT / "scripts" / "desktop-files", PROGRAM, self.path(name))
+            done = run(ROOT / "scripts" / "tools/desktop-files", PROGRAM, self.path(name))
             self.assertEqual(done.returncode, 0, done.stderr)
             files = sorted(file for file in Path(self.path(name)).rglob("*") if file.is_file())
             made.append([(file.relative_to(self.path(name)), file.read_bytes()) for file in files])

@@ -2,8 +2,8 @@
 # Runs the example cores under Python 3.9, the python3 of macOS: tests/cores/oldest_python.sh PROGRAM.
 # If python3.9 is not installed, micromamba fetches it from conda-forge once. Exits with 77, skipped, if that is not possible.
 set -euo pipefail
-# shellcheck source=../../scripts/lib.sh
-source "$(dirname "${BASH_SOURCE[0]}")/../../scripts/lib.sh"
+# shellcheck source=../../scripts/common/lib.sh
+source "$(dirname "${BASH_SOURCE[0]}")/../../scripts/common/lib.sh"
 [[ $# == 1 && -x $1 ]] || die 1 "usage: tests/cores/oldest_python.sh PROGRAM"
 program=$(realpath "$1")
 cd "$root"

@@ -15,5 +15,5 @@ foreach(scenario ${scenarios})
 endforeach()
 
 # A long run under faults with one seed; scripts/test --ci has twenty.
-add_test(NAME scenario.seeds COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/seeds
+add_test(NAME scenario.seeds COMMAND ${Python3_EXECUTABLE} ${PROJECT_SOURCE_DIR}/scripts/checks/seeds
   --seeds 1 $<TARGET_FILE:raftarium>)

@@ -30,7 +30,7 @@ add_test(NAME session.second_reader
           $<TARGET_FILE:raftarium>
           ${PROJECT_SOURCE_DIR}/tests/scenarios/leader_crash.scenario)
 
-# Jumps about in random runs (scripts/jumps), and a session that is made to be killed.
+# Jumps about in random runs (scripts/checks/jumps), and a session that is made to be killed.
 raftarium_tool(session_jumps jumps.cc LIBS session)
 raftarium_tool(journal_driver journal_driver.cc LIBS session)
 add_test(NAME session.kill

@@ -14,7 +14,7 @@ from pathlib import Path
 from unittest import mock
 
 PROJECT = Path(__file__).resolve().parent.parent.parent
-sys.path.insert(0, str(PROJECT / "scripts" / "linters"))
+sys.path.insert(0, str(PROJECT / "scripts" / "ci/linters"))
 
 import cxx  # noqa: E402
 import lint  # noqa: E402

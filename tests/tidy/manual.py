@@ -19,7 +19,7 @@ COMMAND = re.compile(r'CommandSpec\{\s*"([a-z -]*)",(.*?)(?=CommandSpec\{|\n\};)
 ANYWHERE = {"--help", "--version", "--generate"}
 
 FLAG = re.compile(r"(?<![\w-])--[a-z][\w-]*")
-SCRIPT = re.compile(r"(?<![\w/])scripts/([\w.-]*\w)([^`]*)")
+SCRIPT = re.compile(r"(?<![\w/])scripts/([\w./-]*\w)([^`]*)")
 CALL = re.compile(r"(?:^|[\s/`])raftarium(?= |$)(.*)")
 CODE = re.compile(r"`([^`]+)`")
 BOLD = re.compile(r"\*\*([^*]+)\*\*")

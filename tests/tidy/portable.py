@@ -8,7 +8,7 @@ CALLS = re.compile(
     r"\b(pipe2|accept4|memfd_create|fdatasync|posix_fallocate|fallocate|ppoll|prctl|eventfd|inotify_init1?|epoll_create1?)\s*\("
     r"|\b(SOCK_CLOEXEC|SOCK_NONBLOCK|MSG_NOSIGNAL|O_TMPFILE|F_OFD_\w+|st_[acm]tim|ru_maxrss)\b")
 NAMES = re.compile(r'"(/proc/|xdg-open")')
-SCRIPTS = ("scripts/run", "scripts/test", "scripts/build", "scripts/setup", "scripts/lib.sh", "scripts/packages.sh")
+SCRIPTS = ("scripts/run", "scripts/test", "scripts/build", "scripts/setup", "scripts/common/lib.sh", "scripts/common/packages.sh")
 # macOS has bash 3.2, and no nproc.
 COMMANDS = re.compile(r"\b(mapfile|readarray|declare -A|local -A)\b|\$\(nproc\)|\$\{\w+(,,|\^\^)")
 

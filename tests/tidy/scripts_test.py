@@ -18,11 +18,11 @@ import unittest
 from pathlib import Path
 
 SCRIPTS = Path(__file__).resolve().parent.parent.parent / "scripts"
-sys.path.insert(0, str(SCRIPTS))
+sys.path.insert(0, str(SCRIPTS / "ci"))
 
 
 def load(name):
-    loader = importlib.machinery.SourceFileLoader(name.split(".")[0], str(SCRIPTS / name))
+    loader = importlib.machinery.SourceFileLoader(Path(name).stem, str(SCRIPTS / name))
     module = importlib.util.module_from_spec(importlib.util.spec_from_loader(loader.name, loader))
     sys.modules[loader.name] = module  # dataclasses look their module up
     loader.exec_module(module)
@@ -31,7 +31,7 @@ def load(name):
 
 class Digests(unittest.TestCase):
     def setUp(self):
-        self.digests = load("digests")
+        self.digests = load("checks/digests")
 
     def compare(self, first, second):
         return self.digests.compare("run", ("a", *first), ("b", *second))
@@ -78,18 +78,12 @@ class Digests(unittest.TestCase):
             sys.argv = arguments
 
 
-class Mutants(unittest.TestCase):
-    def test_each_bug_fits_into_the_core(self):
-        for name, _, file, old, _, _ in load("mutants.py").mutants():
-            self.assertEqual((SCRIPTS.parent / file).read_text().count(old), 1, name)
-
-
 class ContinuousIntegration(unittest.TestCase):
     JUNIT = ('<testsuite><testcase name="a" status="run"/><testcase name="b" status="run"/>'
              '<testcase name="c" status="fail"><failure/></testcase></testsuite>')
 
     def setUp(self):
-        self.ci = load("parts.py")
+        self.ci = load("ci/parts.py")
 
     def run_parts(self, *parts, names=()):
         """(exit status, what was printed)"""
@@ -126,14 +120,14 @@ class ContinuousIntegration(unittest.TestCase):
         self.assertEqual(self.run_parts(*parts, names=["d"]), (1, ["There is no part 'd'. The parts are: 'a', 'b', 'c'."]))
 
     def test_each_part_needs_only_earlier_ones(self):
-        for parts in (load("ci.py").PARTS, load("night.py").PARTS):
+        for parts in (load("ci/ci.py").PARTS, load("ci/night.py").PARTS):
             for number, part in enumerate(parts):
                 self.assertLessEqual(set(part.needs), {earlier.name for earlier in parts[:number]}, part.name)
 
     def test_the_workflows_jobs_run_every_part(self):
         workflow = (SCRIPTS.parent / ".github/workflows/test.yml").read_text()
         names = [name for line in re.findall(r"^ +parts: (?:>-\s+)?(.*)", workflow, re.M) for name in shlex.split(line)]
-        parts = load("ci.py").PARTS
+        parts = load("ci/ci.py").PARTS
         self.assertEqual(self.ci.with_needs(parts, names), parts)
         self.assertLessEqual(set(names), {part.name for part in parts})
 
@@ -142,7 +136,7 @@ class ContinuousIntegration(unittest.TestCase):
             (Path(folder) / "pch.h").write_text("int core_count();\n")
             for text, compiles in (("", False), ('#include "pch.h"\n', True)):
                 (Path(folder) / "a.cc").write_text(text + "int a = core_count();\n")
-                command = load("alone").syntax_check("c++ -Winvalid-pch -include pch.h -o a.o -c a.cc")
+                command = load("ci/alone").syntax_check("c++ -Winvalid-pch -include pch.h -o a.o -c a.cc")
                 self.assertEqual(subprocess.run(command, cwd=folder, capture_output=True, check=False).returncode == 0, compiles)
 
     def test_the_cause_of_a_failure_is_repeated_near_the_end(self):
@@ -154,7 +148,7 @@ class ContinuousIntegration(unittest.TestCase):
     def test_a_header_that_has_only_moved_changes_no_source(self):
         diff = ('+++ b/a.cc\n-#include "old/x.h"\n+#include "new/x.h"\n+++ b/b.h\n-#include "old/x.h"\n+#include "old/y.h"\n'
                 '+++ b/c.cc\n-f();\n+f();\n')
-        self.assertEqual(load("alone").real_changes(diff, {"old/x.h": "new/x.h"}), {"b.h": True, "c.cc": False})
+        self.assertEqual(load("ci/alone").real_changes(diff, {"old/x.h": "new/x.h"}), {"b.h": True, "c.cc": False})
 
     def test_all_pass(self):
         status, lines = self.run_parts(self.ci.Part("a", 9, ["true"]), self.ci.Part("b", 9, ["true"], ["a"]))
@@ -188,7 +182,7 @@ class ContinuousIntegration(unittest.TestCase):
 
 class Packages(unittest.TestCase):
     def packages(self, group):
-        command = f"source '{SCRIPTS}/lib.sh'; RAFTARIUM_PACKAGES=apt packages_of {group}"
+        command = f"source '{SCRIPTS}/common/lib.sh'; RAFTARIUM_PACKAGES=apt packages_of {group}"
         return subprocess.run(["bash", "-c", command], capture_output=True, text=True, check=True).stdout.split()
 
     def test_each_group_has_those_above_it(self):
@@ -309,7 +303,7 @@ class AptLock(unittest.TestCase):
                 f'#!/bin/sh\necho "$@" >>{folder}/calls\n[ "$(wc -l <{folder}/calls)" -gt {locked_calls} ] && exit 0\n'
                 'echo "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 7 (apt-get)" >&2\nexit 100\n')
             (folder / "apt-get").chmod(0o755)
-            command = f"set -euo pipefail; source '{SCRIPTS}/lib.sh'; sleep() {{ :; }}; as_root=(); apt_get update"
+            command = f"set -euo pipefail; source '{SCRIPTS}/common/lib.sh'; sleep() {{ :; }}; as_root=(); apt_get update"
             environment = {"PATH": f"{folder}:/usr/bin:/bin", "RAFTARIUM_APT_WAIT": str(patience)}
             done = subprocess.run(["bash", "-c", command], env=environment, capture_output=True, text=True, check=False)
             return done, (folder / "calls").read_text().splitlines()
@@ -326,9 +320,36 @@ class AptLock(unittest.TestCase):
         self.assertIn("still holds apt's lock", done.stderr)
 
 
+class Layout(unittest.TestCase):
+    RELEASED = """build build-time campaign ci.py crash-points digests format fuzz gallery golden jumps kill-files kill-runs kill-window kills
+                  lab lab-tests lint mutants.py newest night npm npm-test package package-test pictures portable run schedules seeds setup
+                  systems test web web-test""".split()
+
+    def test_the_released_paths_are_programs(self):
+        for name in self.RELEASED:
+            self.assertTrue(os.access(SCRIPTS / name, os.X_OK) and (SCRIPTS / name).is_file(), name)
+
+    def test_a_script_finds_the_tree_through_its_link(self):
+        links = [SCRIPTS / name for name in self.RELEASED if (SCRIPTS / name).is_symlink()]
+        for link in links:
+            text = link.read_text()
+            if "bash" in text.partition("\n")[0]:
+                line = re.search(r"^source .*lib\.sh.*", text, re.M)[0].replace("${BASH_SOURCE[0]}", str(link))
+                root = subprocess.run(["bash", "-ec", line + '; echo -n "$root"'], capture_output=True, text=True, check=True).stdout
+            else:
+                root = getattr(load(link.name), "ROOT", SCRIPTS.parent)
+            self.assertEqual(Path(root), SCRIPTS.parent, link)
+
+    def test_the_readme_names_every_script(self):
+        readme = (SCRIPTS / "README.md").read_text()
+        for path in [*SCRIPTS.glob("*"), *SCRIPTS.glob("*/*")]:
+            if not path.is_symlink() and path.name not in ("README.md", "__pycache__") and path.parent.name != "__pycache__":
+                self.assertIn(f"`{path.name}`", readme)
+
+
 class Mutants(unittest.TestCase):
     def test_every_bug_fits_the_sources(self):
-        mutants = load("mutants.py")
+        mutants = load("checks/mutants.py")
         bugs = list(mutants.mutants())
         self.assertGreaterEqual(len(bugs), 45)
         for name, _, file, old, _, _ in bugs:

@@ -29,7 +29,7 @@ def files(root, *suffixes, below=("",)):
                 continue
             if path.name == ".git":
                 continue  # in a worktree a file: it says where the repository lies on this machine
-            if path.is_file() and (not suffixes or path.suffix in suffixes):
+            if path.is_file() and not path.is_symlink() and (not suffixes or path.suffix in suffixes):
                 found.add(relative.as_posix())
     return sorted(found)
 

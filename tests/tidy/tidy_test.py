@@ -70,7 +70,7 @@ class Portable(TreeTest):
 
     def test_the_two_commands_run_in_an_old_bash(self):
         self.assert_good(portable, "scripts/fuzz", "mapfile -t a\n")
-        self.assert_bad(portable, "scripts/lib.sh", "mapfile -t a\n", "scripts/lib.sh:1", "mapfile")
+        self.assert_bad(portable, "scripts/common/lib.sh", "mapfile -t a\n", "scripts/common/lib.sh:1", "mapfile")
 
 
 class Literature(TreeTest):

@@ -2,8 +2,8 @@
 # Checks .github/workflows with actionlint, and that the scripts which they name exist: tests/tidy/workflows.sh.
 # If actionlint is not installed, micromamba fetches it from conda-forge once. Exits with 77 without both.
 set -euo pipefail
-# shellcheck source=../../scripts/lib.sh
-source "$(dirname "${BASH_SOURCE[0]}")/../../scripts/lib.sh"
+# shellcheck source=../../scripts/common/lib.sh
+source "$(dirname "${BASH_SOURCE[0]}")/../../scripts/common/lib.sh"
 cd "$root"
 
 while read -r script; do

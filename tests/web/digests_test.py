@@ -48,7 +48,7 @@ def difference(file: Path, here: dict[str, Any], there: dict[str, Any]) -> str:
 
 def files_to_play(program: Path, folder: Path) -> list[Path]:
     """All scenarios, the kept recordings, and the golden runs of the oldest model, which are recorded into `folder`."""
-    subprocess.run([sys.executable, ROOT / "scripts" / "golden", "--binary", program, "--record", folder], check=True)
+    subprocess.run([sys.executable, ROOT / "scripts" / "checks/golden", "--binary", program, "--record", folder], check=True)
     return [*sorted(ROOT.glob("tests/**/*.scenario")), *sorted(ROOT.glob("assets/**/*.scenario")),
             *sorted(ROOT.glob("tests/golden/*/*.raftrec")), *sorted(folder.glob("model-5/*/*.raftrec"))]
 

@@ -19,7 +19,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Sequence
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 SKIPPED = 77
 # How ctest, ninja, Go and Python's unittest begin to report a failure.
 FAILURE = re.compile(r"\*\*\*(Failed|Exception|Timeout)|^(FAILED|FAIL|ERROR|--- FAIL): ")
@@ -83,7 +83,7 @@ class Outcome:
 
 
 def shell(line: str) -> list[str]:
-    return ["bash", "-c", f"set -euo pipefail; source scripts/lib.sh; {line}"]
+    return ["bash", "-c", f"set -euo pipefail; source scripts/common/lib.sh; {line}"]
 
 
 def build(preset: str, *targets: str) -> list[str]:

@@ -22,18 +22,18 @@ PARTS = [
     Part("daily", 3000, build("daily")),
     Part("build clang", 2400, build("clang")),
     tests("clang", 600),
-    Part("digests", 300, ["scripts/digests", "build/release/raftarium", "build/clang/raftarium"], [*RELEASE, "build clang"]),
+    Part("digests", 300, ["scripts/checks/digests", "build/release/raftarium", "build/clang/raftarium"], [*RELEASE, "build clang"]),
     Part("journal", 300, shell("build dev session_tests; build/dev/session_tests --gtest_also_run_disabled_tests "
                                "--gtest_filter='*.DISABLED_*'")),
     random_tests("random", "dev", 100),
     random_tests("random asan", "asan", 15),
-    Part("newest", 1200, ["scripts/newest"], excuses=[NO_MICROMAMBA]),
-    Part("bookworm", 2400, ["scripts/systems", "bookworm"], excuses=[NO_ROOT]),
-    Part("trixie", 2400, ["scripts/systems", "trixie"], excuses=[NO_ROOT]),
-    Part("browser", 1800, ["scripts/web-test", "--night"]),
-    Part("npm", 1800, ["scripts/npm-test", "--night"], excuses=[NO_MICROMAMBA]),
-    Part("lab", 1800, ["scripts/lab", "--night", "build/release/raftarium"], RELEASE, excuses=[NO_MICROMAMBA]),
-    Part("campaign", 3600, ["scripts/campaign", "20000"], RELEASE),
+    Part("newest", 1200, ["scripts/platforms/newest"], excuses=[NO_MICROMAMBA]),
+    Part("bookworm", 2400, ["scripts/platforms/systems", "bookworm"], excuses=[NO_ROOT]),
+    Part("trixie", 2400, ["scripts/platforms/systems", "trixie"], excuses=[NO_ROOT]),
+    Part("browser", 1800, ["scripts/checks/web-test", "--night"]),
+    Part("npm", 1800, ["scripts/checks/npm-test", "--night"], excuses=[NO_MICROMAMBA]),
+    Part("lab", 1800, ["scripts/checks/lab", "--night", "build/release/raftarium"], RELEASE, excuses=[NO_MICROMAMBA]),
+    Part("campaign", 3600, ["scripts/checks/campaign", "20000"], RELEASE),
 ]
 
 if __name__ == "__main__":

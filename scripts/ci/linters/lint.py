@@ -10,12 +10,14 @@ import scripts
 from finding import CannotLint, Finding
 from new_lines import NoBase, new_lines
 
-ROOT = Path(__file__).resolve().parent.parent.parent
+ROOT = Path(__file__).resolve().parents[3]
 Linter = Callable[[Path, Sequence[str]], list[Finding]]
 
 
 def language(root: Path, path: str) -> str:
     """C++, Python, JavaScript, or nothing that is linted here."""
+    if (root / path).is_symlink():
+        return ""
     suffix = Path(path).suffix
     if suffix:
         return {".cc": "C++", ".h": "C++", ".py": "Python", ".js": "JavaScript"}.get(suffix, "")
@@ -57,7 +59,7 @@ def main(arguments: Sequence[str]) -> int:
         lines = new_lines(ROOT)
         found = lint(ROOT, linters, chosen(ROOT, lines, files) if files else lines)
     except NoBase as error:
-        print(f"lint: the release that new lines are counted from cannot be read; in a shallow clone, "
+        print(f"lint: the commit that new lines are counted from cannot be read; in a shallow clone, "
               f"`git fetch --unshallow` brings it. {error}", file=sys.stderr)
         return 2
     except CannotLint as error:

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What the scripts share: where the project is, its packages, configure and build. Sourced, never run.
 
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 
 say() { printf '%s\n' "$*" >&2; }
 
@@ -17,7 +17,7 @@ die() {
 skip() { die 77 "$@"; }
 
 # shellcheck source=packages.sh
-source "$root/scripts/packages.sh"
+source "$root/scripts/common/packages.sh"
 
 # with_display COMMAND...: without -noreset, Xvfb restarts when one browser leaves, and may refuse the next.
 with_display() { xvfb-run --auto-servernum --server-args='-screen 0 1280x1024x24 -noreset' "$@"; }

@@ -1,6 +1,6 @@
-"""Which lines are new since the release that the linters begin at. Moved lines are not.
+"""Which lines are new since the commit that the linters begin at. Moved lines are not.
 
-Added lines that stand one below the other count as moved when each of them is somewhere in that release,
+Added lines that stand one below the other count as moved when each of them is somewhere in that commit,
 whatever its indentation, and when together they have enough letters not to be there by chance. `git diff
 --color-moved` asks the same of a block, but there a copy is new.
 """
@@ -11,7 +11,8 @@ from itertools import groupby
 from pathlib import Path
 from typing import Iterator
 
-BASE = "77d239dd9dbaa2de532f695aeeee8cb023bfe4f5"
+# A commit of main that has passed CI, so its lines need no second look. Move it forward when linting gets slow.
+BASE = "dcaec9eb70b70c672af430cbad7a1bfc4891479e"
 CODE = ("*.cc", "*.h", "*.py", "*.js", "scripts/*")
 LETTERS_OF_A_MOVE = 20
 
@@ -19,7 +20,7 @@ _HUNK = re.compile(r"^@@ -\S+ \+(\d+)")
 
 
 class NoBase(Exception):
-    """The release cannot be read, as in a clone without the whole history."""
+    """That commit cannot be read, as in a clone without the whole history."""
 
 
 def _git(root: Path, *arguments: str) -> str:

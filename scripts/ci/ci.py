@@ -1,0 +1,77 @@
+#!/usr/bin/env python3
+"""Everything that a change must pass, part by part; started by `scripts/test --ci`. parts.py runs them.
+
+Many parts leave a core idle. So the parts that only compute run beside the others, at the lowest
+priority. The table shows how long CI still had to wait for them.
+"""
+
+import sys
+
+import parts
+from linters.new_lines import BASE
+from parts import NO_MICROMAMBA, Excuse, Part, build, shell, tests
+
+LIMIT_MINUTES = 40
+
+HAS_HISTORY = f"git cat-file -e '{BASE}^{{commit}}'"
+NO_HISTORY = Excuse("", "this checkout lacks the history that says which lines are new", HAS_HISTORY)
+
+# A change must not fail for a fault that it did not make. So CI's seeds are fixed, and scripts/night tries others.
+FIXED_SEED = {"RC_PARAMS": "seed=1"}
+
+# The smoke test drives the real window: once is enough, and Mesa's own leaks are none of ours.
+# The tests of the tree read sources, which no compiler changes.
+ONCE = ["--label-exclude", "smoke|tidy"]
+
+# What plays many seeds, kills under load, draws every page or drives a browser is slow there, and the build dev
+# has played it. The scenarios are played by the part `digests`, which fails where a sanitizer speaks.
+SLOW_UNDER_SANITIZERS = [r"^scenario\.", "ClusterChecks", "Lab/", "RandomCluster", "KnownMistake", "Weather", "Shrink",
+                         "Forecasts", "Language", "DrawnText", "Fits\\.", "cli.kill_", "cli.fuzz", "export.",
+                         r"^cores\.", r"^puzzle\.", r"^lesson\.", "NoLessonOfTheProgram",
+                         "cli.golden", "KeepAPageBusy", r"^Ways\.ALong", "FewerDigests", r"^Cover\.(Has|Threads)", r"^Shards\.",
+                         "SameMarks.InEvery"]
+
+PARTS = [
+    Part("format", 30, ["scripts/format", "--check"]),
+    Part("shell", 30, ["bash", "-c", "shellcheck -x -P SCRIPTDIR scripts/common/*.sh "
+                                     "$(grep -rlE '^#!.*bash' scripts .ci tests/*/*.sh)"]),
+    Part("workflows", 20, ["tests/tidy/workflows.sh"], excuses=[NO_MICROMAMBA]),
+    Part("build dev", 420, build("dev")),
+    tests("dev", 300, environment=FIXED_SEED),
+    Part("kills", 90, ["scripts/checks/kills", "20", "1"], ["build dev"]),
+    Part("crash points", 60, ["scripts/checks/crash-points", "4"], ["build dev"]),
+    Part("kill files", 60, ["scripts/checks/kill-files", "3"], ["build dev"]),
+    Part("kill runs", 60, ["scripts/checks/kill-runs", "20"], ["build dev"]),
+    Part("kill window", 60, ["scripts/checks/kill-window", "5", "1"], ["build dev"]),
+    Part("build release", 210, ["scripts/build"]),
+    # It comes first, because it links its two programs side by side.
+    Part("npm", 600, ["scripts/checks/npm-test"], ["build dev"]),
+    Part("browser", 540, ["scripts/checks/web-test"], ["build dev"]),
+    Part("package", 60, ["bash", "-c", "scripts/package && lintian --allow-root --fail-on error build/package/*.deb"],
+         ["build release"]),
+    # Five processes of Python as the nodes' cores, with every check on.
+    Part("own core", 120, ["build/release/raftarium", "run", "tests/cores/ten_thousand_writes.scenario",
+                           "--core", "python3 assets/cores/raft.py", "--json"], ["build release"]),
+    Part("python 3.9", 60, ["tests/cores/oldest_python.sh", "build/release/raftarium"], ["build release"],
+         excuses=[NO_MICROMAMBA]),
+    Part("lab", 120, ["scripts/checks/lab", "build/release/raftarium"], ["build release"], excuses=[NO_MICROMAMBA]),
+    Part("campaign", 120, ["scripts/checks/campaign", "--from", "1"], ["build release"]),
+    Part("schedules", 60, ["scripts/checks/schedules", "--most", "1000000"], ["build release"]),
+    Part("lint", 120, shell(f"{HAS_HISTORY} || exit {parts.SKIPPED}; scripts/lint"), beside=True, excuses=[NO_HISTORY]),
+    Part("alone", 120, ["scripts/ci/alone"], beside=True, excuses=[NO_HISTORY]),
+    # The tests under clang++ and the sanitizers in one build.
+    Part("build asan", 540, build("asan", "all", "fuzzers"), beside=True),
+    tests("asan", 480, *ONCE, "--exclude-regex", "|".join(SLOW_UNDER_SANITIZERS),
+          environment={**FIXED_SEED, "UBSAN_OPTIONS": "print_stacktrace=1", "RAFTARIUM_SEEDS": "1"},
+          excuses=[Excuse(r"^limits\.", "the sanitizers need more memory than this test allows")]),
+    Part("fuzz", 100, ["scripts/checks/fuzz", "6", "scenario_text", "recording_bytes", "recording_edits", "trace", "history",
+                       "database_bytes", "database_rows", "core_messages"], ["build asan"],
+         environment={"RAFTARIUM_FUZZ_SEED": "1"}),
+    Part("digests", 120, ["scripts/checks/digests", "--seeds", "1", "build/release/raftarium", "build/asan/raftarium"],
+         ["build release", "build asan"]),
+    Part("seeds", 150, ["scripts/checks/seeds", "--compare", "2", "build/release/raftarium", "build/asan/raftarium"],
+         ["build release", "build asan"]),
+]
+
+if __name__ == "__main__":
+    sys.exit(parts.main(PARTS, sys.argv[1:], LIMIT_MINUTES * 60))
