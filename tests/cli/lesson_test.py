@@ -65,7 +65,7 @@ class Lessons(CliCase):
                 self.assertIn("FALSE", result.out)
 
     def test_pictures(self):
-        for where, message in [("nothing.png", "there is no picture"), ("01-tiny.md", "is no picture that can be read"),
+        for where, message in [("nothing.png", "there is no picture"), ("01-tiny.md", "is not a PNG or JPEG picture"),
                                ("../../secret.png", "must be in the lesson's folder")]:
             with self.subTest(where):
                 shutil.copy(os.path.join(TINY, "01-tiny.md"), self.english)

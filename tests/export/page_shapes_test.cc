@@ -17,7 +17,9 @@ TEST(ShapeBook, KeepsAShapeOnceAndAPaintForEachTheme) {
     list.text(5, 6, "<b>", {.size = 14, .color = theme.ink2});
   };
   EXPECT_EQ(book.ids(build), (Ids{0, 0, 1}));
-  const std::string json = book.json();
+  json::Object page;
+  book.add_to(page);
+  const std::string json = page.text();
   EXPECT_NE(json.find("\"geoms\":[[1,10,20,30],[3,0,140,400,50,60,"), std::string::npos) << json;
   EXPECT_NE(json.find("\"paints\":[[[0],[1]],[[2],[3]]]"), std::string::npos) << json;
   EXPECT_NE(json.find("\"texts\":[\"<b>\"]"), std::string::npos) << json;
@@ -36,7 +38,7 @@ TEST(Layer, TellsOnlyWhatDiffers) {
   layer.add(2, circles({1, 7, 3}));     // a slot
   layer.add(5, circles({1, 7, 8, 3}));  // one more
   layer.add(6, circles({3}));           // two head, none tail
-  EXPECT_EQ(layer.json(),
+  EXPECT_EQ(layer.to_json().text(),
             "{\"name\":\"ring\",\"w\":1000,\"h\":500,\"changes\":[[0,1,0,0,0,1,2],[2,0,1,3],"
             "[3,1,2,1,4],[1,1,0,1]]}");
 }

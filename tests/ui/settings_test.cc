@@ -176,7 +176,7 @@ TEST(SettingsOfTheWindow, AWindowIsNotLargerThanItHasRoomFor) {
     h.frame();
   }
   EXPECT_NEAR(h.app().gui().k, 1.28f, 0.001f);
-  EXPECT_NE(h.state().notice.find("shown at 128 %"), std::string::npos) << h.state().notice;
+  EXPECT_NE(h.state().notice.find("so it uses 128 %"), std::string::npos) << h.state().notice;
   // Once more says it again; the first step back is seen.
   h.state().notice.clear();
   h.app().perform(Action::kLarger);
