@@ -60,6 +60,15 @@ class Watch {
     checks_.on_fact(fact);
   }
 
+  void stands(std::uint64_t node, std::uint64_t term) {
+    sim::Fact fact;
+    fact.kind = sim::FactKind::kRole;
+    fact.node = {node};
+    fact.role = raft::Role::kCandidate;
+    fact.term = {term};
+    checks_.on_fact(fact);
+  }
+
   const std::vector<check::Violation>& found() const { return findings_.list(); }
 
  private:
@@ -83,6 +92,41 @@ TEST(Liveness, AHealthyMajorityWithoutALeaderForTenTimeouts) {
   EXPECT_EQ(watch.found().size(), 1u);
   watch.at(200);
   EXPECT_EQ(watch.found().size(), 2u);
+}
+
+TEST(Liveness, NamesVotesThatKeepSplitting) {
+  Watch watch;
+  watch.at(0);
+  for (std::uint64_t term = 2; term <= 7; ++term) {
+    watch.stands(1, term);
+    if (term != 4) watch.stands(2, term);
+  }
+  watch.at(100);
+  // The second report has seen only one candidate in each term.
+  for (std::uint64_t term = 8; term <= 14; ++term) watch.stands(1, term);
+  watch.at(200);
+  const std::string text =
+      "for 100 ticks n1 n2 n3, a majority, heard each other, and none of them led";
+  ASSERT_EQ(watch.found().size(), 2u);
+  EXPECT_EQ(watch.found()[0].text.english(),
+            text + "; the votes split in 5 terms, which is rare if timeouts are random");
+  EXPECT_EQ(watch.found()[1].text.english(), text);
+}
+
+TEST(Liveness, NamesTheNodeThatStillCountsTheOldMembers) {
+  for (const std::uint64_t newest_log : {1u, 2u}) {
+    Watch watch;
+    watch.node(3).state = sim::NodeState::kDown;
+    watch.node(1).config.voters = {{1}, {2}, {3}, {4}};
+    watch.node(2).applied = {5};
+    watch.node(newest_log).snapshot_term = {1};
+    watch.at(0);
+    watch.at(100);
+    ASSERT_EQ(watch.found().size(), 1u);
+    EXPECT_EQ(watch.found().front().text.english().ends_with(
+                  "; n1 has their newest log, but has not applied the last change of members"),
+              newest_log == 1);
+  }
 }
 
 TEST(Liveness, ALeaderOrABreakStartsTheTimeAnew) {

@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::uint64_t kTimeoutsWithoutLeader = 10;
 constexpr std::uint64_t kTimeoutsWithoutOutcome = 12;
+constexpr std::ptrdiff_t kSplitsWorthNaming = 4;
 
 bool more_than_half(const std::vector<sim::NodeId>& of, std::uint16_t nodes) {
   const auto in = std::count_if(
@@ -38,6 +39,13 @@ sim::Duration times(sim::Duration timeout, std::uint64_t n) { return {timeout.mi
 bool disk_is_quick(const sim::NodeView& node, sim::Instant now) {
   const sim::Duration most{sim::ticks(node.options.election_tick).millis / 10};
   return node.options.sync_latency <= most && node.disk_busy_until <= now + most;
+}
+
+// The greater pair belongs to the log that is more up to date (paper section 5.4.1).
+std::pair<raft::Term, raft::Index> end_of_log(const sim::NodeView& node) {
+  const bool has_entries = node.log != nullptr && node.first <= node.last;
+  const raft::EntryPtr last = has_entries ? node.log->entry(node.last) : nullptr;
+  return {last != nullptr ? last->term : node.snapshot_term, node.last};
 }
 
 bool is_answered(const sim::Fact& request) {
@@ -78,6 +86,8 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
     case FactKind::kCrash:
     case FactKind::kHalt:
       if (fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader) return;
+      if (fact.kind == FactKind::kRole && fact.role == raft::Role::kCandidate)
+        candidates_[fact.term] |= sim::node_bit(fact.node);
       std::erase_if(open_, [&](const auto& open) { return open.first.first == fact.node; });
       return;
     case FactKind::kStart:
@@ -110,7 +120,7 @@ void LivenessChecks::after_event(const sim::ClusterView& view, Findings& finding
     }
   }
   if (find_outside_leader(view) || changed) overdue_from_ = {};
-  find_leaderless(view.position, findings);
+  find_leaderless(view, findings);
   if (open_.empty()) return catch_ups_.clear();
   track_catch_ups(view);
   find_unanswered(view.position, findings);
@@ -335,22 +345,44 @@ void LivenessChecks::look_for_outside_leader(const sim::ClusterView& view) {
   leaderless_since_ = view.position.at;
 }
 
-void LivenessChecks::find_leaderless(const sim::Position& now, Findings& findings) {
-  if (led_ || outside_leader_ != raft::kNoNode) return;
+Phrase LivenessChecks::with_cause(Phrase text, const sim::ClusterView& view, Nodes majority) const {
+  // Only the node with the newest log can get the votes of all the others.
+  const std::vector<sim::NodeId> ids = list_of(majority);
+  const sim::NodeId newest = *std::max_element(ids.begin(), ids.end(), [&](auto a, auto b) {
+    return end_of_log(*view.node(a)) < end_of_log(*view.node(b));
+  });
+  const raft::ConfState& known = view.node(newest)->config;
+  if (!known.voters.empty() && !is_majority(known, majority)) {
+    return phrase("{1}; {2} has their newest log, but has not applied the last change of members",
+                  text, words::names({newest}));
+  }
+  const auto splits = std::count_if(candidates_.begin(), candidates_.end(), [&](const auto& term) {
+    return std::popcount(static_cast<Nodes>(term.second & majority)) > 1;
+  });
+  if (splits < kSplitsWorthNaming) return text;
+  return phrase("{1}; the votes split in {2} terms, which is rare if timeouts are random", text,
+                static_cast<std::uint64_t>(splits));
+}
+
+void LivenessChecks::find_leaderless(const sim::ClusterView& view, Findings& findings) {
+  const sim::Position& now = view.position;
+  if (led_ || outside_leader_ != raft::kNoNode) return candidates_.clear();
   for (const Majority& majority : majorities_) {
     const sim::Duration limit = times(majority.timeout, kTimeoutsWithoutLeader);
     const sim::Instant since = std::max(majority.healthy_since, leaderless_since_);
     if (since + limit > now.at) continue;
     const std::string names = names_of(majority.nodes);
     const Phrase text =
-        phrase("for {1} ticks {2}, a majority, heard each other, and none of them led",
-               sim::short_text(limit), names);
+        with_cause(phrase("for {1} ticks {2}, a majority, heard each other, and none of them led",
+                          sim::short_text(limit), names),
+                   view, majority.nodes);
     const FactNote earlier{
         0, {}, since, phrase("{1} hear each other and nobody of them leads", names)};
     const FactNote later{0, {}, now.at, phrase("still nobody of them leads")};
     findings.add(
         {Property::kLiveness, now.events, now.at, text, earlier, later, list_of(majority.nodes)});
     leaderless_since_ = now.at;  // one report covers all majorities, so restart the wait
+    candidates_.clear();
     return;
   }
 }
