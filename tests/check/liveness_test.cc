@@ -66,6 +66,7 @@ class Watch {
     fact.node = {node};
     fact.role = raft::Role::kCandidate;
     fact.term = {term};
+    fact.at = view_.position.at;
     checks_.on_fact(fact);
   }
 
@@ -111,6 +112,23 @@ TEST(Liveness, NamesVotesThatKeepSplitting) {
   EXPECT_EQ(watch.found()[0].text.english(),
             text + "; the votes split in 5 terms, which is rare if timeouts are random");
   EXPECT_EQ(watch.found()[1].text.english(), text);
+}
+
+TEST(Liveness, CountsNoSplitVoteFromBeforeTheMajorityWasHealthy) {
+  Watch watch;
+  watch.node(2).state = sim::NodeState::kPaused;
+  watch.at(0);
+  for (std::uint64_t term = 2; term <= 7; ++term) {
+    watch.stands(1, term);
+    watch.stands(2, term);
+  }
+  watch.node(2).state = sim::NodeState::kUp;
+  watch.node(3).state = sim::NodeState::kDown;
+  watch.at(50);
+  watch.at(150);
+  ASSERT_EQ(watch.found().size(), 1u);
+  EXPECT_EQ(watch.found().front().text.english(),
+            "for 100 ticks n1 n2, a majority, heard each other, and none of them led");
 }
 
 TEST(Liveness, NamesTheNodeThatStillCountsTheOldMembers) {

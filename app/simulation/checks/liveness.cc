@@ -86,8 +86,10 @@ void LivenessChecks::on_fact(const sim::Fact& fact) {
     case FactKind::kCrash:
     case FactKind::kHalt:
       if (fact.kind == FactKind::kRole && fact.role == raft::Role::kLeader) return;
-      if (fact.kind == FactKind::kRole && fact.role == raft::Role::kCandidate)
-        candidates_[fact.term] |= sim::node_bit(fact.node);
+      if (fact.kind == FactKind::kRole && fact.role == raft::Role::kCandidate) {
+        Election& election = elections_.try_emplace(fact.term, Election{fact.at}).first->second;
+        election.candidates |= sim::node_bit(fact.node);
+      }
       std::erase_if(open_, [&](const auto& open) { return open.first.first == fact.node; });
       return;
     case FactKind::kStart:
@@ -345,7 +347,8 @@ void LivenessChecks::look_for_outside_leader(const sim::ClusterView& view) {
   leaderless_since_ = view.position.at;
 }
 
-Phrase LivenessChecks::with_cause(Phrase text, const sim::ClusterView& view, Nodes majority) const {
+Phrase LivenessChecks::with_cause(Phrase text, const sim::ClusterView& view, Nodes majority,
+                                  sim::Instant since) const {
   // Only the node with the newest log can get the votes of all the others.
   const std::vector<sim::NodeId> ids = list_of(majority);
   const sim::NodeId newest = *std::max_element(ids.begin(), ids.end(), [&](auto a, auto b) {
@@ -356,8 +359,9 @@ Phrase LivenessChecks::with_cause(Phrase text, const sim::ClusterView& view, Nod
     return phrase("{1}; {2} has their newest log, but has not applied the last change of members",
                   text, words::names({newest}));
   }
-  const auto splits = std::count_if(candidates_.begin(), candidates_.end(), [&](const auto& term) {
-    return std::popcount(static_cast<Nodes>(term.second & majority)) > 1;
+  const auto splits = std::count_if(elections_.begin(), elections_.end(), [&](const auto& term) {
+    const auto& [began, candidates] = term.second;
+    return began >= since && std::popcount(static_cast<Nodes>(candidates & majority)) > 1;
   });
   if (splits < kSplitsWorthNaming) return text;
   return phrase("{1}; the votes split in {2} terms, which is rare if timeouts are random", text,
@@ -366,7 +370,7 @@ Phrase LivenessChecks::with_cause(Phrase text, const sim::ClusterView& view, Nod
 
 void LivenessChecks::find_leaderless(const sim::ClusterView& view, Findings& findings) {
   const sim::Position& now = view.position;
-  if (led_ || outside_leader_ != raft::kNoNode) return candidates_.clear();
+  if (led_ || outside_leader_ != raft::kNoNode || majorities_.empty()) return elections_.clear();
   for (const Majority& majority : majorities_) {
     const sim::Duration limit = times(majority.timeout, kTimeoutsWithoutLeader);
     const sim::Instant since = std::max(majority.healthy_since, leaderless_since_);
@@ -375,14 +379,14 @@ void LivenessChecks::find_leaderless(const sim::ClusterView& view, Findings& fin
     const Phrase text =
         with_cause(phrase("for {1} ticks {2}, a majority, heard each other, and none of them led",
                           sim::short_text(limit), names),
-                   view, majority.nodes);
+                   view, majority.nodes, since);
     const FactNote earlier{
         0, {}, since, phrase("{1} hear each other and nobody of them leads", names)};
     const FactNote later{0, {}, now.at, phrase("still nobody of them leads")};
     findings.add(
         {Property::kLiveness, now.events, now.at, text, earlier, later, list_of(majority.nodes)});
     leaderless_since_ = now.at;  // one report covers all majorities, so restart the wait
-    candidates_.clear();
+    elections_.clear();
     return;
   }
 }

@@ -63,6 +63,11 @@ class LivenessChecks {
     sim::Duration timeout;  // the longest election timeout of its nodes
   };
 
+  struct Election {
+    sim::Instant began;
+    Nodes candidates = 0;
+  };
+
   // How far the followers have caught up with the log of a leader that has open requests.
   struct CatchUp {
     struct Peer {
@@ -98,7 +103,8 @@ class LivenessChecks {
   sim::Duration shortest_limit() const;
   void find_leaderless(const sim::ClusterView& view, Findings& findings);
   // Adds to `text` why the majority has no leader, if a correct Raft can have that cause.
-  words::Phrase with_cause(words::Phrase text, const sim::ClusterView& view, Nodes majority) const;
+  words::Phrase with_cause(words::Phrase text, const sim::ClusterView& view, Nodes majority,
+                           sim::Instant since) const;
   void find_unanswered(const sim::Position& now, Findings& findings);
 
   Situation situation_;
@@ -114,8 +120,8 @@ class LivenessChecks {
   sim::Instant outside_since_;        // when one of the two fields above last changed
   sim::Duration outside_timeout_;     // that leader's election timeout
   sim::Instant leaderless_since_;     // valid only if !led_ and there is no outside_leader_
-  // The candidates of each term since there last was a leader or a report.
-  std::map<raft::Term, Nodes> candidates_;
+  // The elections of the current wait for a leader.
+  std::map<raft::Term, Election> elections_;
   // For each leader and client, the time at which the leader received the open request.
   std::map<std::pair<sim::NodeId, std::uint64_t>, sim::Instant> open_;
   // No request can be overdue before this time. This saves a scan of open_ after each event.
