@@ -230,7 +230,7 @@ void Cluster::share_equal_parts() {
 
 std::uint64_t Cluster::bytes_beyond(const Cluster& before) const {
   // The bytes that a copy never shares: the tables of nodes, links and messages, and the newest
-  // parts of logs and histories. The number was measured (docs/performance.md).
+  // parts of logs and histories. The number was measured.
   constexpr std::uint64_t kTables = 130'000;
   constexpr std::uint64_t kPerRow = 120;      // bytes per row, not counting its key and value
   constexpr std::uint64_t kEntriesAByte = 6;  // a log's pointers cost one byte per 6 entries
