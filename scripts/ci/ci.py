@@ -8,12 +8,11 @@ priority. The table shows how long CI still had to wait for them.
 import sys
 
 import parts
-from linters.new_lines import BASE
 from parts import NO_MICROMAMBA, Excuse, Part, build, shell, tests
 
 LIMIT_MINUTES = 40
 
-HAS_HISTORY = f"git cat-file -e '{BASE}^{{commit}}'"
+HAS_HISTORY = "git cat-file -e $(python3 -B scripts/ci/linters/new_lines.py)"
 NO_HISTORY = Excuse("", "this checkout lacks the history that says which lines are new", HAS_HISTORY)
 
 # A change must not fail for a fault that it did not make. So CI's seeds are fixed, and scripts/night tries others.

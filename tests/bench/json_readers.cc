@@ -117,8 +117,9 @@ bool same(const JsonValue& a, const JsonValue& b) {
 
 bool read_with_nlohmann(std::string_view line, JsonValue& out) {
   auto parsed = check::parse_json_object(line);
-  if (parsed) out = *std::move(parsed);
-  return static_cast<bool>(parsed);
+  if (!parsed) return false;
+  out = *std::move(parsed);
+  return true;
 }
 
 struct Candidate {

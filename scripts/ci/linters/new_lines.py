@@ -75,3 +75,7 @@ def new_lines(root: Path, base: str = BASE) -> dict[str, set[int]]:
             text = (root / path).read_text(encoding="utf-8", errors="replace")
             found[path] = set(range(1, text.count("\n") + 2))
     return found
+
+
+if __name__ == "__main__":
+    print(BASE)

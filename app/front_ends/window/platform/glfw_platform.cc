@@ -50,8 +50,7 @@ bool start_glfw() {
   explain.sa_handler = [](int) {
     constexpr std::string_view kWhy =
         "raftarium: cannot open a window: GLFW crashed at its start, as 3.4 does under Wayland "
-        "without a "
-        "keyboard or a mouse; `raftarium shot` draws without a display\n";
+        "without a keyboard or a mouse; `raftarium shot` draws without a display\n";
     [[maybe_unused]] const ssize_t written = ::write(STDERR_FILENO, kWhy.data(), kWhy.size());
     ::_exit(2);
   };
