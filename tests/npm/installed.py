@@ -13,7 +13,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 NATIVE, TARBALL = (Path(sys.argv.pop(1)).resolve() for _ in range(2))
-PATIENCE = 120  # seconds: generous, since a loaded machine is slow
+PATIENCE = 600  # seconds until a hang is reported: `core check` took over two minutes on a loaded machine
 
 _scratch = tempfile.TemporaryDirectory(ignore_cleanup_errors=True)
 atexit.register(_scratch.cleanup)
