@@ -67,7 +67,7 @@ void Seen::add(const TraceRecord& record) {
       answer_arrives || (record.known == FactKind::kReceive && is_append_reply(record));
   several_files = several_files || record.file != nullptr;
   if (!first_server) first_server = record.first_server;
-  if (const auto term = term_led(record)) leaderships.insert({record.node, *term});
+  if (const auto led = term_led(record)) leaderships.insert({record.node, *led});
   if (record.known != FactKind::kSend) return;
   const std::string_view type = record.type;
   append_has_index = append_has_index || (type == "append" && record.index);
