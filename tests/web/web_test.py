@@ -73,7 +73,7 @@ class Cases:
         user.press("ArrowRight")
         assert user.state()["event"] == event + 1, "one event"
         user.press("ArrowLeft")
-        assert user.state()["event"] == event, "and back"
+        user.wait("raftarium.state().event === arguments[0]", event)  # a step back may take many frames
         user.press(" ")
         self.line("put x 1")
         user.wait("raftarium.state().nodes.every((node) => node.kv.x === '1')")
