@@ -96,7 +96,10 @@ set_source_files_properties(${sources} PROPERTIES UNITY_GROUP app)
 list(FILTER sources INCLUDE REGEX "(^|/)panels/")
 set_source_files_properties(${sources} PROPERTIES UNITY_GROUP panels)
 # These files write tens of thousands of vertices in each frame.
-set_source_files_properties(widgets/imgui_back_end.cc widgets/kept_drawings.cc PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
+# g++ 12 crashes if they get a header that was precompiled with -Og, as in the preset daily.
+if(CMAKE_UNITY_BUILD)
+  set_source_files_properties(widgets/imgui_back_end.cc widgets/kept_drawings.cc PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
+endif()
 target_link_libraries(ui
   PUBLIC explore exporter explain host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
   PRIVATE os raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
