@@ -162,7 +162,8 @@ def execute(part: Part) -> Exit:
 
 def cause_in(output: str) -> list[str]:
     """The lines from the first report of a failure on, or else the last lines."""
-    lines = [line[:200] for line in output.splitlines() if line.strip()]
+    # ctest pads each name with dots to the longest name, which would push its verdict out of the line.
+    lines = [re.sub(r"\.{4,}", "...", line)[:200] for line in output.splitlines() if line.strip()]
     first = next((number for number, line in enumerate(lines) if FAILURE.search(line)), -CAUSE_LINES)
     return lines[first:][:CAUSE_LINES]
 

@@ -145,6 +145,10 @@ class ContinuousIntegration(unittest.TestCase):
         self.assertEqual(lines.count("FAIL: test_x"), 2)
         self.assertIn("FAIL: test_x", lines[-50:])
 
+    def test_the_cause_is_found_behind_the_dots_of_ctest(self):
+        output = "9/9 Test #9: smoke.x " + "." * 250 + "***Failed 70 sec\npinyin: not within 60 s\n" + "more\n" * 99
+        self.assertEqual(self.ci.cause_in(output)[:2], ["9/9 Test #9: smoke.x ...***Failed 70 sec", "pinyin: not within 60 s"])
+
     def test_a_header_that_has_only_moved_changes_no_source(self):
         diff = ('+++ b/a.cc\n-#include "old/x.h"\n+#include "new/x.h"\n+++ b/b.h\n-#include "old/x.h"\n+#include "old/y.h"\n'
                 '+++ b/c.cc\n-f();\n+f();\n')
