@@ -89,7 +89,7 @@ def first_start(window: Window) -> None:
 def write_chinese(window: Window, method: InputMethod) -> None:
     # With the method on, a key is a shortcut as long as nobody types: this one begins no word.
     method.choose("libpinyin")
-    window.key("slash")
+    window.tap("slash")
     # Enter takes the letters as they are. It is the console's only when there is nothing to take.
     compose(window, "put", *"put", "Return")
     compose(window, "put ", "space")
@@ -101,8 +101,10 @@ def write_chinese(window: Window, method: InputMethod) -> None:
     has(window, "你好", "世界")
     if window.dump()["boxes"] != 0:
         raise Failure("what was composed was first shown as boxes")
+    # Escape passes through ibus, which may be slow. The empty console shows that it has arrived.
+    compose(window, "x", "x", "Return")
+    compose(window, "", "Escape")
     # Letters that come before the frame in which the slash opens the console.
-    window.key("Escape")
     window.xdotool("key", "slash", *"nihao")
     compose(window, "你好", "space")
     # Ctrl+A that is up again before ibus has given it back.

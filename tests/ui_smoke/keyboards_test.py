@@ -28,7 +28,7 @@ def value(window: Window, key: str, wanted: str) -> None:
 def try_layout(window: Window, layout: str, slash: str) -> None:
     window.call("setxkbmap", layout)
     # The console, and what a text field knows itself: all, cut, paste, undo, redo.
-    window.key("slash")
+    window.tap("slash")
     window.type("put")
     with_control(window, "a")
     with_control(window, "x")
@@ -85,7 +85,7 @@ def try_russian(window: Window) -> None:
     window.wait_for("n3 to crash", lambda dump: node(dump, 3)["status"] == "down")
     with_control(window, z)
     window.wait_for("the crash to be undone", lambda dump: node(dump, 3)["status"] == "up")
-    window.key(slash)
+    window.tap(slash)
     window.type("ы")
     window.wait_for("the console to have a letter", lambda dump: dump["typed"] == "ы")
     window.key("Escape")

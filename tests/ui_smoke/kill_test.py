@@ -34,7 +34,7 @@ def use(window: Window, rng: random.Random) -> None:
     window.key("Escape")  # the card of the first start
     for _ in range(rng.randint(0, 6)):
         window.key("equal")  # faster
-    window.key("slash")
+    window.tap("slash")
     for number in range(1, rng.randint(1, 6)):
         frame, line = window.dump()["frame"], next_line(rng, number)
         enter(window, line)

@@ -61,7 +61,7 @@ def play_and_pause(window):
 def propose(window):
     """A write through the console, opened with its key."""
     window.wait_for("a leader", leaders)
-    window.key("slash")
+    window.tap("slash")
     window.type("put colour blue")
     window.key("Return")
     window.wait_for("the write on every node",
@@ -72,7 +72,7 @@ def propose(window):
 def french_keyboard(window):
     """Ctrl+A is the key that prints `a`. On a US keyboard `q` stands in its place, and Ctrl+Q would quit."""
     window.call("setxkbmap", "fr")
-    window.key("slash")  # with Shift there
+    window.tap("slash")  # with Shift there
     window.type("nonsense")
     window.act("keydown", "ctrl")
     window.key("a")

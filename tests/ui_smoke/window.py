@@ -129,6 +129,10 @@ class Window:
         self.act("keydown", name)
         self.act("keyup", name)
 
+    def tap(self, name):
+        """For a key that opens a text field. key() holds it during a frame, so after a slow one it repeats there."""
+        self.act("key", name)
+
     def type(self, text):
         for character in text:
             self.act("type", "--delay", 0, character)
