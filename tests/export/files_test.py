@@ -297,7 +297,8 @@ class FilmTest(unittest.TestCase):
         drawn = self.pixels(still)
 
         def colour(pixels: bytes, x: int, y: int) -> bytes:
-            return pixels[3 * (y * width + x):][:3]
+            start = 3 * (y * width + x)
+            return pixels[start:start + 3]
 
         # Where nothing else is near, since a film keeps edges of colours at half the size. What the coding loses
         # there goes both ways.
