@@ -22,6 +22,15 @@ source "$root/scripts/common/packages.sh"
 # with_display COMMAND...: without -noreset, Xvfb restarts when one browser leaves, and may refuse the next.
 with_display() { xvfb-run --auto-servernum --server-args='-screen 0 1280x1024x24 -noreset' "$@"; }
 
+# The tests start Python thousands of times, as the nodes' cores. Behind a version manager such as pyenv, a start takes
+# almost three times as long. So on Linux they use the Python that set-up has installed.
+use_system_python() {
+  [[ $OSTYPE == linux* && -x /usr/bin/python3 ]] || return 0
+  mkdir -p "$root/build/python"
+  ln -sf /usr/bin/python3 "$root/build/python/python3"
+  export PATH=$root/build/python:$PATH
+}
+
 core_count() { nproc 2>/dev/null || getconf _NPROCESSORS_ONLN; }
 
 # How many compilers at once: one a core, and up to 2 GB of memory each.
