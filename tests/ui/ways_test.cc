@@ -120,6 +120,18 @@ TEST(Ways, EntriesLostInACrashDisappearAtTheSameMoment) {
   expect_one_picture(saved(run), {run.position().at.millis - 5000});
 }
 
+TEST(Ways, EntriesLostInACrashLookTheSameAfterAFailedRestart) {
+  session::Session run = with_leader();
+  run.tick(sim::ticks(5));
+  ASSERT_TRUE(run.act(sim::Crash{{1}, sim::Lose::kDisk}));
+  run.tick(sim::ticks(1));
+  ASSERT_TRUE(run.act(sim::DiskFault{{1}, sim::DiskFaultKind::kSyncError}));
+  ASSERT_TRUE(run.act(sim::Restart{{1}}));
+  ASSERT_EQ(run.view().node({1})->state, sim::NodeState::kHalted);
+  run.tick(sim::ticks(1));
+  expect_one_picture(saved(run), {run.position().at.millis - 500});
+}
+
 // The session keeps only its latest facts, and n2's crash is older than those.
 TEST(Ways, ALongRunLooksTheSame) {
   session::Session run = with_leader();

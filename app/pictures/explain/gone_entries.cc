@@ -61,6 +61,11 @@ void GoneEntries::see(const sim::Fact& fact) {
     case sim::FactKind::kCommand:
       if (std::holds_alternative<sim::DiskFault>(fact.detail)) forget_crash(fact.node);
       return;
+    case sim::FactKind::kHalt:
+      // A node that fails while it starts reports no term, and shows nothing of its disk.
+      if (fact.term.value != 0) return;
+      tails_[fact.node].clear();
+      return forget_crash(fact.node);
     case sim::FactKind::kStart:
     case sim::FactKind::kRestart:
       if (const auto crash = crashed_.extract(fact.node))
