@@ -27,6 +27,8 @@ PARTS = [
                                "--gtest_filter='*.DISABLED_*'")),
     random_tests("random", "dev", 100),
     random_tests("random asan", "asan", 15),
+    Part("why", 600, shell("build dev why_tests; build/dev/why_tests --gtest_filter='WhyInCampaigns.*'"),
+         environment={"RAFTARIUM_SEEDS": "100"}),
     Part("newest", 1200, ["scripts/platforms/newest"], excuses=[NO_MICROMAMBA]),
     Part("bookworm", 2400, ["scripts/platforms/systems", "bookworm"], excuses=[NO_ROOT]),
     Part("trixie", 2400, ["scripts/platforms/systems", "trixie"], excuses=[NO_ROOT]),

@@ -10,7 +10,7 @@ GROUPS = {
     "simulation": ("own_core", "cluster", "checks", "scenario", "session", "bench"),
     "checking": ("readers", "interact", "explore", "fuzz", "core_check"),
     "teaching": ("lesson", "progress", "puzzle"),
-    "pictures": ("scene", "explain"),
+    "pictures": ("scene", "explain", "why"),
     "classroom": ("room", "host", "wall", "network"),
     "front_ends": ("window", "pages", "desk", "cli", "web", "node"),
 }
@@ -21,7 +21,7 @@ PATH |= {name: f"app/{name}" for name in ("presenting", "export")}
 CLUSTER = (*CORE, "characters", "own_core", "cluster")
 SIMULATION = (*CLUSTER, "files", "words", "checks", "scenario", "session")
 SESSION = (*SIMULATION, "readers")
-PRESENTING = (*SESSION, "lesson", "scene", "explain", "presenting")
+PRESENTING = (*SESSION, "lesson", "scene", "explain", "why", "presenting")
 HOST = (*PRESENTING, "export", "room", "host")
 WINDOW = (*HOST, "explore", "progress", "puzzle", "wall", "network", "window")
 # Each folder sees itself and these.
@@ -49,6 +49,7 @@ SEES = {
     "puzzle": (*SESSION, "explore", "lesson"),
     "scene": (*CLUSTER, "words"),
     "explain": (*SESSION, "scene"),
+    "why": (*SESSION, "scene", "explain"),
     "presenting": PRESENTING,
     "export": PRESENTING,
     "room": ("raft", "characters", "files"),

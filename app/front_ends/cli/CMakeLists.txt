@@ -25,6 +25,7 @@ raftarium_library(raftarium_cli COLD
   cmd_replay.cc
   cmd_run.cc
   cmd_view.cc
+  cmd_why.cc
   generate.cc
   opened.cc
   options.cc
@@ -35,7 +36,7 @@ raftarium_library(raftarium_cli COLD
   ${on_desktops})
 target_link_libraries(raftarium_cli
   PUBLIC readers session
-  PRIVATE core_check fuzz explore exporter interact lesson pages progress puzzle)
+  PRIVATE core_check fuzz explore exporter interact lesson pages progress puzzle why)
 target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
 if(EMSCRIPTEN)
   target_compile_definitions(raftarium_cli PRIVATE RAFTARIUM_HAS_WINDOW)

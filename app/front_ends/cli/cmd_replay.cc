@@ -1,18 +1,13 @@
 // raftarium replay: plays a recording again and compares its digests.
-#include <filesystem>
-
 #include "app/checking/fuzz/healing.h"
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/opened.h"
 #include "app/front_ends/cli/output.h"
 #include "app/simulation/scenario/impossible.h"
-#include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/line.h"
 #include "app/simulation/session/scenario_text.h"
 #include "app/support/files/text_file.h"
-#include "app/support/files/whole_file.h"
 #include "app/teaching/lesson/skeleton.h"
-#include "raft/node_name.h"
 
 namespace cli {
 namespace {
@@ -68,20 +63,10 @@ Result<session::Session> play(session::Recording& recording, const Arguments& ar
   return played.error();
 }
 
-// Writes the active branch as a scenario. Any initial databases go into a folder beside that file.
-Status write_scenario(const session::Recording& recording, const std::string& path) {
-  const std::filesystem::path file(path);
-  const std::string folder = file.stem().string() + "-disks";
-  RAFT_TRY_ASSIGN(const std::string text, session::scenario_text(recording, folder));
-  if (!recording.disk_images.empty()) {
-    const std::filesystem::path images = file.parent_path() / folder;
-    RAFT_TRY(make_folder(images.string()));
-    for (std::size_t i = 0; i < recording.disk_images.size(); ++i) {
-      const auto image = images / (raft::node_name({i + 1}) + ".sqlite");
-      RAFT_TRY(session::write_database(image.string(), recording.disk_images[i]));
-    }
-  }
-  return files::write_file(path, text);
+Status write_branch(const session::Recording& recording, const std::string& path) {
+  RAFT_TRY_ASSIGN(const std::string text,
+                  session::scenario_text(recording, images_folder_of(path)));
+  return write_scenario(path, text, recording);
 }
 
 }  // namespace
@@ -112,7 +97,7 @@ Result<Exit> replay_command(const Arguments& arguments) {
   if (out) {
     RAFT_TRY(or_file_error(files::names_lesson(*out)
                                ? lesson::save_skeleton(loaded->recording, *out)
-                               : write_scenario(loaded->recording, *out)));
+                               : write_branch(loaded->recording, *out)));
   }
   session::Verdict verdict = session::conclude(*session, file);
   if (const auto why = fuzz::failed_healing(*session); why && verdict.exit == Exit::kOk) {

@@ -83,6 +83,7 @@ std::string manual(std::string_view version) {
       ".SH COMMANDS\n";
   for (const CommandSpec& command : commands()) {
     out += ".SS \"" + roff(full_name(command)) + "\"\n" + roff(command.summary) + "\n";
+    if (!command.details.empty()) out += ".PP\n.nf\n" + roff(command.details) + ".fi\n";
     for (const OptionSpec& option : command.options) append_man_option(out, option);
     out += ".PP\nExample:\n.RS\n.nf\n" + roff(command.example) + "\n.fi\n.RE\n";
   }

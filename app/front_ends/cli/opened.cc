@@ -4,10 +4,13 @@
 
 #include "app/front_ends/cli/arguments.h"
 #include "app/front_ends/cli/output.h"
+#include "app/simulation/session/disk_images.h"
 #include "app/simulation/session/link.h"
 #include "app/simulation/session/link_file.h"
 #include "app/support/files/new_file.h"
 #include "app/support/files/text_file.h"
+#include "app/support/files/whole_file.h"
+#include "raft/node_name.h"
 
 namespace cli {
 namespace {
@@ -47,6 +50,23 @@ Status make_folder(const std::string& path) {
   std::error_code failed;
   std::filesystem::create_directories(path, failed);
   return failed ? file_error(path + ": " + failed.message()) : ok();
+}
+
+std::string images_folder_of(const std::string& scenario_path) {
+  return std::filesystem::path(scenario_path).stem().string() + "-disks";
+}
+
+Status write_scenario(const std::string& path, const std::string& text,
+                      const session::Recording& recording) {
+  if (!recording.disk_images.empty()) {
+    const auto images = std::filesystem::path(path).parent_path() / images_folder_of(path);
+    RAFT_TRY(make_folder(images.string()));
+    for (std::size_t i = 0; i < recording.disk_images.size(); ++i) {
+      const auto image = images / (raft::node_name({i + 1}) + ".sqlite");
+      RAFT_TRY(session::write_database(image.string(), recording.disk_images[i]));
+    }
+  }
+  return files::write_file(path, text);
 }
 
 Exit replay_exit(const Error& error) {

@@ -59,6 +59,24 @@ constexpr std::array kBranchesOptions = {
                "print a list of {\"name\",\"parent\",\"tick\",\"event\",\"end\",\"end_event\"}"},
 };
 
+constexpr std::string_view kQuestions =
+    "questions\n"
+    "  not committed 4        why is this entry not committed? 4:2 also names its term\n"
+    "  not applied n2 4       why has this node not applied the entry?\n"
+    "  no leader              why is there no leader?\n"
+    "  not leader n2          why does this node not lead?\n"
+    "  not answered r3        why has this request no answer?\n"
+    "  behind n3              why is this node behind?\n"
+    "  term n1                where does this value come from? Also vote n1, commit n1, value n1 "
+    "x\n";
+
+constexpr std::array kWhyOptions = {
+    OptionSpec{"--at", "POS", "ask at a tick, event:N, bookmark:TEXT or end (default)"},
+    OptionSpec{"--json", "", "print the answer as JSON (docs/why.md)"},
+    OptionSpec{"--out", "RUN.scenario", "write a run in which the missing thing happens"},
+    OptionSpec{"--core", "CMD", "for a scenario: run this program, your own Raft, in each node"},
+};
+
 constexpr std::array kLinkOptions = {
     OptionSpec{"--at", "POS", "open the link at a tick, event:N, bookmark:TEXT or end"},
     OptionSpec{"--page", "ADDRESS",
@@ -248,6 +266,10 @@ constexpr std::array kCommands = {
     CommandSpec{"replay", "FILE.raftrec",
                 "play a recording again, and check that it ends in the same state",
                 "raftarium replay crash.raftrec --verify", kReplayOptions, 1, 1, replay_command},
+    CommandSpec{"why", "FILE QUESTION",
+                "ask why something has not happened, or where a value comes from",
+                "raftarium why crash.raftrec \"no leader\" --at tick:30", kWhyOptions, 2, 6,
+                why_command, false, kQuestions},
     CommandSpec{"branches", "FILE.raftrec", "list the branches of a recording",
                 "raftarium branches crash.raftrec", kBranchesOptions, 1, 1, branches_command},
     CommandSpec{"diff", "FILE.raftrec A B | FILE1.raftrec FILE2.raftrec",
@@ -454,6 +476,7 @@ std::string command_help(const CommandSpec& command) {
   if (!command.usage.empty()) out += " " + std::string(command.usage);
   if (!command.options.empty()) out += " [OPTIONS]";
   out += "\n\n" + std::string(command.summary) + "\n";
+  if (!command.details.empty()) out += "\n" + std::string(command.details);
   out += "\noptions\n";
   for (const OptionSpec& option : command.options) append_option(out, option);
   append_option(out, kHelpOption);

@@ -32,8 +32,9 @@ struct CommandSpec {
   std::span<const OptionSpec> options;
   std::size_t fewest = 0;  // limits on the number of arguments besides the options
   std::size_t most = 0;
-  Handler handler = nullptr;  // never null
-  bool passes_on = false;     // all words after the first are for another program
+  Handler handler = nullptr;   // never null
+  bool passes_on = false;      // all words after the first are for another program
+  std::string_view details{};  // more lines for the command's help
 };
 
 // Returns the entry for the window, and then the commands in the order of the help.
@@ -57,6 +58,7 @@ Result<Exit> check_command(const Arguments& arguments);
 Result<Exit> interact_command(const Arguments& arguments);
 Result<Exit> view_command(const Arguments& arguments);
 Result<Exit> branches_command(const Arguments& arguments);
+Result<Exit> why_command(const Arguments& arguments);
 Result<Exit> link_command(const Arguments& arguments);
 Result<Exit> diff_command(const Arguments& arguments);
 Result<Exit> recover_command(const Arguments& arguments);

@@ -1,0 +1,54 @@
+// A question about one moment of a run: why something has not happened, or where a value comes
+// from (docs/why.md).
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "app/support/words/phrase.h"
+#include "raft/result.h"
+#include "raft/types.h"
+
+namespace why {
+
+// Names a log entry. In a question, term 0 leaves the choice to the answer.
+struct EntryId {
+  raft::Index index;
+  raft::Term term;
+  bool operator==(const EntryId&) const = default;
+};
+
+// The comments name the fields of Question that are set.
+enum class Asks : std::uint8_t {
+  kNotCommitted,  // entry
+  kNotApplied,    // node, entry
+  kNoLeader,
+  kNotLeader,    // node
+  kNotAnswered,  // request
+  kBehind,       // node
+  kTerm,         // node
+  kVote,         // node
+  kCommit,       // node
+  kValue,        // node, key
+};
+
+struct Question {
+  Asks asks = Asks::kNoLeader;
+  raft::NodeId node{};
+  EntryId entry{};
+  std::uint64_t request = 0;
+  std::string key{};
+  bool operator==(const Question&) const = default;
+};
+
+// Reads a text such as "not committed 4". Errors: kInvalidArgument, with the column.
+Result<Question> parse_question(std::string_view text);
+// Returns a text that parses back to an equal question.
+std::string print(const Question& question);
+// Returns "4:2", or "4" if the term is 0.
+std::string print(EntryId entry);
+// Returns the question as a sentence: "Why is entry 4 not committed?"
+words::Phrase title(const Question& question);
+
+}  // namespace why

@@ -1,0 +1,88 @@
+"""`raftarium why` with scenarios, recordings, old models, databases and the user's own core."""
+import json
+import os
+import re
+import shlex
+import sys
+import unittest
+
+from cli_case import SCENARIOS, CliCase
+
+ROOT = os.path.abspath(os.path.join(SCENARIOS, "..", ".."))
+with open(os.path.join(ROOT, "docs", "why.md"), encoding="utf-8") as page:
+    BLOCKS = dict(re.findall(r"```(\w+)\n(.*?)```", page.read(), re.DOTALL))
+CUT = BLOCKS["scenario"]
+
+
+class Why(CliCase):
+    def ask(self, file, question, *options):
+        result = self.run_cli("why", file, question, "--json", *options)
+        self.assertEqual(result.exit, 0, result.err)
+        return json.loads(result.out)
+
+    def passes(self, name, last_line):
+        self.assertEqual(self.run_cli("run", self.path(name)).exit, 0)
+        with open(self.path(name), encoding="utf-8") as file:
+            self.assertEqual(file.read().splitlines()[-1], last_line)
+
+    def test_the_example_of_the_manual(self):
+        self.write("cut.scenario", CUT)
+        result = self.run_cli(*shlex.split(BLOCKS["sh"])[1:], cwd=self.folder.name)
+        self.assertTrue(result.out.startswith(BLOCKS["text"]), result.out)
+        self.passes("healed.scenario", "expect committed 2:1")
+
+    def test_json(self):
+        answer = self.ask(self.write("cut.scenario", CUT), "not committed 2")
+        self.assertEqual((answer["question"], answer["holds"], answer["can_happen"]), ("not committed 2:1", True, True))
+        self.assertEqual([node["state"] for node in answer["nodes"]], ["has-it", "has-it", "lost", "lost", "lost"])
+        self.assertIn(answer["nodes"][1]["event"], [event["event"] for event in answer["events"]])
+
+    def test_a_recording_in_its_past(self):
+        recording = self.path("a.raftrec")
+        self.run_cli("run", self.write("a.scenario", CUT + "campaign n3\ntick 10\n"), "--record", recording)
+        self.assertIs(self.ask(recording, "not committed 2:1", "--out", self.path("never.scenario"))["can_happen"], False)
+        self.assertFalse(os.path.exists(self.path("never.scenario")))
+        self.assertTrue(self.ask(recording, "not committed 2:1", "--at", "6", "--out", self.path("way.scenario"))["can_happen"])
+        self.passes("way.scenario", "expect committed 2:1")
+
+    def test_a_recording_of_model_5(self):
+        recording = os.path.join(ROOT, "tests", "stored", "model-5", "session.raftrec")
+        self.assertTrue(self.ask(recording, "no leader", "--at", "1", "--out", self.path("way.scenario"))["holds"])
+        self.passes("way.scenario", "expect leader any")
+
+    def test_a_scenario_that_fails_is_asked_where_it_stopped(self):
+        answer = self.ask(self.write("a.scenario", CUT + "until committed 2 within 5\n"), "not answered r1")
+        self.assertIn("n1 knows of 2 copies and needs 3.", answer["answer"])
+
+    def test_a_run_that_booted_from_databases(self):
+        recording = self.path("a.raftrec")
+        self.run_cli("run", self.write("a.scenario", "nodes 1\nput x 1\nput y 2\ntick 50\ncompact\ntick 5\n"), "--record", recording)
+        os.mkdir(self.path("disks"))
+        self.run_cli("disk", "extract", recording, "--node", "n1", self.path("disks/n1.sqlite"))
+        booted = self.write("b.scenario", "disk-images disks\ntick 1\n")
+        self.assertIn("it read that from its disk", self.ask(booted, "value n1 x")["answer"])
+        self.assertFalse(self.ask(booted, "not committed 1")["holds"])
+        self.assertFalse(self.ask(booted, "not applied n1 1")["holds"])
+        self.ask(booted, "no leader", "--out", self.path("way.scenario"))
+        self.passes("way.scenario", "expect leader any")
+
+    def test_an_own_core_gets_an_answer_but_no_search(self):
+        core = shlex.join([os.path.realpath(sys.executable), "-S", os.path.join(ROOT, "assets", "cores", "raft.py")])
+        answer = self.ask(self.write("cut.scenario", CUT), "not committed 2", "--core", core)
+        self.assertEqual((answer["holds"], answer["can_happen"]), (True, None))
+        self.assertEqual([node["state"] for node in answer["nodes"][:2]], ["has-it", "has-it"])
+
+    def test_a_value_stays_text(self):
+        scenario = self.write("a.scenario", 'put "a b" "\\x1b[2J{1}"\nuntil converged\n')
+        self.assertIn('n1 has "a b" = "\\x1b[2J{1}"', self.run_cli("why", scenario, 'value n1 "a b"').out.replace("\\x1B", "\\x1b"))
+
+    def test_bad_input(self):
+        scenario = self.write("cut.scenario", CUT)
+        self.check(1, "the nodes are n1 n2 n3 n4 n5", "why", scenario, "behind", "n7")
+        self.check(1, "expected committed, applied, leader or answered", "why", scenario, "not there")
+        self.check(1, "--out would overwrite", "why", scenario, "no leader", "--out", scenario)
+        self.check(2, "missing.scenario", "why", self.path("missing.scenario"), "no leader")
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])

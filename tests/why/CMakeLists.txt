@@ -1,0 +1,4 @@
+raftarium_test(why_tests
+  answers_test.cc
+  campaigns_test.cc
+  LIBS why fuzz)
