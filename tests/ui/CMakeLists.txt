@@ -2,6 +2,7 @@ raftarium_test(ui_test
   PRECOMPILED tests/ui/harness.h
   answers_test.cc
   app_test.cc
+  asking_test.cc
   back_end_test.cc
   branches_test.cc
   checks_test.cc

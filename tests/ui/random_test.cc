@@ -30,8 +30,9 @@ class RandomUser {
       h_.frame(2);
       if (h_.state().dialog.open != Dialog::kNone) h_.app().perform(Action::kEscape);
       settle(h_);
-      for (const auto check : {&RandomUser::script_error, &RandomUser::stray_text,
-                               &RandomUser::difference_after_reopening}) {
+      for (const auto check :
+           {&RandomUser::script_error, &RandomUser::stray_text, &RandomUser::stale_answer,
+            &RandomUser::difference_after_reopening}) {
         if (const std::string wrong = (this->*check)(); !wrong.empty())
           return wrong + "\nafter: " + done_;
       }
@@ -116,6 +117,8 @@ class RandomUser {
           one_of<std::string>({"put x 1", "get x", "tick 7", "say \"look\"", "heal"});
       done_ += "'" + line + "', ";
       app.commands().run({line});
+    } else if (kind == 5) {
+      ask();
     } else if (kind == 4 && app.guide().lesson() != nullptr) {
       done_ += "answer, ";
       app.guide().answer(rng_.below(2));
@@ -124,6 +127,34 @@ class RandomUser {
       done_ += std::string(info(action).name) + ", ";
       app.perform(action);
     }
+  }
+
+  void ask() {
+    const Asking::Open* open = h_.app().asking().open();
+    if (open != nullptr && rng_.below(2) == 0) {
+      done_ += "show a run, ";
+      return h_.app().asking().show_way_on();
+    }
+    const sim::NodeView& node = one_of(h_.app().view().nodes);
+    const std::string name = "n" + std::to_string(node.id.value),
+                      last = std::to_string(node.last.value);
+    const std::string line =
+        "why " + one_of<std::string>({"not committed " + last, "not applied " + name + " " + last,
+                                      "no leader", "not leader " + name, "not answered r1",
+                                      "behind " + name, "term " + name});
+    done_ += "'" + line + "', ";
+    h_.app().commands().run({line});
+  }
+
+  // An open answer must be the one that a fresh question gets at this moment.
+  std::string stale_answer() {
+    const Asking::Open* open = h_.app().asking().open();
+    if (open == nullptr) return "";
+    if (h_.app().playback().run().covers().any()) return "an answer is shown beside hidden parts";
+    const Result<why::Answer> fresh = why::answer(h_.session(), open->question);
+    const bool same =
+        fresh ? open->answer && why::text_of(*fresh) == why::text_of(*open->answer) : !open->answer;
+    return same ? "" : "the answer is about another moment";
   }
 
   // A lesson's script may only fail where the user has solved a task in another way.

@@ -37,6 +37,8 @@ TEST(Sharing, AClickOnAnEntryOffersWhenToStop) {
   }
   h.click_at(entry);
   h.frame(3);
+  ASSERT_TRUE(h.click("answer.stops"));
+  h.frame(3);
   EXPECT_TRUE(h.enabled("menu.stop_committed"));
   ASSERT_TRUE(h.click("menu.stop_disks:2"));
   ASSERT_TRUE(h.frames_until(60 * 10, [&] { return !h.state().playing; }));

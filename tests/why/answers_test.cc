@@ -117,6 +117,7 @@ TEST(WhyNotCommitted, AnotherEntryIsCommittedThere) {
   EXPECT_TRUE(
       asked.first.starts_with("Entry 2:2 (empty: it opens term 2) is committed in its place"));
   EXPECT_EQ(asked.way.can_happen, false);
+  EXPECT_EQ(asked.standings[2], Standing::kLacksIt);
   // Without a term, the question is about the committed entry.
   const Asked other(kReplaced, "not committed 2");
   EXPECT_FALSE(other.found.holds);

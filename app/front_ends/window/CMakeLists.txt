@@ -11,6 +11,7 @@ raftarium_library(ui
   app_actions.cc
   app_keys.cc
   app_requests.cc
+  actions/asking.cc
   actions/choosing.cc
   actions/commands.cc
   actions/completion.cc
@@ -101,7 +102,7 @@ if(CMAKE_UNITY_BUILD)
   set_source_files_properties(widgets/imgui_back_end.cc widgets/kept_drawings.cc PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O3>)
 endif()
 target_link_libraries(ui
-  PUBLIC explore exporter explain host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
+  PUBLIC explore exporter explain why host wall lesson progress puzzle scene session scenario check sim raftarium::imgui
   PRIVATE os raftarium::stb $<TARGET_NAME_IF_EXISTS:network>)
 
 if(RAFTARIUM_UI AND NOT EMSCRIPTEN)

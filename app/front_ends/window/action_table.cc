@@ -274,6 +274,8 @@ void escape(App& app) {
     state.core.asked = false;
   } else if (!app.gui().focus.empty()) {
     app.clear_focus();
+  } else if (app.asking().open() != nullptr) {
+    app.asking().close();
   } else if (app.playback().comparison() != nullptr) {
     app.playback().end_comparison();
   } else if (state.demo.on && state.selected.kind == scene::Target::Kind::kNone) {

@@ -57,7 +57,8 @@ App::App(session::Session& session)
     : session_(session),
       look_(state_, gui_),
       playback_(session, state_),
-      commands_(state_, playback_),
+      asking_(session, state_, playback_, [this](const Waiting& waiting) { return wait(waiting); }),
+      commands_(state_, playback_, asking_),
       files_(session, state_, playback_),
       guide_(session, state_, playback_, files_, look_),
       puzzling_(session, state_, playback_, files_, look_),
@@ -201,6 +202,7 @@ Status App::complete_frame(float width, float height, const std::function<void()
 }
 
 void App::draw_panels() {
+  asking_.follow();
   Run& run = playback_.run();
   const words::ServerNumbers numbers(run.first_server());
   // Drop the result of the history check if the user has rewound to an earlier event.
@@ -222,8 +224,8 @@ void App::draw_panels() {
   const bool list = state_.lessons_open || state_.puzzles_open;
   wishes.pane = state_.pane_open && !(list && guide_.shares_pane());
   wishes.logs = state_.logs_open;
-  wishes.page =
-      state_.page != Page::kInspector || state_.selected.kind != scene::Target::Kind::kNone;
+  wishes.page = state_.page != Page::kInspector ||
+                state_.selected.kind != scene::Target::Kind::kNone || asking_.open() != nullptr;
   wishes.story = !state_.details;
   wishes.faults = state_.faults_open;
   wishes.lesson = lesson != nullptr || puzzling_.puzzle() != nullptr || list;
@@ -273,7 +275,8 @@ void App::draw_panels() {
                         [this](Action action) { return line_of(action); },
                         out_,
                         puzzling_.puzzle(),
-                        &puzzling_.puzzles()};
+                        &puzzling_.puzzles(),
+                        &asking_};
   };
   if (state_.presenter.size.x > 0) draw_wall(context, wishes);
   PanelContext c = context(layout);

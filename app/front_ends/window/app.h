@@ -7,6 +7,7 @@
 #include <string>
 
 #include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/actions/choosing.h"
 #include "app/front_ends/window/actions/commands.h"
 #include "app/front_ends/window/actions/exporting.h"
@@ -81,6 +82,7 @@ class App {
 
   Look& look() { return look_; }
   Playback& playback() { return playback_; }
+  Asking& asking() { return asking_; }
   Commands& commands() { return commands_; }
   Choosing& choosing() { return choosing_; }
   Files& files() { return files_; }
@@ -110,6 +112,7 @@ class App {
   Gui gui_;
   Look look_;
   Playback playback_;
+  Asking asking_;
   Commands commands_;
   Files files_;
   Choosing choosing_{state_};

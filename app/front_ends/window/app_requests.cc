@@ -43,6 +43,12 @@ struct Handler {
   void operator()(const Unfinished&) const {}
   void operator()(const CheckHistory&) { check_history(app.session(), app.state()); }
 
+  void operator()(const why::Question& question) {
+    show_error(app.state(), app.asking().ask(question));
+  }
+  void operator()(const CloseQuestion&) { app.asking().close(); }
+  void operator()(const ShowWayOn&) { app.asking().show_way_on(); }
+
   void operator()(const StartRun& ask) {
     app.files().leave([this_app = &app, ask] {
       OwnCores& cores = this_app->cores();

@@ -96,9 +96,10 @@ void collect_events(Answer& answer) {
 }  // namespace
 
 std::string_view standing_name(Standing standing) {
-  constexpr std::array<std::string_view, 14> kNames = {
-      "has-it", "voted",   "answer-on-its-way", "writes-it", "on-its-way", "held", "disk-stalled",
-      "lost",   "refused", "not-sent-yet",      "paused",    "halted",     "down", "waits"};
+  constexpr std::array<std::string_view, 15> kNames = {
+      "has-it", "voted",   "answer-on-its-way", "writes-it", "on-its-way", "held",   "disk-stalled",
+      "lost",   "refused", "not-sent-yet",      "lacks-it",  "paused",     "halted", "down",
+      "waits"};
   static_assert(kNames.size() == static_cast<std::size_t>(Standing::kWaits) + 1);
   return kNames[static_cast<std::size_t>(standing)];
 }

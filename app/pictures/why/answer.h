@@ -32,6 +32,7 @@ enum class Standing : std::uint8_t {
   kLost,
   kRefused,
   kNotSentYet,
+  kLacksIt,  // no leader is known to be sending it
   kPaused,
   kHalted,
   kDown,

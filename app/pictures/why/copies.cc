@@ -101,26 +101,34 @@ class Delivery {
     return *line;
   }
 
+  // Returns the loss of the latest message that carried the entry, or null if that arrived.
+  const Fact* last_loss() const {
+    const Fact* last = moment_.latest([this](const Fact& fact) {
+      return (fact.kind == FactKind::kDrop || fact.kind == FactKind::kReceive) &&
+             goes(fact, leader_.id, node_.id) && carries(fact.content.get(), entry_) &&
+             fact.content->term == leader_.term;
+    });
+    return last != nullptr && last->kind == FactKind::kDrop ? last : nullptr;
+  }
+
   NodeLine not_arrived() const {
     const sim::LinkView* link = moment_.link({leader_.id}, {node_.id});
     const sim::MessageView* carrier = moment_.message([this](const sim::MessageView& one) {
       return goes_out(one) && carries(one.message, entry_);
     });
     if (carrier != nullptr && !link->cut) return travelling(moment_, node_.id, *carrier);
-    if (auto line = blocked(moment_, node_.id, leader_.id)) return *line;
+    const Fact* loss = last_loss();
+    if (auto line = blocked(moment_, node_.id, leader_.id)) {
+      if (loss != nullptr) line->cause = cause_of(loss);
+      return *line;
+    }
     const raft::Progress* progress = progress_of(leader_, node_.id);
     const bool needs_snapshot =
         progress != nullptr && (progress->state == raft::ProgressState::kSnapshot ||
                                 progress->next <= leader_.snapshot_index);
     if (needs_snapshot) return snapshot();
     // A loss comes first, because the node then refuses later appends, too.
-    const Fact* last_carrier = moment_.latest([this](const Fact& fact) {
-      return (fact.kind == FactKind::kDrop || fact.kind == FactKind::kReceive) &&
-             goes(fact, leader_.id, node_.id) && carries(fact.content.get(), entry_) &&
-             fact.content->term == leader_.term;
-    });
-    if (last_carrier != nullptr && last_carrier->kind == FactKind::kDrop)
-      return lost(node_.id, *last_carrier);
+    if (loss != nullptr) return lost(node_.id, *loss);
     const Fact* refusal = moment_.latest([this](const Fact& fact) {
       return fact.node == node_.id && fact.term == leader_.term && fact.has_core &&
              fact.core.kind == raft::EventKind::kAppendRefused && fact.core.peer == leader_.id &&
@@ -186,7 +194,7 @@ NodeLine own_copy(const Moment& moment, const NodeView& node, EntryId entry) {
   }
   if (has) return writing(moment, node, phrase("entry {1}", entry.index));
   const raft::Term other = term_at(moment, node, entry.index);
-  return {node.id, Standing::kNotSentYet,
+  return {node.id, Standing::kLacksIt,
           other.value == 0
               ? phrase("{1}'s log ends at index {2}", node.id, node.last)
               : phrase("{1} has entry {2} instead", node.id, print({entry.index, other}))};

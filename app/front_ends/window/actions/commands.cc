@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "app/front_ends/window/actions/actions.h"
+#include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/actions/own_cores.h"
 #include "app/front_ends/window/state/playback.h"
 #include "app/front_ends/window/state/ui_state.h"
@@ -93,7 +94,7 @@ void Commands::run_line(const std::string& line) {
   if (line.find_first_not_of(" \t") == std::string::npos) return;
   if (console.history.empty() || console.history.back() != line) console.history.push_back(line);
   console.recalled = console.history.size();
-  if (go_back(line)) return;
+  if (go_back(line) || ask(line)) return;
   if (line == "help" || line == "?") {
     state_.dialog.open = Dialog::kKeys;
     state_.dialog.fresh = true;
@@ -136,6 +137,20 @@ void Commands::run_line(const std::string& line) {
   console.echo = *whole;
   console.text.clear();
   state_.welcome_open = false;
+}
+
+bool Commands::ask(const std::string& line) {
+  const scenario::LexedLine words = scenario::lex(line);
+  if (!scenario::Cursor(words).next_is("why")) return false;
+  const Result<why::Question> question = why::parse_question(line);
+  const Status asked = question ? asking_.ask(*question) : question.error();
+  if (!asked) {
+    state_.console.error = asked.error().message;
+    return true;
+  }
+  state_.console.echo = line;
+  state_.console.text.clear();
+  return true;
 }
 
 bool Commands::go_back(const std::string& line) {

@@ -9,13 +9,15 @@
 
 namespace ui {
 
+class Asking;
 class Playback;
 struct UiState;
 
 class Commands {
  public:
   // The arguments must outlive this object.
-  Commands(UiState& state, Playback& playback) : state_(state), playback_(playback) {}
+  Commands(UiState& state, Playback& playback, Asking& asking)
+      : state_(state), playback_(playback), asking_(asking) {}
   void act(const sim::Command& command);
   // Runs the lines in order, and stops at the first one that fails.
   void run(const std::vector<std::string>& lines);
@@ -26,10 +28,12 @@ class Commands {
  private:
   void run_line(const std::string& line);
   bool go_back(const std::string& line);  // handles `back [N]`; false for any other line
+  bool ask(const std::string& line);      // handles `why QUESTION`; false for any other line
   std::string refusal_since(std::uint64_t before) const;
 
   UiState& state_;
   Playback& playback_;
+  Asking& asking_;
 };
 
 }  // namespace ui

@@ -9,6 +9,7 @@
 
 #include "app/front_ends/window/actions/actions.h"
 #include "app/front_ends/window/state/ui_state.h"
+#include "app/pictures/why/question.h"
 #include "app/simulation/cluster/command.h"
 
 namespace ui {
@@ -51,6 +52,10 @@ struct ForgetStop {
 struct CheckHistory {};
 // A panel computes in slices, and needs another frame even if its picture has not changed.
 struct Unfinished {};
+
+// --- Questions. A why::Question asks one.
+struct CloseQuestion {};
+struct ShowWayOn {};
 
 // Crashes the leader from the welcome card, which stays open and explains what happens.
 struct SwitchOffLeader {};
@@ -112,9 +117,10 @@ struct GiveHome {
 using Request =
     std::variant<Action, sim::Command, RunLines, GoToInstant, GoToPosition, GoToLine, OpenBranch,
                  NameBranch, DeleteBranch, CompareWith, EndComparison, StopWhen, ForgetStop,
-                 CheckHistory, Unfinished, SwitchOffLeader, CopyLink, StartRun, OpenFile, SaveFile,
-                 LeaveRun, StartExport, BrowseFor, OpenExported, StartSearch, StartCore,
-                 AnswerLesson, GoToStep, HandIn, ForgetLearnt, GoToScene, OpenRoom, GiveHome>;
+                 CheckHistory, Unfinished, why::Question, CloseQuestion, ShowWayOn, SwitchOffLeader,
+                 CopyLink, StartRun, OpenFile, SaveFile, LeaveRun, StartExport, BrowseFor,
+                 OpenExported, StartSearch, StartCore, AnswerLesson, GoToStep, HandIn, ForgetLearnt,
+                 GoToScene, OpenRoom, GiveHome>;
 using Outbox = std::vector<Request>;
 
 }  // namespace ui

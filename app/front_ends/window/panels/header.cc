@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/pictures/scene/leadership.h"
 #include "app/pictures/scene/log_cells.h"
@@ -26,6 +27,7 @@ constexpr MenuTitle kMenus[] = {{Menu::kFile, tr_later("File"), "menu.file"},
 struct Headline {
   std::string label, value;
   bool term = false;
+  bool lacks_leader = false;  // a click asks why
 };
 std::vector<Headline> status_of(const PanelContext& c) {
   const bool several = scene::leadership_of(c.view) == scene::Leadership::kSeveral;
@@ -39,7 +41,8 @@ std::vector<Headline> status_of(const PanelContext& c) {
                             : std::all_of(c.view.nodes.begin(), c.view.nodes.end(), lacks_term);
   std::vector<Headline> facts = {
       {tr("term"), scene::figure_text(c.view.term.value, termless), !termless},
-      {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text()}};
+      {several ? tr("leaders") : tr("leader"), scene::leader_words(c.view).text(), false,
+       c.view.leader == raft::kNoNode && c.asking->why_not().empty()}};
   // Leaders of older terms that have not yet heard of the new one.
   const std::string also = scene::leader_names(c.view, c.view.leader);
   if (!several && !also.empty()) facts.push_back({tr("also claims"), also});
@@ -53,6 +56,15 @@ std::vector<Headline> status_of(const PanelContext& c) {
       {tr("commit"), scene::figure_text(c.view.commit.value, covered ? sim::Untold::covered()
                                                                      : sim::Untold(!commit_told))});
   return facts;
+}
+
+void offer_no_leader(PanelContext& c, Surface& s, const scene::Box& box) {
+  const why::Question question{why::Asks::kNoLeader};
+  const std::string name = "ask:" + why::print(question);
+  const Touch touch = s.touch(name, box);
+  s.tip(name, touch, {why::title(question).text()});
+  if (touch.hovered) s.list().rect(box, 6, {.fill = s.t().select});
+  if (touch.clicked) c.out.emplace_back(question);
 }
 
 void draw_menu(PanelContext& c, Menu which, const char* id, ImVec2 at) {
@@ -168,6 +180,11 @@ void draw_header(PanelContext& c) {
   float at = std::max(x + 8, s.w() / 2 - total() / 2 + (dense ? 0.0f : 40.0f));
   at = std::min(at, std::max(x + 8, right - total() - 8));
   for (const Headline& fact : facts) {
+    if (fact.lacks_leader) {
+      const float w = s.list().width(fact.label, label) +
+                      s.list().width(fact.value, with_face(value, fact.value));
+      offer_no_leader(c, s, {at - 6, 8, w + 20, 28});
+    }
     at = s.list().text(at, 28, fact.label, label) + 8;
     if (fact.term) {
       const float w = s.list().width(fact.value, value);

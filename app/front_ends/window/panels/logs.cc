@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/panels.h"
 #include "app/front_ends/window/state/changes.h"
 #include "app/pictures/explain/entry_words.h"
@@ -66,6 +67,15 @@ std::string safety_of(const scene::CellView& cell) {
   return "";
 }
 
+// Asks about the first thing that has not happened to the node's entry yet.
+void ask_about_entry(PanelContext& c, const sim::NodeView& node, why::EntryId entry) {
+  if (scenario::committed_term(c.view, entry.index) != entry.term) {
+    c.out.emplace_back(why::Question{why::Asks::kNotCommitted, {}, entry});
+  } else if (node.applied < entry.index) {
+    c.out.emplace_back(why::Question{why::Asks::kNotApplied, node.id, entry});
+  }
+}
+
 }  // namespace
 
 void choose_in_logs(PanelContext& c, raft::NodeId node) {
@@ -87,8 +97,10 @@ void explain_entry(PanelContext& c, Surface& s, const Touch& touch, raft::NodeId
       cell.state != scene::CellState::kMissing && cell.state != scene::CellState::kCompacted &&
       c.run.why_not(Needs::kActing).empty() && c.puzzle == nullptr && !c.run.covers().any();
   const bool waits = open && scenario::committed_term(c.view, {index}).value == 0;
-  if ((open && touch.right_clicked) ||
-      (waits && touch.clicked && ImGui::GetMouseDragDelta().x == 0)) {
+  const bool clicked = open && touch.clicked && ImGui::GetMouseDragDelta().x == 0;
+  if (clicked && c.asking->why_not().empty()) {
+    ask_about_entry(c, *node, {{index}, cell.term});
+  } else if ((open && touch.right_clicked) || (waits && clicked)) {
     open_menu_on(c.state, scene::Target::of_node(holder));
     c.state.menu_entry = {{index}, cell.term};
   }

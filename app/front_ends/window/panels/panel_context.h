@@ -29,6 +29,7 @@ struct ClusterView;
 
 namespace ui {
 
+class Asking;
 class Changes;
 class Classroom;
 class Learning;
@@ -70,6 +71,7 @@ struct PanelContext {
   Outbox& out;
   PuzzleRun* puzzle = nullptr;                        // null: none is open
   const std::vector<PuzzleEntry>* puzzles = nullptr;  // the built-in puzzles
+  const Asking* asking = nullptr;                     // never null in the window
 
   // A callback for a button, which puts the request into `out`.
   std::function<void()> sends(Request request) const {

@@ -1,4 +1,5 @@
 target_sources(ui PRIVATE
+  answer.cc
   checks.cc
   clients.cc
   differences.cc

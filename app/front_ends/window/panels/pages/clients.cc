@@ -1,4 +1,5 @@
 // The page "Clients": each request, its answer, and whether that answer is right.
+#include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/answer_look.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/pane.h"
@@ -69,6 +70,8 @@ void draw_request(PanelContext& c, Column& row, const sim::RequestView& request,
   if (!touch.clicked) return;
   c.state.history.selected = chosen ? 0 : request.id;
   c.state.history.key = request.request.key;
+  if (!request.returned && c.asking->why_not().empty())
+    c.out.emplace_back(why::Question{why::Asks::kNotAnswered, {}, {}, request.id});
 }
 
 }  // namespace

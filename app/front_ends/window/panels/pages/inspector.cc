@@ -136,6 +136,7 @@ void draw_node_inspector(PanelContext& c, Column& page, const sim::NodeView& nod
     page.surface().tip("inspector.covered", figures, {tr("Hidden until you answer")});
   draw_followers(c, page, node);
   draw_node_votes(page, node);
+  draw_node_questions(c, page, node);
   draw_decisions(c, page, node.id);
 }
 

@@ -18,6 +18,8 @@ void draw_clients(PanelContext& c, Column& page);
 void draw_checks(PanelContext& c, Column& page);
 void draw_faults(PanelContext& c, Column& page);
 void draw_program(PanelContext& c, Column& page);
+// REQUIRES: a question is open.
+void draw_open_question(PanelContext& c, Column& page);
 // These two open their own panes inside the box.
 void draw_logs(PanelContext& c, const scene::Box& box);
 void draw_events(PanelContext& c, const scene::Box& box);

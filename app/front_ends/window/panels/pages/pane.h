@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -29,6 +30,8 @@ void draw_fact_inspector(PanelContext& c, Column& page);
 void draw_knowledge(const PanelContext& c, Column& page, std::uint64_t message);
 // What a leader knows about its followers, and the commit index that follows from it.
 void draw_followers(PanelContext& c, Column& page, const sim::NodeView& node);
+// The buttons that ask questions about a node.
+void draw_node_questions(PanelContext& c, Column& page, const sim::NodeView& node);
 // REQUIRES: `message.wire` is not null.
 void draw_wire_bytes(Column& page, const sim::MessageView& message);
 // The button that switches the network between passing C++ objects and encoded bytes.
@@ -54,8 +57,9 @@ void draw_chain(PanelContext& c, Column& page, const std::string& name,
                 const std::vector<const sim::Fact*>& chain,
                 const std::vector<std::uint64_t>& marked);
 // Draws a line for each key in the node's store. Each line ends with the label `from` and the log
-// index of the key's last write.
-void draw_keys(Column& page, const sim::NodeView& node, const std::string& from);
+// index of the key's last write. With `ask`, a click on the label calls it with the key.
+void draw_keys(Column& page, const sim::NodeView& node, const std::string& from,
+               const std::function<void(const std::string&)>& ask = {});
 
 // Translates `one` or `many`, with the count as {1}.
 std::string count_text(std::uint64_t count, const char* one, const char* many);

@@ -2,6 +2,7 @@
 // window the inspector is one of the pages.
 #include <algorithm>
 
+#include "app/front_ends/window/actions/asking.h"
 #include "app/front_ends/window/panels/pages/drawings/drawings.h"
 #include "app/front_ends/window/panels/pages/drawings/tab_bar.h"
 #include "app/front_ends/window/panels/pages/pane.h"
@@ -92,6 +93,19 @@ void draw_upper_part(PanelContext& c, scene::Box& rest) {
   draw_page(c, Page::kInspector, cut_top(rest, std::max(kFolded, rest.h - below)));
 }
 
+void draw_tabbed_pages(PanelContext& c, scene::Box rest) {
+  const std::vector<PageTab> all = page_tabs(c);
+  Page& chosen = c.layout.tabbed ? c.state.page : c.state.lower_page;
+  if (!c.layout.tabbed) {
+    draw_upper_part(c, rest);
+    const auto is_chosen = [&](const PageTab& tab) { return tab.page == chosen; };
+    if (std::none_of(all.begin(), all.end(), is_chosen)) chosen = all.front().page;
+  }
+  const TabBar bar(c, all, rest);
+  bar.draw(cut_top(rest, bar.height()), chosen);
+  draw_page(c, chosen, rest);
+}
+
 }  // namespace
 
 void draw_scrolling(PanelContext& c, std::string_view name, const scene::Box& box, DrawPage draw) {
@@ -104,17 +118,12 @@ void draw_scrolling(PanelContext& c, std::string_view name, const scene::Box& bo
 void draw_right_pane(PanelContext& c) {
   constexpr float kBorder = 1;
   const scene::Box& pane = c.layout.pane;
-  scene::Box rest{pane.x + kBorder, pane.y, pane.w - kBorder, pane.h};
-  const std::vector<PageTab> all = page_tabs(c);
-  Page& chosen = c.layout.tabbed ? c.state.page : c.state.lower_page;
-  if (!c.layout.tabbed) {
-    draw_upper_part(c, rest);
-    const auto is_chosen = [&](const PageTab& tab) { return tab.page == chosen; };
-    if (std::none_of(all.begin(), all.end(), is_chosen)) chosen = all.front().page;
+  const scene::Box rest{pane.x + kBorder, pane.y, pane.w - kBorder, pane.h};
+  if (c.asking->open() != nullptr) {
+    draw_scrolling(c, "answer", rest, draw_open_question);
+  } else {
+    draw_tabbed_pages(c, rest);
   }
-  const TabBar bar(c, all, rest);
-  bar.draw(cut_top(rest, bar.height()), chosen);
-  draw_page(c, chosen, rest);
   Pane edge(c.gui, "###pane_edge", {pane.x, pane.y, kBorder, pane.h}, c.gui.theme->divider);
 }
 
