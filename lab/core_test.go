@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 	"sync"
 	"testing"
@@ -140,6 +141,9 @@ func TestTheCoreWritesOnlyItsProgram(t *testing.T) {
 
 // go vet needs the package's folder to exist.
 func TestTheAddedFilesPassVet(t *testing.T) {
+	if strings.HasPrefix(runtime.Version(), "go1.22") {
+		t.Skip("the vet of Go 1.22 cannot read the files of an overlay; a later Go checks the same files")
+	}
 	src := copyOfMinilab(t, unchanged)
 	o := must(makeOverlay(must(describeFolder(src, "raft1")), t.TempDir(), false))
 	if err := errors.Join(o.addCore(), os.Mkdir(filepath.Join(src, coreDir), 0o755)); err != nil {
