@@ -129,6 +129,12 @@ TEST(WhyNotCommitted, NothingIsImpossibleAfterADiskWasLost) {
   EXPECT_NE(asked.way.can_happen, false);
 }
 
+TEST(WhyNotCommitted, TheLeaderMayCountACopyThatIsGone) {
+  const Asked asked(kCutOff + "crash n2 lose=disk\n", "not committed 2");
+  EXPECT_EQ(asked.found.nodes[1].text.english(),
+            "n1 counts n2's copy of entry 2, although n2 does not have it");
+}
+
 TEST(WhyNoLeader, ASplitVote) {
   const Asked asked(
       "nodes 4\nnetwork perfect\ncut n1 n4\ncut n2 n3\ncampaign n1\ncampaign n2\ntick 3\n",

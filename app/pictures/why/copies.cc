@@ -68,6 +68,14 @@ class Delivery {
         break;
       }
     }
+    // A disk that cannot be read says nothing either way.
+    const bool readable = node_.state == sim::NodeState::kUp || node_.reason.empty();
+    if (readable && !has_entry(moment_, node_, entry_)) {
+      return say(Standing::kLacksIt,
+                 phrase("{1} counts {2}'s copy of entry {3}, although {2} does not have it",
+                        leader_.id, node_.id, entry_.index),
+                 first);
+    }
     return say(Standing::kHasIt,
                phrase("{1} knows that {2} has entry {3}", leader_.id, node_.id, entry_.index),
                first);

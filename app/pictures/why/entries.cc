@@ -323,7 +323,9 @@ Answer not_applied(const Moment& moment, const NodeView& node, EntryId entry) {
     return answer;
   }
   if (!require(answer, phrase("The entry is committed (§5.3)."), !committed.holds)) {
-    answer.reason = phrase("entry {1} is not committed: {2}", entry.index, committed.reason);
+    // If another entry is committed there, the index alone would be misleading.
+    const EntryId named = is_committed(moment, entry.index) ? entry : EntryId{entry.index, {}};
+    answer.reason = phrase("entry {1} is not committed: {2}", print(named), committed.reason);
     answer.never = committed.never;
     take_details(answer, std::move(committed));
     return answer;
