@@ -374,11 +374,14 @@ Answer behind(const Moment& moment, const NodeView& node) {
     answer.never = false;
     return answer;
   }
-  // The log that it catches up with may change, and so may the leader.
+  // Without a majority the last entries cannot be applied. Then the leader's match index shows that
+  // they have arrived, if it can be trusted.
   const Predicate matches{
       scenario::MatchIs{best.id, node.id, scenario::Comparison::kAtLeast, best.last.value}};
-  answer.goal = both<scenario::Or>(both<scenario::And>(*answer.goal, matches),
-                                   has_applied(node.id, best.last));
+  const bool trusted = moment.keeps_rules && !scenario::evaluate(matches, moment.view);
+  const Predicate applied = has_applied(node.id, best.last);
+  answer.goal =
+      trusted ? both<scenario::Or>(both<scenario::And>(*answer.goal, matches), applied) : applied;
   const raft::Index first = raft::next_index(shared);
   require(answer, phrase("The node has all entries of the newest log."), false);
   answer.reason = phrase(
