@@ -241,6 +241,13 @@ TEST(WhyWayOn, ARunWithAnExpiredTrapIsNotWritten) {
                   "ask before tick 52.8"));
 }
 
+TEST(WhyWayOn, ATrapThatWasReplacedInTimeDoesNoHarm) {
+  Asked asked(
+      kLed + "crash n2 at=snapshot-chunk:1\ntick 30\ncrash n2 at=snapshot-chunk:2\ntick 30\n",
+      "not leader n3");
+  EXPECT_TRUE(asked.written().ends_with("\nexpect leader n3\n"));
+}
+
 TEST(WhyBadInput, NamesWhatExists) {
   EXPECT_EQ(refusal(kLed, "behind n7"), "there is no node n7; the nodes are n1 n2 n3 n4 n5");
   EXPECT_EQ(refusal(kLostAppend, "not committed 9"),

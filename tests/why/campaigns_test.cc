@@ -1,4 +1,5 @@
-// Every question at random moments of campaign runs. RAFTARIUM_SEEDS says how many runs.
+// Every question at random moments of campaign runs. RAFTARIUM_SEEDS says how many runs, and
+// RAFTARIUM_FIRST_SEED where they begin.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -111,15 +112,16 @@ void ask_everything(session::Session& session, std::uint64_t event, raft::Rng& r
   }
 }
 
-std::uint64_t wanted_seeds() {
-  const char* const wanted = std::getenv("RAFTARIUM_SEEDS");
-  return wanted != nullptr ? std::stoull(wanted) : 2;
+std::uint64_t number_in(const char* variable, std::uint64_t usual) {
+  const char* const text = std::getenv(variable);
+  return text != nullptr ? std::stoull(text) : usual;
 }
 
 TEST(WhyInCampaigns, EveryQuestionHasAnAnswerThatTheRunConfirms) {
-  const std::uint64_t seeds = wanted_seeds();
+  const std::uint64_t first = number_in("RAFTARIUM_FIRST_SEED", 1);
+  const std::uint64_t seeds = number_in("RAFTARIUM_SEEDS", 2);
   Counts counts;
-  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+  for (std::uint64_t seed = first; seed < first + seeds; ++seed) {
     fuzz::RunSpec spec{.seed = seed, .ticks = kTicksOfRun, .mistake = {}};
     if (seed % 4 == 0) spec.mistake = static_cast<raft::Mistake>(seed / 4 % raft::kMistakes);
     SCOPED_TRACE(fuzz::command_of(spec));
@@ -143,7 +145,7 @@ TEST(WhyInCampaigns, EveryQuestionHasAnAnswerThatTheRunConfirms) {
 // Random moments seldom have such an entry, so this test goes to them.
 TEST(WhyInCampaigns, AnEntryThatCanNeverCommitDoesNot) {
   Counts counts;
-  for (std::uint64_t seed = 1; seed <= wanted_seeds() + 3; ++seed) {
+  for (std::uint64_t seed = 1; seed <= number_in("RAFTARIUM_SEEDS", 2) + 3; ++seed) {
     const fuzz::RunSpec spec{
         .seed = seed, .ticks = 1000, .profile = fuzz::Profile::kNetwork, .mistake = {}};
     SCOPED_TRACE(fuzz::command_of(spec));
