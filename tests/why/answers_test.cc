@@ -124,6 +124,12 @@ TEST(WhyNotCommitted, AnotherEntryIsCommittedThere) {
   EXPECT_EQ(other.first, "Entry 2 is committed, since tick 9.1.");
 }
 
+TEST(WhyNotCommitted, AnEntryThatTheNewLeaderLacksIsNotRuledOut) {
+  const Asked asked(kCutOff + "campaign n3\nuntil leader n3\n", "not committed 2:1");
+  EXPECT_TRUE(asked.first.starts_with("n3 leads term 2, and has entry 2:2"));
+  EXPECT_NE(asked.way.can_happen, false);
+}
+
 TEST(WhyNotCommitted, NothingIsImpossibleAfterADiskWasLost) {
   const Asked asked(kReplaced + "crash n4 lose=disk\n", "not committed 2:1");
   EXPECT_NE(asked.way.can_happen, false);
