@@ -45,8 +45,7 @@ TEST(AskingWhy, AClickOnAnEntryPausesAndAnswers) {
   click_card(h, "x=77");
   EXPECT_FALSE(h.state().playing);
   EXPECT_TRUE(h.draws("n1 knows of 2 copies and needs 3."));
-  h.app().perform(Action::kEscape);
-  h.app().perform(Action::kEscape);
+  h.key(key::kEscape);
   EXPECT_EQ(open_question(h), "");
 }
 
